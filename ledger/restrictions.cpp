@@ -26,9 +26,9 @@ Result<void> run_sale_check(Execution& execution, const SubjectKey& key, const S
     return check_clean_lineage(execution, Target::title(id), {});
   }
   if (kind_of(key) == SubjectKind::kProduct)
-    return check_ancestors(execution, Action::kSell, id, execution.read<proto::ProductState>(key)->versions(),
-                           {});
-  return check_saleable(execution, *execution.read<proto::ListingState>(key), {});
+    return check_ancestors(execution, Action::kSell, id,
+                           execution.must_read<proto::ProductState>(key).versions(), {});
+  return check_saleable(execution, execution.must_read<proto::ListingState>(key), {});
 }
 
 }  // namespace

@@ -178,7 +178,7 @@ Result<void> check_new_claims(Execution& execution, const Candidate& candidate) 
   const std::string& id = candidate.terms.id;
   const int versions = candidate.state.versions_size();
   const std::vector<Claim> before =
-      versions == 0 ? std::vector<Claim>() : claims_of(*agreements.version(id, versions));
+      versions == 0 ? std::vector<Claim>() : claims_of(must(agreements.version(id, versions)));
   std::set<std::string> names;
   for (const Claim& claim : claims_of(candidate.terms)) {
     const bool goes_on = std::ranges::any_of(
@@ -186,7 +186,7 @@ Result<void> check_new_claims(Execution& execution, const Candidate& candidate) 
     if (!goes_on) names.insert(claim.id);
   }
   for (int version = 1; version <= versions && !names.empty(); ++version) {
-    for (const std::string& counter : counters_of(*agreements.version(id, version))) {
+    for (const std::string& counter : counters_of(must(agreements.version(id, version)))) {
       if (names.contains(counter))
         return error(Code::E_DUP_ID,
                      fmt::format("counter \"{}\" has a different purpose in version {}; use a new id",
@@ -305,23 +305,20 @@ using Bound = std::map<std::string, int>;
 // REQUIRES: the agreement has this version.
 RevenueAgreement terms_of_version(Execution& execution, const ShortId& agreement, int version) {
   const LedgerAgreements agreements(execution);
-  const RevenueAgreement* terms = agreements.version(agreement_name(agreement), version);
-  assert(terms != nullptr);
-  return *terms;
+  return must(agreements.version(agreement_name(agreement), version));
 }
 
 // Due work: the first version that was not over is.
 void free_parties(Execution& execution, const SubjectKey& key) {
   auto state = execution.read<proto::AgreementState>(key);
   if (!state) return;
-  const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
-  assert(id && "agreement/<id>");
+  const auto id = must(crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)));
   state->set_versions_over(state->versions_over() + 1);
   proto::AgreementVersionOver effect;
   effect.set_version(state->versions_over());
   execution.change(key, kEffectVersionOver, effect, *state);
   Bound bound;
-  release_version_parties(execution, *id, state->versions_over(), bound);
+  release_version_parties(execution, id, state->versions_over(), bound);
   adjust_open_items(execution, bound);
 }
 

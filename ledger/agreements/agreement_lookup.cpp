@@ -79,9 +79,7 @@ std::optional<ShortId> LedgerAgreements::find_governing(const ShortId& product) 
   const auto taken = execution_.read<proto::UniqueState>(governing_key(product));
   if (!taken) return std::nullopt;
   const std::string_view key = taken->subject();
-  const auto bytes = crypto::from_hex(key.substr(key.find('/') + 1));
-  assert(bytes && "taken by agreement/<id>");
-  return ShortId::from(*bytes);
+  return must(crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)));
 }
 
 std::optional<proto::AgreementState> LedgerAgreements::find_state(const ShortId& agreement) const {
@@ -100,7 +98,7 @@ std::optional<proto::AgreementTerms> LedgerAgreements::find_terms(const ShortId&
 proto::GuaranteePeriod LedgerAgreements::guarantee_period(const ShortId& agreement,
                                                           std::uint32_t version) const {
   SubjectKey terms = agreement_key(agreement, version);
-  if (!execution_.read<proto::AgreementVersionState>(terms)->has_terms())
+  if (!execution_.must_read<proto::AgreementVersionState>(terms).has_terms())
     terms = terms_key(agreement, version);
   const auto stated = execution_.read<proto::GuaranteePeriodState>(guarantee_period_key(terms));
   return stated ? stated->period() : proto::GUARANTEE_PERIOD_UNSPECIFIED;

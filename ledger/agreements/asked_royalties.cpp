@@ -31,14 +31,13 @@ Result<void> check_secured(Execution& execution, const RoyaltyRates& rates, cons
     const std::int64_t paid_ppm = std::min(secured_royalty_ppm(agreement.list(false), input),
                                            secured_royalty_ppm(agreement.list(true), input));
     if (paid_ppm >= std::int64_t{ppm}) continue;
-    const auto licensed = read_registered(execution, short_id(title));
-    assert(licensed && "an input is registered");
+    const auto licensed = must(read_registered(execution, short_id(title)));
     return error(
         Code::E_ROYALTY_BELOW,
         fmt::format(
             "the licence for {} requires a royalty of {} ppm of the gross, which the agreement does not "
             "always pay; put that royalty directly after the taxes, which must leave enough for it",
-            licensed->text(), ppm),
+            licensed.text(), ppm),
         field);
   }
   return {};

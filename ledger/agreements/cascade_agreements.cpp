@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "ledger/revenue/cascade_size.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -12,7 +13,7 @@ namespace {
 void add_moment(const CascadeAgreements& cascade, const std::string& product, const AgreementLookup& lookup,
                 std::int64_t time_s, SharedIncome& shared) {
   for (const std::string& name : cascade.names) {
-    const std::string& bytes = lookup.state(name)->product();
+    const std::string& bytes = must(lookup.state(name)).product();
     const std::string theirs = product_name(ShortId::from(crypto::as_bytes(bytes)));
     const RevenueAgreement* terms = lookup.in_force(theirs, time_s);
     if (terms != nullptr) shared.payees.merge(payees_of(with_list(*terms, theirs != product)));
@@ -32,7 +33,7 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
     if (!governing) return nullptr;
     const std::string name = agreement_name(*governing);
     found.names.insert(name);
-    const std::string& theirs = agreements.state(name)->currency();
+    const std::string& theirs = must(agreements.state(name)).currency();
     if (theirs != currency && !other_currency) {
       other_currency =
           error(Code::E_CURRENCY, fmt::format("agreement {} uses a different currency, {}", name, theirs),

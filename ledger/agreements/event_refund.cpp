@@ -42,7 +42,7 @@ Result<MoneyByPayee> move_money(Execution& execution, const ShortId& id, const p
 Result<Postings::Fund> approved_use_of_fund(Execution& execution, const proto::EventState& event) {
   if (!execution.rules().has(Feature::kApprovedAdvances) || event.exchange().empty())
     return Postings::Fund::kAdvances;
-  const proto::OrgProfile place = execution.read<proto::OrgState>(org_key(event.exchange()))->profile();
+  const proto::OrgProfile place = execution.must_read<proto::OrgState>(org_key(event.exchange())).profile();
   for (const Signer& signer : execution.signers()) {
     if (signer.oid == event.exchange() || signer.oid == event.seller() || signer.oid == event.buyer())
       continue;
@@ -96,38 +96,38 @@ const Family kRefundFamily = {"refund", kEventRefundRecords, kEventRefundEffects
 
 Result<void> execute_refund(Execution& execution, const proto::Refund& body, RefundShortfall shortfall) {
   const ShortId event = short_id(body.event());
-  auto state = execution.read<proto::EventState>(event_key(event));
+  auto state = execution.must_read<proto::EventState>(event_key(event));
   const std::vector<IncomeNode> nodes = read_nodes(execution, event);
   const LedgerAgreements agreements(execution);
-  const LedgerBook book(execution, origin_at(state->exchange()));
+  const LedgerBook book(execution, origin_at(state.exchange()));
   const auto reversed = refund(nodes, body.amount_minor(), agreements, book);
   if (!reversed && reversed.error().code == Code::E_REFUND_EXCEEDS)
     return error(Code::E_REFUND_EXCEEDS,
                  fmt::format("only {} of the sale remains refundable",
-                             amount_text(left_of(nodes.front()), state->currency())),
+                             amount_text(left_of(nodes.at(0)), state.currency())),
                  "amount_minor");
   if (!reversed) return error(reversed.error().code, reversed.error().detail, "amount_minor");
 
-  state->set_refunded_minor(state->refunded_minor() + body.amount_minor());
+  state.set_refunded_minor(state.refunded_minor() + body.amount_minor());
   proto::EventRefunded effect;
   effect.set_amount_minor(body.amount_minor());
   effect.set_reason(body.reason());
-  effect.set_refunded_minor(state->refunded_minor());
+  effect.set_refunded_minor(state.refunded_minor());
   effect.set_refund(std::string(execution.new_id().text()));
-  execution.change(event_key(event), kEffectEventRefunded, effect, *state);
-  count_operation_income(execution, short_id(state->product()), -effect.amount_minor());
+  execution.change(event_key(event), kEffectEventRefunded, effect, state);
+  count_operation_income(execution, short_id(state.product()), -effect.amount_minor());
   Result<MoneyByPayee> money = MoneyByPayee();
-  if (!state->exchange().empty())
-    money = move_money(execution, event, *state, sums_by_payee(*reversed, nodes), shortfall);
+  if (!state.exchange().empty())
+    money = move_money(execution, event, state, sums_by_payee(*reversed, nodes), shortfall);
   if (!money) return money.error();
   return write_refund(execution,
                       {.cause = proto::INCOME_CAUSE_REFUND,
                        .event = event,
-                       .contract = state->contract(),
-                       .payer = state->buyer(),
-                       .currency = state->currency(),
-                       .time_s = state->time_s(),
-                       .exchange = state->exchange()},
+                       .contract = state.contract(),
+                       .payer = state.buyer(),
+                       .currency = state.currency(),
+                       .time_s = state.time_s(),
+                       .exchange = state.exchange()},
                       *reversed, nodes, std::move(*money));
 }
 

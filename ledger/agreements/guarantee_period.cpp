@@ -3,6 +3,8 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/values/rule_fault.h"
+
 namespace circula::ledger {
 namespace {
 
@@ -26,12 +28,12 @@ struct GuaranteeSeries {
 
 GuaranteeSeries guarantee_series_of(const LedgerAgreements& agreements, const std::string& agreement,
                                     int version) {
-  const proto::AgreementState& state = *agreements.state(agreement);
+  const proto::AgreementState& state = must(agreements.state(agreement));
   const auto stated = [&](int number) {
     return agreements.guarantee_period(agreement_of(agreement), static_cast<std::uint32_t>(number));
   };
   const auto months = [&](int number) -> std::uint32_t {
-    if (agreements.version(agreement, number)->guarantees.empty()) return 0;
+    if (must(agreements.version(agreement, number)).guarantees.empty()) return 0;
     const proto::GuaranteePeriod period = stated(number);
     if (period == proto::GUARANTEE_PERIOD_YEAR) return 12;
     return period == proto::GUARANTEE_PERIOD_QUARTER ? 3 : 1;
@@ -57,11 +59,11 @@ GuaranteeSeries guarantee_series_of(const LedgerAgreements& agreements, const st
 }  // namespace
 
 bool guarantee_lapses(const LedgerAgreements& agreements, const std::string& agreement, int version) {
-  const proto::AgreementState& state = *agreements.state(agreement);
+  const proto::AgreementState& state = must(agreements.state(agreement));
   const Seconds end_s = state.versions(version - 1).to_s();
   if (end_s == 0 || end_s > state.versions(version).from_s()) return false;
-  const std::set<std::string> signers = parties_of(*agreements.version(agreement, version + 1));
-  return !std::ranges::all_of(agreements.version(agreement, version)->guarantees,
+  const std::set<std::string> signers = parties_of(must(agreements.version(agreement, version + 1)));
+  return !std::ranges::all_of(must(agreements.version(agreement, version)).guarantees,
                               [&](const Guarantee& guarantee) { return signers.contains(guarantee.party); });
 }
 
@@ -80,11 +82,11 @@ bool is_period_closed(const proto::AgreementState& agreement, const Period& peri
 
 std::optional<MeasuredGuarantees> guarantees_of_day(const LedgerAgreements& agreements,
                                                     const std::string& agreement, Seconds time) {
-  const proto::AgreementState& state = *agreements.state(agreement);
+  const proto::AgreementState& state = must(agreements.state(agreement));
   // A day's earnings count towards the first guarantee that has not ended before it.
   for (int version = 1; version <= state.versions_size(); ++version) {
     if (end_of_version_days(state, version) <= time ||
-        agreements.version(agreement, version)->guarantees.empty())
+        must(agreements.version(agreement, version)).guarantees.empty())
       continue;
     const GuaranteeSeries series = guarantee_series_of(agreements, agreement, version);
     const Period calendar = calendar_period_at(time, series.months);
@@ -116,8 +118,8 @@ Result<std::optional<Period>> guaranteed_days(const LedgerAgreements& agreements
   const Period first = calendar_period_at(covered.from, series.months);
   const Period last = calendar_period_at(covered.to - 1, series.months);
   const Period whole = clipped({first.from, last.to});
-  const bool is_partly_closed =
-      std::ranges::any_of(agreements.state(agreement)->closed(), [&whole](const proto::ClosedPeriod& closed) {
+  const bool is_partly_closed = std::ranges::any_of(
+      must(agreements.state(agreement)).closed(), [&whole](const proto::ClosedPeriod& closed) {
         return closed.from_s() < whole.to && whole.from < closed.to_s();
       });
   if (first == last && is_partly_closed) return std::optional<Period>();

@@ -54,7 +54,7 @@ void retain_guarantors(Execution& execution, const RevenueAgreement& terms,
   if (!execution.rules().has(Feature::kGuarantorSafeguards) || terms.guaranteed_at.empty()) return;
   const ShortId agreement = agreement_of(terms.id);
   // The stored state can lack an end that this record sets, but such recent days cannot have been closed.
-  const auto state = *execution.read<proto::AgreementState>(agreement_key(agreement));
+  const auto state = execution.must_read<proto::AgreementState>(agreement_key(agreement));
   if (is_period_closed(state, days_to_close(state, static_cast<int>(terms.version)))) return;
   adjust_internal_counter(execution, agreement, retention_counter(terms.version), 1);
   for (const auto& [guarantor, sum_minor] : sums_by_guarantor(terms)) ++open_items[guarantor];
@@ -65,8 +65,8 @@ bool awaits_close(Execution& execution, const ShortId& agreement, const Period& 
   const LedgerAgreements agreements(execution);
   const std::string name = agreement_name(agreement);
   return std::ranges::any_of(
-      retaining_versions(execution, agreement, *agreements.state(name), days),
-      [&](int version) { return sums_by_guarantor(*agreements.version(name, version)).contains(oid); });
+      retaining_versions(execution, agreement, must(agreements.state(name)), days),
+      [&](int version) { return sums_by_guarantor(must(agreements.version(name, version))).contains(oid); });
 }
 
 void release_guarantors(Execution& execution, const ShortId& agreement, const proto::AgreementState& closed,
@@ -76,7 +76,7 @@ void release_guarantors(Execution& execution, const ShortId& agreement, const pr
     if (!is_period_closed(closed, days_to_close(closed, version))) continue;
     adjust_internal_counter(execution, agreement, retention_counter(version), -1);
     for (const auto& [guarantor, sum_minor] :
-         sums_by_guarantor(*agreements.version(agreement_name(agreement), version)))
+         sums_by_guarantor(must(agreements.version(agreement_name(agreement), version))))
       --open_items[guarantor];
   }
 }

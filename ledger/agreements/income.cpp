@@ -62,7 +62,7 @@ Seconds earning_time(Execution& execution, const ShortId& agreement, const Incom
   if (!execution.rules().has(Feature::kLateEarnings) || source.exchange.empty() ||
       day_of(source.time_s) == day_of(execution.time_s()))
     return source.time_s;
-  if (!is_period_closed(*execution.read<proto::AgreementState>(agreement_key(agreement)),
+  if (!is_period_closed(execution.must_read<proto::AgreementState>(agreement_key(agreement)),
                         {source.time_s, source.time_s + 1}))
     return source.time_s;
   const std::string delay = settlement_delay_id(source.event);
@@ -88,10 +88,9 @@ Result<void> write_earnings(Execution& execution, const std::map<EarningKey, std
 
 void read_node(Execution& execution, const ShortId& event, const std::string& path,
                std::vector<IncomeNode>& nodes) {
-  const auto state = execution.read<proto::EventNodeState>(event_key(event, path));
-  assert(state && "each royalty line of an event has its node");
+  const auto state = execution.must_read<proto::EventNodeState>(event_key(event, path));
   const std::size_t index = nodes.size();
-  nodes.push_back(income_node(*state, path));
+  nodes.push_back(income_node(state, path));
   std::size_t children = 0;
   for (std::size_t i = 0; i < nodes[index].lines.size(); ++i) {
     if (nodes[index].lines[i].kind != IncomeKind::kRoyalty) continue;
@@ -137,7 +136,7 @@ std::int64_t internal_counter(Execution& execution, const ShortId& agreement, st
 void adjust_internal_counter(Execution& execution, const ShortId& agreement, std::string_view id,
                              std::int64_t by) {
   const std::int64_t before = internal_counter(execution, agreement, id);
-  assert(before + by >= 0);
+  assume(before + by >= 0, "a counter is never negative");
   write_counter(execution, counter_key(agreement, id, {}, IncomeOrigin::kPosted), before, before + by);
 }
 
@@ -274,7 +273,7 @@ std::int64_t earned_between(Execution& execution, const ShortId& agreement, std:
 }
 
 proto::IncomeLine income_line(const IncomeNode& node, std::size_t number, std::int64_t amount_minor) {
-  const IncomeLine& line = node.lines[number];
+  const IncomeLine& line = node.lines.at(number);
   proto::IncomeLine result;
   result.set_path(node.path);
   result.set_line(static_cast<std::uint32_t>(number));
@@ -352,7 +351,7 @@ std::map<std::string, std::int64_t> sums_by_payee(const Refund& refund,
   std::map<std::string, std::int64_t> sums;
   for (const RefundNode& reversed : refund.nodes) {
     for (const RefundLine& part : reversed.lines) {
-      const IncomeLine& line = nodes[reversed.node].lines[part.line];
+      const IncomeLine& line = nodes.at(reversed.node).lines.at(part.line);
       if (line.kind != IncomeKind::kRoyalty) sums[line.payee] += part.amount_minor;
     }
   }
@@ -387,7 +386,7 @@ Result<void> write_refund(Execution& execution, const IncomeSource& source, cons
   const auto earnings = earnings_of(refund, nodes);
   apply_refund(refund, nodes);
   for (const RefundNode& reversed : refund.nodes) {
-    const IncomeNode& node = nodes[reversed.node];
+    const IncomeNode& node = nodes.at(reversed.node);
     proto::NodeReversed effect;
     effect.set_refund(bytes_of(execution.new_id()));
     effect.set_gross_minor(reversed.gross_minor);
@@ -395,8 +394,8 @@ Result<void> write_refund(Execution& execution, const IncomeSource& source, cons
       proto::LineReversed& line = *effect.add_lines();
       line.set_line(part.line);
       line.set_amount_minor(part.amount_minor);
-      if (node.lines[part.line].kind == IncomeKind::kRoyalty) continue;
-      booking.add(node.lines[part.line].payee, income_line(node, part.line, -part.amount_minor));
+      if (node.lines.at(part.line).kind == IncomeKind::kRoyalty) continue;
+      booking.add(node.lines.at(part.line).payee, income_line(node, part.line, -part.amount_minor));
     }
     execution.change(event_key(source.event, node.path), kEffectNodeReversed, effect, node_state(node));
   }

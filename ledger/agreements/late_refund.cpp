@@ -12,10 +12,10 @@ namespace {
 
 bool undercuts_closed_guarantee(Execution& execution, const LedgerAgreements& agreements,
                                 const EarningKey& key, Seconds earned_at_s, std::int64_t change_minor) {
-  if (agreements.state(key.agreement)->closed().empty()) return false;
+  if (must(agreements.state(key.agreement)).closed().empty()) return false;
   const auto measured = guarantees_of_day(agreements, key.agreement, earned_at_s);
-  if (!measured || measured->terms->guaranteed_at.empty() ||
-      !is_period_closed(*agreements.state(key.agreement), {measured->days.to - 1, measured->days.to}))
+  if (!measured || must(measured->terms).guaranteed_at.empty() ||
+      !is_period_closed(must(agreements.state(key.agreement)), {measured->days.to - 1, measured->days.to}))
     return false;
   return std::ranges::any_of(measured->terms->guarantees, [&](const Guarantee& guarantee) {
     return guarantee.party == key.party &&
@@ -30,7 +30,7 @@ Result<void> require_late_refund_approval(Execution& execution, const proto::Ref
                                           const std::string& field) {
   if (!execution.rules().has(Feature::kGuardedRefunds)) return {};
   const ShortId event = short_id(body.event());
-  const auto sale = execution.read<proto::EventState>(event_key(event));
+  const auto sale = execution.must_read<proto::EventState>(event_key(event));
   const std::vector<IncomeNode> nodes = read_nodes(execution, event);
   const LedgerAgreements agreements(execution);
   const auto reversed =
@@ -38,12 +38,12 @@ Result<void> require_late_refund_approval(Execution& execution, const proto::Ref
   if (!reversed) return {};  // execute_refund() reports the error
   for (const auto& [key, change_minor] : earnings_of(*reversed, nodes)) {
     const Seconds earned_at_s =
-        sale->time_s() + settlement_delay(execution, agreement_of(key.agreement), event);
+        sale.time_s() + settlement_delay(execution, agreement_of(key.agreement), event);
     if (change_minor == 0 ||
         !undercuts_closed_guarantee(execution, agreements, key, earned_at_s, change_minor))
       continue;
     return require_exchange_regulator(
-        execution, {sale->exchange(), sale->seller(), sale->buyer(), sale->product()},
+        execution, {sale.exchange(), sale.seller(), sale.buyer(), sale.product()},
         error(
             Code::E_POLICY,
             "this sale counted towards a guarantee whose period is closed, so the exchange's regulator must "

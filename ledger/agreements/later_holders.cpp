@@ -32,7 +32,8 @@ std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& ti
   const LedgerAgreements agreements(execution);
   const auto id = agreements.governing(product_name(title));
   if (!id) return std::nullopt;
-  const std::int64_t from_s = agreements.state(agreement_name(*id))->versions().rbegin()->from_s();
+  const proto::AgreementState& agreement = must(agreements.state(agreement_name(*id)));
+  const std::int64_t from_s = agreement.versions(agreement.versions_size() - 1).from_s();
   if (ledger_ms(from_s) <= execution.created_at_ms()) return std::nullopt;
   return Veto{error(Code::E_CONFLICT, fmt::format("the revenue agreement has a version that starts at {}; "
                                                   "review it, and create a new draft after that time",
@@ -46,7 +47,7 @@ bool is_imposed_by_regulator(Execution& execution, const ShortId& title) {
   const std::vector<StandingOrder> orders = standing_orders(execution, Target::title(title));
   if (orders.empty()) return false;
   // A freeze can be inherited from an input in another region.
-  const SupervisedPlace place = supervised_place(execution, *read_registered(execution, title));
+  const SupervisedPlace place = supervised_place(execution, must(read_registered(execution, title)));
   return std::ranges::any_of(execution.signers(), [&](const Signer& signer) {
     const auto can_lift = [&](const StandingOrder& order) {
       return can_lift_freeze(execution, signer.oid, order.regulator);

@@ -153,9 +153,8 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
   const std::uint32_t version = last_version_before(*state, body.to_s());
   const LedgerAgreements agreements(execution);
   // A period before the first version has parties all the same: those who may be told that there is none.
-  const RevenueAgreement* rules = agreements.version(agreement_name(id), std::max(version, 1U));
-  assert(rules != nullptr && "an agreement has a version");
-  if (!parties_of(*rules).contains(execution.author_oid()) &&
+  const RevenueAgreement& rules = must(agreements.version(agreement_name(id), std::max(version, 1U)));
+  if (!parties_of(rules).contains(execution.author_oid()) &&
       !awaits_close(execution, id, {body.from_s(), body.to_s()}, execution.author_oid()))
     return error(Code::E_ROLE, "only a party to the agreement can close its periods", "agreement");
   if (auto signed_by = execution.require(execution.author_oid(), kBusiness, "agreement"); !signed_by)
@@ -171,10 +170,10 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
   std::optional<Period> measured = Period{body.from_s(), body.to_s()};
   if (execution.rules().has(Feature::kGuaranteePeriods)) {
     CIRCULA_TRY(measured,
-                guaranteed_days(agreements, agreement_name(id), static_cast<int>(version), *measured));
+                guaranteed_days(agreements, agreement_name(id), static_cast<int>(version), must(measured)));
   }
   // What is accepted on the last day is settled days later: until then nobody knows what is lacking.
-  const std::string& exchange = rules->guaranteed_at;
+  const std::string& exchange = rules.guaranteed_at;
   const std::int64_t settled_s =
       std::max(body.to_s() + kSettledWithinDays * kSecondsPerDay,
                work_calendar(execution.parameters()).deadline(body.to_s() - 1, kSettledWithinWorkingDays));
@@ -184,7 +183,7 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
                  "4 working days have passed since its end",
                  "to_s");
   if (!measured) return write_top_ups(execution, body, *state, version, exchange, {});
-  const std::vector<TopUp> owed = top_ups(*rules, [&](std::string_view party) {
+  const std::vector<TopUp> owed = top_ups(rules, [&](std::string_view party) {
     return earned_between(execution, id, party, *measured, origin_at(exchange));
   });
   return write_top_ups(execution, body, *state, version, exchange, owed);

@@ -66,10 +66,9 @@ void release_version_parties(Execution& execution, const ShortId& agreement, std
                              std::map<std::string, int>& open_items) {
   if (is_pinned(execution, agreement, version)) return;
   const LedgerAgreements agreements(execution);
-  const RevenueAgreement* terms = agreements.version(agreement_name(agreement), version);
-  assert(terms != nullptr);
-  for (const std::string& oid : parties_of(*terms)) --open_items[oid];
-  retain_guarantors(execution, *terms, open_items);
+  const RevenueAgreement& terms = must(agreements.version(agreement_name(agreement), version));
+  for (const std::string& oid : parties_of(terms)) --open_items[oid];
+  retain_guarantors(execution, terms, open_items);
 }
 
 }  // namespace circula::ledger

@@ -53,7 +53,8 @@ CounterExposure exposure_to_tiers(const TieredStep& step, std::vector<RevenueSte
 
 // REQUIRES: the share has a cap.
 CounterExposure exposure_to_cap(const SplitPayee& share) {
-  CounterExposure exposure{share.cap->id, share.cap->total_minor, {.oids = {share.party}}};
+  const ShareCap& cap = must(share.cap);
+  CounterExposure exposure{cap.id, cap.total_minor, {.oids = {share.party}}};
   if (share.advance) exposure.payees.oids.insert(share.advance->to);
   if (share.withhold) exposure.payees.oids.insert(share.withhold->payee);
   return exposure;
@@ -90,7 +91,7 @@ std::map<std::string, std::set<std::string>> advanced_counters(const std::vector
                                                                const AgreementSource& agreements) {
   std::map<std::string, std::set<std::string>> advanced;
   for (const IncomeNode& node : nodes) {
-    const auto& steps = agreements.version(node.agreement, node.version)->list(node.is_royalty());
+    const auto& steps = must(agreements.version(node.agreement, node.version)).list(node.is_royalty());
     for (const RevenueStep& step : steps) {
       if (const auto* tiered = std::get_if<TieredStep>(&step)) advanced[node.agreement].insert(tiered->id);
     }
@@ -106,8 +107,8 @@ ExposedPayees exposed_by_counters(const std::vector<IncomeNode>& nodes, const Le
                                   const LedgerBook& book) {
   ExposedPayees found;
   for (const auto& [agreement, ids] : advanced_counters(nodes, agreements)) {
-    for (int version = 1; version <= agreements.state(agreement)->versions_size(); ++version) {
-      const RevenueAgreement& terms = *agreements.version(agreement, version);
+    for (int version = 1; version <= must(agreements.state(agreement)).versions_size(); ++version) {
+      const RevenueAgreement& terms = must(agreements.version(agreement, version));
       for (const CounterExposure& counter : counter_exposures(terms)) {
         if (!ids.contains(counter.id)) continue;
         if (!counter.total_minor) {
@@ -128,7 +129,7 @@ ExposedPayees exposed_by_partial_refund(const std::vector<IncomeNode>& nodes,
   ExposedPayees found;
   for (const IncomeNode& node : nodes) {
     for (const RevenueStep& step :
-         agreements.version(node.agreement, node.version)->list(node.is_royalty())) {
+         must(agreements.version(node.agreement, node.version)).list(node.is_royalty())) {
       if (const auto* fixed = std::get_if<FixedStep>(&step)) found.oids.insert(fixed->payee);
       const auto* percent = std::get_if<PercentStep>(&step);
       if (percent != nullptr && (percent->min_minor > 0 || percent->max_minor))
@@ -164,7 +165,7 @@ Result<std::set<std::string>> payees_of_shared_counters(Execution& execution, co
   for (std::uint32_t version = 1; version < next.version; ++version) {
     const bool can_be_pinned = version > versions_over && next.effective_from_s > execution.time_s();
     if (!can_be_pinned && !is_pinned(execution, agreement_of(next.id), version)) continue;
-    const RevenueAgreement& earlier = *agreements.version(next.id, version);
+    const RevenueAgreement& earlier = must(agreements.version(next.id, version));
     CIRCULA_TRY(add_exposed_payees(earlier, next, payees));
     CIRCULA_TRY(add_exposed_payees(next, earlier, payees));
   }
@@ -181,21 +182,21 @@ Result<void> require_exposed_payees(Execution& execution, const proto::Refund& b
                                     const std::string& field) {
   if (!execution.rules().has(Feature::kTierRefunds)) return {};
   const ShortId event = short_id(body.event());
-  const auto sale = execution.read<proto::EventState>(event_key(event));
+  const auto sale = execution.must_read<proto::EventState>(event_key(event));
   const std::vector<IncomeNode> nodes = read_nodes(execution, event);
   const LedgerAgreements agreements(execution);
   ExposedPayees exposed =
       exposed_by_counters(nodes, agreements, LedgerBook(execution, IncomeOrigin::kPosted));
-  if (body.amount_minor() < left_of(nodes.front())) exposed.add(exposed_by_partial_refund(nodes, agreements));
+  if (body.amount_minor() < left_of(nodes.at(0))) exposed.add(exposed_by_partial_refund(nodes, agreements));
   std::set<std::string>& payees = exposed.oids;
   // These two sign anyway, but may not yet be among the signers of a dry run.
-  payees.erase(sale->seller());
-  payees.erase(exchange_of_deal(execution, sale->exchange(), sale->seller(), sale->buyer()));
+  payees.erase(sale.seller());
+  payees.erase(exchange_of_deal(execution, sale.exchange(), sale.seller(), sale.buyer()));
   // A dry run suggests the regulator, because the payees may be confidential.
   if (exposed.has_royalty ||
       !std::ranges::all_of(payees, [&](const auto& oid) { return execution.has_signed(oid, kBusiness); }))
     return require_exchange_regulator(
-        execution, {sale->exchange(), sale->seller(), sale->buyer(), sale->product()},
+        execution, {sale.exchange(), sale.seller(), sale.buyer(), sale.product()},
         error(Code::E_POLICY,
               "this refund affects a tier, a total that has been reached or a fixed fee, so the affected "
               "payees or the exchange's regulator must also sign; otherwise ask the forum for a ruling",

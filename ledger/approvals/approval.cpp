@@ -109,7 +109,7 @@ bool is_draft_signature(const proto::EnvelopeSignature& given, ByteView signed_b
 Result<void> add_approval_signatures(
     Execution& execution, const google::protobuf::RepeatedPtrField<proto::EnvelopeSignature>& given,
     const std::string& field, proto::ApprovalState& approval) {
-  const Signer& author = execution.signers().front();
+  const Signer& author = execution.signers().at(0);
   if (std::ranges::count(given, author.key.text(), &proto::EnvelopeSignature::public_key) == 0)
     return error(Code::E_COSIGN, "the signatures must include one by the author's key", field);
   const Bytes signed_bytes = envelope_signing_bytes(execution.chain().chain_id,
@@ -218,7 +218,7 @@ Result<void> decline_approval(Execution& execution, const proto::ApprovalDecline
   if (body.reason().empty()) return error(Code::E_FORMAT, "declining requires a reason", "decline.reason");
   CIRCULA_TRY(check_text(body.reason(), kDeclineReasonBytesMax, "decline.reason"));
   CIRCULA_TRY(auto approval, find_open_approval(execution, body.approval(), "decline.approval"));
-  const Signer& author = execution.signers().front();
+  const Signer& author = execution.signers().at(0);
   if (!awaited_organisations(approval).contains(author.oid))
     return error(Code::E_STATE, "your organisation has already signed, and a signature cannot be withdrawn",
                  "decline.approval");

@@ -147,9 +147,8 @@ namespace {
 
 // Due work: tells that the period has ended. Nothing depends on it.
 void end_notice(Execution& execution, const SubjectKey& key) {
-  const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
-  assert(id && "asset/<id> or product/<id>");
-  auto subject = read_registered(execution, *id);
+  const auto id = must(crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)));
+  auto subject = read_registered(execution, id);
   if (!subject || subject->status() != proto::ASSET_STATUS_NOTICE || subject->notice_over()) return;
   subject->alter([](auto& state) { state.set_notice_over(true); });
   subject->write(execution, kEffectNoticeOver, proto::AssetNoticeOver());
@@ -404,7 +403,7 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
   name_voucher(execution, body.national_no(), id);
   open_tables(execution, id, *number, tables);
   if (!execution.rules().has(Feature::kStrictAdoption)) return {};
-  return permit_first_holders(execution, *read_registered(execution, id), tables);
+  return permit_first_holders(execution, must(read_registered(execution, id)), tables);
 }
 
 void end_application(Execution& execution, Registered subject, const proto::AssetRefused& why,

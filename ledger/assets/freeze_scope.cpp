@@ -23,14 +23,13 @@ std::optional<Veto> freeze_among(Execution& execution,
                                  const google::protobuf::RepeatedPtrField<std::string>& orders, Reach reach,
                                  const std::string& target, const SkipOrder& skip) {
   for (const std::string& id : orders) {
-    const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
-    assert(order && "an order stands on its own subject");
+    const auto order = execution.must_read<proto::RegOrderState>(reg_order_key(short_id(id)));
     const bool inherited = reach == Reach::kProducts;
-    if (inherited && !order->freeze().with_products()) continue;
-    if (skip && skip({short_id(id), order->regulator()})) continue;
+    if (inherited && !order.freeze().with_products()) continue;
+    if (skip && skip({short_id(id), order.regulator()})) continue;
     return Veto{
-        frozen_error(target, id, order->regulator(), {}),
-        VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order->regulator(), target, inherited}};
+        frozen_error(target, id, order.regulator(), {}),
+        VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order.regulator(), target, inherited}};
   }
   return std::nullopt;
 }
@@ -127,11 +126,10 @@ bool binds_twin(Execution& execution, const std::string& regulator, const Regist
   };
   if (twin.kind == Target::Kind::kData)
     return has_applied(twin.oid) || has_jurisdiction_over(execution, regulator, twin.oid);
-  const auto registered = read_registered(execution, twin.id);
-  assert(registered && "only a registered title has digests");
-  const SupervisedPlace place = supervised_place(execution, *registered);
+  const auto registered = must(read_registered(execution, twin.id));
+  const SupervisedPlace place = supervised_place(execution, registered);
   return has_jurisdiction_in(execution, regulator, {place.region, place.industry}) ||
-         std::ranges::any_of(title_of(execution, *registered).applicants(), has_applied);
+         std::ranges::any_of(title_of(execution, registered).applicants(), has_applied);
 }
 
 // Another title to the same data would replace a frozen one, whichever organisation holds it.

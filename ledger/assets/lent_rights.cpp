@@ -143,11 +143,10 @@ bool depends_on_licence(Execution& execution, const Target& sold, const std::str
   for (std::size_t at = 0; at < versions.size(); ++at) {
     if (versions.size() > kTracedVersionsMax) return true;
     const auto [id, version] = versions[at];
-    const auto made = execution.read<proto::ProductVersionState>(product_key(id, version));
-    assert(made && "versions refer only to existing inputs");
-    for (const proto::ProductInput& named : made->description().inputs()) {
+    const auto made = execution.must_read<proto::ProductVersionState>(product_key(id, version));
+    for (const proto::ProductInput& named : made.description().inputs()) {
       if (named.subject() == input && named.basis() == proto::INPUT_BASIS_LICENCE &&
-          read_registered(execution, id)->applicant() == maker)
+          must(read_registered(execution, id)).applicant() == maker)
         return true;
       const std::pair next(short_id(named.subject()), named.version());
       if (named.version() != 0 && std::ranges::count(versions, next) == 0) versions.push_back(next);
@@ -264,7 +263,7 @@ Result<proto::LicensedInput> use_purchased_input(Execution& execution, const Reg
 
 void bar_buyer(Execution& execution, const ShortId& product, const std::string& buyer) {
   if (!execution.exists(purchase_use_mark(product, buyer))) return;
-  proto::TitleState title = title_of(execution, *read_registered(execution, product));
+  proto::TitleState title = title_of(execution, must(read_registered(execution, product)));
   advance_licences(execution, title);
   if (is_barred(title, buyer) || title.lent_size() + title.barred_size() >= kBarredMax) return;
   if (!pass_on_use(execution, title, buyer, {}, /*can_start_later=*/false)) set_barred(title, buyer, true);
@@ -274,16 +273,15 @@ void bar_buyer(Execution& execution, const ShortId& product, const std::string& 
 void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inputs,
               const std::string& maker) {
   for (const proto::LicensedInput& licensed : inputs) {
-    const auto input = read_registered(execution, short_id(licensed.input()));
-    assert(input && "an input is registered");
-    proto::TitleState title = title_of(execution, *input);
+    const auto input = must(read_registered(execution, short_id(licensed.input())));
+    proto::TitleState title = title_of(execution, input);
     bool is_new = false;
     for (proto::LentRight& lent : *title.mutable_lent()) {
       if (lent.used() || !lent.derives() || lent.licensee() != maker) continue;
       lent.set_used(true);
       is_new = true;
     }
-    if (is_new) write_title(execution, input->id(), kEffectTitleLent, title);
+    if (is_new) write_title(execution, input.id(), kEffectTitleLent, title);
   }
 }
 

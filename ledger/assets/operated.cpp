@@ -67,7 +67,7 @@ std::optional<proto::OperatedState> operated_product(Execution& execution, const
 }
 
 proto::OperationState operation_of(Execution& execution, const std::string& id) {
-  return *execution.read<proto::OperationState>(operation_key(short_id(id)));
+  return execution.must_read<proto::OperationState>(operation_key(short_id(id)));
 }
 
 proto::OperationYearState operation_year_of(Execution& execution, const std::string& id, std::uint32_t year) {

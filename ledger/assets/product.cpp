@@ -153,7 +153,7 @@ Result<void> check_extended_product(Execution& execution, const ShortId& id, std
                  "a product can have at most 1,024 versions, with 256 upstream titles in total; register a "
                  "new product",
                  field);
-  const proto::TitleState title = title_of(execution, *read_registered(execution, id));
+  const proto::TitleState title = title_of(execution, must(read_registered(execution, id)));
   const auto is_current = [&](const proto::LentRight& lent) { return execution.time_s() < lent.to_s(); };
   if (std::ranges::none_of(title.lent(), is_current)) return {};
   return check_clean_lineage(execution, Target::at_version(id, version), field);
@@ -272,12 +272,11 @@ constexpr SubjectFields kProductSubjects[] = {
 const Family kProductFamily = {"product", kProductRecords, kProductEffects, kProductSubjects, {}};
 
 void adjust_product_listings(Execution& execution, const ShortId& product, int by) {
-  auto state = execution.read<proto::ProductState>(product_key(product));
-  assert(state && "a listing names a product that exists");
-  state->set_live_listings(state->live_listings() + static_cast<std::uint32_t>(by));
+  auto state = execution.must_read<proto::ProductState>(product_key(product));
+  state.set_live_listings(state.live_listings() + static_cast<std::uint32_t>(by));
   proto::ProductListingsCounted effect;
-  effect.set_live_listings(state->live_listings());
-  execution.change(product_key(product), kEffectListingsCounted, effect, *state);
+  effect.set_live_listings(state.live_listings());
+  execution.change(product_key(product), kEffectListingsCounted, effect, state);
 }
 
 }  // namespace circula::ledger

@@ -87,9 +87,8 @@ Result<Registered> find_certified(Execution& execution, const std::string& id, c
 SupervisedPlace supervised_place(Execution& execution, const Registered& registered) {
   if (const proto::AssetState* asset = registered.asset())
     return {asset->description().region(), asset->description().industry()};
-  const auto maker = execution.read<proto::OrgState>(org_key(registered.applicant()));
-  assert(maker && "an organisation is never forgotten");
-  return {maker->profile().region(), maker->profile().industry()};
+  const auto maker = execution.must_read<proto::OrgState>(org_key(registered.applicant()));
+  return {maker.profile().region(), maker.profile().industry()};
 }
 
 }  // namespace circula::ledger

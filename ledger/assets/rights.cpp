@@ -148,7 +148,7 @@ Result<void> move_shares(Execution& execution, const Move& move, std::uint16_t e
     holder.set_oid(oid);
     holder.set_ppm(ppm);
   }
-  assert(is_whole(table.holders()));
+  assume(is_whole(table.holders()), "a move keeps the sum of the shares");
   execution.change(right_key(subject, right_letter(move.right)), effect_type, effect, table);
   note_new_holders(execution, move, before);
   adjust_open_items(execution, open_items);
@@ -376,7 +376,7 @@ char right_letter(proto::RightKind right) {
     case proto::RIGHT_KIND_USE:
       return 'U';
     default:
-      assert(right == proto::RIGHT_KIND_OPERATION);
+      assume(right == proto::RIGHT_KIND_OPERATION, "the right is specified");
       return 'O';
   }
 }
@@ -416,7 +416,7 @@ bool is_whole(const Holders& holders) { return sum_ppm(holders) == kWholePpm; }
 
 void open_right(Execution& execution, const ShortId& subject, proto::RightKind right,
                 const std::string& certificate, const Holders& holders) {
-  assert(is_whole(holders));
+  assume(is_whole(holders), "the caller has checked the sum of the shares");
   proto::RightOpened effect;
   effect.set_certificate(certificate);
   *effect.mutable_holders() = holders;

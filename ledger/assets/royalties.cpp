@@ -46,7 +46,7 @@ proto::RoyaltiesState royalties_state(Execution& execution, const ShortId& produ
 RoyaltyRates rates_up_to_version(Execution& execution, const ShortId& product, std::uint32_t version) {
   const proto::RoyaltiesState state = royalties_state(execution, product);
   if (state.royalties().empty() ||
-      version == execution.read<proto::ProductState>(product_key(product))->versions())
+      version == execution.must_read<proto::ProductState>(product_key(product)).versions())
     return rates_in(state.royalties());
   const auto superseded = execution.read<proto::RoyaltiesState>(royalties_key(product, version));
   return rates_in(superseded ? superseded->royalties() : state.earlier_royalties());
@@ -59,16 +59,15 @@ void write_product_change(Execution& execution, const ShortId& product, proto::R
 
 // Omits titles that are outside the version's lineage.
 RoyaltyRates rates_of_version(Execution& execution, const ShortId& product, std::uint32_t version) {
-  const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
-  assert(made && "the caller has checked the version");
+  const auto made = execution.must_read<proto::ProductVersionState>(product_key(product, version));
   RoyaltyRates rates = rates_up_to_version(execution, product, version);
-  for (const std::string& ancestor : made->ancestors()) {
+  for (const std::string& ancestor : made.ancestors()) {
     const proto::RoyaltiesState state = royalties_state(execution, short_id(ancestor));
     for (const proto::LicensedInput& one : state.earlier_royalties())
       raise_rate(rates, one.input(), one.royalty_ppm());
   }
   std::erase_if(rates,
-                [&](const auto& rate) { return !std::ranges::binary_search(made->ancestors(), rate.first); });
+                [&](const auto& rate) { return !std::ranges::binary_search(made.ancestors(), rate.first); });
   return rates;
 }
 

@@ -38,9 +38,9 @@ void add_earlier(Execution& execution, const std::string& data, const ShortId& a
   const auto taken =
       execution.read<proto::UniqueState>(unique_key("content", Digest::from(crypto::as_bytes(data))));
   if (!taken) return;
-  const auto id = crypto::fixed_from_hex<ShortId>(taken->subject().substr(taken->subject().find('/') + 1));
-  assert(id && "asset/<id>");
-  if (*id != asset) state.add_assets(std::string(id->text()));
+  const auto id =
+      must(crypto::fixed_from_hex<ShortId>(taken->subject().substr(taken->subject().find('/') + 1)));
+  if (id != asset) state.add_assets(std::string(id.text()));
 }
 
 void drop_ended(Execution& execution, proto::DataState& state) {

@@ -39,10 +39,8 @@ Result<void> check_room(Execution& execution, const proto::TitleState& title,
   const std::string giver = giver_of(asked);
   int alike = 0;
   for (const std::string& id : title.title_requests()) {
-    const auto other = execution.read<proto::TitleRequestState>(title_request_key(short_id(id)));
-    assert(other && "what waits stands on its own subject");
-    const bool is_alike =
-        giver.empty() ? other->asked_case() == asked.asked_case() : giver_of(*other) == giver;
+    const auto other = execution.must_read<proto::TitleRequestState>(title_request_key(short_id(id)));
+    const bool is_alike = giver.empty() ? other.asked_case() == asked.asked_case() : giver_of(other) == giver;
     alike += is_alike ? 1 : 0;
   }
   if (giver.empty() && alike > 0)
@@ -269,7 +267,7 @@ void renew(Execution& execution, Registered subject, std::int64_t to_s, proto::T
 
 void describe_anew(Execution& execution, const Registered& subject,
                    const proto::AssetDescription& description) {
-  proto::AssetState state = *subject.asset();
+  proto::AssetState state = must(subject.asset());
   *state.mutable_description() = description;
   proto::AssetRegistered effect;
   effect.set_applicant(state.applicant());
@@ -380,7 +378,7 @@ Result<void> permit_approval(Execution& execution, const Registered& subject,
   }
   if (!execution.rules().has(Feature::kStrictRequests)) return {};
   if (asked.has_change() &&
-      asked.change().description().asset_class() != subject.asset()->description().asset_class()) {
+      asked.change().description().asset_class() != must(subject.asset()).description().asset_class()) {
     CIRCULA_TRY(execution.permit(Action::kReclassify, Target::title(subject.id()), field));
   }
   if (!moves) return check_requesters(execution, subject, asked, field);

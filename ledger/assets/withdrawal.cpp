@@ -36,7 +36,7 @@ std::optional<proto::WithdrawalState> first_withdrawal_since(Execution& executio
   for (std::uint64_t low = 1; low < first->number();) {
     const std::uint64_t middle = low + (first->number() - low) / 2;
     auto candidate = execution.read<proto::WithdrawalState>(withdrawal_key(asset, middle));
-    assert(candidate && "withdrawals are numbered without gaps");
+    assume(candidate.has_value(), "withdrawals are numbered without gaps");
     if (candidate->withdrawn_at_s() < time_s) {
       low = middle + 1;
     } else {

@@ -85,10 +85,10 @@ Result<std::set<std::string>> current_clients(Execution& execution, const Attest
 Result<void> require_clients(Execution& execution, const proto::AttestationState& state,
                              std::set<std::string> clients) {
   if (state.kind() == proto::ATTESTATION_KIND_DEIDENTIFICATION) {
-    const Registered title = *read_registered(execution, short_id(state.scope().subject()));
+    const Registered title = must(read_registered(execution, short_id(state.scope().subject())));
     const auto is_former = [&](const std::string& oid) {
       return is_title_over(execution, title) ||
-             execution.read<proto::OrgState>(org_key(oid))->status() == proto::ORG_STATUS_EXITED;
+             execution.must_read<proto::OrgState>(org_key(oid)).status() == proto::ORG_STATUS_EXITED;
     };
     const SupervisedPlace place = supervised_place(execution, title);
     if (std::erase_if(clients, is_former) != 0 &&
@@ -170,7 +170,7 @@ std::optional<proto::AttestationState> revoked_spelling(Execution& execution,
   const auto mark = execution.read<proto::UniqueState>(revoked_standard_key(state));
   if (!mark) return std::nullopt;
   auto marked = execution.read<proto::AttestationState>(mark->subject());
-  if (!marked->revoked_by_regulator()) marked.reset();
+  if (!must(marked).revoked_by_regulator()) marked.reset();
   return marked;
 }
 

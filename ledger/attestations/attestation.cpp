@@ -15,7 +15,7 @@ constexpr proto::AttestationKind kPublicAttestations[] = {
 
 std::string activity_name(proto::Activity activity) {
   if (activity == proto::ACTIVITY_UNSPECIFIED) return {};
-  return enum_text(*proto::Activity_descriptor()->FindValueByNumber(activity));
+  return enum_text(must(proto::Activity_descriptor()->FindValueByNumber(activity)));
 }
 
 // A valid code contains neither replacement, so different codes have different keys.
@@ -104,7 +104,7 @@ proto::AttestationScope credential_scope(const std::string& oid, proto::Activity
 }
 
 std::string attestation_name(proto::AttestationKind kind) {
-  return enum_text(*proto::AttestationKind_descriptor()->FindValueByNumber(kind));
+  return enum_text(must(proto::AttestationKind_descriptor()->FindValueByNumber(kind)));
 }
 
 SubjectKey attested_key(proto::AttestationKind kind, const proto::AttestationScope& scope) {

@@ -134,8 +134,8 @@ Result<void> check_issuer_independent(Execution& execution, const proto::Attesta
     interested.merge(title_owners(execution, title.id()));
     if (attestation.kind() == proto::ATTESTATION_KIND_DEIDENTIFICATION && title.product() != nullptr) {
       const auto version =
-          execution.read<proto::ProductVersionState>(product_key(title.id(), scope.version()));
-      for (const proto::ProductInput& input : version->description().inputs())
+          execution.must_read<proto::ProductVersionState>(product_key(title.id(), scope.version()));
+      for (const proto::ProductInput& input : version.description().inputs())
         interested.merge(title_owners(execution, short_id(input.subject())));
     }
   }

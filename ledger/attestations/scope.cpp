@@ -30,14 +30,14 @@ Result<ScopeFields> match_scope_fields(const AttestationRule& rule, const proto:
   const ScopeFields nearest = *std::ranges::min_element(
       rule.scopes, {}, [&](ScopeFields accepted) { return std::popcount(differences(accepted)); });
   if (differences(nearest) == 0) return nearest;
-  const FieldDescriptor* field =
-      proto::AttestationScope::descriptor()->FindFieldByNumber(std::countr_zero(differences(nearest)));
+  const FieldDescriptor& field =
+      must(proto::AttestationScope::descriptor()->FindFieldByNumber(std::countr_zero(differences(nearest))));
   const std::string kind = attestation_name(rule.kind);
   return error(Code::E_FORMAT,
-               reflection.HasField(scope, field)
-                   ? fmt::format("this attestation of kind {} must omit the field {}", kind, field->name())
-                   : fmt::format("an attestation of kind {} requires the field {}", kind, field->name()),
-               "scope." + field->name());
+               reflection.HasField(scope, &field)
+                   ? fmt::format("this attestation of kind {} must omit the field {}", kind, field.name())
+                   : fmt::format("an attestation of kind {} requires the field {}", kind, field.name()),
+               "scope." + field.name());
 }
 
 Result<void> check_assessed_version(const Registered& title, std::uint32_t version) {

@@ -16,7 +16,7 @@ namespace {
 
 // REQUIRES: the exchange has joined, and therefore has a bank.
 std::string clearing_bank(Execution& execution, const std::string& exchange, const std::string& currency) {
-  return settlement_bank(execution, exchange, currency, {})->bank();
+  return must(settlement_bank(execution, exchange, currency, {})).bank();
 }
 
 // --- cut
@@ -235,7 +235,7 @@ Result<void> record_cycle_paid(Execution& execution, const proto::ClearingReport
   proto::PositionState position = position_of(execution, payment.venue);
   auto& payables = *position.mutable_payables();
   const auto debt = std::ranges::find(payables, payment.due_s, &proto::ClearingDebt::pay_by_s);
-  assert(debt != payables.end() && "an unpaid payment is part of a payable");
+  assume(debt != payables.end(), "an unpaid payment is part of a payable");
   debt->set_amount_minor(debt->amount_minor() - payment.amount_minor);
   if (debt->amount_minor() == 0) payables.erase(debt);
   write_position(execution, payment.venue, position);

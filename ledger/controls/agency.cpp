@@ -24,7 +24,7 @@ Error beyond_mandate(const proto::MandateTerms& terms, std::string_view reason) 
 }
 
 Result<proto::MandateState> authors_mandate(Execution& execution, const proto::Record& record) {
-  const Signer& author = execution.signers().front();
+  const Signer& author = execution.signers().at(0);
   auto mandate = execution.find_object<proto::MandateState>(record.delegation(), {});
   if (!mandate || mandate->terms().agent() != author.oid ||
       mandate->terms().principal() != record.on_behalf())
@@ -66,7 +66,7 @@ Result<void> check_no_conflict(Execution& execution, const MandatedDeal& deal,
       return beyond_mandate(terms, "the agent is not independent of the other side");
   }
   // A purchase order has no forum yet, so any arbitrator could later rule on it.
-  if (has_kind(*execution.read<proto::OrgState>(org_key(terms.agent())), proto::ORG_KIND_ARBITRATOR) ||
+  if (has_kind(execution.must_read<proto::OrgState>(org_key(terms.agent())), proto::ORG_KIND_ARBITRATOR) ||
       (!deal.forum.empty() && are_affiliated(execution, terms.agent(), deal.forum)))
     return beyond_mandate(terms, "the agent is an arbitrator, or is related to the contract's forum");
   if (!deal.approver.empty() && are_affiliated(execution, terms.agent(), deal.approver))
@@ -134,14 +134,14 @@ Result<Agency> begin_agency(Execution& execution, const proto::Record& record) {
   agency.use.set_amount_minor(deal.charge_minor);
 
   std::vector<Signer> signers = execution.signers();
-  signers.front().oid = record.on_behalf();
+  signers.at(0).oid = record.on_behalf();
   execution.set_signers(std::move(signers));
   return agency;
 }
 
 void charge_mandate(Execution& execution, const Agency& agency) {
   const SubjectKey key = mandate_key(short_id(agency.party.mandate()));
-  auto mandate = *execution.read<proto::MandateState>(key);
+  auto mandate = execution.must_read<proto::MandateState>(key);
   mandate.set_used_minor(mandate.used_minor() + agency.use.amount_minor());
   execution.change(key, kEffectMandateUsed, agency.use, mandate);
 

@@ -46,7 +46,7 @@ std::optional<MandatedDeal> changed_contract_deal(Execution& execution, const st
   auto deal = stored_contract_deal(execution, id);
   if (deal)
     deal->approver = exchange_in_charge(
-        execution, execution.read<proto::ContractState>(contract_key(deal->id))->exchange());
+        execution, execution.must_read<proto::ContractState>(contract_key(deal->id)).exchange());
   return deal;
 }
 

@@ -63,10 +63,11 @@ proto::PolicyTerms terms_for(const proto::Record& record, const std::string& oid
 }  // namespace
 
 Error policy_refusal(const Requirement& unmet) {
+  const auto* keys = std::ranges::find(kPolicyUsages, unmet.usages, &PolicyUsage::usages);
+  assume(keys != std::end(kPolicyUsages), "a policy requires keys of one usage");
   return error(Code::E_POLICY,
                fmt::format("the approval policy of {} requires {} of its {} keys to sign; create a new draft",
-                           unmet.oid, unmet.count,
-                           std::ranges::find(kPolicyUsages, unmet.usages, &PolicyUsage::usages)->name),
+                           unmet.oid, unmet.count, keys->name),
                "signers");
 }
 
@@ -80,7 +81,7 @@ PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::R
   for (const Requirement& required : execution.requirements()) load(state, required.oid);
   if (policies_.empty() || is_exempt_from_policies(execution, record)) return;
   signers_ = execution.signers();
-  if (!agent.empty()) signers_.front().oid = agent;
+  if (!agent.empty()) signers_.at(0).oid = agent;
   stake_ = stake_of(execution, state);
   for (const auto& [oid, policy] : policies_) add_requirements(oid, terms_for(record, oid, policy.current()));
 }
@@ -109,7 +110,7 @@ void PolicyCheck::add_requirements(const std::string& oid, const proto::PolicyTe
 
 Result<void> PolicyCheck::check_payout() const {
   if (stake_.subject != payout_key(execution_.new_id())) return {};
-  const auto payout = *execution_.read<proto::PayoutState>(stake_.subject);
+  const auto payout = execution_.must_read<proto::PayoutState>(stake_.subject);
   const auto policy = policies_.find(payout.payee());
   if (policy == policies_.end() || !policy->second.current().registered_payouts_only()) return {};
   const auto accounts = execution_.read<proto::PayoutAccountsState>(

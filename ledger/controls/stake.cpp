@@ -39,7 +39,7 @@ ShortId first_id_in(const SubjectKey& key) {
 
 // The larger of the totals before and after, so that neither small increases nor a reduction evade a threshold.
 StakeItem contract_stake(Execution& execution, BlockState& state, const SubjectKey& key) {
-  const auto contract = *execution.read<proto::ContractState>(key);
+  const auto contract = execution.must_read<proto::ContractState>(key);
   proto::ContractState before;
   if (const SubjectPtr stored = state.subject(key)) before.ParseFromString(stored->fields);
   return {contract.product(), contract.currency(), std::max(contract.total_minor(), before.total_minor())};
@@ -47,7 +47,7 @@ StakeItem contract_stake(Execution& execution, BlockState& state, const SubjectK
 
 // A new payout includes the payee's others of the last 24 hours.
 StakeItem payout_stake(Execution& execution, const SubjectKey& key) {
-  const auto payout = *execution.read<proto::PayoutState>(key);
+  const auto payout = execution.must_read<proto::PayoutState>(key);
   const bool is_new = key == payout_key(execution.new_id());
   const std::int64_t day_minor = is_new ? payouts_of_a_day(execution, payout.payee(), payout.currency()) : 0;
   return {{}, payout.currency(), std::max(payout.amount_minor(), day_minor)};
@@ -55,7 +55,7 @@ StakeItem payout_stake(Execution& execution, const SubjectKey& key) {
 
 // The amount that is moved, paid or received, or a raised limit.
 StakeItem position_stake(Execution& execution, BlockState& state, const SubjectKey& key) {
-  const auto after = *execution.read<proto::PositionState>(key);
+  const auto after = execution.must_read<proto::PositionState>(key);
   proto::PositionState before;
   if (const SubjectPtr stored = state.subject(key)) before.ParseFromString(stored->fields);
   const std::int64_t amount = after.limit_minor() > before.limit_minor()
@@ -67,10 +67,10 @@ StakeItem position_stake(Execution& execution, BlockState& state, const SubjectK
 // The sum of a new version's guarantees for one period. Only <kind>/<agreement>/<version> contains terms.
 StakeItem guarantee_stake(Execution& execution, const SubjectKey& key) {
   if (std::ranges::count(key, '/') != 2) return {};
-  const auto version = *execution.read<proto::AgreementVersionState>(key);
+  const auto version = execution.must_read<proto::AgreementVersionState>(key);
   if (version.terms().guarantees().empty()) return {};
   StakeItem item{.currency =
-                     execution.read<proto::AgreementState>(agreement_key(first_id_in(key)))->currency()};
+                     execution.must_read<proto::AgreementState>(agreement_key(first_id_in(key))).currency()};
   for (const proto::Guarantee& guarantee : version.terms().guarantees())
     item.amount_minor += guarantee.amount_minor();
   return item;
@@ -78,7 +78,7 @@ StakeItem guarantee_stake(Execution& execution, const SubjectKey& key) {
 
 // The published grade applies until a regulator has approved a lower one.
 StakeItem catalogue_stake(Execution& execution, const SubjectKey& key) {
-  const auto entry = *execution.read<proto::CatalogueState>(key);
+  const auto entry = execution.must_read<proto::CatalogueState>(key);
   return {.grade = std::max(entry.content().grade(), entry.proposed().grade())};
 }
 
@@ -90,31 +90,31 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
     case SubjectKind::kTitle:
       return {std::string(first_id_in(key).text())};
     case SubjectKind::kTitleRequest:
-      return {execution.read<proto::TitleRequestState>(key)->subject()};
+      return {execution.must_read<proto::TitleRequestState>(key).subject()};
     case SubjectKind::kGrant:
-      return {execution.read<proto::GrantState>(key)->subject()};
+      return {execution.must_read<proto::GrantState>(key).subject()};
     case SubjectKind::kLicence:
-      return {execution.read<proto::LicenceState>(key)->product()};
+      return {execution.must_read<proto::LicenceState>(key).product()};
     case SubjectKind::kListing:
     case SubjectKind::kListingDetails:
-      return {execution.read<proto::ListingState>(listing_key(first_id_in(key)))->product()};
+      return {execution.must_read<proto::ListingState>(listing_key(first_id_in(key))).product()};
     case SubjectKind::kOrder: {
-      const auto order = *execution.read<proto::OrderState>(key);
+      const auto order = execution.must_read<proto::OrderState>(key);
       return {order.product(), order.currency(), order.total_minor()};
     }
     case SubjectKind::kContract:
       return contract_stake(execution, state, key);
     case SubjectKind::kEvent: {
       if (key != event_key(first_id_in(key))) return {};
-      const auto event = *execution.read<proto::EventState>(key);
+      const auto event = execution.must_read<proto::EventState>(key);
       return {event.product(), event.currency(), event.gross_minor()};
     }
     case SubjectKind::kDispute: {
-      const auto dispute = *execution.read<proto::DisputeState>(key);
+      const auto dispute = execution.must_read<proto::DisputeState>(key);
       return {dispute.product(), dispute.currency(), dispute.amount_minor()};
     }
     case SubjectKind::kWaiver: {
-      const auto waiver = *execution.read<proto::WaiverState>(key);
+      const auto waiver = execution.must_read<proto::WaiverState>(key);
       return {{}, waiver.currency(), waiver.amount_minor()};
     }
     case SubjectKind::kAgreement:
@@ -125,15 +125,15 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
     case SubjectKind::kPosition:
       return position_stake(execution, state, key);
     case SubjectKind::kPledge: {
-      const auto pledge = *execution.read<proto::PledgeState>(key);
+      const auto pledge = execution.must_read<proto::PledgeState>(key);
       return {pledge.subject(), pledge.currency(), pledge.secured_minor()};
     }
     case SubjectKind::kCatalogue:
       return catalogue_stake(execution, key);
     case SubjectKind::kShare:
-      return {.grade = execution.read<proto::ShareState>(key)->grade()};
+      return {.grade = execution.must_read<proto::ShareState>(key).grade()};
     case SubjectKind::kMandate: {
-      const auto terms = execution.read<proto::MandateState>(key)->terms();
+      const auto terms = execution.must_read<proto::MandateState>(key).terms();
       return {{}, terms.currency(), terms.total_limit_minor()};
     }
     default:

@@ -280,14 +280,14 @@ Result<void> check_standing(Execution& execution, const proto::StandingChange& c
       !active &&
       (active.error().code != Code::E_ORG_SUSPENDED || !execution.rules().has(Feature::kSuspensionRemedies)))
     return active.error();
-  const auto organisation = execution.read<proto::OrgState>(org_key(change.oid()));
+  const auto organisation = execution.must_read<proto::OrgState>(org_key(change.oid()));
   const proto::Standing &before = change.before(), &after = change.after();
-  if (!same(standing_of(*organisation), before))
+  if (!same(standing_of(organisation), before))
     return error(Code::E_CONFLICT,
                  fmt::format("{} has changed since the proposal was made; propose it again", change.oid()),
                  "standing.before");
   if (is_exchange_handover(execution, change))
-    return check_exchange_handover(execution, change, *organisation);
+    return check_exchange_handover(execution, change, organisation);
   if (same(before, after)) return error(Code::E_DUPLICATE, "nothing would change", "standing.after");
   const std::uint32_t rules = execution.rules().number();
   if (auto good = check_region(rules, after.region(), "standing.after.region"); !good) return good;

@@ -10,11 +10,11 @@
 namespace circula::ledger {
 
 Result<void> check_rules(Execution& execution, const proto::RulesInForce& next) {
-  const auto now = execution.read<proto::Configuration>(config_key("voters"));
+  const auto now = execution.must_read<proto::Configuration>(config_key("voters"));
   if (!next.approvals().empty())
     return error(Code::E_FORMAT, "omit the approvals, because the votes on the proposal replace them",
                  "rules.approvals");
-  if (auto good = check_rules_step(*now, with_rules(*now, next)); !good)
+  if (auto good = check_rules_step(now, with_rules(now, next)); !good)
     return error(good.error().code, good.error().detail, "rules");
   const std::uint64_t now_ms = execution.chain().time_ms;  // of the block: the decision may count late
   const std::uint64_t lead_ms = execution.parameters().activation_lead_ms();
@@ -36,9 +36,9 @@ Result<void> check_rules(Execution& execution, const proto::RulesInForce& next) 
 
 void change_rules(Execution& execution, const proto::RulesInForce& rules) {
   if (execution.rules().has(Feature::kExpiringUpgrades)) return schedule_upgrade(execution, rules);
-  const auto now = execution.read<proto::Configuration>(config_key("voters"));
+  const auto now = execution.must_read<proto::Configuration>(config_key("voters"));
   proto::NextVoters next;
-  *next.mutable_configuration() = with_rules(*now, rules);
+  *next.mutable_configuration() = with_rules(now, rules);
   execution.change(config_key("voters/next"), kEffectNextVoters, next, next);
 }
 

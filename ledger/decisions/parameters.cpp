@@ -159,7 +159,7 @@ std::string why_not_changed(const std::string& name) {
 }
 
 std::int64_t value_of(const google::protobuf::Message& parameters, const std::string& name) {
-  const auto& field = *parameters.GetDescriptor()->FindFieldByName(name);
+  const auto& field = must(parameters.GetDescriptor()->FindFieldByName(name));
   const auto& reflection = *parameters.GetReflection();
   using Field = google::protobuf::FieldDescriptor;
   if (field.cpp_type() == Field::CPPTYPE_BOOL) return reflection.GetBool(parameters, &field) ? 1 : 0;
@@ -169,7 +169,7 @@ std::int64_t value_of(const google::protobuf::Message& parameters, const std::st
 }
 
 void set_value(google::protobuf::Message& parameters, const std::string& name, std::int64_t value) {
-  const auto& field = *parameters.GetDescriptor()->FindFieldByName(name);
+  const auto& field = must(parameters.GetDescriptor()->FindFieldByName(name));
   const auto& reflection = *parameters.GetReflection();
   using Field = google::protobuf::FieldDescriptor;
   if (field.cpp_type() == Field::CPPTYPE_BOOL) {

@@ -54,7 +54,7 @@ constexpr Matter kMatters[] = {
 
 const Matter& matter_of(const Proposal& proposal) {
   const auto* found = std::ranges::find(kMatters, proposal.subject_case(), &Matter::subject);
-  assert(found != std::end(kMatters) && "a proposal is checked for a subject first");
+  assume(found != std::end(kMatters), "a proposal is checked for a subject first");
   return *found;
 }
 

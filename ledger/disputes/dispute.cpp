@@ -50,7 +50,7 @@ Result<DisputeWindow> window_after_recall(Execution& execution, const proto::Lic
   for (const StandingOrder& order : standing_orders(execution, sold)) {
     if (order.id.text() == id && execution.exists(recall_key(order.id)))
       return DisputeWindow{proto::DISPUTE_ENTITLEMENT_RECALL,
-                           execution.read<proto::RegOrderState>(reg_order_key(order.id))->from_s()};
+                           execution.must_read<proto::RegOrderState>(reg_order_key(order.id)).from_s()};
   }
   return error(Code::E_REF, "the regulatory order is not a recall in force on the purchased data",
                "open.reg_order");
@@ -81,7 +81,7 @@ bool can_contest_unpaid_licence(Execution& execution, const LiveContract& contra
   };
   return contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_SETTLED &&
          std::ranges::any_of(contract.state.milestones(), is_unpaid) &&
-         execution.read<proto::LicenceState>(licence_key(contract.id))->status() !=
+         execution.must_read<proto::LicenceState>(licence_key(contract.id)).status() !=
              proto::LICENCE_STATUS_TERMINATED &&
          !is_exhausted(execution, contract.id, n, proto::DISPUTE_ENTITLEMENT_UNPAID);
 }
@@ -93,7 +93,8 @@ Result<DisputeWindow> dispute_window(Execution& execution, const LiveContract& c
     const Seconds accepted_s =
         contract.state.milestones(static_cast<int>(body.milestone()) - 1).accepted_at_s();
     if (!by_buyer && can_contest_unpaid_licence(execution, contract, body.milestone())) {
-      const Seconds expiry_s = execution.read<proto::LicenceState>(licence_key(contract.id))->terms().to_s();
+      const Seconds expiry_s =
+          execution.must_read<proto::LicenceState>(licence_key(contract.id)).terms().to_s();
       return DisputeWindow{proto::DISPUTE_ENTITLEMENT_UNPAID, std::max(accepted_s, expiry_s)};
     }
     return DisputeWindow{by_buyer ? proto::DISPUTE_ENTITLEMENT_BUYER : proto::DISPUTE_ENTITLEMENT_SELLER,
@@ -104,9 +105,9 @@ Result<DisputeWindow> dispute_window(Execution& execution, const LiveContract& c
   if (!body.reg_order().empty() && !body.asset().empty())
     return error(Code::E_FORMAT, "cite either a recall or a withdrawal of consent, but not both",
                  "open.asset");
-  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
-  return body.asset().empty() ? window_after_recall(execution, *licence, body.reg_order())
-                              : window_after_withdrawal(execution, *licence, body.asset());
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+  return body.asset().empty() ? window_after_recall(execution, licence, body.reg_order())
+                              : window_after_withdrawal(execution, licence, body.asset());
 }
 
 Result<void> check_admissible(Execution& execution, const LiveContract& contract, std::uint32_t n,

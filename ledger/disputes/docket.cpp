@@ -29,10 +29,10 @@ proto::DisputedMilestone& docket_row(proto::DisputedState& docket, std::uint32_t
 // Such a dispute affects no later one, because its claimant can withdraw it alone.
 bool is_withdrawn_outside_delivery(Execution& execution, const proto::DisputeState& dispute) {
   if (dispute.status() != proto::DISPUTE_STATUS_WITHDRAWN) return false;
-  const auto contract = execution.read<proto::ContractState>(contract_key(short_id(dispute.contract())));
+  const auto contract = execution.must_read<proto::ContractState>(contract_key(short_id(dispute.contract())));
   const int at = static_cast<int>(dispute.milestone()) - 1;
-  return at >= contract->milestones_size() ||
-         contract->milestones(at).status() != proto::CONTRACT_STATUS_DELIVERING;
+  return at >= contract.milestones_size() ||
+         contract.milestones(at).status() != proto::CONTRACT_STATUS_DELIVERING;
 }
 
 // The buyer's accomplice may have caused the block, for example by revoking an attestation on the due date.
@@ -89,13 +89,14 @@ std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& 
   proto::DisputedState docket = read_docket(execution, contract);
   const std::string& id = docket_row(docket, n).dispute();
   if (id.empty()) return std::nullopt;
-  return DisputeCase{short_id(id), *execution.read<proto::DisputeState>(dispute_key(short_id(id)))};
+  return DisputeCase{short_id(id), execution.must_read<proto::DisputeState>(dispute_key(short_id(id)))};
 }
 
 proto::DisputeState last_ended_dispute(Execution& execution, const ShortId& contract, std::uint32_t n) {
   proto::DisputedState docket = read_docket(execution, contract);
   const std::string& id = docket_row(docket, n).ended();
-  return id.empty() ? proto::DisputeState() : *execution.read<proto::DisputeState>(dispute_key(short_id(id)));
+  return id.empty() ? proto::DisputeState()
+                    : execution.must_read<proto::DisputeState>(dispute_key(short_id(id)));
 }
 
 bool is_exhausted(Execution& execution, const ShortId& contract, std::uint32_t n,
@@ -130,7 +131,7 @@ void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatu
 }
 
 std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target) {
-  const auto dispute = pending_dispute(execution, *target.contract, target.milestone);
+  const auto dispute = pending_dispute(execution, must(target.contract), target.milestone);
   if (!dispute || execution.time_s() >= dispute->state.stay_until_s()) return std::nullopt;
   return Veto{error(
       Code::E_DISPUTED,
@@ -140,17 +141,17 @@ std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& targe
 }
 
 std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target) {
-  if (const auto dispute = pending_dispute(execution, *target.contract, target.milestone))
+  if (const auto dispute = pending_dispute(execution, must(target.contract), target.milestone))
     return Veto{
         error(Code::E_DISPUTED, fmt::format("delivery has started, so the hold remains until dispute {} "
                                             "ends; ask the forum or a regulator of the exchange to rule",
                                             object_text(ObjectKind::kDispute, dispute->id)))};
-  const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
-  const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(target.milestone) - 1);
+  const auto contract = execution.must_read<proto::ContractState>(contract_key(*target.contract));
+  const proto::MilestoneState& milestone = contract.milestones(static_cast<int>(target.milestone) - 1);
   if (!milestone.rejected()) return blocked_delivery_veto(execution, *target.contract, milestone);
   // The period starts at the latest possible rejection, so an early one does not shorten it.
   const Seconds until_s =
-      working_days_later(execution, milestone.delivered_at_s() + contract->acceptance_days() * kSecondsPerDay,
+      working_days_later(execution, milestone.delivered_at_s() + contract.acceptance_days() * kSecondsPerDay,
                          chain_terms(execution).dispute_reply_working_days());
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(

@@ -146,11 +146,11 @@ std::set<std::string> sale_beneficiaries(Execution& execution, const proto::Disp
   const proto::RightState table =
       right_table(execution, short_id(dispute.product()), proto::RIGHT_KIND_OPERATION);
   for (const proto::Holder& holder : table.holders()) beneficiaries.insert(holder.oid());
-  const auto contract = execution.read<proto::ContractState>(contract_key(short_id(dispute.contract())));
+  const auto contract = execution.must_read<proto::ContractState>(contract_key(short_id(dispute.contract())));
   const LedgerAgreements agreements(execution);
-  for (int at = 0; at < contract->versions_size(); ++at)
-    beneficiaries.merge(parties_of(*agreements.version(agreement_name(short_id(contract->agreements(at))),
-                                                       static_cast<int>(contract->versions(at)))));
+  for (int at = 0; at < contract.versions_size(); ++at)
+    beneficiaries.merge(parties_of(must(agreements.version(agreement_name(short_id(contract.agreements(at))),
+                                                           static_cast<int>(contract.versions(at))))));
   return beneficiaries;
 }
 
@@ -162,8 +162,8 @@ std::int64_t disputable_minor(Execution& execution, const LiveContract& contract
   if (n > static_cast<std::uint32_t>(contract.state.milestones_size())) return 0;
   const std::string& id = contract.state.milestones(static_cast<int>(n) - 1).event();
   if (id.empty()) return 0;
-  const auto event = execution.read<proto::EventState>(event_key(short_id(id)));
-  return event->gross_minor() - event->refunded_minor();
+  const auto event = execution.must_read<proto::EventState>(event_key(short_id(id)));
+  return event.gross_minor() - event.refunded_minor();
 }
 
 Result<std::int64_t> require_disputable(Execution& execution, LiveContract& contract, std::uint32_t n,
@@ -211,9 +211,9 @@ bool has_forum_failed(Execution& execution, const proto::DisputeState& dispute) 
 bool is_dispute_regulator(Execution& execution, const std::string& oid, const proto::DisputeState& dispute) {
   const auto regulator = active_organisation(execution, oid, {});
   if (!regulator || oid == dispute.seller() || oid == dispute.buyer()) return false;
-  const auto exchange = execution.read<proto::OrgState>(org_key(dispute.exchange()));
-  return supervises(execution.codes(), *regulator, exchange->profile().region(),
-                    exchange->profile().industry());
+  const auto exchange = execution.must_read<proto::OrgState>(org_key(dispute.exchange()));
+  return supervises(execution.codes(), *regulator, exchange.profile().region(),
+                    exchange.profile().industry());
 }
 
 bool can_rule_instead(Execution& execution, const std::string& oid, const proto::DisputeState& dispute) {

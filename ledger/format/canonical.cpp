@@ -11,6 +11,8 @@
 #include <optional>
 #include <set>
 
+#include "ledger/values/rule_fault.h"
+
 namespace circula::ledger {
 namespace {
 
@@ -233,7 +235,7 @@ class Walk {
 
   // One occurrence of a field: a singular value, one element of a repeated one, or all packed elements.
   [[nodiscard]] Verdict content(WireReader& reader, const FieldDescriptor& field, std::size_t depth) {
-    const WireType wire_type = *wire_type_of(field);
+    const WireType wire_type = must(wire_type_of(field));
     if (wire_type == WireType::kLengthDelimited) return delimited(reader, field, depth);
     if (field.is_packed()) return packed(reader, field, wire_type);
     std::uint64_t value = 0;

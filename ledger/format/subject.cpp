@@ -1,10 +1,10 @@
 #include "ledger/format/subject.h"
 
 #include <algorithm>
-#include <cassert>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -25,7 +25,7 @@ std::span<const SubjectKindRow> subject_kinds() { return kSubjectKinds; }
 
 const SubjectKindRow& row_of(SubjectKind kind) {
   const auto row = std::ranges::find(kSubjectKinds, kind, &SubjectKindRow::kind);
-  assert(row != std::end(kSubjectKinds));
+  assume(row != std::end(kSubjectKinds), "every subject kind has a row");
   return *row;
 }
 
@@ -37,11 +37,7 @@ std::optional<SubjectKind> find_kind(std::string_view key) {
   return std::nullopt;
 }
 
-SubjectKind kind_of(std::string_view key) {
-  const std::optional<SubjectKind> kind = find_kind(key);
-  assert(kind.has_value());
-  return *kind;
-}
+SubjectKind kind_of(std::string_view key) { return must(find_kind(key)); }
 
 bool has_blind(SubjectKind kind) {
   return kind != SubjectKind::kReplay && row_of(kind).audience != Audience::kEverybody;

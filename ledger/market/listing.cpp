@@ -178,9 +178,8 @@ SubjectKey live_key(const proto::ListingState& listing) {
 Result<void> check_only_one(Execution& execution, const proto::ListingState& listing) {
   const auto taken = execution.read<proto::UniqueState>(live_key(listing));
   if (!taken) return {};
-  const auto other = execution.read<proto::ListingState>(taken->subject());
-  assert(other && "taken by listing/<id>");
-  if (!is_live(*other, execution.time_s())) return {};
+  const auto other = execution.must_read<proto::ListingState>(taken->subject());
+  if (!is_live(other, execution.time_s())) return {};
   return error(Code::E_ALREADY_LISTED,
                fmt::format("the product is already listed at this exchange as {}", taken->subject()),
                "list.product");

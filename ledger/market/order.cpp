@@ -302,7 +302,7 @@ bool can_be_contracted(const proto::OrderState& order, std::int64_t time_s) {
 
 void mark_contracted(Execution& execution, const ShortId& order, proto::OrderState state,
                      const ShortId& contract) {
-  assert(can_be_contracted(state, execution.time_s()));
+  assume(can_be_contracted(state, execution.time_s()), "the order is accepted and has not expired");
   state.set_status(proto::ORDER_STATUS_CONTRACTED);
   state.set_contract(std::string(contract.text()));
   proto::OrderContracted effect;

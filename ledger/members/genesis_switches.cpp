@@ -4,6 +4,7 @@
 
 #include "ledger/members/terms.h"
 #include "ledger/values/feature.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -22,7 +23,7 @@ bool is_genesis_switch(const proto::Genesis& genesis, const proto::RecordVersion
 
 void add_genesis_switch(proto::Genesis& genesis, const std::string& field) {
   genesis.add_active()->set_version(
-      static_cast<std::uint32_t>(proto::Terms::descriptor()->FindFieldByName(field)->number()));
+      static_cast<std::uint32_t>(must(proto::Terms::descriptor()->FindFieldByName(field)).number()));
   std::ranges::sort(*genesis.mutable_active(), {},
                     [](const auto& entry) { return std::pair(entry.type(), entry.version()); });
 }

@@ -55,7 +55,7 @@ bool is_enough_at_once(Execution& execution, const proto::Configuration& now, co
                                  [&](const auto& member) { return agrees(decision, member.oid()); }) &&
              voter_agrees(execution, now, decision, "", {proto::ORG_KIND_EXCHANGE});
     case MemberDifference::Needs::kOwnerAndVoter: {
-      const std::string& owner = change.joining[0].oid();
+      const std::string& owner = change.joining.at(0).oid();
       return agrees(decision, owner) &&
              voter_agrees(execution, now, decision, owner, {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK});
     }

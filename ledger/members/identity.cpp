@@ -79,7 +79,7 @@ void adjust_open_items(Execution& execution, const std::map<std::string, int>& b
     proto::OpenItemsState state;
     const std::uint64_t before = open_items_of(execution, oid);
     const auto magnitude = static_cast<std::uint64_t>(change < 0 ? -change : change);
-    assert(change > 0 || before >= magnitude);
+    assume(change > 0 || before >= magnitude, "only an open item can be closed");
     state.set_open_items(change > 0 ? before + magnitude : before - magnitude);
     proto::OrgOpenItems effect;
     effect.set_open_items(state.open_items());

@@ -74,7 +74,7 @@ void charge_new_learners(Execution& execution, const proto::Configuration& now,
   if (!execution.rules().has(Feature::kNodeLimits)) return;
   for (const auto& [oid, count] : new_learners_by_operator(now, next)) {
     const std::vector<SubjectKey> slots = free_learner_slots(execution, oid);
-    for (std::size_t slot = 0; slot < count; ++slot) take_unique(execution, slots[slot], org_key(oid));
+    for (std::size_t slot = 0; slot < count; ++slot) take_unique(execution, slots.at(slot), org_key(oid));
   }
 }
 

@@ -71,12 +71,13 @@ Result<void> check_takes_counts(const proto::MilestoneState& milestone) {
 proto::UsageState counts_of_month(Execution& execution, const MeteredMonth& month) {
   if (auto stored = execution.read<proto::UsageState>(usage_key(month.contract.id, month.n)))
     return *std::move(stored);
-  const auto order = execution.read<proto::OrderState>(order_key(short_id(month.contract.state.order())));
+  const auto order =
+      execution.must_read<proto::OrderState>(order_key(short_id(month.contract.state.order())));
   proto::UsageState counts;
   counts.set_month(month_key(month.milestone.due_s()));
-  counts.set_listing(order->listing());
-  counts.set_price_version(order->price_version());
-  counts.set_currency(order->currency());
+  counts.set_listing(order.listing());
+  counts.set_price_version(order.price_version());
+  counts.set_currency(order.currency());
   counts.set_budget_minor(month.milestone.amount_minor());
   return counts;
 }
@@ -231,7 +232,7 @@ Result<void> apply_usage(Execution& execution, const proto::Usage& record) {
 bool may_count_while_suspended(const proto::Usage& body) { return body.has_count(); }
 
 std::optional<Veto> counted_calls_guard(Execution& execution, const Target& target) {
-  const auto counts = execution.read<proto::UsageState>(usage_key(*target.contract, target.milestone));
+  const auto counts = execution.read<proto::UsageState>(usage_key(must(target.contract), target.milestone));
   if (!counts || counts->seller_count().cost_minor() == 0) return std::nullopt;
   // The dispute's own veto takes precedence, because it also prevents closing the month.
   if (pending_dispute(execution, *target.contract, target.milestone)) return std::nullopt;

@@ -71,7 +71,7 @@ Result<void> lift_accounts(Execution& execution, const std::string& oid, const S
   proto::FrozenState state = frozen_state(execution, oid);
   auto& all = *state.mutable_accounts();
   const auto lifted = std::ranges::find(all, reg_order.text(), &proto::FrozenAccounts::reg_order);
-  assert(lifted != all.end() && "an order that is not lifted stands there");
+  assume(lifted != all.end(), "an order in force is listed");
   const proto::FrozenAccounts accounts = *lifted;
   all.erase(lifted);
   write(execution, oid, state);

@@ -46,7 +46,7 @@ void Postings::post(AccountKind kind, std::string_view oid, std::int64_t amount_
     overflowed_ = true;
     return;
   }
-  assert((after >= 0 || kind == AccountKind::kBank) && "every move looks at the balance first");
+  assume(after >= 0 || kind == AccountKind::kBank, "every move looks at the balance first");
   account.state.set_balance_minor(after);
   proto::PostingLine& line = *account.effect.add_lines();
   line.set_amount_minor(amount_minor);
@@ -274,7 +274,7 @@ Result<std::map<std::string, std::int64_t>> Postings::give_back(
     // A beneficiary closes a period alone, which must not let money out of a suspended guarantor's account.
     const bool is_deferred =
         cause_ == proto::MONEY_CAUSE_PERIOD_CLOSE && execution_.rules().has(Feature::kGuarantorSafeguards) &&
-        execution_.read<proto::OrgState>(org_key(debtor))->status() == proto::ORG_STATUS_SUSPENDED;
+        execution_.must_read<proto::OrgState>(org_key(debtor)).status() == proto::ORG_STATUS_SUSPENDED;
     const std::int64_t taken = is_deferred ? 0 : take_what_is_there(debtor, amount_minor, to);
     paid += taken;
     missing[debtor] = amount_minor - taken;

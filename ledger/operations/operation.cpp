@@ -113,7 +113,7 @@ bool can_become_resource(Execution& execution, const Registered& title) {
 // Adding a title also reserves the other public resources with its data, which may have been sold or seized.
 Result<void> require_twin_holders(Execution& execution, const Registered& title) {
   for (const ShortId& id : listed_titles(execution, title_of(execution, title).data())) {
-    const Registered twin = *read_registered(execution, id);
+    const Registered twin = must(read_registered(execution, id));
     if (id == title.id() || !twin.is_in_force(execution.time_s()) || !can_become_resource(execution, twin) ||
         has_reserved_data(execution, twin))
       continue;
@@ -185,7 +185,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
   grant.set_licensee(operation.operator_());
   grant.set_royalty_ppm(body.royalty_ppm());
   *grant.mutable_terms() = operator_licence(operation, execution.time_s(),
-                                            std::min(operation.to_s(), title.asset()->valid_to_s()));
+                                            std::min(operation.to_s(), must(title.asset()).valid_to_s()));
   if (const auto granted = grant_standalone_licence(execution, grant); !granted)
     return error(granted.error().code, granted.error().detail,
                  granted.error().code == Code::E_PPM ? "add.royalty_ppm" : "add.asset");
@@ -216,7 +216,7 @@ Result<void> set_price_cap(Execution& execution, const proto::OperationPriceCap&
     return error(Code::E_REF, "the product does not belong to this operation", "price_cap.product");
   const ShortId product = short_id(body.product());
   CIRCULA_TRY(check_operation_currency(execution, product, body.currency(), "price_cap.currency"));
-  proto::OperatedState operated = *operated_product(execution, product);
+  proto::OperatedState operated = must(operated_product(execution, product));
   operated.set_price_cap_micros(body.price_micros());
   operated.set_capped_at_s(execution.time_s());
   execution.change(operated_key(product), kEffectOperated, operated, operated);
@@ -233,7 +233,7 @@ std::vector<proto::OperationResource> supervised_resources(Execution& execution,
   std::vector<proto::OperationResource> supervised;
   for (const proto::OperationResource& resource : operation.resources()) {
     const proto::TitleState title =
-        title_of(execution, *read_registered(execution, short_id(resource.asset())));
+        title_of(execution, must(read_registered(execution, short_id(resource.asset()))));
     if (author != operation.operator_() && std::ranges::any_of(title.applicants(), is_supervised))
       supervised.push_back(resource);
   }
@@ -244,7 +244,7 @@ std::vector<proto::OperationResource> supervised_resources(Execution& execution,
 bool bar_resources(Execution& execution, const auto& resources) {
   bool is_added = false;
   for (const proto::OperationResource& resource : resources)
-    is_added |= bar_reserved_data(execution, *read_registered(execution, short_id(resource.asset())));
+    is_added |= bar_reserved_data(execution, must(read_registered(execution, short_id(resource.asset()))));
   return is_added;
 }
 
@@ -253,7 +253,7 @@ bool revoke_resources(Execution& execution, const auto& resources, const std::st
   bool is_revoked = false;
   for (const proto::OperationResource& resource : resources) {
     if (!is_grant_running(execution, resource.grant())) continue;
-    revoke_standalone_licence(execution, *read_registered(execution, short_id(resource.asset())),
+    revoke_standalone_licence(execution, must(read_registered(execution, short_id(resource.asset()))),
                               resource.grant(), reason);
     is_revoked = true;
   }
@@ -333,9 +333,9 @@ bool lacks_price_cap(const proto::OperatedState& operated) {
 
 void price_cap_task(Execution& execution, const proto::OperatedState& operated, TaskList& list) {
   const proto::OperationState operation = operation_of(execution, operated.operation_id());
-  const Registered product = *read_registered(execution, list.id());
+  const Registered product = must(read_registered(execution, list.id()));
   if (is_operating(operation, execution.time_s()) && product.is_in_force(execution.time_s()) &&
-      !product.product()->retired())
+      !must(product.product()).retired())
     list.add({.action = "set_price_cap", .actors = {operation.department()}});
 }
 
@@ -396,7 +396,8 @@ Result<void> check_operable(Execution& execution, const proto::OperationState& o
 Result<void> require_operation_regulator(Execution& execution, const proto::OperationState& operation) {
   const std::string& author = execution.author_oid();
   CIRCULA_TRY(const auto regulator, active_organisation(execution, author, "author"));
-  const proto::OrgProfile place = execution.read<proto::OrgState>(org_key(operation.department()))->profile();
+  const proto::OrgProfile place =
+      execution.must_read<proto::OrgState>(org_key(operation.department())).profile();
   if (!supervises(execution.codes(), regulator, place.region(), place.industry()))
     return error(
         Code::E_SCOPE,

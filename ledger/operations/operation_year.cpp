@@ -120,7 +120,7 @@ void adjust_caps_task(Execution& execution, const proto::OperationYearState& yea
       operation.products().empty())
     return;
   const bool is_adjusted = std::ranges::any_of(operation.products(), [&](const std::string& product) {
-    return operated_product(execution, short_id(product))->capped_at_s() >= from_s;
+    return must(operated_product(execution, short_id(product))).capped_at_s() >= from_s;
   });
   if (!is_adjusted) list.add({.action = "adjust_price_caps", .actors = {operation.department()}});
 }

@@ -78,7 +78,7 @@ std::optional<Veto> reserved_twin_guard(Execution& execution, const Target& targ
 
 // A holder of only right H or U can request the class public, which would reserve the title against the holders of O.
 std::optional<Veto> reserving_class_guard(Execution& execution, const Target& target) {
-  const Registered title = *read_registered(execution, target.id);
+  const Registered title = must(read_registered(execution, target.id));
   if (!has_department_applicant(execution, title) ||
       (!chain_terms(execution).operation_required() && !has_reserved_data(execution, title)))
     return std::nullopt;
@@ -88,14 +88,14 @@ std::optional<Veto> reserving_class_guard(Execution& execution, const Target& ta
 // A reservation reaches the titles that are grouped with a resource, but not the group that the resource joins.
 std::optional<Veto> grouped_resource_guard(Execution& execution, const Target& target) {
   if (!operated_title(execution, target.id)) return std::nullopt;
-  const Registered title = *read_registered(execution, target.id);
+  const Registered title = must(read_registered(execution, target.id));
   if (title.asset() == nullptr || !title_of(execution, title).grouped().empty()) return std::nullopt;
   return Veto{error(Code::E_PUBLIC_ASSET,
                     "the asset has been added to an operation; group the other title with it instead")};
 }
 
 std::optional<Veto> barred_resource_veto(Execution& execution, const ShortId& id) {
-  if (!operated_title(execution, id) || !has_barred_data(execution, *read_registered(execution, id)))
+  if (!operated_title(execution, id) || !has_barred_data(execution, must(read_registered(execution, id))))
     return std::nullopt;
   return Veto{
       error(Code::E_LICENCE_INACTIVE, fmt::format("a regulator ended an operation of the data in {}; add the "
@@ -161,7 +161,7 @@ std::optional<Veto> operated_resource_guard(Execution& execution, const Target& 
 // Whether the shares go back to the title's applicants, for example from the custodian of a seizure.
 bool returns_to_applicants(Execution& execution, const Target& target) {
   if (target.recipients.empty()) return false;
-  const proto::TitleState title = title_of(execution, *read_registered(execution, target.id));
+  const proto::TitleState title = title_of(execution, must(read_registered(execution, target.id)));
   const auto is_applicant = [&](const std::string& oid) {
     return std::ranges::count(title.applicants(), oid) != 0;
   };
@@ -215,7 +215,7 @@ std::optional<Veto> public_derivation_guard(Execution& execution, const Target& 
 // A former member can no longer register an account, and a regulator approves its payouts.
 std::optional<Veto> treasury_account_guard(Execution& execution, const Target& target) {
   if (!chain_terms(execution).operation_required() || !is_restricted_department(execution, target.oid) ||
-      execution.read<proto::OrgState>(org_key(target.oid))->status() == proto::ORG_STATUS_EXITED)
+      execution.must_read<proto::OrgState>(org_key(target.oid)).status() == proto::ORG_STATUS_EXITED)
     return std::nullopt;
   return Veto{
       error(Code::E_PUBLIC_ASSET, fmt::format("{} is a department and is paid only to a registered payout "

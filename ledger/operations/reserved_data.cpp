@@ -26,7 +26,7 @@ proto::ReservedState reservation_of(Execution& execution, const std::string& dig
 }
 
 Registered reserving_title(Execution& execution, const proto::ReservedState& state) {
-  return *read_registered(execution, short_id(state.asset()));
+  return must(read_registered(execution, short_id(state.asset())));
 }
 
 // The unrevoked added title that keeps the data reserved.
@@ -61,7 +61,7 @@ std::set<std::string> with_reserving_applicants(Execution& execution, const std:
   };
   add_applicants(reserving_title(execution, reservation_of(execution, digest)));
   for (const ShortId& id : listed_titles(execution, digest)) {
-    if (operated_title(execution, id)) add_applicants(*read_registered(execution, id));
+    if (operated_title(execution, id)) add_applicants(must(read_registered(execution, id)));
   }
   return parties;
 }
@@ -70,8 +70,8 @@ bool is_closed_to(Execution& execution, const std::string& digest, const Registe
   const auto resource = unrevoked_resource(execution, digest);
   if (application == nullptr) return resource.has_value();
   if (has_reserving_applicant(execution, reservation_of(execution, digest), *application)) return true;
-  const std::int64_t published_s = application->asset()->notice_from_s();
-  return resource && (published_s == 0 || published_s >= resource->asset()->notice_from_s());
+  const std::int64_t published_s = must(application->asset()).notice_from_s();
+  return resource && (published_s == 0 || published_s >= must(resource->asset()).notice_from_s());
 }
 
 }  // namespace
@@ -79,7 +79,7 @@ bool is_closed_to(Execution& execution, const std::string& digest, const Registe
 std::set<std::string> digest_with_groups(Execution& execution, const std::string& digest) {
   std::set<std::string> digests{digest};
   for (const ShortId& id : listed_titles(execution, digest)) {
-    const Registered listed = *read_registered(execution, id);
+    const Registered listed = must(read_registered(execution, id));
     const proto::TitleState title = title_of(execution, listed);
     if (title.data() == digest && listed.status() != proto::ASSET_STATUS_REVOKED)
       digests.insert(title.grouped());

@@ -223,7 +223,9 @@ std::map<std::string, int> end_pledge(Execution& execution, const std::string& i
   execution.change(pledge_key(short_id(id)), kEffectPledge, pledge, pledge);
   const ShortId title = short_id(pledge.subject());
   proto::PledgedState listed = open_pledges(execution, title);
-  listed.mutable_pledges()->erase(std::ranges::find(listed.pledges(), id, &proto::PledgedShare::pledge));
+  const auto share = std::ranges::find(listed.pledges(), id, &proto::PledgedShare::pledge);
+  assume(share != listed.pledges().end(), "an open pledge is listed");
+  listed.mutable_pledges()->erase(share);
   execution.change(pledged_key(title), kEffectPledgesListed, listed, listed);
   return {{pledge.holder(), -1}, {pledge.lender(), -1}};
 }
@@ -366,7 +368,7 @@ void pledge_tasks(Execution& execution, const proto::PledgeState& pledge, TaskLi
     return;
   }
   const Seconds ends_s =
-      title->asset() != nullptr ? title->asset()->valid_to_s() : title->product()->valid_to_s();
+      title->asset() != nullptr ? title->asset()->valid_to_s() : must(title->product()).valid_to_s();
   const Seconds warning_s = Seconds{title_terms(execution).renewal_days()} * kSecondsPerDay;
   Task task{.action = "review_pledge",
             .actors = {pledge.lender()},

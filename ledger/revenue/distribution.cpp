@@ -3,10 +3,10 @@
 #include <fmt/core.h>
 #include <algorithm>
 #include <array>
-#include <cassert>
 
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -41,7 +41,7 @@ class NodeSteps {
       if (failure_) return *std::move(failure_);
       ++step_;
     }
-    assert(left_ == 0 && "check_terms() lets no list end without a split");
+    assume(left_ == 0, "check_terms() lets no list end without a split");
     return {};
   }
 

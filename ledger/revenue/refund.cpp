@@ -1,9 +1,9 @@
 #include "ledger/revenue/refund.h"
 
 #include <fmt/core.h>
-#include <cassert>
 
 #include "ledger/values/apportion.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -39,7 +39,8 @@ class Reversal {
 
     for (std::size_t i = 0; i < parts.size(); ++i) {
       if (parts[i] == 0 || node.lines[i].kind != IncomeKind::kRoyalty) continue;
-      assert(node.lines[i].child > index && node.lines[i].child < nodes_.size());
+      assume(node.lines[i].child > index && node.lines[i].child < nodes_.size(),
+             "a royalty line leads to a later node");
       if (auto walked = walk(node.lines[i].child, parts[i]); !walked) return walked;
     }
     return {};

@@ -1,9 +1,9 @@
 #include "ledger/revenue/revenue_book.h"
 
 #include <algorithm>
-#include <cassert>
 
 #include "ledger/values/calendar.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -82,7 +82,8 @@ void MemoryBook::apply(const BookChanges& changes) {
 }
 
 std::string tier_period_key(TierPeriod period, std::int64_t time_s) {
-  assert(period != TierPeriod::kUnknown && time_s >= kTimeMin && time_s <= kTimeMax);
+  assume(period != TierPeriod::kUnknown && time_s >= kTimeMin && time_s <= kTimeMax,
+         "the caller has checked the period and the time");
   if (period == TierPeriod::kNone) return "all";
   return period == TierPeriod::kYear ? year_key(time_s) : month_key(time_s);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ledger/values/apportion.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -23,6 +24,7 @@ class GreedySteps {
     take(base(step.base), step.rate_ppm);
   }
   void operator()(const TieredStep& step) {
+    assume(!step.tiers.empty(), "check_terms() requires a tier");
     take(base(step.base), std::ranges::max(step.tiers, {}, &Tier::rate_ppm).rate_ppm);
   }
   void operator()(const RoyaltyStep& step) {

@@ -71,7 +71,7 @@ Result<void> check_export_route(Execution& execution, proto::ExportRoute route, 
                fmt::format("this year's exports would cover {} persons with non-sensitive data and {} with "
                            "sensitive data; use the route \"{}\"",
                            totals.persons(), totals.sensitive_persons(),
-                           enum_text(*proto::ExportRoute_descriptor()->FindValueByNumber(required))),
+                           enum_text(must(proto::ExportRoute_descriptor()->FindValueByNumber(required)))),
                "export.route");
 }
 

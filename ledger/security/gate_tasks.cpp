@@ -94,9 +94,9 @@ void contract_gate_tasks(Execution& execution, const proto::ContractState& contr
         return milestone.status() < proto::CONTRACT_STATUS_DELIVERED;
       });
   if (contract.exchange().empty() || !awaits_delivery || !check_not_over(execution, list.id(), {})) return;
-  const auto licence = execution.read<proto::LicenceState>(licence_key(list.id()));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(list.id()));
   const Target sold =
-      Target::at_version(short_id(licence->product()), licence->product_version()).under(list.id());
+      Target::at_version(short_id(licence.product()), licence.product_version()).under(list.id());
   add_gate_tasks(execution, missing_for_delivery(execution, sold), {contract.seller()}, list);
 }
 

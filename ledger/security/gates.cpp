@@ -108,11 +108,11 @@ MissingAttestations missing_for_delivery(Execution& execution, const Target& tar
   GateCheck gates(execution, target);
   gates.check_deidentifications();
   if (gates.needs_assessment()) {
-    const auto licence = execution.read<proto::LicenceState>(licence_key(*target.contract));
-    const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
-    gates.check_bases({licence->terms().purposes().begin(), licence->terms().purposes().end()});
-    if (gates.is_personal() || contract->signed_at_s() > chain_terms(execution).risk_required_since_s())
-      gates.check_export(contract->seller(), contract->buyer());
+    const auto licence = execution.must_read<proto::LicenceState>(licence_key(must(target.contract)));
+    const auto contract = execution.must_read<proto::ContractState>(contract_key(*target.contract));
+    gates.check_bases({licence.terms().purposes().begin(), licence.terms().purposes().end()});
+    if (gates.is_personal() || contract.signed_at_s() > chain_terms(execution).risk_required_since_s())
+      gates.check_export(contract.seller(), contract.buyer());
   }
   return std::move(gates).missing();
 }
@@ -121,11 +121,11 @@ MissingAttestations missing_for_version(Execution& execution, const Target& targ
   GateCheck gates(execution, target);
   if (!gates.is_personal()) return {};
   std::vector<std::string> purposes;
-  const auto title = execution.read<proto::TitleState>(title_key(target.id));
-  for (const proto::LentRight& lent : title->lent()) {
+  const auto title = execution.must_read<proto::TitleState>(title_key(target.id));
+  for (const proto::LentRight& lent : title.lent()) {
     if (lent.to_s() <= execution.time_s()) continue;
-    const auto grant = execution.read<proto::GrantState>(grant_key(short_id(lent.grant())));
-    purposes.insert(purposes.end(), grant->terms().purposes().begin(), grant->terms().purposes().end());
+    const auto grant = execution.must_read<proto::GrantState>(grant_key(short_id(lent.grant())));
+    purposes.insert(purposes.end(), grant.terms().purposes().begin(), grant.terms().purposes().end());
   }
   gates.check_bases(purposes);
   return std::move(gates).missing();

@@ -23,9 +23,10 @@ constexpr std::size_t kShareScenarioBytesMax = 1'000;
 Result<void> check_share_status(const Execution& execution, const proto::ShareState& share,
                                 std::initializer_list<proto::ShareStatus> allowed) {
   if (std::ranges::count(allowed, share.status()) == 0)
-    return error(Code::E_STATE,
-                 fmt::format("this operation is not allowed while the request's status is {}",
-                             enum_text(*proto::ShareStatus_descriptor()->FindValueByNumber(share.status()))));
+    return error(
+        Code::E_STATE,
+        fmt::format("this operation is not allowed while the request's status is {}",
+                    enum_text(must(proto::ShareStatus_descriptor()->FindValueByNumber(share.status())))));
   if (share_over_at(share, execution.time_s()) == 0) return {};
   return error(Code::E_LICENCE_INACTIVE,
                fmt::format("the grant expired at {}; further use requires a new request",

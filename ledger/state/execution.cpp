@@ -134,18 +134,17 @@ void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
   assume(!seen.after, "an entry has at most one effect on a subject");
   const Subject none{};
   const Subject& before = seen.before ? *seen.before : none;
-  std::optional<Subject>& subject = seen.after;
-  subject = Subject{seen.before ? before.kind : kind_of(key), before.history, canonical_text(fields),
-                    entry_.log_index};
-  Effect made{effect_type, before.count(), &effect == &fields ? subject->fields : canonical_text(effect)};
-  if (rules().has(Feature::kBlinding) && has_blind(subject->kind))
+  Subject& subject = seen.after.emplace(Subject{seen.before ? before.kind : kind_of(key), before.history,
+                                                canonical_text(fields), entry_.log_index});
+  Effect made{effect_type, before.count(), &effect == &fields ? subject.fields : canonical_text(effect)};
+  if (rules().has(Feature::kBlinding) && has_blind(subject.kind))
     made.blind = state_.secret().blind(key, made.seq);
   Bytes bytes = encode(made);
-  subject->history.append(history_leaf(entry_.log_index, bytes),
-                          [&](unsigned level, std::uint64_t n, const Digest& head) {
-                            if (level >= kStoredLevel) history_heads_.push_back({key, level, n, head});
-                          });
-  follow_due(rules().due_rows(key, before.fields), rules().due_rows(key, subject->fields, &fields));
+  subject.history.append(history_leaf(entry_.log_index, bytes),
+                         [&](unsigned level, std::uint64_t n, const Digest& head) {
+                           if (level >= kStoredLevel) history_heads_.push_back({key, level, n, head});
+                         });
+  follow_due(rules().due_rows(key, before.fields), rules().due_rows(key, subject.fields, &fields));
   effects_.push_back({key, std::move(bytes), made.seq});
 }
 

@@ -19,14 +19,14 @@ std::optional<proto::BillState> bill_of(Execution& execution, const ShortId& con
 
 Result<void> write_bill(Execution& execution, LiveContract& contract, std::uint32_t n, proto::BillState bill,
                         OpenItems& open_items) {
-  const auto hold = live_hold(execution, contract.id, n);
-  assert(hold && bill.amount_minor() >= 0 && bill.amount_minor() <= hold->amount_minor());
+  const proto::HoldState hold = must(live_hold(execution, contract.id, n));
+  assume(bill.amount_minor() >= 0 && bill.amount_minor() <= hold.amount_minor(), "the hold covers the bill");
   const auto earlier = bill_of(execution, contract.id, n);
   if (earlier && earlier->has_metered() && !bill.has_metered()) *bill.mutable_metered() = earlier->metered();
   bill.set_currency(contract.state.currency());
   execution.change(bill_key(contract.id, n), kEffectBilled, bill, bill);
   if (bill.amount_minor() > 0) {
-    if (!hold->pinned()) pin_hold(execution, contract.id, n, *hold);
+    if (!hold.pinned()) pin_hold(execution, contract.id, n, hold);
     return {};
   }
 
@@ -34,7 +34,7 @@ Result<void> write_bill(Execution& execution, LiveContract& contract, std::uint3
   if (milestone.accepted_at_s() == 0) accept_milestone(contract, milestone, execution.time_s(), false);
   milestone.set_status(proto::CONTRACT_STATUS_CLOSED);
   Postings postings(execution, contract.venue(), proto::MONEY_CAUSE_HOLD_VOIDED, contract.id);
-  end_hold(execution, contract.id, n, *hold, proto::HOLD_STATUS_VOIDED, 0, postings);
+  end_hold(execution, contract.id, n, hold, proto::HOLD_STATUS_VOIDED, 0, postings);
   return postings.write(open_items);
 }
 

@@ -36,7 +36,7 @@ Result<void> check_amendment(Execution& execution, const proto::ContractAmend& b
     return error(Code::E_TERMS, "an amendment cannot switch a contract between free and paid",
                  "amend.total_minor");
   CIRCULA_TRY(check_triggers(body.milestones(), is_metered(contract.state.milestones(0)), "amend"));
-  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
   for (int item = 0; item < std::max(body.milestones_size(), contract.state.milestones_size()); ++item) {
     const std::string at = "amend.milestones[" + std::to_string(item) + "]";
     const bool kept =
@@ -46,7 +46,7 @@ Result<void> check_amendment(Execution& execution, const proto::ContractAmend& b
       return error(Code::E_TERMS, "a milestone cannot be amended once it is funded, delivered or ended", at);
     if (kept || item >= body.milestones_size()) continue;
     const std::int64_t due_s = body.milestones(item).due_s();
-    if (due_s <= std::max(execution.time_s(), licence->terms().from_s()) || due_s >= licence->terms().to_s())
+    if (due_s <= std::max(execution.time_s(), licence.terms().from_s()) || due_s >= licence.terms().to_s())
       return error(Code::E_TERMS, "the due date must be in the future and within the licence period",
                    at + ".due_s");
   }
@@ -69,10 +69,10 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
   const proto::ContractState& contract = live.state;
   if (const auto product = find_certified(execution, contract.product(), "amend.contract"); !product)
     return product.error();
-  const auto licence = execution.read<proto::LicenceState>(licence_key(live.id));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(live.id));
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(contract.product()),
-                              licence->product_version(), "amend.contract"));
-  CIRCULA_TRY(permit_licensed_sale(execution, *licence, "amend.contract"));
+                              licence.product_version(), "amend.contract"));
+  CIRCULA_TRY(permit_licensed_sale(execution, licence, "amend.contract"));
   // Without a tariff, a higher total for the ordered quantity is a higher unit price.
   if (!is_metered(contract.milestones(0)) && operated_product(execution, short_id(contract.product())))
     return error(Code::E_PRICE_GUIDE,
@@ -80,19 +80,19 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
                  "amend.total_minor");
   const LedgerAgreements agreements(execution);
   for (int item = 0; item < contract.agreements_size(); ++item) {
-    const proto::AgreementState* agreement =
-        agreements.state(agreement_name(short_id(contract.agreements(item))));
-    if (version_in_force(*agreement, execution.time_s()) == contract.versions(item)) continue;
+    const proto::AgreementState& agreement =
+        must(agreements.state(agreement_name(short_id(contract.agreements(item)))));
+    if (version_in_force(agreement, execution.time_s()) == contract.versions(item)) continue;
     return error(
         Code::E_TERMS,
         "the total cannot increase because a revenue agreement has changed; place a new purchase order",
         "amend.total_minor");
   }
   const ShortId product = short_id(contract.product());
-  CIRCULA_TRY(check_royalties_at(execution, product, licence->product_version(), execution.time_s(),
+  CIRCULA_TRY(check_royalties_at(execution, product, licence.product_version(), execution.time_s(),
                                  "amend.contract"));
   if (!execution.rules().has(Feature::kStrictExclusivity)) return {};
-  return check_nothing_exclusive(execution, product, contract.buyer(), licence->terms(), "amend.contract");
+  return check_nothing_exclusive(execution, product, contract.buyer(), licence.terms(), "amend.contract");
 }
 
 bool both_signed(const Execution& execution, const proto::ContractState& state) {
@@ -105,9 +105,9 @@ bool all_three_signed(Execution& execution, const proto::ContractState& state) {
 
 std::vector<StandingOrder> recalls_of(Execution& execution, const LiveContract& contract) {
   if (!execution.rules().has(Feature::kRecalls)) return {};
-  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
-  auto orders = standing_orders(execution,
-                                Target::at_version(short_id(licence->product()), licence->product_version()));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+  auto orders =
+      standing_orders(execution, Target::at_version(short_id(licence.product()), licence.product_version()));
   std::erase_if(orders, [&](const StandingOrder& order) { return !execution.exists(recall_key(order.id)); });
   return orders;
 }
@@ -204,9 +204,9 @@ bool is_overdue_for(const proto::MilestoneState& milestone, const proto::Contrac
 
 std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract) {
   if (!execution.rules().has(Feature::kCureAfterFreeze)) return 0;
-  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
   const std::int64_t lifted_s =
-      last_lifting(execution, Target::at_version(short_id(licence->product()), licence->product_version()));
+      last_lifting(execution, Target::at_version(short_id(licence.product()), licence.product_version()));
   return lifted_s > contract.state.signed_at_s() ? lifted_s + contract.state.cure_days() * kSecondsPerDay : 0;
 }
 

@@ -121,16 +121,15 @@ Result<void> pin_cascade(Execution& execution, const proto::OrderState& order, p
   state.set_agreement(std::string(agreement_of(terms->id).text()));
   state.set_agreement_version(static_cast<std::uint32_t>(terms->version));
   for (const std::string& name : cascade->names) {
-    const RevenueAgreement* version =
-        agreements.in_force(product_name(short_id(agreements.state(name)->product())), execution.time_s());
-    assert(version != nullptr && "the cascade is resolved");
+    const RevenueAgreement& version = must(agreements.in_force(
+        product_name(short_id(must(agreements.state(name)).product())), execution.time_s()));
     // As the listing asked: of the product's own sale, and of royalties below it.
-    for (const std::string& payee : payees_of(with_list(*version, name != terms->id))) {
+    for (const std::string& payee : payees_of(with_list(version, name != terms->id))) {
       CIRCULA_TRY(
           require_trading_account(execution, payee, {order.exchange(), order.currency()}, "sign.order"));
     }
     state.add_agreements(std::string(agreement_of(name).text()));
-    state.add_versions(static_cast<std::uint32_t>(version->version));
+    state.add_versions(static_cast<std::uint32_t>(version.version));
   }
   return {};
 }

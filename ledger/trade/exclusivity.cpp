@@ -47,9 +47,7 @@ bool overlap(Execution& execution, const proto::LicenceTerms& one, const proto::
 }
 
 proto::GrantState stored_grant(Execution& execution, const std::string& id) {
-  auto state = execution.read<proto::GrantState>(grant_key(short_id(id)));
-  assert(state && "licences are never removed");
-  return *std::move(state);
+  return execution.must_read<proto::GrantState>(grant_key(short_id(id)));
 }
 
 // Includes licences that have yet to start.
@@ -178,11 +176,10 @@ Result<void> check_beside(Execution& execution, const proto::TitleState& title, 
   for (const proto::LentRight& lent : title.lent()) {
     if (above.contains(lent.licensee()) || lent.licensee() == licensee || lent.to_s() <= execution.time_s())
       continue;
-    const auto other = execution.read<proto::GrantState>(grant_key(short_id(lent.grant())));
-    assert(other && "what is lent stands on its own subject");
+    const auto other = execution.must_read<proto::GrantState>(grant_key(short_id(lent.grant())));
     const bool is_exclusive = terms.exclusivity() != proto::EXCLUSIVITY_NONE ||
-                              other->terms().exclusivity() != proto::EXCLUSIVITY_NONE;
-    if (!is_exclusive || !overlap(execution, terms, other->terms())) continue;
+                              other.terms().exclusivity() != proto::EXCLUSIVITY_NONE;
+    if (!is_exclusive || !overlap(execution, terms, other.terms())) continue;
     return error(
         Code::E_EXCLUSIVE,
         fmt::format(

@@ -175,7 +175,7 @@ std::string lender_of(Execution& execution, const Lending& lending) {
     if (execution.has_signed(holder.oid(), kExecutive) && (most == nullptr || holder.ppm() > most->ppm()))
       most = &holder;
   }
-  assert(most != nullptr && "a majority has signed");
+  assume(most != nullptr, "a majority has signed");
   return most->oid();
 }
 
@@ -223,8 +223,8 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
 
 Result<void> grant_directly(Execution& execution, const proto::LicenceGrant& body) {
   CIRCULA_TRY(grant(execution, body));
-  const auto granted = execution.read<proto::GrantState>(grant_key(execution.new_id()));
-  return execution.permit(Action::kLendDirect, Target::title(short_id(granted->subject())), "grant.subject");
+  const auto granted = execution.must_read<proto::GrantState>(grant_key(execution.new_id()));
+  return execution.permit(Action::kLendDirect, Target::title(short_id(granted.subject())), "grant.subject");
 }
 
 // --- Ending
@@ -294,12 +294,11 @@ void revoke_standalone_licence(Execution& execution, const Registered& subject, 
   proto::TitleState title = title_of(execution, subject);
   for (const std::string& id : take_back(execution, title, licence)) {
     const SubjectKey key = grant_key(short_id(id));
-    auto ended = execution.read<proto::GrantState>(key);
-    assert(ended && "what is lent stands on its own subject");
-    ended->set_ended_at_s(execution.time_s());
-    ended->set_ended_by(execution.author_oid());
-    ended->set_ended_because(reason);
-    execution.change(key, kEffectGrant, *ended, *ended);
+    auto ended = execution.must_read<proto::GrantState>(key);
+    ended.set_ended_at_s(execution.time_s());
+    ended.set_ended_by(execution.author_oid());
+    ended.set_ended_because(reason);
+    execution.change(key, kEffectGrant, ended, ended);
   }
   write_title(execution, subject.id(), kEffectTitleLent, title);
 }

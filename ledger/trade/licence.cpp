@@ -68,9 +68,7 @@ Error inactive(const proto::LicenceState& state, const std::string& field) {
 }
 
 proto::LicenceState licence_of(Execution& execution, const ShortId& licence) {
-  auto state = execution.read<proto::LicenceState>(licence_key(licence));
-  assert(state && "each contract of the exchange has its licence");
-  return *state;
+  return execution.must_read<proto::LicenceState>(licence_key(licence));
 }
 
 // Due work.

@@ -37,11 +37,10 @@ proto::PurchasesState other_purchases(Execution& execution, const proto::Licence
 // Delivery alone is not enough: the buyer could register its product, then reject the delivery. Refunds are ignored,
 // because they need no signature from the buyer.
 bool has_paid_milestone(Execution& execution, const std::string& id) {
-  const auto contract = live_contract(execution, id, {});
-  assert(contract && "a licence belongs to an exchange contract");
-  return std::ranges::any_of(contract->state.milestones(), [&](const proto::MilestoneState& milestone) {
+  const auto contract = must(live_contract(execution, id, {}));
+  return std::ranges::any_of(contract.state.milestones(), [&](const proto::MilestoneState& milestone) {
     return milestone.status() == proto::CONTRACT_STATUS_SETTLED ||
-           (contract->is_free() && milestone.status() == proto::CONTRACT_STATUS_CLOSED);
+           (contract.is_free() && milestone.status() == proto::CONTRACT_STATUS_CLOSED);
   });
 }
 
@@ -111,7 +110,7 @@ const Family kPurchasedLicenceFamily = {"purchases", kPurchaseRecords, kPurchase
                                         {},          kPurchaseGuards};
 
 void end_purchased_licence(Execution& execution, const ShortId& contract) {
-  const auto licence = *execution.read<proto::LicenceState>(licence_key(contract));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract));
   terminate_licence(execution, contract);
   if (!has_act(licence.terms(), proto::LICENCE_ACT_DERIVE)) return;
   proto::PurchaseEnded effect;

@@ -83,9 +83,8 @@ proto::EventState event_state(const proto::EventSettled& effect) {
 void pin_versions(LedgerAgreements& agreements, const proto::ContractState& contract) {
   for (int item = 0; item < contract.versions_size(); ++item) {
     const std::string name = agreement_name(ShortId::from(crypto::as_bytes(contract.agreements(item))));
-    const proto::AgreementState* state = agreements.state(name);
-    assert(state != nullptr && "agreements are never removed");
-    agreements.pin_for_ever(product_name(ShortId::from(crypto::as_bytes(state->product()))),
+    const proto::AgreementState& state = must(agreements.state(name));
+    agreements.pin_for_ever(product_name(ShortId::from(crypto::as_bytes(state.product()))),
                             contract.versions(item));
   }
   if (contract.versions().empty() && !contract.follows_versions())

@@ -123,8 +123,7 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
                                "milestone"));
   if (auto good = check_state(execution, body, contract->state, milestone); !good) return good;
   CIRCULA_TRY(permit_settlement(execution, *contract, "contract"));
-  const auto hold = live_hold(execution, contract->id, body.milestone());
-  assert(hold && "what was delivered keeps its money until it is settled");
+  const auto hold = must(live_hold(execution, contract->id, body.milestone()));
 
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_SETTLE, execution.new_id());
   const SubjectKey held = hold_key(contract->id, body.milestone());
@@ -133,7 +132,7 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
                                return credit_payees(postings, sums_by_payee(distribution), held);
                              });
   if (!shared) return shared;
-  end_hold(execution, contract->id, body.milestone(), *hold, proto::HOLD_STATUS_POSTED, body.amount_minor(),
+  end_hold(execution, contract->id, body.milestone(), hold, proto::HOLD_STATUS_POSTED, body.amount_minor(),
            postings);
   const auto code = trade_code(execution, contract->state.exchange(), "contract");
   if (!code) return code.error();

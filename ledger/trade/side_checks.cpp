@@ -32,7 +32,7 @@ Result<void> check_seller_could_perform(Execution& execution, const LiveContract
                                         const std::string& field) {
   if (!execution.rules().has(Feature::kSuspendedSellers)) return {};
   const std::string& seller = contract.state.seller();
-  if (execution.read<proto::OrgState>(org_key(seller))->status() == proto::ORG_STATUS_SUSPENDED)
+  if (execution.must_read<proto::OrgState>(org_key(seller)).status() == proto::ORG_STATUS_SUSPENDED)
     return error(
         Code::E_ORG_SUSPENDED,
         "the seller is suspended, so the buyer cannot end a started milestone alone; open a dispute instead",
@@ -92,9 +92,9 @@ bool is_by_sellers_regulator(Execution& execution, const proto::ContractState& c
       author == contract.buyer())
     return false;
   const auto regulator = execution.read<proto::OrgState>(org_key(author));
-  const auto seller = execution.read<proto::OrgState>(org_key(contract.seller()));
+  const auto seller = execution.must_read<proto::OrgState>(org_key(contract.seller()));
   return regulator &&
-         supervises(execution.codes(), *regulator, seller->profile().region(), seller->profile().industry());
+         supervises(execution.codes(), *regulator, seller.profile().region(), seller.profile().industry());
 }
 
 }  // namespace circula::ledger

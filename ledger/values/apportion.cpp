@@ -1,13 +1,14 @@
 #include "ledger/values/apportion.h"
 
 #include <algorithm>
-#include <cassert>
 #include <numeric>
+
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 
 std::int64_t round_nearest(Wide numerator, Wide denominator) {
-  assert(numerator >= 0 && denominator > 0);
+  assume(numerator >= 0 && denominator > 0, "a rounded fraction is defined and not negative");
   return static_cast<std::int64_t>((2 * numerator + denominator) / (2 * denominator));
 }
 
@@ -17,7 +18,7 @@ std::int64_t part_of(std::int64_t amount, std::int64_t rate_ppm) {
 
 std::vector<std::int64_t> apportion(std::int64_t amount, std::span<const std::int64_t> weights) {
   const Wide whole = std::accumulate(weights.begin(), weights.end(), Wide{0});
-  assert(amount >= 0 && whole > 0);
+  assume(amount >= 0 && whole > 0, "the amount is not negative, and a weight is positive");
 
   std::vector<std::int64_t> parts(weights.size());
   std::vector<std::int64_t> remainders(weights.size());
@@ -33,13 +34,14 @@ std::vector<std::int64_t> apportion(std::int64_t amount, std::span<const std::in
   std::iota(by_remainder.begin(), by_remainder.end(), std::size_t{0});
   std::stable_sort(by_remainder.begin(), by_remainder.end(),
                    [&](std::size_t a, std::size_t b) { return remainders[a] > remainders[b]; });
-  for (std::size_t i = 0; left > 0; ++i, --left) ++parts[by_remainder[i]];
+  for (std::size_t i = 0; left > 0; ++i, --left) ++parts[by_remainder.at(i)];
   return parts;
 }
 
 std::vector<std::int64_t> apportion_with_carry(std::int64_t amount, std::span<const std::int64_t> weights,
                                                std::span<std::int64_t> carry_ppm) {
-  assert(amount >= 0 && weights.size() == carry_ppm.size() && !weights.empty());
+  assume(amount >= 0 && weights.size() == carry_ppm.size() && !weights.empty(),
+         "the amount is not negative, and each weight has a carry");
 
   const std::size_t count = weights.size();
   std::vector<std::int64_t> parts(count);
@@ -62,7 +64,7 @@ std::vector<std::int64_t> apportion_with_carry(std::int64_t amount, std::span<co
     for (std::size_t i = 0; i < count; ++i) {
       if (parts[i] > 0 && (least_owed == count || carry_ppm[i] < carry_ppm[least_owed])) least_owed = i;
     }
-    --parts[least_owed];
+    --parts.at(least_owed);
     carry_ppm[least_owed] += kWholePpm;
   }
   return parts;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "ledger/values/organisation_code.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -76,10 +77,9 @@ Result<std::string> format_certificate_number(const CertificateNumber& number) {
   }
   const std::string year = padded(number.year, kYearDigits);
   const std::string serial = padded(number.serial, kSerialDigits);
-  const std::optional<char> check =
-      gb32100_check_character(number.registrar_code + year + serial + number.mark);
+  const auto check = must(gb32100_check_character(number.registrar_code + year + serial + number.mark));
   const std::string mark = number.mark.empty() ? "" : number.mark + "-";
-  return number.registrar_code + "-" + year + "-" + serial + "-" + mark + *check;
+  return number.registrar_code + "-" + year + "-" + serial + "-" + mark + check;
 }
 
 Result<CertificateNumber> parse_certificate_number(std::string_view text) {

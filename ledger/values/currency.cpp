@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "ledger/values/feature.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -81,7 +82,7 @@ Result<void> check_currency(std::uint32_t rules, std::string_view currency, std:
 
 Result<void> check_current_currency(std::uint32_t rules, std::string_view currency, std::string_view field) {
   if (auto known = check_currency(rules, currency, field); !known) return known;
-  const auto withdrawn = find_currency(currency)->withdrawn;
+  const auto withdrawn = must(find_currency(currency)).withdrawn;
   if (!withdrawn || !has_feature(rules, *withdrawn)) return {};
   return error(
       Code::E_CURRENCY,

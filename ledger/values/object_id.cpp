@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "crypto/encoding.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -37,7 +38,9 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
 std::span<const ObjectKindRow> object_kinds() { return kObjectKinds; }
 
 std::string_view prefix(ObjectKind kind) {
-  return std::ranges::find(kObjectKinds, kind, &ObjectKindRow::kind)->prefix;
+  const auto* row = std::ranges::find(kObjectKinds, kind, &ObjectKindRow::kind);
+  assume(row != std::end(kObjectKinds), "every object kind has a row");
+  return row->prefix;
 }
 
 std::optional<ObjectKind> kind_of_prefix(std::string_view text) {

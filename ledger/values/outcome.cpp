@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cassert>
+
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 namespace {
@@ -70,7 +71,7 @@ std::span<const OutcomeRow> outcome_table() { return kTable; }
 const OutcomeRow& outcome_row(Code code) {
   const auto row = std::lower_bound(kTable.begin(), kTable.end(), code,
                                     [](const OutcomeRow& left, Code right) { return left.code < right; });
-  assert(row != kTable.end() && row->code == code);
+  assume(row != kTable.end() && row->code == code, "every outcome code has a row");
   return *row;
 }
 

@@ -1,6 +1,7 @@
 #include "ledger/values/rule_fault.h"
 
 #include <fmt/format.h>
+#include <google/protobuf/stubs/common.h>
 
 #include <atomic>
 #include <variant>
@@ -16,10 +17,11 @@ bool is_one_of(const std::exception& thrown) {
 }
 
 // A list of known kinds, so that std::bad_alloc, std::system_error and anything new stay fatal.
+// Protobuf throws FatalException for an index beyond a repeated field.
 bool is_deterministic(const std::exception& thrown) {
   return is_one_of<std::logic_error, std::bad_optional_access, std::bad_variant_access,
                    std::bad_function_call, std::overflow_error, std::underflow_error, std::range_error,
-                   fmt::format_error>(thrown);
+                   fmt::format_error, google::protobuf::FatalException>(thrown);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "crypto/utf8.h"
 #include "ledger/values/pi_scan.h"
+#include "ledger/values/rule_fault.h"
 #include "ledger/values/visible_text.h"
 
 namespace circula::ledger {
@@ -82,15 +83,15 @@ Result<void> check_name(std::string_view text, std::size_t bytes_max, std::strin
                  std::string(field));
   char32_t before = 0;
   for (std::size_t offset = 0; offset < text.size();) {
-    const std::optional<crypto::CodePoint> point = crypto::decode_code_point(text, offset);
-    const char32_t value = point->value;
+    const auto point = must(crypto::decode_code_point(text, offset));
+    const char32_t value = point.value;
     if (is_unseen(value, before))
       return error(Code::E_FORMAT,
                    fmt::format("the name contains the invisible character {} at byte {}",
                                code_point_name(value), offset),
                    std::string(field));
     before = value;
-    offset += point->length;
+    offset += point.length;
   }
   return {};
 }

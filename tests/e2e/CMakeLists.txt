@@ -36,6 +36,7 @@ circula_story(quick_start ci python3 quick_start.py 600)
 circula_story(setup ci bash setup.sh 300)
 circula_story(test_report ci python3 test_report.py 120)
 circula_story(parts ci python3 parts.py 120)
+circula_story(abort_sites ci python3 abort_sites.py 120)
 
 circula_story(upgrade_older processes python3 upgrade.py 900 older)
 circula_story(genesis_switches processes python3 genesis_switches.py 120)
