@@ -5,13 +5,12 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <cstdlib>
-#include <memory>
 
 #include "crypto/utf8.h"
 #include "ledger/values/pi_scan.h"
 #include "ledger/values/text.h"
 #include "ledger/values/visible_text.h"
+#include "node/runtime/unicode_form.h"
 
 namespace circula::node::imports {
 namespace {
@@ -37,6 +36,29 @@ const boost::json::value* principal_member(const boost::json::object& object, st
   return nullptr;
 }
 
+bool is_white_space(char32_t point) {
+  const auto category = utf8proc_category(static_cast<utf8proc_int32_t>(point));
+  return (point >= '\t' && point <= '\r') ||
+         (category >= UTF8PROC_CATEGORY_ZS && category <= UTF8PROC_CATEGORY_ZP);
+}
+
+std::string visible_text(std::string_view text) {
+  std::string clean;
+  char32_t before = 0;
+  for (std::size_t at = 0; at < text.size();) {
+    const crypto::CodePoint point = crypto::decode_code_point(text, at).value();
+    if (is_white_space(point.value)) {
+      before = ' ';
+    } else if (!ledger::is_forbidden_in_text(point.value) && !ledger::is_unseen(point.value, before)) {
+      if (before == ' ' && !clean.empty()) clean += ' ';
+      clean += text.substr(at, point.length);
+      before = point.value;
+    }
+    at += point.length;
+  }
+  return clean;
+}
+
 // The recursion is bounded by the JSON parser's depth limit.
 void collect_texts(const boost::json::value& cell, std::string_view language, CellTexts& out) {
   if (const auto* items = cell.if_array()) {
@@ -52,17 +74,11 @@ void collect_texts(const boost::json::value& cell, std::string_view language, Ce
     if (const auto* value = principal_member(*object, language)) return collect_texts(*value, language, out);
     if (!object->empty()) out.is_understood = false;
   } else if (const auto* text = cell.if_string()) {
-    if (!clean_text(*text).empty()) out.texts.emplace_back(*text);
+    if (!visible_text(*text).empty()) out.texts.emplace_back(*text);
   } else if (!cell.is_null()) {
     out.texts.push_back(cell.is_double() ? fmt::format("{}", cell.get_double())
                                          : boost::json::serialize(cell));
   }
-}
-
-bool is_white_space(char32_t point) {
-  const auto category = utf8proc_category(static_cast<utf8proc_int32_t>(point));
-  return (point >= '\t' && point <= '\r') ||
-         (category >= UTF8PROC_CATEGORY_ZS && category <= UTF8PROC_CATEGORY_ZP);
 }
 
 // The scanner reports only where a finding starts.
@@ -86,25 +102,7 @@ CellTexts cell_texts(const boost::json::value& cell, std::string_view language) 
   return out;
 }
 
-std::string clean_text(std::string_view text) {
-  std::string clean;
-  char32_t before = 0;
-  for (std::size_t at = 0; at < text.size();) {
-    const crypto::CodePoint point = crypto::decode_code_point(text, at).value();
-    if (is_white_space(point.value)) {
-      before = ' ';
-    } else if (!ledger::is_forbidden_in_text(point.value) && !ledger::is_unseen(point.value, before)) {
-      if (before == ' ' && !clean.empty()) clean += ' ';
-      clean += text.substr(at, point.length);
-      before = point.value;
-    }
-    at += point.length;
-  }
-  const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> composed(
-      utf8proc_NFC(reinterpret_cast<const utf8proc_uint8_t*>(clean.c_str())), &std::free);
-  if (!composed) throw std::bad_alloc();
-  return reinterpret_cast<const char*>(composed.get());
-}
+std::string clean_text(std::string_view text) { return normalised(visible_text(text), UnicodeForm::kNfc); }
 
 std::vector<std::string> split_items(std::string_view text, std::u32string_view separators) {
   std::vector<std::string> items(1);

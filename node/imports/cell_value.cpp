@@ -24,6 +24,9 @@ namespace {
 
 using Value = boost::json::value;
 
+// More than the 32,767 characters of a spreadsheet's cell, and than any column can hold.
+constexpr std::size_t kCellBytesMax = 128 << 10;
+
 struct CellCheck {
   const PlanRequest& request;
   std::uint32_t rules;
@@ -108,7 +111,8 @@ Value read_number(const CellCheck& cell, const std::string& text) {
   // Removes separators of thousands, from the right.
   for (std::size_t end = digits.size(); end > 4 && (digits[end - 4] == ',' || digits[end - 4] == '\'');
        end -= 4)
-    digits.erase(end - 4, 1);
+    digits[end - 4] = ' ';
+  std::erase(digits, ' ');
   const bool is_ambiguous = digits.ends_with(".000");
   const auto number = scaled_decimal(digits, 0);
   return number && !is_ambiguous ? Value(*number) : cell.refuse("number", text);
@@ -256,11 +260,16 @@ Value cell_value(const PlanRequest& request, std::uint32_t rules, const Column& 
   if (!given.is_understood) return check.refuse("structure", boost::json::serialize(cell));
   if (given.texts.empty()) return nullptr;
   const CellType& type = cell_type(column);
-  if (!type.separators.empty()) return read_list(check, type, std::move(given));
+  const bool is_list = !type.separators.empty();
   // A dataset can have several themes and links, of which the ledger stores one.
-  if (type.read == &read_code || type.read == &read_link) given.texts.resize(1);
+  if (!is_list && (type.read == &read_code || type.read == &read_link)) given.texts.resize(1);
   given.texts.erase(std::unique(given.texts.begin(), given.texts.end()), given.texts.end());
-  return type.read(check, clean_text(fmt::format("{}", fmt::join(given.texts, "; "))));
+  const std::string text = fmt::format("{}", fmt::join(given.texts, "; "));
+  // Prose can still be shortened to its column's limit.
+  if (text.size() > kCellBytesMax && column.type != "text")
+    return check.refuse("too_long", text, std::to_string(kCellBytesMax));
+  if (is_list) return read_list(check, type, std::move(given));
+  return type.read(check, clean_text(shortened(text, kCellBytesMax)));
 }
 
 std::optional<std::int64_t> scaled_decimal(std::string_view text, unsigned decimals) {

@@ -32,6 +32,8 @@ struct PlanRequest {
   std::string language;  // preferred in multilingual values
   bool shortens = false;
   bool redacts = false;
+  // By titled key. Finding one can take 1,000 reads, and every row can have the same title.
+  mutable std::map<std::string, std::string> registration_nonces = {};
 };
 
 // The records of one day have the same times, so that concurrent imports produce the same record ids.

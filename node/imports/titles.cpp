@@ -74,7 +74,9 @@ void plan_registration(Row& row, const std::string& owner, RecordVersion record,
                        const google::protobuf::Message& body) {
   certificate_end(row);
   if (!row.plan.problems.empty()) return;
-  row.send("register", owner, record, body).nonce = registration_nonce(row, owner, row.plan.keys.front());
+  std::string& nonce = row.request.registration_nonces[row.plan.keys.front()];
+  if (nonce.empty()) nonce = registration_nonce(row, owner, row.plan.keys.front());
+  row.send("register", owner, record, body).nonce = nonce;
 }
 
 void plan_certification(Row& row, const ledger::ObjectId& id, const std::string& owner,

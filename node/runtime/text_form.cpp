@@ -2,24 +2,11 @@
 
 #include <utf8proc.h>
 
-#include <cstdlib>
-#include <memory>
-
 #include "crypto/utf8.h"
+#include "node/runtime/unicode_form.h"
 
 namespace circula::node {
 namespace {
-
-// Text in Unicode's compatible characters: one width, one way to write a letter. Requires UTF-8.
-std::string compatible(std::string_view text, int how) {
-  utf8proc_uint8_t* mapped = nullptr;
-  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                                 static_cast<utf8proc_ssize_t>(text.size()), &mapped,
-                                 static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPAT | how));
-  const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> owned(mapped, &std::free);
-  return size < 0 ? std::string{}
-                  : std::string(reinterpret_cast<char*>(mapped), static_cast<std::size_t>(size));
-}
 
 void append_code_point(std::string& text, utf8proc_int32_t code_point) {
   utf8proc_uint8_t bytes[4];
@@ -59,7 +46,7 @@ std::string one_form(std::string_view text) {
   if (auto form = form_of_plain_text(text)) return std::move(*form);
   constexpr utf8proc_int32_t kMinus = 0x2212;
   // Taken apart, since some letters with accents have no upper case of their own.
-  const std::string folded = compatible(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);
+  const std::string folded = normalised(text, UnicodeForm::kNfkdCaseFolded);
   std::string form;
   for (std::size_t offset = 0; offset < folded.size();) {
     const auto point = crypto::decode_code_point(folded, offset);
@@ -68,7 +55,7 @@ std::string one_form(std::string_view text) {
     const bool is_hyphen = value == kMinus || utf8proc_category(value) == UTF8PROC_CATEGORY_PD;
     append_code_point(form, is_hyphen ? '-' : utf8proc_toupper(value));
   }
-  return without_blanks(compatible(form, UTF8PROC_COMPOSE));
+  return without_blanks(normalised(form, UnicodeForm::kNfkc));
 }
 
 std::string without_blanks(std::string_view text) {

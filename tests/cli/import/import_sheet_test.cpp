@@ -62,6 +62,19 @@ TEST(ImportSheet, formats_agree) {
     EXPECT_EQ(column_of("catalogue", "name", file), R"("道路")") << file;
 }
 
+TEST(ImportSheet, oversized_cells_are_bounded_before_they_are_read) {
+  const auto value_of = [](const std::string& column, const std::string& cell) {
+    return column_of("products", column, boost::json::serialize(boost::json::object{{column, cell}}));
+  };
+  const std::string spaces(128 << 10, ' ');
+  EXPECT_EQ(value_of("purposes", "research" + spaces.substr(8)), R"(["research"])");
+  EXPECT_EQ(value_of("purposes", "research" + spaces), "too_long");
+  EXPECT_EQ(value_of("title", "Roads" + spaces + "unread"), R"("Roads…")");
+  std::string marks = "a";
+  while (marks.size() < 1'000'000) marks += "\u0301\u0316";
+  EXPECT_EQ(value_of("title", marks), "too_long");
+}
+
 TEST(ImportSheet, unreadable_files_name_the_cause) {
   const std::map<std::string, std::string> causes{{"", "empty"},
                                                   {"%PDF-1.7", "unsupported"},
