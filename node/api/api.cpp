@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/access.h"
 #include "node/api/browse_view.h"
@@ -133,19 +134,21 @@ Handler queued(const ContextPtr& context, ReadQueue queue, Answering answer, Rea
 }
 
 void answer_followed(Context& context, AnsweringFromRows answer, const Request& request,
-                     const Respond& respond) {
-  context.followed.ask([&context, answer = std::move(answer), request,
-                        respond](const ledger::Result<const ledger::WriteBehind*>& rows) {
-    Answer given = rows ? answer(request, **rows) : rows.error();
-    if (context.followed.has_failed()) given = rebuilding_error();
-    respond(given ? std::move(*given) : Response::problem(given.error(), request.trace));
-  });
+                     const Respond& respond, ReadQueue queue) {
+  const Handler read =
+      responding_with([&context, answer = std::move(answer)](const Request& asked) -> Answer {
+        CIRCULA_TRY(auto rows, context.followed.read());
+        Answer given = answer(asked, rows);
+        if (rows.has_failed()) return rebuilding_error();
+        return given;
+      });
+  context.read_queues.post(queue, request, respond, [read, request, respond] { read(request, respond); });
 }
 
-Handler when_followed(const ContextPtr& context, AnsweringFromRows answer) {
-  const auto handler = [&context = *context, answer = std::move(answer)](const Request& request,
-                                                                         const Respond& respond) {
-    answer_followed(context, answer, request, respond);
+Handler when_followed(const ContextPtr& context, AnsweringFromRows answer, ReadQueue queue) {
+  const auto handler = [&context = *context, answer = std::move(answer), queue](const Request& request,
+                                                                                const Respond& respond) {
+    answer_followed(context, answer, request, respond, queue);
   };
   return later(context, handler, Reads::kFinal);
 }

@@ -2,7 +2,6 @@
 // (docs/reference/api.md, "Reports").
 #include <fmt/core.h>
 #include <boost/json/value_from.hpp>
-#include <future>
 
 #include "crypto/try.h"
 #include "ledger/trade/contract.pb.h"
@@ -25,12 +24,12 @@ using HoldingKeys = std::vector<SubjectKey>;
 constexpr std::size_t kHoldingKeysMax = 100'000;
 
 // The holder's licences, its rights, and the rights that it has disposed of since `first_entry`.
-Result<HoldingKeys> holding_keys(const Result<const ledger::WriteBehind*>& rows, const std::string& holder,
+Result<HoldingKeys> holding_keys(views::Follower& followed, const std::string& holder,
                                  std::uint64_t first_entry) {
-  if (!rows) return rows.error();
-  CIRCULA_TRY(auto keys, views::disposals_since(**rows, holder, first_entry, kHoldingKeysMax + 1));
+  CIRCULA_TRY(const auto rows, followed.read());
+  CIRCULA_TRY(auto keys, views::disposals_since(rows, holder, first_entry, kHoldingKeysMax + 1));
   for (const SubjectKind kind : {SubjectKind::kRight, SubjectKind::kLicence}) {
-    CIRCULA_TRY(auto places, views::related_places(**rows, {holder, kind, false}, {}, kHoldingKeysMax + 1));
+    CIRCULA_TRY(auto places, views::related_places(rows, {holder, kind, false}, {}, kHoldingKeysMax + 1));
     for (views::RelatedPlace& place : places) keys.push_back(std::move(place.key));
   }
   if (keys.size() <= kHoldingKeysMax) return keys;
@@ -68,11 +67,7 @@ Answer list_asset_candidates(Context& context, const Request& request) {
     return Caller::not_party();
   CIRCULA_TRY(const auto before_ms, time_parameter(request, "before"));
   CIRCULA_TRY(const auto first_entry, point_parameter(backend, request, "before", PointSense::kBound, 0));
-  // Only the keys are read on the views' thread.
-  const auto found = std::make_shared<std::promise<Result<HoldingKeys>>>();
-  auto pending = found->get_future();
-  context.followed.ask([=](const auto& rows) { found->set_value(holding_keys(rows, holder, first_entry)); });
-  CIRCULA_TRY(const auto keys, pending.get());
+  CIRCULA_TRY(const auto keys, holding_keys(context.followed, holder, first_entry));
   CIRCULA_TRY(const auto candidates, asset_candidates(backend, caller, holder, keys,
                                                       std::min(before_ms, backend.status().ledger_time_ms)));
   return json_answer({{"holder", holder}, {"candidates", boost::json::value_from(candidates)}});

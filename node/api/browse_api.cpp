@@ -131,7 +131,7 @@ Result<boost::json::object> browsed_entry(const Backend& backend, const views::B
   return row;
 }
 
-Answer get_browsed(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+Answer get_browsed(const Backend& backend, const Request& request, views::HeldViews& rows) {
   CIRCULA_TRY(auto query, parse_browse_query(request));
   query.now = static_cast<ledger::Seconds>(backend.status().ledger_time_ms / 1000);
   query.folded_name = [&backend](const std::string& oid) {
@@ -139,6 +139,7 @@ Answer get_browsed(const Backend& backend, const Request& request, const ledger:
     return name ? folded_text(*name) : std::string();
   };
   CIRCULA_TRY(auto result, views::browse(rows, query));
+  rows.release();
   const bool is_listing = query.kind == "listing";
   boost::json::array listings, entries, facets;
   for (const views::BrowseHit& hit : result.hits) {

@@ -1,6 +1,6 @@
 // Keeps the cards that GET /v1/browse searches (node/views/browse_rows.h).
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include "node/api/listing_search.h"

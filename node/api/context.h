@@ -54,12 +54,13 @@ using Answering = std::function<Answer(const Request&)>;
 [[nodiscard]] Handler queued(const ContextPtr& context, ReadQueue queue, Handler handler,
                              Reads reads = Reads::kExecuted);
 
-// Answers from the rows of the node's views, when they have all that is final. That runs on their thread.
-using AnsweringFromRows = std::function<Answer(const Request&, const ledger::WriteBehind& rows)>;
+// Answers on a read queue from the rows of the node's views, when they have all that is final.
+using AnsweringFromRows = std::function<Answer(const Request&, views::HeldViews& rows)>;
 void answer_followed(Context& context, AnsweringFromRows answer, const Request& request,
-                     const Respond& respond);
+                     const Respond& respond, ReadQueue queue = ReadQueue::kViews);
 // A handler that does.
-[[nodiscard]] Handler when_followed(const ContextPtr& context, AnsweringFromRows answer);
+[[nodiscard]] Handler when_followed(const ContextPtr& context, AnsweringFromRows answer,
+                                    ReadQueue queue = ReadQueue::kViews);
 
 // What GET /v1/related answers from. REQUIRES: the backend outlives it.
 [[nodiscard]] std::unique_ptr<views::View> related_view(const Backend& backend);

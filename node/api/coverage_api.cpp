@@ -62,7 +62,7 @@ Answer get_coverage(const Backend& backend, const Request& request, const ledger
   return json_answer(answer);
 }
 
-Answer list_coverage_items(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+Answer list_coverage_items(const Backend& backend, const Request& request, views::HeldViews& rows) {
   CIRCULA_TRY(const auto limit, limit_parameter(request));
   CIRCULA_TRY(const auto cursor, coverage_cursor(request));
   const std::string figure = request.query_value("figure").value_or("");
@@ -76,6 +76,7 @@ Answer list_coverage_items(const Backend& backend, const Request& request, const
     return error(Code::E_REQUEST, "specify the code of a standard or a province", "of");
   const auto now = static_cast<ledger::Seconds>(backend.status().ledger_time_ms / 1000);
   CIRCULA_TRY(const auto items, views::coverage_items(rows, group, cursor, limit, now));
+  rows.release();
   boost::json::object answer;
   boost::json::array& subjects = answer["subjects"].emplace_array();
   for (const ledger::SubjectKey& key : items.keys) {

@@ -1,6 +1,6 @@
 // Decides which standards and province each title and organisation counts towards (node/views/coverage_rows.h).
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include "node/api/backend.h"

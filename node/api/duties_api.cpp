@@ -159,11 +159,12 @@ struct DutyAnswer {
   }
 };
 
-Answer list_duties(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+Answer list_duties(const Backend& backend, const Request& request, views::HeldViews& rows) {
   const Caller caller = Caller::of(backend, request.caller);
   CIRCULA_TRY(const auto query, parse_task_query(backend, caller, request));
   CIRCULA_TRY(const auto filter, parse_duty_filter(backend, request, query));
   CIRCULA_TRY(const auto page, duty_candidates(backend, caller, query, filter, rows));
+  rows.release();
   std::vector<SubjectKey> keys(page.places.size());
   std::ranges::transform(page.places, keys.begin(), &views::RelatedPlace::key);
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
@@ -196,10 +197,7 @@ Routes duty_routes(const ContextPtr& context) {
        "/v1/duties",
        Visibility::party,
        {"listDuties", "List duties with their deadlines and status", "Duties"},
-       when_followed(context,
-                     [&backend = context->backend](const Request& request, const ledger::WriteBehind& rows) {
-                       return list_duties(backend, request, rows);
-                     }),
+       when_followed(context, std::bind_front(list_duties, std::cref(context->backend)), ReadQueue::kTasks),
        {{"for", "the code of the organisation that owes the duties"},
         {"of", "the key of a sharing request; or of a title or recall, which also lists its recipients"},
         {"status", "comma-separated: open, overdue, done, late"},

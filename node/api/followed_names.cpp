@@ -195,6 +195,7 @@ void FollowedNames::put(FoldedName name, ledger::WriteBehind& rows) {
 
 ledger::Result<const NameIndex*> FollowedNames::index(const ledger::WriteBehind& rows) {
   if (auto loaded = check_chinese_dictionaries(); !loaded) return loaded.error();
+  const Lock lock(updating_);
   if (!is_read_) {
     const auto read = rows.scan(ledger::KeyRange::prefix(Bytes{kNameRows}), ledger::Direction::kForward,
                                 [this](ByteView row, ByteView value) {

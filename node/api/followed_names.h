@@ -4,7 +4,7 @@
 // Rows, after 'n'
 //   key    u8 is over || u16be length || words || u16be length || owner || number
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <map>
@@ -12,6 +12,7 @@
 #include "node/api/backend.h"
 #include "node/api/listing_search.h"
 #include "node/api/name_index.h"
+#include "node/runtime/mutex.h"
 #include "node/views/view.h"
 
 namespace circula::node::api {
@@ -43,6 +44,7 @@ class FollowedNames final : public views::View {
   const Backend& backend_;
   ListingSearch listings_;
   std::map<std::string, std::string> owners_;  // folded names, by organisation
+  Mutex updating_;                             // among the callers of index()
   NameIndex names_;
   bool is_read_ = false;  // names_ has all rows
 };

@@ -19,11 +19,12 @@ namespace {
 // Reads for one request, and remembers the results.
 class ImportFacts {
  public:
-  ImportFacts(const Backend& backend, const Caller& caller, const ledger::WriteBehind& rows)
-      : backend_(backend), caller_(caller), rows_(rows) {}
+  ImportFacts(const Backend& backend, const Caller& caller, views::Follower& followed)
+      : backend_(backend), caller_(caller), followed_(followed) {}
 
   std::optional<std::string> operator()(const std::string& key) {
     if (const auto known = known_.find(key); known != known_.end()) return known->second;
+    if (!status_) return std::nullopt;
     auto found = load(key);
     if (found) return known_[key] = std::move(*found);
     status_ = found.error();
@@ -46,7 +47,8 @@ class ImportFacts {
  private:
   [[nodiscard]] ledger::Result<std::optional<std::string>> load(const std::string& key) const {
     if (key.starts_with(imports::kTitledPrefix)) {
-      CIRCULA_TRY(auto ids, views::titled_objects(rows_, key));
+      CIRCULA_TRY(const auto rows, followed_.read());
+      CIRCULA_TRY(auto ids, views::titled_objects(rows, key));
       return std::optional(std::move(ids));
     }
     CIRCULA_TRY(const auto subject, backend_.subject(key));
@@ -57,7 +59,7 @@ class ImportFacts {
 
   const Backend& backend_;
   const Caller& caller_;
-  const ledger::WriteBehind& rows_;
+  views::Follower& followed_;
   std::map<std::string, std::optional<std::string>> known_;
   ledger::Result<void> status_;
 };
@@ -148,8 +150,9 @@ std::uint64_t planning_time_ms(const Backend& backend) {
              : std::max(ledger_ms, wall_ms());
 }
 
-Answer plan_import(const Backend& backend, const imports::CodeLabels& labels, const Request& request,
-                   const ledger::WriteBehind& rows) {
+Answer plan_import(Context& context, const imports::CodeLabels& labels, const Request& request) {
+  CIRCULA_TRY(context.followed.check_has_views());
+  const Backend& backend = context.backend;
   auto parsed = ledger::parse_json(crypto::as_text(request.body));
   if (!parsed) return ledger::error(ledger::Code::E_REQUEST, parsed.error().detail, parsed.error().field);
   if (!parsed->is_object()) return invalid_import_member("kind");
@@ -163,7 +166,7 @@ Answer plan_import(const Backend& backend, const imports::CodeLabels& labels, co
       *kind, labels, backend.genesis().chain_id(), caller.oid(), planning_time_ms(backend), "zh"};
   CIRCULA_TRY(read_import_options(body, asked));
 
-  ImportFacts facts(backend, caller, rows);
+  ImportFacts facts(backend, caller, context.followed);
   boost::json::array plans;
   for (const auto& row : body["rows"].get_array())
     plans.push_back(import_row_view(row.at("row"),
@@ -183,15 +186,14 @@ Answer plan_import(const Backend& backend, const imports::CodeLabels& labels, co
 Routes import_routes(const ContextPtr& context) {
   const auto labels =
       std::make_shared<const imports::CodeLabels>(imports::code_labels(context->options.words));
-  const auto answer = [&backend = context->backend, labels](const Request& request,
-                                                            const ledger::WriteBehind& rows) {
-    return plan_import(backend, *labels, request, rows);
+  const Answering answer = [context, labels](const Request& request) {
+    return plan_import(*context, *labels, request);
   };
   return {{Method::post,
            "/v1/imports/plan",
            Visibility::party,
            {"planImport", "Check the rows of an import, and plan their next records", "ImportPlan"},
-           when_followed(context, answer),
+           queued(context, ReadQueue::kTasks, answer, Reads::kFinal),
            {},
            RequestBody{"ImportRows"},
            {ledger::Code::E_LIMIT, ledger::Code::E_QUOTA, ledger::Code::E_UNAVAILABLE,

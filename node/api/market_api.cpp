@@ -34,7 +34,7 @@ Answer market(const Request& request, const ledger::WriteBehind& rows, std::uint
   return json_answer(ledger::json_view(*figures, {.with_defaults = true}));
 }
 
-Answer market_lines(const Backend& backend, const Request& request, const ledger::WriteBehind& rows,
+Answer market_lines(const Backend& backend, const Request& request, views::HeldViews& rows,
                     std::uint64_t now_ms) {
   auto asked = read_lines_question(request, ledger::month_key(static_cast<ledger::Seconds>(now_ms / 1000)));
   if (!asked) return asked.error();
@@ -47,6 +47,7 @@ Answer market_lines(const Backend& backend, const Request& request, const ledger
   };
   const auto page = views::market_lines(rows, *asked);
   if (!page) return page.error();
+  rows.release();
   boost::json::object answer{{"from", asked->from}, {"to", asked->to}};
   put_time(answer, "ledger_time", now_ms);
   boost::json::array& shown = answer["subjects"].emplace_array();
@@ -69,8 +70,8 @@ Answer market_lines(const Backend& backend, const Request& request, const ledger
 template <class Answering>
 Handler with_time(const ContextPtr& context, const Answering& answering) {
   const Handler handler = [&context = *context, answering](const Request& request, const Respond& respond) {
-    const auto answer = [answering, now_ms = final_time_ms(context.backend)](
-                            const Request& asked, const ledger::WriteBehind& rows) {
+    const auto answer = [answering, now_ms = final_time_ms(context.backend)](const Request& asked,
+                                                                             views::HeldViews& rows) {
       return answering(asked, rows, now_ms);
     };
     answer_followed(context, answer, request, respond);
@@ -97,7 +98,7 @@ Routes market_routes(const ContextPtr& context) {
        Visibility::public_,
        {"listMarketLines", "What a figure of the market counts", "MarketLines"},
        with_time(context, [&backend = context->backend](
-                              const Request& request, const ledger::WriteBehind& rows,
+                              const Request& request, views::HeldViews& rows,
                               std::uint64_t now_ms) { return market_lines(backend, request, rows, now_ms); }),
        {{"figure", "what is counted", "MarketFigure", true},
         {"of", "a kind of institutions, an exchange, a province; of sales the currency (CNY)"},

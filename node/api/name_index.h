@@ -5,7 +5,7 @@
 // Invariants
 //  1. it has each named subject once, as it was noted last, in the order of the keys;
 //  2. what it finds, and in which order, follows from these alone: every node answers the same.
-// Thread rule: one thread. Crash rule: nothing is kept.
+// Thread rule: find() may run beside itself, and beside a take() with nothing to take. Crash rule: nothing is kept.
 #pragma once
 
 #include <compare>

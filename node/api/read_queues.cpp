@@ -25,7 +25,8 @@ struct ReadQueueRow {
 constexpr ReadQueueRow kReadQueueRows[] = {
     {"lookup", 2, 4, 512}, {"directory", 1, 1, 128},
     {"scan", 1, 4, 64},    {"events", 1, 1, HttpLimits{}.streams + HttpLimits{}.operator_streams},
-    {"report", 1, 1, 8},
+    {"report", 1, 1, 8},   {"views", 2, 4, 64},
+    {"tasks", 2, 4, 64},
 };
 
 }  // namespace

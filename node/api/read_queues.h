@@ -17,6 +17,8 @@ enum class ReadQueue : std::uint8_t {
   kScan,       // all other lists, histories and blocks
   kEvents,     // event streams and long polls
   kReport,     // aggregates over much of the ledger
+  kViews,      // searches, lists and figures from the views
+  kTasks,      // reads that start from the views, and then run rules or the import planner
 };
 
 class ReadQueues {

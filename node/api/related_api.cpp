@@ -110,7 +110,7 @@ ledger::Result<TypedQuestion> read_related_question(const Backend& backend, cons
   return question;
 }
 
-Answer related(const Context& context, const Request& request, const ledger::WriteBehind& rows) {
+Answer related(const Context& context, const Request& request, views::HeldViews& rows) {
   const Backend& backend = context.backend;
   const Caller caller = Caller::of(backend, request.caller);
   CIRCULA_TRY(const auto question, read_related_question(backend, caller, request));
@@ -120,6 +120,7 @@ Answer related(const Context& context, const Request& request, const ledger::Wri
       {caller.oid(), supervises, [&caller](const SubjectKey& key) { return caller.may_read_subject(key); },
        looks_after(backend, caller)});
   if (!page) return page.error();
+  rows.release();
   json::object answer;
   json::array& shown = answer["subjects"].emplace_array();
   for (const views::RelatedPlace& place : page->places) {
@@ -150,10 +151,7 @@ Routes related_routes(const ContextPtr& context) {
        "/v1/related",
        Visibility::public_,
        {"listRelated", "What names an organisation or an object, the newest change first", "Related"},
-       when_followed(context,
-                     [&context = *context](const Request& request, const ledger::WriteBehind& rows) {
-                       return related(context, request, rows);
-                     }),
+       when_followed(context, std::bind_front(related, std::cref(*context))),
        {{"to", "the key of what is named: org/ and a code, asset/, product/, listing/ and an id", "", true},
         {"kind", "of what names it, with commas between several; without it, of every kind"},
         {"open", "1: only what still waits for something", "YesOrNo"},

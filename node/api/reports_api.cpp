@@ -1,6 +1,5 @@
 // GET /v1/reports/market and /v1/reports/tax: aggregates as of one height (docs/reference/api.md, "Reports").
 #include <fmt/core.h>
-#include <future>
 
 #include "crypto/try.h"
 #include "ledger/agreements/event.pb.h"
@@ -50,20 +49,13 @@ std::uint64_t executed_final_size(const Backend& backend) {
   return std::min(backend.final_checkpoint().size, backend.status().log_size);
 }
 
-// The last catch-up runs on the views' thread, so that the market view cannot pass the report's height.
+// The last catch-up holds the views, so that the market view cannot pass the report's height.
 Result<node::proto::MarketCounts> catch_up_with_view(Context& context, ChangedSubjects& changed) {
   CIRCULA_TRY(changed.catch_up(context.backend));
   const std::uint64_t followed_to = executed_final_size(context.backend);
-  using Rows = Result<const ledger::WriteBehind*>;
-  const auto task = std::make_shared<std::packaged_task<Result<node::proto::MarketCounts>(Rows)>>(
-      [&](Rows followed) -> Result<node::proto::MarketCounts> {
-        CIRCULA_TRY(const auto* rows, std::move(followed));
-        CIRCULA_TRY(changed.catch_up(context.backend));
-        return views::current_counts(*rows, context.backend.index(), changed.subjects, followed_to);
-      });
-  auto counts = task->get_future();
-  context.followed.ask([task](const Rows& rows) { (*task)(rows); });
-  return counts.get();
+  CIRCULA_TRY(const auto rows, context.followed.read());
+  CIRCULA_TRY(changed.catch_up(context.backend));
+  return views::current_counts(rows, context.backend.index(), changed.subjects, followed_to);
 }
 
 Answer market_report(Context& context, const Request& request) {

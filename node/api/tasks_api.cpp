@@ -192,10 +192,11 @@ ledger::Result<boost::json::array> recovery_tasks(const Backend& backend, const 
   return subjects;
 }
 
-Answer list_tasks(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+Answer list_tasks(const Backend& backend, const Request& request, views::HeldViews& rows) {
   const Caller caller = Caller::of(backend, request.caller);
   CIRCULA_TRY(const auto query, parse_task_query(backend, caller, request));
   CIRCULA_TRY(const auto page, task_candidates(backend, caller, query, rows));
+  rows.release();
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
   const auto reader = [&backend](const SubjectKey& key) { return backend.subject(key); };
   CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, page.keys,
@@ -230,10 +231,7 @@ Routes task_routes(const ContextPtr& context) {
        "/v1/tasks",
        Visibility::public_,
        {"listTasks", "List pending actions with their actors and deadlines", "Tasks"},
-       when_followed(context,
-                     [&backend = context->backend](const Request& request, const ledger::WriteBehind& rows) {
-                       return list_tasks(backend, request, rows);
-                     }),
+       when_followed(context, std::bind_front(list_tasks, std::cref(context->backend)), ReadQueue::kTasks),
        {{"for", "the code of the organisation that can act"},
         {"of", "the key of an object; includes the subjects that refer to it"},
         {"kind", "comma-separated subject kinds"},

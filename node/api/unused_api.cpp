@@ -51,7 +51,7 @@ std::string unused_item_title(const Backend& backend, const ledger::SubjectKey& 
   return entry ? entry->content().name() : "";
 }
 
-Answer list_unused_items(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+Answer list_unused_items(const Backend& backend, const Request& request, views::HeldViews& rows) {
   CIRCULA_TRY(const auto limit, limit_parameter(request));
   const auto given = [&request](const char* name) { return request.query_value(name).value_or(""); };
   const views::UnusedGroup group{given("holder"), given("kind"),
@@ -64,6 +64,7 @@ Answer list_unused_items(const Backend& backend, const Request& request, const l
       (group.province.size() != 2 || group.province.find_first_not_of("0123456789") != std::string::npos))
     return error(Code::E_REQUEST, "the province must be 2 digits, or empty for nationwide data", "province");
   CIRCULA_TRY(auto keys, views::unused_items(rows, group, given("cursor"), limit + 1));
+  rows.release();
   boost::json::object answer;
   if (keys.size() > limit) {
     answer["next"] = fmt::format("/v1/unused/items?holder={}&kind={}&province={}&limit={}&cursor={}",

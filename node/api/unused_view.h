@@ -1,7 +1,7 @@
 // Decides which assets and catalogue entries are in use, and who holds them (node/views/unused_rows.h).
 //
 // The result is public. Its only private input is whether any request for an entry has been granted.
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include "node/api/backend.h"

@@ -7,15 +7,11 @@
 namespace circula::node {
 
 FairQueue::FairQueue(const std::string& thread_name, unsigned threads, std::size_t capacity)
-    : capacity_(capacity) {
+    : capacity_(capacity), threads_per_client_(std::max(threads, 2U) - 1) {
   while (threads_.size() < threads) {
     threads_.emplace_back([this, thread_name] {
       name_this_thread(thread_name.c_str());
-      for (;;) {
-        const Task task = take();
-        if (!task.run) return;
-        task.run();
-      }
+      while (run_next()) continue;
     });
   }
 }
@@ -43,16 +39,31 @@ void FairQueue::post(const std::string& client, Task task) {
   rejected.reject ? rejected.reject() : wake_.notify_one();
 }
 
-FairQueue::Task FairQueue::take() {
-  Lock lock(mutex_);
-  while (!stopping_ && backlogs_.empty()) lock.wait(wake_);
-  if (stopping_) return {};
-  std::list<Task>& tasks = backlogs_.front().tasks;
-  Task task = std::move(tasks.front());
-  tasks.pop_front();
-  --counters_.waiting;
-  tasks.empty() ? backlogs_.pop_front() : backlogs_.splice(backlogs_.end(), backlogs_, backlogs_.begin());
-  return task;
+std::list<FairQueue::Backlog>::iterator FairQueue::next_backlog() {
+  auto next = backlogs_.begin();
+  while (next != backlogs_.end() && running_.count(next->client) >= threads_per_client_) ++next;
+  return next;
+}
+
+bool FairQueue::run_next() {
+  Task task;
+  std::multiset<std::string>::iterator running;
+  {
+    Lock lock(mutex_);
+    while (!stopping_ && next_backlog() == backlogs_.end()) lock.wait(wake_);
+    if (stopping_) return false;
+    const auto next = next_backlog();
+    running = running_.insert(next->client);
+    task = std::move(next->tasks.front());
+    next->tasks.pop_front();
+    --counters_.waiting;
+    backlogs_.splice(backlogs_.end(), backlogs_, next);
+    if (next->tasks.empty()) backlogs_.pop_back();
+  }
+  task.run();
+  const Lock lock(mutex_);
+  running_.erase(running);
+  return true;
 }
 
 void FairQueue::stop() {

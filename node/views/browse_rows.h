@@ -3,7 +3,7 @@
 // Rows, after 'b'
 //   subject key    BrowseCard
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <functional>

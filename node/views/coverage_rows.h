@@ -10,7 +10,7 @@
 //   3 || u64be end || group || key     nothing
 //   4 || group || u64be ~end || key    nothing
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <map>

@@ -5,7 +5,7 @@
 //   0 || key of the right                       u64be number of effects read
 //   1 || oid || 0 || u64be log index || key     nothing
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <vector>

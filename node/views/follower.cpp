@@ -1,9 +1,9 @@
 #include "node/views/follower.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
+#include <future>
 #include <map>
+#include <mutex>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -24,13 +24,20 @@ constexpr std::chrono::milliseconds kEvery{200};  // then most rows that it read
 constexpr std::chrono::milliseconds kTurn{500};   // then those who wait are answered
 constexpr std::chrono::seconds kFlushEvery{10};   // what a crash takes is soon read again
 constexpr std::size_t kFlushBytes = 8 << 20;
-constexpr std::size_t kAskedMax = 64;  // who wait for the thread
 constexpr std::size_t kKeysAtOnce = 1'000;
 constexpr std::uint64_t kEntriesAtOnce = 1'000;
 
 const Bytes& cursor_key() {
   static const Bytes key{'c'};
   return key;
+}
+
+ledger::Error backfilling_error() {
+  return error(Code::E_UNAVAILABLE, "this node is still backfilling earlier entries");
+}
+
+ledger::Error building_error() {
+  return error(Code::E_UNAVAILABLE, "this node is still building its views; retry later");
 }
 
 }  // namespace
@@ -59,19 +66,37 @@ Result<void> Follower::check_has_views() const {
   return {};
 }
 
-void Follower::ask(Answer answer) {
-  if (const auto has_views = check_has_views(); !has_views) return answer(has_views.error());
-  if (worker_.depth() >= kAskedMax)
-    return answer(error(Code::E_QUOTA,
-                        fmt::format("{} queries are already waiting on this node; retry later", kAskedMax)));
-  worker_.post([this, answer = std::move(answer)] { answer(follow()); });
+Result<HeldViews> Follower::read() {
+  CIRCULA_TRY(check_has_views());
+  const auto end = ledger_.final_size();
+  if (!end) return backfilling_error();
+  if (is_behind_) return building_error();
+  if (auto held = hold(*end)) return held;
+  // On the follower's thread, because a reader's processor time is charged to its client.
+  const auto promise = std::make_shared<std::promise<Result<void>>>();
+  auto followed = promise->get_future();
+  worker_.post([this, promise] { promise->set_value(is_behind_ ? building_error() : follow()); });
+  CIRCULA_TRY(followed.get());
+  return hold(*end);
 }
 
-// What many changes left to read is read between the questions, which wait for one turn at the most.
+Result<HeldViews> Follower::hold(std::uint64_t end) {
+  HeldViews held;
+  held.lock_ = std::shared_lock(mutex_);
+  held.failures_ = &failures_;
+  held.failures_before_ = failures_handled_;
+  if (held.has_failed() || !has_read(end)) return building_error();
+  held.rows_ = &store_->rows();
+  return held;
+}
+
+bool Follower::has_read(std::uint64_t end) const {
+  return store_ && cursor_.kind >= ledger::subject_kinds().size() && cursor_.next >= end;
+}
+
 void Follower::go_on() {
   if (stopping_ || views_.empty()) return;
-  is_behind_ = false;
-  (void)follow();
+  is_behind_ = follow() && is_behind_;
   if (is_behind_) worker_.post([] {});
 }
 
@@ -80,40 +105,52 @@ void Follower::on_store_failure(const ledger::Error& failure) {
     is_damaged_ = true;
     if (on_damage_) on_damage_(failure);
   }
-  has_failed_ = true;
+  ++failures_;
 }
 
-Result<const ledger::WriteBehind*> Follower::follow() {
-  if (has_failed_.exchange(false)) store_.reset();
-  const auto end = ledger_.final_size();
-  if (!end) return error(Code::E_UNAVAILABLE, "this node is still backfilling earlier entries");
-  if (!is_behind_) {
-    if (auto read = read_on(*end); !read) {
-      log_event(LogLevel::kWarn, "views_fail", {{"reason", read.error().detail}});
-      store_.reset();  // it is opened again, and what was not written is read again
-      return error(Code::E_UNAVAILABLE, "this node cannot update its views; its log has the details");
-    }
+Result<void> Follower::follow() {
+  if (const std::uint64_t failures = failures_; failures != failures_handled_) {
+    const std::unique_lock lock(mutex_);
+    store_.reset();
+    failures_handled_ = failures;
   }
-  if (is_behind_) return error(Code::E_UNAVAILABLE, "this node is still building its views; retry later");
-  return &store_->rows();
+  const auto end = ledger_.final_size();
+  if (!end) return backfilling_error();
+  std::unique_lock lock(mutex_, std::defer_lock);
+  if (!has_read(*end)) {
+    lock.lock();
+    if (const auto read = read_on(*end); !read) return close_after(read.error());
+    lock.unlock();
+  }
+  is_behind_ = !has_read(*end);
+  if (Clock::now() < flushed_ + kFlushEvery && store_->rows().pending_bytes() < kFlushBytes) return {};
+  const auto flushed = flush();
+  if (flushed) return {};
+  lock.lock();
+  return close_after(flushed.error());
+}
+
+// The store is opened again, and what was not written is read again. REQUIRES: mutex_ is locked.
+ledger::Error Follower::close_after(const ledger::Error& failure) {
+  log_event(LogLevel::kWarn, "views_fail", {{"reason", failure.detail}});
+  store_.reset();
+  return error(Code::E_UNAVAILABLE, "this node cannot update its views; its log has the details");
 }
 
 Result<void> Follower::read_on(std::uint64_t end) {
   const auto deadline = Clock::now() + kTurn;
   if (!store_) {
-    if (auto opened = open(end); !opened) return opened;
+    CIRCULA_TRY(open(end));
   }
-  const std::size_t kinds = ledger::subject_kinds().size();
-  while (!is_behind_ && (cursor_.kind < kinds || cursor_.next < end)) {
+  while (!has_read(end)) {
     const std::uint64_t first = cursor_.next;
-    if (auto done = cursor_.kind < kinds ? list_some() : read_some(end); !done) return done;
-    if (auto saved = save_cursor(); !saved) return saved;
+    CIRCULA_TRY(cursor_.kind < ledger::subject_kinds().size() ? list_some() : read_some(end));
+    CIRCULA_TRY(save_cursor());
     // Only a whole portion ends a turn: when little is left, whoever asks is answered, however slow the machine.
     const bool was_whole = !cursor_.after.empty() || cursor_.next - first == kEntriesAtOnce;
-    is_behind_ = was_whole && Clock::now() >= deadline;
+    if (was_whole && Clock::now() >= deadline) break;
   }
-  const bool is_due = Clock::now() >= flushed_ + kFlushEvery || store_->rows().pending_bytes() >= kFlushBytes;
-  return is_due ? flush() : Result<void>();
+  return {};
 }
 
 Result<void> Follower::open(std::uint64_t end) {
@@ -241,7 +278,12 @@ Result<void> Follower::note(const SubjectKey& key, bool is_new) {
   const Change change{key, *subject, ledger_.index(), is_new};
   for (const auto& view : views_) {
     if (!view->follows(*kind)) continue;
-    CIRCULA_TRY(view->note(change, store_->rows()));
+    Result<void> noted;
+    // The same subject would fault again, so the view goes without it.
+    if (const auto fault = ledger::contain("view", [&] { noted = view->note(change, store_->rows()); }))
+      log_event(LogLevel::kError, "view_skipped",
+                {{"view", view->version()}, {"subject", key}, {"reason", *fault}});
+    CIRCULA_TRY(std::move(noted));
   }
   return {};
 }

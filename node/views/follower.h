@@ -24,8 +24,8 @@
 // A recovery that cuts the log drops only what no surviving node has executed, and so nothing that was read
 // here.
 //
-// Threads: ask() and stop() from any, all else on the follower's own. Crash: nothing is lost that is not made
-// again.
+// Threads: read() and stop() from any, all else on the follower's own. Readers run beside each other, but never beside
+// View::note(). Crash: nothing is lost that is not made again.
 #pragma once
 
 #include <atomic>
@@ -33,9 +33,11 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <shared_mutex>
 #include <string>
 #include <vector>
 
+#include "ledger/values/rule_fault.h"
 #include "node/runtime/worker.h"
 #include "node/views/view.h"
 #include "node/views/view_store.h"
@@ -50,6 +52,29 @@ struct FollowedLedger {
   std::function<std::optional<std::uint64_t>()> final_size;
 };
 
+// The rows of all views, which do not change until release(). Meanwhile the views cannot advance, and readers that need
+// newer rows wait. So release them before rendering subjects or running rules.
+class HeldViews {
+ public:
+  // NOLINTNEXTLINE(google-explicit-constructor): most readers only need the rows
+  operator const ledger::WriteBehind&() const { return ledger::must(rows_); }
+  void release() {
+    rows_ = nullptr;
+    lock_.unlock();
+  }
+  // Whether their store has failed, so that a read may have missed rows. Also valid after release().
+  [[nodiscard]] bool has_failed() const { return *failures_ != failures_before_; }
+
+ private:
+  friend class Follower;
+  HeldViews() = default;
+
+  std::shared_lock<std::shared_mutex> lock_;
+  const ledger::WriteBehind* rows_ = nullptr;
+  const std::atomic<std::uint64_t>* failures_ = nullptr;
+  std::uint64_t failures_before_ = 0;
+};
+
 class Follower {
  public:
   // With an empty directory the rows are kept in memory. REQUIRES: the ledger outlives this, or stop().
@@ -57,18 +82,14 @@ class Follower {
            ledger::FailureListener on_damage = {});
   ~Follower();
 
-  // Calls back once, with the rows when they have all that is final now. E_UNAVAILABLE: it is still reading;
-  // E_QUOTA: too many wait.
-  using Answer = std::function<void(const ledger::Result<const ledger::WriteBehind*>& rows)>;
-  void ask(Answer answer);
+  // Blocks until the rows have all that is final now. E_UNAVAILABLE: that would take longer than a turn.
+  // REQUIRES: the thread does not hold them already.
+  [[nodiscard]] ledger::Result<HeldViews> read();
 
-  // E_NO_VIEWS, as from ask(), if it was given none. It then leaves its directory alone.
+  // E_NO_VIEWS, as from read(), if it was given none. It then leaves its directory alone.
   [[nodiscard]] ledger::Result<void> check_has_views() const;
 
-  // Whether the store has failed and is about to be opened again or rebuilt.
-  [[nodiscard]] bool has_failed() const { return has_failed_; }
-
-  // Answers who has asked, and writes what is not on the disk yet.
+  // Writes what is not on the disk yet. REQUIRES: nobody reads any more.
   void stop();
 
  private:
@@ -79,7 +100,10 @@ class Follower {
     ledger::SubjectKey after;     // the last that was listed of the kind
   };
 
-  [[nodiscard]] ledger::Result<const ledger::WriteBehind*> follow();
+  [[nodiscard]] ledger::Result<HeldViews> hold(std::uint64_t end);
+  [[nodiscard]] bool has_read(std::uint64_t end) const;
+  [[nodiscard]] ledger::Result<void> follow();
+  [[nodiscard]] ledger::Error close_after(const ledger::Error& failure);
   void go_on();
   void on_store_failure(const ledger::Error& failure);
   [[nodiscard]] ledger::Result<void> read_on(std::uint64_t end);
@@ -98,10 +122,14 @@ class Follower {
   const std::vector<std::unique_ptr<View>> views_;
   const std::string directory_;
   const ledger::FailureListener on_damage_;
-  std::atomic<bool> has_failed_{false}, is_damaged_{false};
+  std::atomic<std::uint64_t> failures_{0};  // of the store
+  std::atomic<bool> is_damaged_{false};
+  std::atomic<bool> is_behind_{false};  // there was more to read than the last turn took
+  // The follower's thread locks it to change the views, their rows or the next three members.
+  std::shared_mutex mutex_;
+  std::uint64_t failures_handled_ = 0;
   std::unique_ptr<ViewStore> store_;  // none: not opened yet, or closed after a fault
   Cursor cursor_;
-  bool is_behind_ = false;  // there was more to read than one turn takes
   std::chrono::steady_clock::time_point flushed_{};
   std::atomic<bool> stopping_{false};
   Worker worker_;  // the last: it ends before what it uses

@@ -1,6 +1,6 @@
 // What a figure of the market counts, line by line (docs/reference/api.md, "Market").
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <functional>

@@ -6,7 +6,7 @@
 //   0 || key                                       u64be(newest entry) || u8 waits || (u8 length || name)*
 //   1 || u8 length || name || u8 waits || u8 kind || u64be(~newest entry) || key    nothing
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <compare>

@@ -1,6 +1,6 @@
 // A page of what names an organisation or an object, of several kinds, for one who asks.
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <functional>

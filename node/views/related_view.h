@@ -2,7 +2,7 @@
 //
 // Invariants: 1. a subject is in the lists of every organisation that may read it as a party; 2. so is an
 // open order in those of all who could accept it, and a payout in that of the bank that pays it, also when
-// these change; 3. subjects that can have tasks are in kWithTasks. Thread rule: the views' thread.
+// these change; 3. subjects that can have tasks are in kWithTasks. Thread rule: as in view.h.
 #pragma once
 
 #include <functional>

@@ -5,7 +5,7 @@
 //   0 || id                                 the object's rows below, concatenated
 //   1 || key || u8 has ended || id          nothing; the keys are those of node/imports/plan.h
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include "node/views/view.h"

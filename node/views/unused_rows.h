@@ -5,7 +5,7 @@
 //   't' || group           u32be total || u32be unused
 //   'l' || group || key    nothing: the item is unused
 //
-// Thread rule: the views' thread.
+// Thread rule: as in view.h.
 #pragma once
 
 #include <optional>

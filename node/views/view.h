@@ -6,7 +6,9 @@
 //  2. give its rows a first byte of their own, in the table of node/views/follower.h;
 //  3. add it to views_of() in node/api/api.cpp;
 //  4. answer its route by when_followed() (node/api/context.h): that handler gets the rows when they have all
-//     that is final, on the one thread on which note() is called. So a view needs no lock.
+//     that is final, on a read queue.
+//
+// Thread rule: note() runs on the follower's thread, and never beside a reader. Readers run beside each other.
 //
 // Invariants of what a view is told
 //  1. each subject of the kinds that it follows, at least once, and again after each entry that changed it;
@@ -56,7 +58,8 @@ class View {
   // Its name and the version of its rows, such as "market 3". After a change all views are made again.
   [[nodiscard]] virtual std::string_view version() const = 0;
   [[nodiscard]] virtual bool follows(ledger::SubjectKind kind) const = 0;
-  // An error is one of the storage: the view is told again, when the rows can be read.
+  // An error is one of the storage: the view is told again, when the rows can be read. After a rule fault
+  // (rule_fault.h) it is not.
   [[nodiscard]] virtual ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) = 0;
 };
 

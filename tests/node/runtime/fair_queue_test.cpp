@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <latch>
 
 namespace circula::node {
@@ -30,6 +31,23 @@ TEST(FairQueue, serves_clients_in_turn_and_rejects_from_the_longest_backlog) {
   released.count_down();
   finished.wait();
   EXPECT_EQ(ran, "a1b1c1a2");
+}
+
+TEST(FairQueue, keeps_one_thread_from_a_client_that_could_occupy_all) {
+  std::latch started(2), released(1), other_ran(1), finished(5);
+  FairQueue queue("test", 3, 8);
+  const auto block = [&, begun = std::make_shared<std::atomic<int>>()] {
+    if (++*begun <= 2) started.count_down();
+    released.wait();
+    finished.count_down();
+  };
+  for (int n = 0; n < 5; ++n) queue.post("a", {block, {}});
+  started.wait();
+  queue.post("b", {[&] { other_ran.count_down(); }, {}});
+  other_ran.wait();
+  EXPECT_EQ(queue.counters().waiting, 3U);
+  released.count_down();
+  finished.wait();
 }
 
 // Tasks own the API context, which owns the queue.

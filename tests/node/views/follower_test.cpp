@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <future>
 #include <set>
 #include <thread>
 
@@ -25,11 +24,13 @@ class Organisations final : public View {
   bool follows(ledger::SubjectKind kind) const override { return kind == ledger::SubjectKind::kOrg; }
   ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override {
     if (++told == 1) std::this_thread::sleep_for(first_takes);
+    ledger::assume(change.key != faults_on, "a planted fault");
     newest_ms = change.time_ms().value();
     const std::string row = "t" + change.key;
     rows.publish(crypto::as_bytes(row), ledger::Bytes{static_cast<std::uint8_t>(change.subject.count())});
     return {};
   }
+  ledger::SubjectKey faults_on;
   int told = 0;
   std::uint64_t newest_ms = 0;
   std::chrono::milliseconds first_takes{0};
@@ -46,6 +47,7 @@ class FollowedViews : public ::testing::Test {
   Versions follow(const std::string& version = "organisations 1") {
     auto owned = std::make_unique<Organisations>(version);
     owned->first_takes = first_takes;
+    owned->faults_on = faults_on;
     const Organisations& view = *owned;
     std::vector<std::unique_ptr<View>> views;
     views.push_back(std::move(owned));
@@ -57,20 +59,19 @@ class FollowedViews : public ::testing::Test {
                        }},
                       std::move(views), scratch / "views",
                       [this](const ledger::Error&) { ++damage_reports; });
-    if (earlier_read) follower.ask(earlier_read);
-    std::promise<Versions> answer;
-    follower.ask([&](const ledger::Result<const ledger::WriteBehind*>& rows) {
-      Versions found;
-      why = rows ? ledger::Code::E_OK : rows.error().code;
-      const ledger::Bytes begin{'t'};
+    if (earlier_read) earlier_read(follower.read().value());
+    Versions found;
+    if (const auto held = follower.read()) {
+      why = ledger::Code::E_OK;
+      const ledger::WriteBehind& rows = *held;
       const auto visit = [&](ledger::ByteView key, ledger::ByteView value) {
         found[std::string(crypto::as_text(key.subspan(1)))] = value[0];
         return true;
       };
-      if (rows) (void)(*rows)->scan(ledger::KeyRange::prefix(begin), ledger::Direction::kForward, visit);
-      answer.set_value(std::move(found));
-    });
-    Versions found = answer.get_future().get();
+      (void)rows.scan(ledger::KeyRange::prefix(ledger::Bytes{'t'}), ledger::Direction::kForward, visit);
+    } else {
+      why = held.error().code;
+    }
     follower.stop();
     told = view.told;
     newest_ms = view.newest_ms;
@@ -94,7 +95,8 @@ class FollowedViews : public ::testing::Test {
   std::unique_ptr<testing::FakeBackend> backend = std::make_unique<testing::FakeBackend>(*chain);
   int told = 0;
   std::uint64_t newest_ms = 0;
-  Follower::Answer earlier_read;
+  std::function<void(const HeldViews&)> earlier_read;
+  ledger::SubjectKey faults_on;
   int damage_reports = 0;
   ledger::Code why{};
   std::chrono::milliseconds first_takes{0};
@@ -145,6 +147,19 @@ TEST_F(FollowedViews, a_small_ledger_is_read_at_the_first_question_however_long_
   EXPECT_EQ(why, ledger::Code::E_OK);
 }
 
+TEST_F(FollowedViews, a_subject_on_which_a_view_faults_is_skipped) {
+  const auto listener = ledger::set_fault_listener(nullptr);
+  faults_on = ledger::org_key(chain->oid("merchant"));
+  const Versions others = follow();
+  EXPECT_EQ(others.size(), 15U);
+  EXPECT_FALSE(others.contains(faults_on));
+  rename("merchant");
+  rename("buyer");
+  const ledger::SubjectKey buyer = ledger::org_key(chain->oid("buyer"));
+  EXPECT_EQ(follow().at(buyer), others.at(buyer) + 1);
+  ledger::set_fault_listener(listener);
+}
+
 // Each of the entries that are missing may name a subject that has changed.
 TEST_F(FollowedViews, a_node_that_lacks_earlier_entries_waits_for_them) {
   backend->history_lacks_before = 7;
@@ -156,12 +171,14 @@ TEST_F(FollowedViews, a_node_that_lacks_earlier_entries_waits_for_them) {
 
 TEST_F(FollowedViews, damage_that_only_a_reader_meets_is_reported_and_repaired) {
   const Versions all = follow();
-  earlier_read = [&](const ledger::Result<const ledger::WriteBehind*>& rows) {
+  earlier_read = [&](const HeldViews& held) {
+    const ledger::WriteBehind& rows = held;
     for (const auto& file : std::filesystem::directory_iterator(scratch / "views")) {
       if (file.path().extension() == ".run")
         ledger::test::write_text(file.path(), std::string(file.file_size(), 'x'));
     }
-    EXPECT_FALSE(rows.value()->get(crypto::as_bytes("t" + all.begin()->first)));
+    EXPECT_FALSE(rows.get(crypto::as_bytes("t" + all.begin()->first)));
+    EXPECT_TRUE(held.has_failed());
   };
   EXPECT_EQ(follow(), all);
   EXPECT_EQ(damage_reports, 1);

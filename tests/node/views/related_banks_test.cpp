@@ -1,8 +1,6 @@
 // A bank finds the accounts and payouts that it is in charge of, also those of the one that it has replaced.
 #include <gtest/gtest.h>
 
-#include <future>
-
 #include "node/api/context.h"
 #include "node/views/related_lists.h"
 #include "tests/ledger/bank_chain.h"
@@ -19,15 +17,12 @@ class RelatedBanks : public ::testing::TestWithParam<std::uint32_t> {
  protected:
   Keys listed(const std::string& bank, SubjectKind kind, bool waits) {
     backend_.finalise();
-    std::promise<Keys> answer;
-    follower_.ask([&](const ledger::Result<const ledger::WriteBehind*>& rows) {
-      Keys keys;
-      for (const auto& place :
-           views::related_places(*rows.value(), {chain_.oid(bank), kind, waits}, {}, 9).value())
-        keys.push_back(place.key);
-      answer.set_value(std::move(keys));
-    });
-    return answer.get_future().get();
+    Keys keys;
+    const auto rows = follower_.read();
+    for (const auto& place :
+         views::related_places(rows.value(), {chain_.oid(bank), kind, waits}, {}, 9).value())
+      keys.push_back(place.key);
+    return keys;
   }
   std::vector<std::unique_ptr<views::View>> views() {
     std::vector<std::unique_ptr<views::View>> all;
