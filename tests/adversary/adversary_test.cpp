@@ -2,8 +2,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <cstdlib>
 
+#include "ledger/agreements/event.pb.h"
+#include "ledger/money/account.pb.h"
 #include "tests/adversary/counterexample.h"
 #include "tests/adversary/move.h"
 #include "tests/adversary/search.h"
@@ -32,26 +35,59 @@ struct Campaign {
   int sequences = 0;
   int at_last_rules = 0;
   std::size_t deals_by_agents = 0;
-  bool full = false;  // at least as long as the default, so that coverage can be required
+  std::map<std::string, int> extremes;  // the number of sequences that reached each
+  bool full = false;                    // at least as long as the default, so that coverage can be required
 };
 
 std::string counterexample(World& world, int seed, const std::string& kind) {
   std::string text = fmt::format("{}, seed {}; dishonest:", kind, seed);
   for (const std::string& oid : world.coalition()) text += " " + world.chain.name_of(oid);
   const std::vector<ChainStep> steps = world.chain.steps();
+  world.chain.run_only(steps);
+  // A replay repeats no dry runs or queries.
+  if (!world.chain.breaches().contains(kind)) return text;
   shrink(world.chain, kind);
   text += "\n" + describe(world.chain, kind);
   world.chain.run_only(steps);
   return text;
 }
 
-std::vector<std::string> unsuccessful_moves(Outcomes& outcomes) {
+// The moves that have not succeeded, and the extremes that no sequence has reached.
+std::vector<std::string> coverage_gaps(Campaign& campaign) {
   std::vector<std::string> names;
   for (const Move& move : all_moves()) {
-    if (!outcomes[move.name].contains(Code::E_OK) && !kUnreached.contains(move.name))
+    if (!campaign.outcomes[move.name].contains(Code::E_OK) && !kUnreached.contains(move.name))
       names.push_back(move.name);
   }
+  for (const auto& [extreme, sequences] : campaign.extremes) {
+    if (sequences == 0) names.push_back(extreme);
+  }
   return names;
+}
+
+void count_extremes(World& world, std::map<std::string, int>& counts) {
+  std::map<std::string, bool> reached{
+      {"an amount at its limit", world.stretched().contains(Extreme::kAmount)},
+      {"another number at its limit", world.stretched().contains(Extreme::kNumber)},
+      {"a text at its limit", world.stretched().contains(Extreme::kText)},
+      {"a list at its limit", world.stretched().contains(Extreme::kList)},
+      {"a record repeated to a limit", world.repeated() > 0},
+      {"deadlines in a shared block", world.chain.shared_blocks().with_deadlines > 0},
+      {"a rejection in a shared block", world.chain.shared_blocks().with_rejections > 0}};
+  std::set<std::string> currencies;
+  bool is_full = false;
+  for (const SubjectKey& key : world.inventory().subjects()) {
+    if (key.starts_with("account/avail/"))
+      is_full |= world.chain.read<proto::AccountState>(key).value_or(proto::AccountState()).balance_minor() ==
+                 1'000 * kAmountMax;
+  }
+  for (const std::string& id : world.objects("event")) {
+    if (const auto event = world.chain.read<proto::EventState>(event_key(short_id(id))))
+      currencies.insert(event->currency());
+  }
+  reached["a balance at its limit"] = is_full;
+  reached["income in several currencies"] = currencies.size() > 1;
+  for (const auto& [name, is_reached] : reached) counts[name] += is_reached ? 1 : 0;
 }
 
 // Fails on every violation that would fail an audit.
@@ -63,14 +99,19 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
   campaign.sequences = setting("SEQUENCES", soaks() ? 20 * sequences : sequences);
   campaign.full = campaign.sequences >= sequences && moves >= kMoves;
   std::size_t steps = 0;
+  const int minutes = setting("MINUTES", 0);
+  const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(minutes);
+  if (minutes > 0) campaign.sequences = 1;
   for (int seed = first_seed; seed < first_seed + campaign.sequences; ++seed) {
     World world(static_cast<std::uint64_t>(seed), first_rules, setting("COLLUDERS", 2));
     search(world, moves, last_rules, campaign.outcomes);
     steps += world.chain.steps().size();
     campaign.deals_by_agents += world.objects("agent").size();
-    // A rare move gets more seeds, so that an unrelated change to the sequences does not fail the test.
+    count_extremes(world, campaign.extremes);
+    if (std::chrono::steady_clock::now() < end) ++campaign.sequences;
+    // A rare case gets more seeds, so that an unrelated change to the sequences does not fail the test.
     if (first_rules == kNewestRules && campaign.full && seed + 1 == first_seed + campaign.sequences &&
-        campaign.sequences < 8 * sequences && !unsuccessful_moves(campaign.outcomes).empty())
+        campaign.sequences < 8 * sequences && !coverage_gaps(campaign).empty())
       ++campaign.sequences;
     if (world.chain.ledger().rules().number() == last_rules) ++campaign.at_last_rules;
     const auto breaches = world.chain.breaches();
@@ -87,6 +128,7 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
   fmt::print("{} sequences from seed {}, {} valid steps\n", campaign.sequences, first_seed, steps);
   for (const auto& [kind, seeds] : campaign.seeds)
     fmt::print("{}: {} sequences, seeds {}\n", kind, seeds.size(), ::testing::PrintToString(seeds));
+  for (const auto& [name, count] : campaign.extremes) fmt::print("{}: {} sequences\n", name, count);
   return campaign;
 }
 
@@ -136,7 +178,7 @@ TEST(Adversary, finds_nothing_under_the_newest_rules) {
   Campaign campaign = run_campaign(kNewestRules, kNewestRules, 70);
   EXPECT_THAT(campaign.seeds, ::testing::IsEmpty());
   if (campaign.full) {
-    EXPECT_THAT(unsuccessful_moves(campaign.outcomes), ::testing::IsEmpty());
+    EXPECT_THAT(coverage_gaps(campaign), ::testing::IsEmpty());
     EXPECT_GT(campaign.deals_by_agents, 0u);
   }
   if (setting("SHOW") == nullptr) return;

@@ -102,7 +102,7 @@ void agreement_register(Turn& t, Operation& op) {
   op.set_agreement(t.agreement_of(t.id));
   const int versions = t.read<proto::AgreementState>("agreement", op.agreement()).versions_size();
   op.set_version(static_cast<std::uint32_t>(versions) + 1);
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
   if (versions != 0 && t.one_in(3)) op.set_effective_from_s(t.in_days(3));
   if (t.one_in(12)) op.set_effective_to_s(t.in_days(20));
   proto::AgreementTerms& terms = *op.mutable_terms();

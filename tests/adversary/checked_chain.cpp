@@ -5,13 +5,14 @@
 
 namespace circula::ledger::testing {
 
-CheckedChain::CheckedChain(std::uint32_t rules, proto::Profile profile)
+CheckedChain::CheckedChain(std::uint32_t rules, proto::Profile profile, std::uint64_t seed)
     : TestChain({.clock = proto::CLOCK_SCRIPTED,
                  .profile = profile,
                  .rules = rules,
                  .voters = 3,
                  .owners = {"exchange", "exchange-2", "bank"},
-                 .scopes = {{"buyer", {"81", ""}}}}) {  // abroad
+                 .scopes = {{"buyer", {"81", ""}}}}),  // abroad
+      watch_(seed) {
   keep();
   run_only({});
 }
@@ -21,23 +22,55 @@ void CheckedChain::run_only(const std::vector<ChainStep>& steps) {
   checker_ = GuaranteeChecker();
   audit_ = audit_rules();
   steps_.clear();
+  open_.clear();
   breaches_.clear();
-  check_entries(0, nullptr);
+  check_entries(0);
   for (const ChainStep& step : steps) apply(step);
+  close_block();
 }
 
 std::vector<SubjectKey> CheckedChain::apply(const ChainStep& step) {
-  if (!step.envelope) {
-    if (apply_configuration(step.leaves_rules_1)) steps_.push_back(step);
-    return {};
+  if (step.envelope) {
+    open_.push_back(step);
+    return step.joins_next ? std::vector<SubjectKey>() : close_block();
   }
-  const ExecutedBlock block = execute({step.envelope});
-  const SignedRecord& record = step.envelope->records().front();
-  std::vector<SubjectKey> changed = check_entries(block.first, &record);
-  // Even a rejected CLOCK record advances a scripted clock.
-  if (block.outcomes.front().error.code == Code::E_OK || record.fields.type() == kClock)
-    steps_.push_back(step);
+  std::vector<SubjectKey> changed = close_block();
+  steps_.push_back(step);
+  if (!apply_configuration(step.leaves_rules_1)) steps_.pop_back();
   return changed;
+}
+
+std::vector<SubjectKey> CheckedChain::close_block() {
+  if (open_.empty()) return {};
+  open_.back().joins_next = false;
+  std::vector<EnvelopePtr> bodies;
+  for (ChainStep& step : std::exchange(open_, {})) {
+    bodies.push_back(step.envelope);
+    steps_.push_back(std::move(step));
+  }
+  const ExecutedBlock block = execute(bodies);
+  const std::size_t known_breaches = breaches_.size();
+  std::vector<SubjectKey> changed = check_entries(block.first, bodies);
+  const auto is_rejected = [](const RecordOutcome& outcome) { return outcome.error.code != Code::E_OK; };
+  if (bodies.size() > 1) {
+    shared_blocks_.with_deadlines += block.outcomes.front().log_index > block.first ? 1 : 0;
+    shared_blocks_.with_rejections += std::ranges::any_of(block.outcomes, is_rejected) ? 1 : 0;
+  } else if (is_rejected(block.outcomes.front()) && breaches_.size() == known_breaches &&
+             bodies.front()->records().front().fields.type() !=
+                 kClock) {  // even a rejected one moves the clock
+    steps_.pop_back();
+  }
+  return changed;
+}
+
+void CheckedChain::check_queries(std::span<const SubjectKey> keys) {
+  run_queries(ledger(), keys, time_ms(), oid("regulator"));
+  check_faults();
+}
+
+void CheckedChain::check_faults() {
+  for (const std::string& fault : watch_.take())
+    breaches_.try_emplace("fault/" + fault, Breach{{"fault", fault, 0, fault}, steps_.size()});
 }
 
 bool CheckedChain::apply_configuration(bool leaves_rules_1) {
@@ -45,17 +78,19 @@ bool CheckedChain::apply_configuration(bool leaves_rules_1) {
   if (leaves_rules_1) {
     if (members.next) return false;
     const auto rules = signed_rules({"exchange", "exchange-2", "bank", "regulator"});
-    check_entries(configure(with_rules(members.now, rules)).first, nullptr);
+    check_entries(configure(with_rules(members.now, rules)).first);
     return true;
   }
   if (!members.next || members.next->rules().from_ms() > ledger().time_ms()) return false;
   const proto::Configuration next = next_step(members.now, *members.next);
-  check_entries(configure(next).first, nullptr);
-  if (is_joint(next)) check_entries(configure(next_step(next, *members.next)).first, nullptr);
+  check_entries(configure(next).first);
+  if (is_joint(next)) check_entries(configure(next_step(next, *members.next)).first);
   return true;
 }
 
-std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first, const SignedRecord* record) {
+std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first,
+                                                    const std::vector<EnvelopePtr>& bodies) {
+  check_faults();
   std::vector<SubjectKey> changed;
   const auto check = [&](std::uint64_t index, const proto::IndexedEntry& row) {
     const Entry entry = decode_entry(crypto::as_bytes(row.entry())).value();
@@ -64,7 +99,9 @@ std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first, const S
       effects.push_back({effect.subject(), {effect.effect().begin(), effect.effect().end()}});
       changed.push_back(effect.subject());
     }
-    const SignedRecord* own = std::holds_alternative<RecordEntry>(entry) ? record : nullptr;
+    const auto* record = std::get_if<RecordEntry>(&entry);
+    const SignedRecord* own =
+        record != nullptr ? &bodies.at(row.body())->records().at(record->position) : nullptr;
     ByteView salt_seed = own != nullptr ? own->bytes : crypto::as_bytes(row.salt_seed());
     if (index == 0) salt_seed = genesis().bytes();
     const AuditedState state(ledger());
@@ -80,7 +117,7 @@ std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first, const S
     for (const Violation& violation : violations) {
       const std::string kind = fmt::format("{}/{} (rules {}{})", violation.guarantee, violation.cause,
                                            ledger().rules().number(), violation.legacy ? ", legacy" : "");
-      breaches_.try_emplace(kind, Breach{violation, steps_.size() + 1});
+      breaches_.try_emplace(kind, Breach{violation, steps_.size()});
     }
     return true;
   };

@@ -9,7 +9,7 @@ namespace {
 // Members sign with one key of each usage, so a rule for two keys blocks its records.
 void policy_set(Turn& t, proto::PolicyTerms& op) {
   t.signer(t.trader());
-  op.set_currency(t.one_in(8) ? "USD" : "CNY");
+  op.set_currency(t.one_in(8) ? "USD" : t.currency());
   op.set_registered_payouts_only(t.one_in(8));
   for (const std::uint32_t type : {4u, 11u, 12u, 13u, 14u, 15u, 16u, 17u, 19u, 20u, 22u, 23u, 24u, 29u}) {
     if (t.one_in(2)) continue;
@@ -36,7 +36,7 @@ void mandate_grant(Turn& t, proto::MandateTerms& op) {
     if (!t.one_in(5)) op.add_record_types(proto::MandateType(type));
   }
   if (t.one_in(5)) op.add_products(t.world.pick("title"));
-  op.set_currency(t.one_in(8) ? "USD" : "CNY");
+  op.set_currency(t.one_in(8) ? "USD" : t.currency());
   op.set_deal_limit_minor(t.amount());
   op.set_total_limit_minor(2 * op.deal_limit_minor());
   op.set_to_s(t.in_days(t.one_of({5, 300})));

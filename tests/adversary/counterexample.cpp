@@ -92,6 +92,9 @@ std::string describe(const CheckedChain& chain, const std::string& kind) {
     text += fmt::format("{} {} {}, signed by {}\n       {}\n", format_time_ms(fields.created_at_ms()),
                         brief(body.at("name"), chain), fields.version(), step.signers,
                         brief(body.at("fields"), chain));
+    if (const std::size_t count = step.envelope->records().size(); count > 1)
+      text += fmt::format("       {} times\n", count);
+    if (step.joins_next) text += "       in one block with the next step\n";
     const ShortId id = ShortId::from(record.id.view().first(ShortId::kSize));
     names[crypto::to_hex(id.view())] = fmt::format("#{}", number);
     for (const ObjectKindRow& row : object_kinds())

@@ -60,11 +60,12 @@ void dispute_waive(Turn& t, proto::Dispute& body) {
   proto::AccountState debts;
   for (int attempt = 0; attempt < 16 && debts.claims().empty(); ++attempt) {
     debtor = t.trader();
-    debts = t.read<proto::AccountState>(account_key("claw", debtor, exchange, "CNY"));
+    debts = t.read<proto::AccountState>(account_key("claw", debtor, exchange, t.currency()));
   }
   const proto::Claim claim = debts.claims().empty() ? proto::Claim() : debts.claims(0);
   t.signer(claim.creditor().empty() || t.one_in(4) ? t.trader() : claim.creditor());
   body = dispute_waive_body(debtor, exchange, any_price(t, claim.left_minor()));
+  body.mutable_waive()->set_currency(t.currency());
 }
 
 }  // namespace

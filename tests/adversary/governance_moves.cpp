@@ -97,7 +97,7 @@ void propose_release(Turn& t, proto::Release& op) {
 void propose_bank(Turn& t, proto::BankChange& op) {
   members_sign(t);
   op.set_exchange(t.exchange());
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
   op.set_before(t.bank_of(op.exchange()));
   op.set_after(t.named({"bank", "bank-2"}));
 }

@@ -12,14 +12,15 @@ namespace {
 template <class Operation>
 void name_venue(Turn& t, Operation& op) {
   op.set_exchange(t.exchange());
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
 }
 
 // All of the balance, or any amount.
 std::int64_t amount_from(Turn& t, const char* account, const std::string& owner,
                          const std::string& exchange) {
   if (t.one_in(2)) return t.amount();
-  return t.read<proto::AccountState>(account_key(account, owner, exchange, "CNY")).balance_minor();
+  const auto state = t.read<proto::AccountState>(account_key(account, owner, exchange, t.currency()));
+  return std::min(state.balance_minor(), kAmountMax);
 }
 
 void funds_deposit(Turn& t, proto::FundsIn& body) {
@@ -30,6 +31,7 @@ void funds_deposit(Turn& t, proto::FundsIn& body) {
   body.set_oid(buyer.empty() || t.one_in(4) ? t.trader() : buyer);
   if (body.guarantee_fund()) body.set_oid(body.exchange());
   body.set_amount_minor(t.one_of({1'000'000, 9'000'000, 9'000'000}));
+  if (t.world.dimensions.limits && t.one_in(10)) body.set_amount_minor(kAmountMax);
   *body.mutable_bank_reference() = t.new_digest();
   body.set_value_date_s(t.in_days(0));
 }

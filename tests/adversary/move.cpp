@@ -8,38 +8,6 @@
 #include "ledger/money/account.pb.h"
 
 namespace circula::ledger::testing {
-namespace {
-
-// A body's oneof selects the operation. A nested oneof does so only if its message has no other field.
-void list_operations(const std::string& name, const RecordOperation& operation,
-                     const google::protobuf::Descriptor& message,
-                     std::map<std::string, RecordOperation>& all) {
-  const auto* choice = message.real_oneof_decl_count() == 0 ? nullptr : message.oneof_decl(0);
-  if (choice == nullptr || (!operation.path.empty() && choice->field_count() != message.field_count())) {
-    all.emplace(name, operation);
-    return;
-  }
-  for (int at = 0; at < choice->field_count(); ++at) {
-    const auto* field = choice->field(at);
-    RecordOperation inner = operation;
-    inner.path.push_back(field);
-    list_operations(name + " " + field->name(), inner, *field->message_type(), all);
-  }
-}
-
-}  // namespace
-
-const std::map<std::string, RecordOperation>& record_operations() {
-  static const auto operations = [] {
-    std::map<std::string, RecordOperation> all;
-    for (const Family* family : rule_book().newest().families()) {
-      for (const RecordType& type : family->records)
-        list_operations(fmt::format("{} {}", type.name, type.version), {&type, {}}, *type.body(), all);
-    }
-    return all;
-  }();
-  return operations;
-}
 
 const Moves& all_moves() {
   static const Moves moves = [] {
@@ -82,6 +50,11 @@ bool Turn::cheats() {
   const bool tries = world.colludes(attempt.signers.at(0)) && one_in(2);
   honest_if(!tries);
   return tries;
+}
+
+std::int64_t Turn::amount() {
+  if (world.dimensions.limits && one_in(4)) return one_of({kAmountMax, kAmountMax - 1, kAmountMax / 2 + 1});
+  return one_of({1, 999, 100'000, 1'000'000, 1'000'000});
 }
 
 std::string Turn::among(const Ids& oids) {
@@ -144,7 +117,7 @@ std::string Turn::agreement_of(const std::string& title) {
 }
 
 std::string Turn::bank_of(const std::string& exchange) {
-  return read<proto::BankState>(bank_key(exchange, "CNY")).bank();
+  return read<proto::BankState>(bank_key(exchange, currency())).bank();
 }
 
 }  // namespace circula::ledger::testing

@@ -12,6 +12,7 @@
 #include "ledger/trade/contract.pb.h"
 #include "tests/adversary/world.h"
 #include "tests/ledger/asset_records.h"
+#include "tests/search/record_operations.h"
 
 namespace circula::ledger::testing {
 
@@ -43,7 +44,8 @@ struct Turn {
   [[nodiscard]] std::string anybody();
   [[nodiscard]] std::string exchange() { return named({one_in(12) ? "exchange-2" : "exchange"}); }
   [[nodiscard]] std::string regulator() { return named({one_in(6) ? "regulator-2" : "regulator"}); }
-  [[nodiscard]] std::int64_t amount() { return one_of({1, 999, 100'000, 1'000'000, 1'000'000}); }
+  [[nodiscard]] std::int64_t amount();
+  [[nodiscard]] const std::string& currency() const { return world.currency(); }
   [[nodiscard]] proto::DataDigest new_digest() { return data_digest(std::to_string(world.serial())); }
   [[nodiscard]] std::int64_t in_days(std::int64_t days) const {
     return static_cast<std::int64_t>(world.chain.time_ms() / 1000) + days * kDay;
@@ -108,12 +110,5 @@ using Moves = std::vector<Move>;
 [[nodiscard]] Moves money_moves();
 [[nodiscard]] Moves clearing_moves();
 [[nodiscard]] const Moves& all_moves();
-
-struct RecordOperation {
-  const RecordType* type;
-  std::vector<const google::protobuf::FieldDescriptor*> path;  // oneof members, starting in the body
-};
-// Every operation of the newest rules, named like its move.
-[[nodiscard]] const std::map<std::string, RecordOperation>& record_operations();
 
 }  // namespace circula::ledger::testing

@@ -36,8 +36,9 @@ void operation_price_cap(Turn& t, proto::OperationPriceCap& op) {
   const auto operation = signed_operation(t, t.id);
   op.set_operation_id(t.id);
   op.set_product(operation.products().empty() ? t.world.pick("product") : *operation.products().rbegin());
-  op.set_price_micros(t.amount() * kMicrosPerMinor - (t.one_in(4) ? 1 : 0));
-  op.set_currency("CNY");
+  op.set_price_micros(std::min(t.amount(), kAmountMax / kMicrosPerMinor) * kMicrosPerMinor -
+                      (t.one_in(4) ? 1 : 0));
+  op.set_currency(t.currency());
 }
 
 void operation_revenue_cap(Turn& t, proto::AuthorisedOperation& body) {

@@ -32,7 +32,7 @@ void seize_property(Turn& t, proto::RegSeize& op) {
   op.set_from(freeze.has_account() ? freeze.account().oid() : freeze.organisation());
   if (t.one_in(6)) op.set_from(t.anybody());
   op.set_exchange(t.exchange());
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
   op.set_amount_minor(t.amount());
 }
 

@@ -144,7 +144,7 @@ void freeze_target(Turn& t, proto::RegFreeze& op) {
   if (t.one_in(2)) {
     op.mutable_account()->set_oid(owner);
     op.mutable_account()->set_exchange(t.exchange());
-    op.mutable_account()->set_currency("CNY");
+    op.mutable_account()->set_currency(t.currency());
   }
 }
 

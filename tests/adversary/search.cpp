@@ -4,7 +4,9 @@
 #include <deque>
 #include <utility>
 
+#include "tests/adversary/full_balance.h"
 #include "tests/adversary/move.h"
+#include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -79,6 +81,8 @@ class Player {
       workflows_.insert(workflows_.end(), 1 + 3 * factor(), &workflow);
     for (const Workflow& opening : {Workflow(6, "FUNDS_IN"), {"GOVERN propose admit"}, kNewAsset, kNewAsset})
       pursue({opening});
+    for (int tries = 0; world.dimensions.limits && tries < 3 && world.objects("licence").empty(); ++tries)
+      pursue({kNewProduct + kSale});
   }
 
   [[nodiscard]] int played() const { return played_; }
@@ -87,7 +91,10 @@ class Player {
     if (draw_.one_in(4)) world_.chain.apply({});
     if (draw_.one_in(2)) lift_obstacle();
     world_.chain.advance_ms(1000);
-    if (draw_.one_in(4)) {
+    if (draw_.one_in(4)) world_.switch_currency();
+    if (world_.dimensions.shared_blocks && draw_.one_in(6)) {
+      race();
+    } else if (draw_.one_in(4)) {
       pursue({*draw_.of(workflows_)});
     } else if (!paused_.empty() && draw_.one_in(6)) {
       std::swap(draw_.of(paused_), paused_.back());
@@ -130,6 +137,7 @@ class Player {
       task.rest.pop_front();
       if (task.rest.empty()) return;
       if (draw_.one_in(5)) interfere(task);
+      if (fills_balance(task) && draw_.one_in(2)) return paused_.push_back(std::move(task));
       if (draw_.one_in(16)) return paused_.push_back(std::move(task));
     }
     if (!task.focus.empty() && draw_.one_in(3)) paused_.push_back(std::move(task));
@@ -151,6 +159,29 @@ class Player {
     return retries > 0 && remedy != remedies.end() &&
            play_through_gates(remedy->second, focus, retries - 1) &&
            play_through_gates(operation, focus, retries - 1);
+  }
+
+  // Fills the balance of a party to the task's deal, at most once in a sequence because it takes 1,000 deposits.
+  bool fills_balance(const Task& task) {
+    if (!world_.dimensions.limits || has_filled_ || !task.focus.contains("licence") || !draw_.one_in(5))
+      return false;
+    const auto contract = Turn{world_, {}}.read<proto::ContractState>("contract", task.focus.at("licence"));
+    fill_balance(world_, draw_.one_in(3) ? contract.seller() : contract.buyer(), contract.exchange());
+    has_filled_ = true;
+    return true;
+  }
+
+  // Records about one object, each valid on its own, share a block. A deadline may fall before it is executed.
+  void race() {
+    const std::string& target = draw_.of(urn_)->target;
+    std::vector<const Move*> moves;
+    std::ranges::copy_if(urn_, std::back_inserter(moves),
+                         [&](const Move* move) { return move->target == target; });
+    Focus focus{{target, world_.pick(target)}};
+    world_.open_block();
+    for (auto count = draw_.between(2, 5); count > 0; --count) play(moves, focus);
+    if (draw_.one_in(2)) world_.wait_for_deadline(29);
+    world_.close_block();
   }
 
   // A regulator steps in, or a member does something else with the object of the workflow's next move.
@@ -196,7 +227,7 @@ class Player {
     if (!turn.attempt.honest && draw_.one_in(2))
       signers.insert(signers.end(), world_.coalition().begin(), world_.coalition().end());
     last_outcome_ = world_.submit(turn.attempt, focus).code;
-    ++outcomes_[move.name][last_outcome_];
+    if (!world_.is_block_open()) ++outcomes_[move.name][last_outcome_];
     return last_outcome_ == Code::E_OK;
   }
 
@@ -207,18 +238,34 @@ class Player {
   std::vector<const Workflow*> workflows_;
   std::vector<Task> paused_;
   int played_ = 0;
+  bool has_filled_ = false;
   Code last_outcome_ = Code::E_OK;
 };
+
+// Replays the sequence with several steps in each block, so that records depend on earlier ones in their block.
+void replay_in_shared_blocks(World& world) {
+  std::vector<ChainStep> steps = world.chain.steps();
+  for (std::size_t at = 0; at + 1 < steps.size(); ++at) {
+    if (!steps[at].envelope || !steps[at + 1].envelope) continue;
+    const bool waits = steps[at + 1].envelope->records().front().fields.type() == kClock;
+    steps[at].joins_next |= waits ? world.draw.one_in(16) : !world.draw.one_in(8);
+  }
+  world.chain.run_only(steps);
+}
 
 }  // namespace
 
 void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes) {
+  if (world.dimensions.limits) moves /= 2;  // each takes longer
   const auto rules = [&] { return int{world.chain.ledger().rules().number()}; };
   const int first = rules(), versions = static_cast<int>(last_rules) - first + 1;
   for (Player player(world, outcomes); player.played() < moves;) {
     if (rules() < first + player.played() * versions / moves) player.try_upgrade();
     player.play_something();
   }
+  world.chain.check_queries(world.inventory().subjects());
+  for (int count = 0; count < 32 && world.wait_for_deadline(400); ++count) continue;
+  if (world.dimensions.shared_blocks && world.chain.breaches().empty()) replay_in_shared_blocks(world);
 }
 
 }  // namespace circula::ledger::testing

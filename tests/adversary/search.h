@@ -11,7 +11,8 @@ namespace circula::ledger::testing {
 // The number of attempts, by move and outcome.
 using Outcomes = std::map<std::string, std::map<Code, int>>;
 
-// A chain with older rules than `last_rules` is upgraded at even intervals.
+// A chain with older rules than `last_rules` is upgraded at even intervals. At the end, the pending deadlines
+// are processed.
 void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes);
 
 }  // namespace circula::ledger::testing

@@ -22,7 +22,7 @@ void listing_open(Turn& t, proto::ListingOpen& op) {
       static_cast<std::uint32_t>(t.world.draw.between(1, t.registration(t.id).versions())));
   op.set_price_minor(t.one_in(10) ? 0 : t.amount());
   op.set_model(op.price_minor() == 0 ? proto::PRICING_MODEL_FREE : proto::PRICING_MODEL_FIXED);
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
   op.set_agreement(t.agreement_of(t.id));
   *op.mutable_offer() = t.new_digest();
   if (t.one_in(8)) op.set_to_s(t.in_days(10));
@@ -139,7 +139,7 @@ void contract_report(Turn& t, proto::ContractReport& op) {
   op.set_buyer(t.signer(t.trader()));
   op.set_product(t.id);
   op.set_signed_at_s(t.in_days(t.one_in(2) && t.cheats() ? -t.one_of({1, 10, 40}) : 0));
-  op.set_currency("CNY");
+  op.set_currency(t.currency());
   for (int count = t.one_of({1, 2}); count > 0; --count) add_milestone(op, t.amount(), 0);
   op.set_agreement(t.agreement_of(t.id));
   const int versions = t.read<proto::AgreementState>("agreement", op.agreement()).versions_size();
