@@ -1,3 +1,5 @@
+add_subdirectory(execution)
+
 # One libFuzzer target for each file, in the preset `asan`. scripts/fuzz runs them for as long as you like.
 if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang" OR NOT CIRCULA_SANITIZE MATCHES "address")
   return()
