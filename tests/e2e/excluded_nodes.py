@@ -106,7 +106,7 @@ def exclude_learners(cluster):
     eventually("the running learner has left", lambda: cluster.status(2)["role"] == "left")
     cluster.stop(3)
     cluster.rename(1, "Before")
-    cluster.remove(3, 1, ["exchange-a"])
+    cluster.remove(3, 1, ["exchange-a", "auditor"])
     eventually("the learner is removed", lambda: cluster.status(1)["learners"] == 0)
     cluster.rename(1, "After")
     cluster.start(3)

@@ -5,6 +5,7 @@
 #include "crypto/note.h"
 #include "node/finality/peer_message.h"
 #include "node/replica/censorship.h"
+#include "tests/ledger/record_numbers.h"
 
 namespace circula::sim {
 namespace {
@@ -64,6 +65,10 @@ bool Liar::change(NodeNumber to, PeerMessage& message) {
     if (said.has_pre_vote_response()) said.mutable_pre_vote_response()->set_granted(changed = true);
     if (said.has_vote_response()) said.mutable_vote_response()->set_granted(changed = true);
   }
+  if (lie_ == Lie::kOmitsGovern && message.consensus().has_pre_vote_request()) {
+    message.mutable_consensus()->mutable_heartbeat();
+    changed = true;
+  }
   return changed;
 }
 
@@ -107,11 +112,12 @@ void Liar::sign_false_root(node::proto::Cosigned& cosigned) {
 }
 
 bool Liar::ignores(const ledger::Envelope& envelope) const {
+  if (lie_ == Lie::kOmitsGovern) return envelope.records().front().fields.type() == ledger::testing::kGovern;
   return lie_ == Lie::kCensorship && envelope.keys().front() == chain_.key(kSilenced).public_key();
 }
 
 Liar::Frame Liar::hears(const Frame& frame) {
-  if (lie_ != Lie::kCensorship) return frame;
+  if (lie_ != Lie::kCensorship && lie_ != Lie::kOmitsGovern) return frame;
   PeerMessage message = parse(frame);
   if (!message.has_bodies()) return frame;
   std::vector<std::string> others;

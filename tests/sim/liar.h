@@ -29,6 +29,7 @@ enum class Lie : std::uint8_t {
   kFalseRoot,     // it cosigns another root than it executed
   kForgedBlocks,  // who asks it for final blocks gets some of its own
   kVotesForEverybody,
+  kOmitsGovern,  // as leader it orders no GOVERN record, and once deposed it claims the next term
 };
 
 // As the command line has them.
@@ -36,7 +37,8 @@ inline constexpr std::pair<std::string_view, Lie> kLies[] = {
     {"two-blocks", Lie::kTwoBlocks},       {"two-worlds", Lie::kTwoWorlds},
     {"invalid-block", Lie::kInvalidBlock}, {"hour-ahead", Lie::kHourAhead},
     {"censorship", Lie::kCensorship},      {"false-root", Lie::kFalseRoot},
-    {"forged-blocks", Lie::kForgedBlocks}, {"votes-for-everybody", Lie::kVotesForEverybody}};
+    {"forged-blocks", Lie::kForgedBlocks}, {"votes-for-everybody", Lie::kVotesForEverybody},
+    {"omits-govern", Lie::kOmitsGovern}};
 inline constexpr unsigned kVotersForLiar = 4;  // of three, one that lies is too many
 
 class Liar {

@@ -59,6 +59,18 @@ TEST_F(Liars, a_leader_ahead_of_all_clocks_is_left) { (void)convicted(Lie::kHour
 TEST_F(Liars, a_leader_that_censors_is_convicted) {
   EXPECT_EQ(convicted(Lie::kCensorship, "censorship"), kLyingSeeds);
 }
+TEST_F(Liars, a_leader_that_omits_its_removal_is_ignored_and_removed) {
+  (void)convicted(Lie::kOmitsGovern, "");
+}
+TEST_F(Liars, a_leader_that_omits_its_removal_stays_without_ignore_voters) {
+  World world({.nodes = 4, .plant = Plant::kIgnoreNobody, .lie = Lie::kOmitsGovern});
+  try {
+    (void)world.run();
+    ADD_FAILURE() << "the leader was removed";
+  } catch (const Violation& violation) {
+    EXPECT_STREQ(violation.what(), "decisions: the censoring leader is still a voter");
+  }
+}
 TEST_F(Liars, a_cosigner_of_another_root_is_convicted) {
   EXPECT_EQ(convicted(Lie::kFalseRoot, "cosignature"), kLyingSeeds);
 }

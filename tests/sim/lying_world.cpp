@@ -1,4 +1,6 @@
 // The simulated world with a voter that lies: what the honest ones may not do, and what they must find out.
+#include "ledger/members/govern.pb.h"
+#include "tests/ledger/record_numbers.h"
 #include "tests/sim/sim_world.h"
 #include "tests/sim/sometimes.h"
 
@@ -13,6 +15,32 @@ void World::begin_lying() {
     return;
   }
   throw Violation("converges", "nobody leads after the warm-up");
+}
+
+// The runbook's "Censoring leader". The decision is submitted once, and the operators act one after another.
+void World::remove_censor() {
+  constexpr std::uint64_t kCensoredUs = 15'000'000;
+  constexpr std::uint64_t kBetweenOperatorsUs = 4'000'000;
+  constexpr std::uint64_t kRemovalUs = 30'000'000;
+  const NodeNumber censor = liar_->self();
+  ledger::proto::Govern body;
+  body.mutable_propose()->mutable_members()->add_remove(censor);
+  chain_.set_time_ms(wall_ms());
+  const ledger::EnvelopePtr envelope =
+      chain_.envelope({ledger::testing::spec("exchange", ledger::testing::kGovern, body)});
+  sent_.push_back({envelope->records()[0].id, envelope->id(), std::nullopt, 0});
+  std::vector<SimNode*> others = members();
+  std::erase(others, &node(censor));
+  for (SimNode* one : others) one->submit(sent_.size(), envelope);
+  run_until(now_us_ + kCensoredUs);
+  if (!voter(censor)) throw Violation("decisions", "the leader failed to censor its removal");
+  for (SimNode* one : others) {
+    if (plant() != Plant::kIgnoreNobody) one->replica().ignore_voters({censor});
+    one->drain();
+    run_until(now_us_ + random_.below(kBetweenOperatorsUs));
+  }
+  run_until(now_us_ + kRemovalUs);
+  if (voter(censor)) throw Violation("decisions", "the censoring leader is still a voter");
 }
 
 void World::saw_evidence(NodeNumber node, const node::proto::Evidence& evidence) {

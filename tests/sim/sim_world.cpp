@@ -369,7 +369,8 @@ SimReport World::run() {
     } else {
       begin_lying();
       faults_on_ = true;  // of the links alone
-      run_until(kWarmUpUs + options_.virtual_s * 1'000'000);
+      if (options_.lie == Lie::kOmitsGovern) remove_censor();
+      run_until(std::max(now_us_, kWarmUpUs + options_.virtual_s * 1'000'000));
       faults_on_ = false;
       // Who asked in vain for long would wait for as long.
       for (const auto& one : nodes_) {

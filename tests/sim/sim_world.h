@@ -67,12 +67,14 @@ enum class Plant : std::uint8_t {
   kAcknowledgeBeforeSync,  // a write is called durable when it begins
   kForgetVote,             // term and vote are not on disk when the power is cut
   kHearNoContradiction,    // a node whose disk was replaced takes every answer for a good one
+  kIgnoreNobody,           // ignore_voters does not reach the replica
 };
 
 inline constexpr std::pair<std::string_view, Plant> kPlants[] = {
     {"early-acknowledgement", Plant::kAcknowledgeBeforeSync},
     {"forgotten-vote", Plant::kForgetVote},
-    {"deaf-voter", Plant::kHearNoContradiction}};
+    {"deaf-voter", Plant::kHearNoContradiction},
+    {"nobody-ignored", Plant::kIgnoreNobody}};
 
 // What `without` may name.
 inline constexpr std::string_view kFaultFamilies[] = {"clocks",     "pauses",      "loss",      "duplicates",
@@ -268,6 +270,7 @@ class World {
   [[nodiscard]] std::uint64_t slowest_us(std::uint64_t for_us);
   void check_latency();
   void begin_lying();
+  void remove_censor();
   void set_most_clocks_ahead();
   void set_clocks_right_in_turn();
   void remove_healthy_voter();

@@ -120,6 +120,15 @@ TEST_F(Client, asks_the_next_node_when_one_cannot_help_now) {
   EXPECT_EQ(ask(server_->origin()).error().code, Code::E_UNAVAILABLE) << "there is no other";
 }
 
+TEST_F(Client, asks_the_next_node_when_one_has_no_views) {
+  rejections_ = 1;
+  rejection_ = Code::E_NO_VIEWS;
+  EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
+  asked_ = 0;
+  rejections_ = 2;
+  EXPECT_EQ(ask(server_->origin() + "," + server_->origin()).error().code, Code::E_NO_VIEWS);
+}
+
 TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {
   rejections_ = 9;
   EXPECT_TRUE(ask(server_->origin()));

@@ -229,6 +229,33 @@ TEST_F(ApiVisibility, every_route_answers_each_of_them_as_the_table_says) {
   EXPECT_EQ(remove("/v1/session", "").status, 204);
 }
 
+// A handler that throws for an absent parameter answers 503.
+TEST_F(ApiVisibility, every_route_refuses_a_request_without_a_required_parameter) {
+  const std::map<std::string, Row> all = rows();
+  int omitted = 0;
+  for (const Route& route : server->routes().routes()) {
+    if (route.method == Method::delete_) continue;
+    const std::string& target = all.at(std::string(to_string(route.method)) + " " + route.pattern).target;
+    const std::string path = target.substr(0, target.find('?'));
+    EXPECT_LT(ask(route.method, path, "auditor").status, 500) << path;
+    for (const QueryParameter& missing : route.query) {
+      if (!missing.is_required) continue;
+      std::string query;
+      for (const QueryParameter& other : route.query) {
+        if (other.is_required && other.name != missing.name)
+          query += (query.empty() ? "?" : "&") + other.name + "=x";
+      }
+      const Reply reply = ask(route.method, path + query, "auditor");
+      EXPECT_EQ(reply.code(), "E_REQUEST") << path << query;
+      EXPECT_TRUE(testing::text(reply.json(), "detail")
+                      .starts_with("missing query parameter \"" + missing.name + "\""))
+          << reply.body;
+      ++omitted;
+    }
+  }
+  EXPECT_GE(omitted, 10);
+}
+
 TEST_F(ApiVisibility, the_operators_listener_has_its_own_routes_and_the_public_ones_only) {
   const std::map<std::string, Row> all = rows();
   for (const Route& route : server->routes().routes()) {

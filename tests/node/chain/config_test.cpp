@@ -42,6 +42,21 @@ TEST(NodeConfig, an_unknown_key_is_refused_with_the_nearest_name) {
   EXPECT_NE(config.error().detail.find("listen.peers"), std::string::npos) << config.error().detail;
 }
 
+TEST(NodeConfig, ignore_voters_lists_other_nodes_once_each) {
+  const auto with = [](const std::string& value) {
+    return parse_config("node_id = 3\nignore_voters = " + value, "/");
+  };
+  EXPECT_EQ(with("[4, 2]").value().ignored_voters, (std::set<std::uint16_t>{2, 4}));
+  EXPECT_TRUE(with("[]").value().ignored_voters.empty());
+  for (const char* value : {"2", "\"2\"", "[\"2\"]", "[2, 4.0]", "[[2]]"})
+    EXPECT_EQ(with(value).error().detail, "expected a list of node ids without quotes, such as [2]") << value;
+  for (const char* value : {"[0]", "[-1]", "[65538]"})
+    EXPECT_EQ(with(value).error().detail, "a node id must be 1 to 65,535") << value;
+  EXPECT_EQ(with("[3]").error().detail, "node 3 cannot ignore itself; remove its id from the list");
+  EXPECT_EQ(with("[2, 2]").error().detail, "node 2 is listed twice");
+  EXPECT_EQ(with("[2, 2]").error().field, "ignore_voters");
+}
+
 TEST(NodeConfig, says_the_line_that_does_not_parse) {
   const auto config = parse_config("node_id = 3\nlisten =", "/");
   ASSERT_FALSE(config);

@@ -177,6 +177,26 @@ TEST_F(Findings, a_program_is_too_old_for_the_next_rules_or_beside_those_of_most
   EXPECT_EQ(found(), "program_too_old 1, program_too_old 2, program_too_old 3, program_too_old 4");
 }
 
+TEST_F(Findings, an_ignored_voter_counts_as_failed) {
+  node(2).is_ignored = true;
+  ASSERT_EQ(found(), "voter_ignored 2");
+  EXPECT_EQ(health().findings.front().command, "circula voter remove 2");
+  EXPECT_EQ(health().margin.text, "one more voter failure would stop the chain; fix first: node 2");
+}
+
+TEST_F(Findings, a_learner_that_sees_no_voter_reports_only_its_own_isolation) {
+  status.node_id = 5;
+  status.role = "learner";
+  for (const std::size_t voter : {1, 2, 3, 4}) node(voter).up = false;
+  node(2).why_unreachable = "Connection refused";
+  EXPECT_EQ(found(), "") << "it follows through another learner";
+  status.is_isolated = true;
+  ASSERT_EQ(found(), "isolated 5");
+  EXPECT_EQ(health().findings.front().text,
+            "node 5 has no contact with any voter; node 2 is unreachable: Connection refused");
+  EXPECT_EQ(health().margin.text, "");
+}
+
 TEST_F(Findings, who_has_left_finds_nothing) {
   node(2).up = false;
   status.role = "left";

@@ -98,9 +98,22 @@ TEST_F(HealthWords, who_does_not_see_the_others_does_not_judge_them) {
   EXPECT_EQ(word_of(summary().state), "unknown");
 }
 
+TEST_F(HealthWords, a_learner_diagnoses_the_chain_only_while_it_sees_a_voter) {
+  status.role = "learner";
+  for (NodeStatus::Peer& voter : status.peers) voter.up = voter.node_id == 1;
+  EXPECT_EQ(word_of(summary().state), "stopped");
+  status.peers[0].up = false;
+  for (const bool is_isolated : {false, true}) {
+    status.is_isolated = is_isolated;
+    EXPECT_EQ(word_of(summary().state), "unknown");
+    EXPECT_EQ(summary().words.english.starts_with("This node has no contact with any voter"), is_isolated);
+    EXPECT_EQ(summary().words.english.find("recover"), std::string::npos);
+  }
+}
+
 // A page shows them beside each other, so none may be missing in one language.
 TEST(FindingWordsTable, every_finding_has_all_its_words_in_both_languages) {
-  for (int kind = 0; kind <= static_cast<int>(FindingKind::kProgramTooOld); ++kind) {
+  for (int kind = 0; kind <= static_cast<int>(FindingKind::kBudgetLow); ++kind) {
     for (const bool is_voter : {true, false}) {
       Finding finding;
       finding.kind = static_cast<FindingKind>(kind);

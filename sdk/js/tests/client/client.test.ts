@@ -108,7 +108,9 @@ describe("connect()", () => {
 
   it("prefers a node with views, and falls back to one without", async () => {
     const answers = [says({ views: false }), says({ views: true }), notReady];
-    const [voter, learner, behind] = await Promise.all(answers.map(async (one) => (await nodeThat(one)).node.url));
+    const [voter, learner, behind] = await Promise.all(
+      answers.map(async (one) => (await nodeThat(one)).node.url),
+    );
     expect(await connect(`${voter},${learner}`, { timeoutMs: 120_000 })).toEqual({ url: learner });
     expect(await connect(`${voter},${behind}`, { timeoutMs: 120_000 })).toEqual({ url: voter });
   });
