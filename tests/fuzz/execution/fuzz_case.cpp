@@ -42,11 +42,13 @@ class FuzzCase {
         prints_(prints),
         scale_(draw.one_in(5) ? kAmountMax / (draw.one_in(2) ? 1'000'000 : draw.between(1, 20) * 5'000'000)
                               : 1),
-        fork_block_(scale_ == 1 ? first.block : 0),
+        merges_(draw.one_in(4)),
+        fork_block_(scale_ == 1 && !merges_ ? first.block : 0),
         chain_(original_, fork_block_),
         mutator_(draw, samples, chain_.inventory()) {}
 
   void run() {
+    if (merges_) merge_organisations();
     for (std::size_t at = fork_block_; at < original_.blocks.size() && following_ < kFollowingRecordsMax;
          ++at)
       follow(*original_.blocks[at]);
@@ -67,6 +69,30 @@ class FuzzCase {
     Change change;
   };
 
+  // One of the chain's signers takes over the roles of another, so that a rule meets the same subjects twice.
+  void merge_organisations() {
+    std::vector<const proto::GenesisOrganisation*> signers;
+    std::set<std::string> keys;
+    for (const BlockPtr& block : original_.blocks) {
+      for (const EnvelopePtr& body : block->bodies) {
+        for (const PublicKey& key : body->keys()) keys.emplace(key.text());
+      }
+    }
+    for (const auto& organisation : original_.genesis.message().organisations()) {
+      if (std::ranges::any_of(organisation.keys(),
+                              [&](const auto& key) { return keys.contains(key.public_key()); }))
+        signers.push_back(&organisation);
+    }
+    if (signers.empty()) return;
+    const auto &from = *draw_.of(signers), &to = *draw_.of(signers);
+    if (&from == &to || from.oid().size() != to.oid().size()) return;
+    renamed_[from.oid()] = to.oid();
+    for (const proto::GenesisKey& key : from.keys()) {
+      const auto same = std::ranges::find(to.keys(), key.usage(), &proto::GenesisKey::usage);
+      if (same != to.keys().end()) renamed_[key.public_key()] = same->public_key();
+    }
+  }
+
   void follow(const Block& block) {
     if (!block.frame.configuration.empty()) close_block();
     chain_.advance_to(block.frame.header.time_ms + delay_ms_);
@@ -86,7 +112,9 @@ class FuzzCase {
     const bool is_first = &original == first_.record;
     if (following_ > 0 || is_first) ++following_;
     if (following_ > 0 && draw_.one_in(8)) transplant_records();
-    const proto::Record record = adapted(original.fields);
+    proto::Record record = adapted(original.fields);
+    // Earlier changes may have made other members responsible.
+    if (!renamed_.empty() && chain_.open_records() <= 2) (void)sign_and_try(record);
     if (following_ > 1 && draw_.one_in(24)) return postponed_.push_back(record);
     const bool mutates = is_first || (following_ > 0 && draw_.one_in(6));
     const auto id =
@@ -107,8 +135,11 @@ class FuzzCase {
           bytes.replace(at, to.size(), to);
       }
     };
-    rename(*record.mutable_body());
-    rename(*record.mutable_delegation());
+    for (std::string* field : {record.mutable_body(), record.mutable_delegation(), record.mutable_on_behalf(),
+                               record.mutable_author()})
+      rename(*field);
+    for (std::string& signer : *record.mutable_signers()) rename(signer);
+    normalise_signers(record);
     if (!renamed_.empty()) record.clear_expects();
     if (scale_ != 1) scale_amounts(record, scale_);
     record.set_created_at_ms(record.created_at_ms() + delay_ms_);
@@ -256,12 +287,13 @@ class FuzzCase {
   FuzzCounts& counts_;
   const bool prints_;
   const std::int64_t scale_;  // of all amounts since genesis
+  const bool merges_;         // two organisations since genesis
   const std::size_t fork_block_;
   ForkChain chain_;
   Mutator mutator_;
-  int following_ = 0;           // original records so far, from the first mutated one on
-  std::uint64_t delay_ms_ = 0;  // behind the original chain
-  std::map<std::string, std::string> renamed_;
+  int following_ = 0;                           // original records so far, from the first mutated one on
+  std::uint64_t delay_ms_ = 0;                  // behind the original chain
+  std::map<std::string, std::string> renamed_;  // ids, oids and keys
   std::vector<proto::Record> postponed_;
   std::map<Digest, Added> added_;      // the open block
   std::vector<proto::KeyState> keys_;  // in the inventory's order
