@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "ledger/clearing/cycle.h"
+#include "ledger/members/faults.h"
 #include "ledger/money/deposit.pb.h"
 #include "ledger/money/position.h"
 #include "ledger/tasks.h"
@@ -157,6 +158,29 @@ TEST_F(BeforeClearing, an_earlier_payout_is_not_counted_but_cannot_overdraw_the_
   EXPECT_EQ(submit(chain_.paid_spec(earlier, "T-1")), "E_FUNDS");
   must(received(chain_.made_by(cut())));
   EXPECT_EQ(submit(chain_.paid_spec(earlier, "T-1")), "E_OK");
+}
+
+// A move lets a balance exceed the bank account, which otherwise keeps room for every hold.
+TEST_F(Clearing, an_expired_hold_that_would_overflow_the_balance_is_pinned) {
+  const ShortId contract = chain_.signed_contract(on_sale(), "provider", "buyer", {4'000});
+  for (int count = 0; count < 1'000; ++count) chain_.fund("buyer", kAmountMax);
+  must(chain_.hold_spec("buyer", contract, 1, 4'000));
+  deposit("buyer", kHome, 1);
+  must(move(kHome, kHost, 1, "buyer"));
+  const auto hold = [&] { return chain_.read<proto::HoldState>(hold_key(contract, 1)).value(); };
+  const std::int64_t available = chain_.available("buyer");
+
+  wait_until(format_time(hold().expires_s() + 1).c_str());
+  EXPECT_EQ(hold().status(), proto::HOLD_STATUS_LIVE);
+  EXPECT_TRUE(hold().pinned());
+  EXPECT_EQ(chain_.milestone(contract, 1).status(), proto::CONTRACT_STATUS_FUNDED);
+  EXPECT_EQ(chain_.available("buyer"), available);
+
+  EXPECT_EQ(submit(chain_.release_spec("buyer", contract, 1)), "E_AMOUNT");
+  chain_.pay_out("buyer", 1);
+  EXPECT_EQ(submit(chain_.release_spec("buyer", contract, 1)), "E_OK");
+  EXPECT_EQ(chain_.available("buyer"), 1'000 * kAmountMax);
+  EXPECT_FALSE(chain_.ledger().subject(faults_key()).value());
 }
 
 TEST_F(Clearing, nets_the_worked_example_into_3_payments) {
