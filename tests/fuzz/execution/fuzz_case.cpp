@@ -17,7 +17,6 @@
 namespace circula::ledger::testing {
 namespace {
 
-constexpr int kFollowingRecordsMax = 40;
 constexpr int kDeadlineBlocksMax = 12;
 constexpr std::uint64_t kHorizonMs = 50ULL * 365 * 86'400'000;
 
@@ -40,8 +39,9 @@ class FuzzCase {
         draw_(draw),
         counts_(counts),
         prints_(prints),
-        scale_(draw.one_in(5) ? kAmountMax / (draw.one_in(2) ? 1'000'000 : draw.between(1, 20) * 5'000'000)
+        scale_(draw.one_in(4) ? kAmountMax / (draw.one_in(2) ? 1'000'000 : draw.between(1, 20) * 5'000'000)
                               : 1),
+        following_max_(draw.one_in(2) ? draw.between(1, 3) : 40),
         merges_(draw.one_in(4)),
         fork_block_(scale_ == 1 && !merges_ ? first.block : 0),
         chain_(original_, fork_block_),
@@ -49,8 +49,7 @@ class FuzzCase {
 
   void run() {
     if (merges_) merge_organisations();
-    for (std::size_t at = fork_block_; at < original_.blocks.size() && following_ < kFollowingRecordsMax;
-         ++at)
+    for (std::size_t at = fork_block_; at < original_.blocks.size() && following_ < following_max_; ++at)
       follow(*original_.blocks[at]);
     for (int count = 0; count < kDeadlineBlocksMax; ++count) {
       if (count < 3) transplant_records();
@@ -99,7 +98,7 @@ class FuzzCase {
     if (!block.frame.configuration.empty()) return chain_.configure(&block.frame);
     for (const EnvelopePtr& body : block.bodies) {
       for (const SignedRecord& record : body->records()) {
-        if (following_ < kFollowingRecordsMax) follow(record);
+        if (following_ < following_max_) follow(record);
       }
     }
     // Otherwise, these records share the next block, and run after its deadlines.
@@ -164,6 +163,7 @@ class FuzzCase {
     while (tries-- > 0) {
       proto::Record mutant = draw_.one_in(3) ? chosen : record;
       mutator_.mutate(mutant, chain_.time_ms());
+      if (canonical_text(mutant) == canonical_text(record)) continue;
       if (!sign_and_try(mutant)) {
         if (chain_.open_records() == 0 && draw_.one_in(32))
           add(mutant, Change::kNone);  // exercises the rollback
@@ -286,8 +286,9 @@ class FuzzCase {
   Draw& draw_;
   FuzzCounts& counts_;
   const bool prints_;
-  const std::int64_t scale_;  // of all amounts since genesis
-  const bool merges_;         // two organisations since genesis
+  const std::int64_t scale_;          // of all amounts since genesis
+  const std::int64_t following_max_;  // a short continuation leaves more objects to their deadlines
+  const bool merges_;                 // two organisations since genesis
   const std::size_t fork_block_;
   ForkChain chain_;
   Mutator mutator_;
