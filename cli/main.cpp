@@ -10,6 +10,7 @@
 
 #include "cli/shell/program.h"
 #include "crypto/ed25519.h"
+#include "ledger/values/rule_fault.h"
 
 namespace {
 
@@ -37,6 +38,12 @@ std::size_t terminal_columns() {
   return columns;
 }
 
+// For tests, which would otherwise overlook a contained fault.
+void abort_on_rule_fault(std::string_view activity, std::string_view cause) {
+  std::cerr << "CIRCULA_ABORT_ON_RULE_FAULT: " << activity << ": " << cause << '\n';
+  std::abort();
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -58,5 +65,7 @@ int main(int argc, char** argv) {
     const char* value = std::getenv(name.c_str());
     return value == nullptr ? std::nullopt : std::optional<std::string>(value);
   };
+  if (environment("CIRCULA_ABORT_ON_RULE_FAULT") == "1")
+    circula::ledger::set_fault_listener(abort_on_rule_fault);
   return circula::cli::run_program({argv + std::min(argc, 1), argv + argc}, streams, environment);
 }

@@ -16,6 +16,10 @@ add_library(circula_listed_tests OBJECT listed_tests.cpp)
 target_link_libraries(circula_listed_tests PRIVATE circula_ledger GTest::gtest)
 circula_compile_fast(circula_listed_tests)
 
+add_library(circula_fault_listener OBJECT fault_listener.cpp)
+target_link_libraries(circula_fault_listener PRIVATE circula_ledger GTest::gtest)
+circula_compile_fast(circula_fault_listener)
+
 add_subdirectory(crypto)
 add_subdirectory(ledger)
 add_subdirectory(corpus)

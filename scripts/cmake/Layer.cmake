@@ -153,6 +153,10 @@ function(circula_test name)
   add_executable(${name} ${sources})
   target_link_libraries(${name} PRIVATE ${TEST_LINK} circula_test_paths circula_flags
                         GTest::gtest GTest::gmock GTest::gtest_main)
+  # The layers below the ledger run no rules.
+  if(NOT CMAKE_CURRENT_SOURCE_DIR MATCHES "/tests/(crypto|consensus|consensus/exploration)$")
+    target_link_libraries(${name} PRIVATE circula_fault_listener)
+  endif()
   if(TEST_SANITIZED AND CIRCULA_SANITIZE)
     set(TEST_LABEL sanitized)
   endif()

@@ -16,15 +16,16 @@
 namespace circula::e2e {
 namespace {
 
-// What a sanitizer is told holds for the processes too; the rest of the environment is not theirs.
-constexpr const char* kSanitizerVariables[] = {"ASAN_OPTIONS", "TSAN_OPTIONS", "UBSAN_OPTIONS"};
+// Processes inherit only the settings that make faults visible.
+constexpr const char* kInheritedVariables[] = {"ASAN_OPTIONS", "TSAN_OPTIONS", "UBSAN_OPTIONS",
+                                               "CIRCULA_ABORT_ON_RULE_FAULT"};
 
 [[noreturn]] void execute(const std::vector<std::string>& words, const Variables& variables) {
   std::vector<std::string> arguments{"circula"};
   arguments.insert(arguments.end(), words.begin(), words.end());
   std::vector<std::string> environment;
   for (const auto& [name, value] : variables) environment.push_back(name + "=" + value);
-  for (const char* name : kSanitizerVariables)
+  for (const char* name : kInheritedVariables)
     if (const char* value = std::getenv(name)) environment.push_back(std::string(name) + "=" + value);
   const auto pointers = [](std::vector<std::string>& texts) {
     std::vector<char*> list;

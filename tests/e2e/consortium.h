@@ -39,7 +39,8 @@ class Consortium : public ::testing::Test {
     for (const auto& node : std::filesystem::directory_iterator(net(), none)) {
       if (!std::filesystem::exists(node.path() / "node.log", none)) continue;
       const std::string log = read_text(node.path() / "node.log");
-      EXPECT_EQ(log.find("Sanitizer: "), std::string::npos) << log;
+      for (const char* report : {"Sanitizer: ", "CIRCULA_ABORT_ON_RULE_FAULT: "})
+        EXPECT_EQ(log.find(report), std::string::npos) << log;
     }
   }
   [[nodiscard]] std::string net() const { return scratch_ / "net"; }

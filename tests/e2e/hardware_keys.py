@@ -36,6 +36,7 @@ class HardwareKeys(unittest.TestCase):
             "PATH": f"{cls.directory}/.local/bin:{CIRCULA.parent}:{os.environ['PATH']}",
             "SOFTHSM2_CONF": f"{cls.directory}/softhsm/softhsm2.conf",
             "LC_ALL": "C.UTF-8",
+            "CIRCULA_ABORT_ON_RULE_FAULT": "1",
         }
         cls.shell("", "circula up --dir net --voters 1 --learners 0")
         cls.addClassCleanup(cls.shell, "", "circula down --dir net")

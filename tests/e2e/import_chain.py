@@ -51,6 +51,7 @@ class ImportChain(unittest.TestCase):
         variables = {
             "PATH": os.environ["PATH"],
             "LC_ALL": "C.UTF-8",
+            "CIRCULA_ABORT_ON_RULE_FAULT": "1",
             "CIRCULA_HOME": str(cls.home(member) if member else cls.directory / "home"),
         }
         return subprocess.Popen(

@@ -16,7 +16,8 @@ circula = os.environ["CIRCULA_BINARY"]
 
 def run(*words, expected=0, **variables):
     done = subprocess.run([circula, *map(str, words)], capture_output=True, text=True, timeout=2 * PATIENCE,
-                          env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", **variables})
+                          env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "CIRCULA_ABORT_ON_RULE_FAULT": "1",
+                               **variables})
     assert done.returncode == expected, f"{words}: exit {done.returncode}\n{done.stdout}{done.stderr}"
     return done.stdout + done.stderr
 

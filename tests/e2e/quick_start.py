@@ -43,6 +43,7 @@ def run_script(script, directory):
     log = directory / "output.log"
     script = re.sub(r"(?m)^(\w+)=(\w\w-)….*", r"""\1=$(grep -oE '\2[0-9a-z]{26}' "$LOG" | tail -n 1)""", script)
     environment = {"PATH": os.defpath, "HOME": str(directory), "LANG": "C.UTF-8", "LOG": str(log)}
+    environment["CIRCULA_ABORT_ON_RULE_FAULT"] = "1"
     try:
         with log.open("a") as out:
             done = subprocess.run(

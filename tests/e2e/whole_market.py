@@ -12,6 +12,8 @@ circula = os.environ["CIRCULA_BINARY"]
 
 
 class Market:
+    aborts_on_rule_fault = True
+
     def __init__(self, directory):
         self.directory = directory
         self.net = directory / "net"
@@ -23,6 +25,8 @@ class Market:
 
     def text(self, who, *words):
         variables = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "CIRCULA_HOME": str(self.directory / "home")}
+        if self.aborts_on_rule_fault:
+            variables["CIRCULA_ABORT_ON_RULE_FAULT"] = "1"
         if who:
             variables["CIRCULA_CTX"] = who
         done = subprocess.run([circula, *map(str, words)], cwd=self.directory, env=variables,
