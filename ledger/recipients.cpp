@@ -6,18 +6,20 @@
 
 namespace circula::ledger {
 
-Result<std::map<SubjectKey, DataRecipient>> find_recipients(const Genesis& genesis, SubjectReader read,
-                                                            std::uint64_t time_ms,
-                                                            std::span<const SubjectKey> keys,
-                                                            const TracedTitle& title) try {
+Result<Recipients> find_recipients(const Genesis& genesis, SubjectReader read, std::uint64_t time_ms,
+                                   std::span<const SubjectKey> keys, const TracedTitle& title) try {
   BlockState state(std::move(read));
   CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
-  std::map<SubjectKey, DataRecipient> found;
+  Recipients found;
   for (const SubjectKey& key : keys) {
     Execution execution(state, chain, {.time_ms = time_ms});
-    const auto data = received_under(execution, key);
-    if (data && (title.with_products ? includes_title(execution, *data, title.id) : data->title == title.id))
-      found[key] = {*data, received_title(execution, *data)};
+    const auto fault = contain("recipients", [&] {
+      const auto data = received_under(execution, key);
+      if (data &&
+          (title.with_products ? includes_title(execution, *data, title.id) : data->title == title.id))
+        found.by_key[key] = {*data, received_title(execution, *data)};
+    });
+    if (fault) found.is_incomplete = true;
   }
   return found;
 } catch (const StorageFault& fault) {

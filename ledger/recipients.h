@@ -16,11 +16,14 @@ struct DataRecipient {
   std::string title;  // of the licence: "as-…" or "pd-…"
 };
 
+struct Recipients {
+  std::map<SubjectKey, DataRecipient> by_key;
+  bool is_incomplete = false;  // a rule faulted on one of the keys
+};
+
 // Omits the keys under which nobody has received the title's data.
-[[nodiscard]] Result<std::map<SubjectKey, DataRecipient>> find_recipients(const Genesis& genesis,
-                                                                          SubjectReader read,
-                                                                          std::uint64_t time_ms,
-                                                                          std::span<const SubjectKey> keys,
-                                                                          const TracedTitle& title);
+[[nodiscard]] Result<Recipients> find_recipients(const Genesis& genesis, SubjectReader read,
+                                                 std::uint64_t time_ms, std::span<const SubjectKey> keys,
+                                                 const TracedTitle& title);
 
 }  // namespace circula::ledger

@@ -43,8 +43,12 @@ Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, Subje
   for (const SubjectKey& key : subjects) {
     Execution execution(state, chain, {.time_ms = time_ms});
     CIRCULA_TRY(const ShortId id, find_saleable_object(execution, key));
-    if (const auto sale = run_sale_check(execution, key, id); !sale)
+    Result<void> sale;
+    if (contain("restrictions", [&] { sale = run_sale_check(execution, key, id); })) {
+      found.push_back({key, rule_fault_error(), std::nullopt});
+    } else if (!sale) {
       found.push_back({key, sale.error(), execution.veto_cause()});
+    }
   }
   return found;
 } catch (const StorageFault& fault) {

@@ -1,7 +1,7 @@
 // Finds restrictions that a subject's own fields do not show, such as a freeze order on a product's source. It runs
 // the guards and checks that execution runs for a sale, so a display cannot disagree with the rules.
 //
-// Thread rule: any thread on which the reader may be called. Its reads may span consecutive blocks.
+// Thread rule: any thread on which the reader may be called. The reader must see one height (Ledger::reader()).
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ namespace circula::ledger {
 
 struct Restriction {
   SubjectKey subject;
-  Error refusal;                   // from the first check that fails
+  Error refusal;                   // from the first check that fails, or E_RULE_FAULT
   std::optional<VetoCause> cause;  // if that check is a guard that gives one
 };
 

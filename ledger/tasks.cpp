@@ -6,25 +6,32 @@
 namespace circula::ledger {
 namespace {
 
-TaskList run_task_rules(const Rules& rules, const SubjectKey& key, const std::string& fields,
-                        Execution* execution, const std::string& candidate) {
+// Nothing after a rule fault.
+std::optional<TaskList> run_task_rules(const Rules& rules, const SubjectKey& key, const std::string& fields,
+                                       Execution* execution, const std::string& candidate) {
   const SubjectFields* row = rules.find_subject_fields(key);
   TaskList list{key, row != nullptr ? row->fields() : nullptr, fields, execution, candidate};
-  for (const Family* family : rules.families()) {
-    if (family->tasks != nullptr) family->tasks(list);
-  }
+  const auto fault = contain("tasks", [&] {
+    for (const Family* family : rules.families()) {
+      if (family->tasks != nullptr) family->tasks(list);
+    }
+  });
+  if (fault) return std::nullopt;
   return list;
 }
 
 }  // namespace
 
 bool can_be_open(const SubjectKindRow& kind) {
-  return run_task_rules(rule_book().newest(), fmt::format("{}/", kind.prefix), {}, nullptr, {}).has_rule;
+  const SubjectKey key = fmt::format("{}/", kind.prefix);
+  const auto list = run_task_rules(rule_book().newest(), key, {}, nullptr, {});
+  return !list || list->has_rule;
 }
 
-Openness openness_of(const SubjectKey& key, const std::string& fields) {
-  const TaskList list = run_task_rules(rule_book().newest(), key, fields, nullptr, {});
-  return {list.is_open, list.can_have_tasks, list.obligor};
+Openness openness_of(const SubjectKey& key, const std::string& fields, const RuleBook& book) {
+  const auto list = run_task_rules(book.newest(), key, fields, nullptr, {});
+  if (!list) return {.is_open = true, .can_have_tasks = true, .obligor = std::string()};
+  return {list->is_open, list->can_have_tasks, list->obligor};
 }
 
 Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectReader read,
@@ -37,9 +44,13 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
     const SubjectPtr subject = state.subject(key);
     if (!subject) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
     Execution execution(state, chain, {.time_ms = time_ms});
-    TaskList list = run_task_rules(chain.rules, key, subject->fields, &execution, candidate);
-    found.push_back({*subject, std::move(list.tasks), std::move(list.duties)});
-    found.back().subject.fields = std::move(list.fields);
+    auto list = run_task_rules(chain.rules, key, subject->fields, &execution, candidate);
+    if (!list) {
+      found.push_back({*subject, {}, {}, true});
+      continue;
+    }
+    found.push_back({*subject, std::move(list->tasks), std::move(list->duties)});
+    found.back().subject.fields = std::move(list->fields);
   }
   return found;
 } catch (const StorageFault& fault) {

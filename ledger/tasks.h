@@ -1,4 +1,4 @@
-// Runs the families' task functions (state/task.h). Thread rule: any thread.
+// Runs the families' task functions (state/task.h). A rule fault affects only its own subject. Thread rule: any thread.
 #pragma once
 
 #include "ledger/families.h"
@@ -12,7 +12,9 @@ struct Openness {
   bool can_have_tasks = false;
   Obligor obligor = {};
 };
-[[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields);
+// After a rule fault the subject counts as open, so that it stays in the lists and find_tasks() reports the fault.
+[[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields,
+                                   const RuleBook& book = rule_book());
 // Whether any family has a task rule for this kind.
 [[nodiscard]] bool can_be_open(const SubjectKindRow& kind);
 
@@ -20,6 +22,7 @@ struct SubjectTasks {
   Subject subject;  // with its fields as of the requested time
   std::vector<Task> tasks;
   std::vector<Duty> duties;
+  bool has_faulted = false;  // its tasks and duties are unknown
 };
 
 // One result for each key. `candidate` is described in TaskList, and may be empty. E_NOT_FOUND.

@@ -14,7 +14,7 @@
 // the replica waits for a disk.
 //
 // Crash rule: a failed write or sync anywhere ends the process with its own exit code: 20 corruption, 21
-// disk, 40 divergence. It never retries a sync.
+// disk, 22 memory, 40 divergence. It never retries a sync.
 #pragma once
 
 #include <atomic>
@@ -28,6 +28,7 @@
 #include <vector>
 
 #include "crypto/batch_verifier.h"
+#include "ledger/members/faults.pb.h"
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "node/api/backend.h"
@@ -108,6 +109,7 @@ class Daemon final : public Backend {
                std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override;
+  [[nodiscard]] ledger::SubjectReader reader() const override { return ledger_->reader(); }
   [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
                                                           std::size_t limit) const override;
   void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
@@ -171,6 +173,8 @@ class Daemon final : public Backend {
   void log_disk() const;
   void watch_health(std::uint64_t now_ms);
   void look_at_links();
+  void read_rule_faults();
+  [[nodiscard]] std::optional<Finding> rule_fault_finding(const NodeStatus& status) const;
 
   // daemon_damage.cpp: finding storage damage, and reacting to it.
   void on_read_failure(ledger::Instance store, const ledger::Error& failure);
@@ -238,6 +242,7 @@ class Daemon final : public Backend {
   mutable Mutex published_;
   NodeStatus status_ CIRCULA_GUARDED_BY(published_);
   Health health_ CIRCULA_GUARDED_BY(published_);
+  ledger::proto::RuleFaults rule_faults_ CIRCULA_GUARDED_BY(published_);
   struct Link {
     std::string address;
     std::string why_unreachable;

@@ -284,7 +284,11 @@ Result<std::string> NodeClient::get_text(const std::string& target) {
 
 Result<boost::json::object> NodeClient::get(const std::string& target) {
   CIRCULA_TRY(auto text, get_text(target));
-  return object_of(target, text);
+  CIRCULA_TRY(auto answer, object_of(target, text));
+  if (flag_at(answer, "incomplete"))
+    shell_->terminal().complain(
+        tr("warning: the list is incomplete because of a bug in a rule; report it to the node operator\n"));
+  return answer;
 }
 
 Result<boost::json::object> NodeClient::post_bytes(const std::string& target, crypto::ByteView body,

@@ -214,7 +214,8 @@ class ChainAudit {
     } else if (!decoded->frame.configuration.empty()) {
       change_configuration(*decoded, *members);
     }
-    if (auto executed = ledger_->execute(*decoded); !executed) return executed.error();
+    CIRCULA_TRY(const ExecutedBlock executed, ledger_->execute(*decoded));
+    observe_faults(executed);
     ++report_.blocks;
     report_.findings.explain(found, ledger_->position().time_ms, {});
     CIRCULA_TRY(enqueue(decoded->bodies));
@@ -222,6 +223,20 @@ class ChainAudit {
     checkpoints_->block(*ledger_, recovers ? configuration_ : members->now);
     report_.findings.explain(0, ledger_->position().time_ms, {});
     return true;
+  }
+
+  void observe_faults(const ExecutedBlock& executed) {
+    std::optional<std::uint64_t> observed;  // an entry's clean-up can fault too
+    for (const ContainedFault& fault : executed.faults) {
+      const EntryName& entry = fault.entry;
+      if (std::exchange(observed, entry.log_index) == entry.log_index) continue;
+      std::string text =
+          entry.deadline
+              ? fmt::format("a bug in deadline rule {} failed the deadline of {}; it is not retried",
+                            entry.deadline->rule, entry.deadline->subject)
+              : fmt::format("a bug in a rule failed record {}", crypto::to_hex(must(entry.record_id).view()));
+      report_.findings.observe("rule_fault", executed.height, std::move(text), entry.log_index);
+    }
   }
 
   void check_signatures(const VerifiedBlock& read) {

@@ -12,6 +12,7 @@
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/organisation.h"
@@ -163,6 +164,7 @@ class Decisions final : public AuditRule {
   }
 
   [[nodiscard]] bool is_for_members(const SubjectKey& key, const Effect& effect) const {
+    if (effect.type == kEffectRuleFault && key.starts_with(faults_key())) return false;
     if (key.starts_with("config/") || key.starts_with("bank/")) return true;
     if (!key.starts_with("org/")) return false;
     const std::string oid = key.substr(key.find('/') + 1);

@@ -37,6 +37,10 @@ Result<void> observe_overdue(const Ledger& ledger, AuditFindings& findings) {
     const auto keys = std::span(all).subspan(first, std::min(kBatch, all.size() - first));
     CIRCULA_TRY(const auto found, find_tasks(ledger.genesis(), read, position.time_ms, keys, {}));
     for (std::size_t at = 0; at < keys.size(); ++at) {
+      if (found[at].has_faulted)
+        findings.observe("rule_fault", position.height,
+                         fmt::format("a bug in a rule hides the duties on {}", shown_key(keys[at])),
+                         position.log.size() - 1);
       for (const Duty& duty : found[at].duties) {
         if (!duty.is_overdue(position.time_ms)) continue;
         const std::string name =

@@ -68,10 +68,18 @@ bool BlockState::is_spent(const SpentId& id) {
 
 void BlockState::verify(const SubjectKey& key, const Subject* read) {
   if (state_ == nullptr || changes_.subjects.contains(key)) return;
-  const crypto::StateProof proof = from_storage([&] { return state_->prove(key); });
+  const std::optional<crypto::StateProof> proof =
+      from_storage([&]() -> Result<std::optional<crypto::StateProof>> {
+        auto proven = state_->prove(key);
+        if (proven) return std::optional(std::move(*proven));
+        if (proven.error().code == Code::E_STATE) return std::nullopt;
+        return proven.error();
+      });
+  // An audit's tree cannot prove. A fault that its damaged store causes shows as a differing root.
+  if (!proof) return;
   const Digest& root = state_->tree().root();
-  const auto matches = read != nullptr ? crypto::verify_member(root, key, read->value(), proof)
-                                       : crypto::verify_absent(root, key, proof);
+  const auto matches = read != nullptr ? crypto::verify_member(root, key, read->value(), *proof)
+                                       : crypto::verify_absent(root, key, *proof);
   if (!matches)
     throw StorageFault{error(Code::E_STORAGE_CORRUPT, fmt::format("{} does not match the state root", key))};
 }

@@ -173,6 +173,7 @@ Result<bool> SubjectTree::contains(const Digest& key_hash) {
 }
 
 Result<crypto::StateProof> SubjectTree::prove(std::string_view key) {
+  if (spilled_) return error(Code::E_STATE, "a state tree in a temporary store cannot prove subjects");
   if (auto there = need(nodes_.part_to_prove(crypto::sha256(key))); !there) return there.error();
   return nodes_.prove(key);
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "ledger/format/genesis.h"
+#include "ledger/state/execution.h"
 #include "ledger/state/subject_page.h"
 #include "node/finality/node_status.h"
 #include "node/health/finding.h"
@@ -55,6 +56,8 @@ class Backend {
   // Of the executed state, now, like index(): who may read what is decided by it.
   [[nodiscard]] virtual ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const = 0;
+  // That state as of now, also while later blocks execute. Rules must read through it (ledger::Ledger::reader).
+  [[nodiscard]] virtual ledger::SubjectReader reader() const = 0;
   // One page of that state, as of one height (ledger::Ledger::subjects).
   [[nodiscard]] virtual ledger::Result<ledger::Subjects> subjects(std::string_view prefix,
                                                                   std::string_view after,

@@ -75,9 +75,8 @@ class DcatPage {
     if (!is_wanted(product.maker())) return {};
 
     ++sale_checks_;
-    const auto reader = [this](const ledger::SubjectKey& other) { return backend_.subject(other); };
-    CIRCULA_TRY(const auto restrictions,
-                ledger::find_restrictions(backend_.genesis(), reader, now_ms_, std::span(&key, 1)));
+    CIRCULA_TRY(const auto restrictions, ledger::find_restrictions(backend_.genesis(), backend_.reader(),
+                                                                   now_ms_, std::span(&key, 1)));
     if (!restrictions.empty()) return {};
 
     const std::string id = key.substr(key.find('/') + 1);

@@ -168,23 +168,26 @@ Answer list_duties(const Backend& backend, const Request& request, views::HeldVi
   std::vector<SubjectKey> keys(page.places.size());
   std::ranges::transform(page.places, keys.begin(), &views::RelatedPlace::key);
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  const auto reader = [&backend](const SubjectKey& key) { return backend.subject(key); };
-  std::map<SubjectKey, ledger::DataRecipient> recipients;
+  const ledger::SubjectReader reader = backend.reader();
+  ledger::Recipients recipients;
   if (filter.title) {
     CIRCULA_TRY(recipients, ledger::find_recipients(backend.genesis(), reader, now_ms, keys, *filter.title));
-    std::erase_if(keys,
-                  [&](const SubjectKey& key) { return key != query.object && !recipients.contains(key); });
+    std::erase_if(
+        keys, [&](const SubjectKey& key) { return key != query.object && !recipients.by_key.contains(key); });
   }
   CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, keys, {}));
   DutyAnswer shown{caller, query, filter, now_ms};
   for (std::size_t at = 0; at < keys.size(); ++at) {
     shown.add_duties(keys[at], found[at].duties);
-    if (recipients.contains(keys[at])) shown.add_recipient(recipients.at(keys[at]), found[at].duties);
+    if (recipients.by_key.contains(keys[at]))
+      shown.add_recipient(recipients.by_key.at(keys[at]), found[at].duties);
   }
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);
   answer["duties"] = std::move(shown.duties);
   answer["recipients"] = std::move(shown.recipients);
+  if (recipients.is_incomplete || std::ranges::any_of(found, &ledger::SubjectTasks::has_faulted))
+    answer["incomplete"] = true;
   if (page.cursor) answer["next"] = next_task_page("/v1/duties", request, *page.cursor);
   return json_answer(answer);
 }

@@ -63,9 +63,7 @@ Answer list_restrictions(const Backend& backend, const Request& request) {
   const auto keys = subjects_to_check(backend, request.query_value("of").value_or(""));
   if (!keys) return keys.error();
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  const auto found = ledger::find_restrictions(
-      backend.genesis(), [&backend](const ledger::SubjectKey& key) { return backend.subject(key); }, now_ms,
-      *keys);
+  const auto found = ledger::find_restrictions(backend.genesis(), backend.reader(), now_ms, *keys);
   if (!found) return found.error();
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);

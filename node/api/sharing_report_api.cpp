@@ -45,6 +45,7 @@ struct SharingTally {
   ledger::Period period;
   std::uint64_t now_ms;
   std::map<std::string, DepartmentFigures> departments = {};
+  bool is_incomplete = false;
 
   // A department that has published nothing must appear too.
   Result<void> add_organisations(const std::vector<SubjectKey>& keys) {
@@ -68,9 +69,9 @@ struct SharingTally {
   }
 
   Result<void> add_requests(const std::vector<SubjectKey>& keys) {
-    const auto reader = [this](const SubjectKey& key) { return backend.subject(key); };
-    CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, keys, {}));
+    CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), backend.reader(), now_ms, keys, {}));
     for (const ledger::SubjectTasks& one : found) {
+      is_incomplete = is_incomplete || one.has_faulted;
       for (const ledger::Duty& duty : one.duties) {
         if (duty.is_overdue(now_ms)) ++departments[duty.owed_by].overdue;
       }
@@ -165,6 +166,7 @@ Answer sharing_report(const Context& context, const Request& request) {
   boost::json::object answer;
   put_time(answer, "ledger_time", tally.now_ms);
   CIRCULA_TRY(answer["departments"], ranked_departments(tally, caller));
+  if (tally.is_incomplete) answer["incomplete"] = true;
   return json_answer(answer);
 }
 

@@ -198,13 +198,13 @@ Answer list_tasks(const Backend& backend, const Request& request, views::HeldVie
   CIRCULA_TRY(const auto page, task_candidates(backend, caller, query, rows));
   rows.release();
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  const auto reader = [&backend](const SubjectKey& key) { return backend.subject(key); };
-  CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, page.keys,
+  CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), backend.reader(), now_ms, page.keys,
                                                    query.actor.empty() ? caller.oid() : query.actor));
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);
   CIRCULA_TRY(auto subjects, recovery_tasks(backend, query, now_ms));
   for (std::size_t at = 0; at < found.size(); ++at) {
+    if (found[at].has_faulted) answer["incomplete"] = true;
     boost::json::array tasks;
     for (const ledger::Task& task : found[at].tasks) {
       if (query.actor.empty() || std::ranges::count(task.actors, query.actor) != 0)

@@ -31,7 +31,7 @@ Schema sharing_report_schema() {
                            "answer_days_total", "answer_days_max", "overdue"})
     figures.push_back({name, number()});
   return object("Government sharing by department",
-                {time("ledger_time"),
+                {time("ledger_time"), may_have("incomplete", flag()),
                  has("departments", list_of(object({has("oid", text()), has("name", text()), figures})))});
 }
 

@@ -87,6 +87,11 @@ class FakeBackend final : public Backend {
     state_damaged = true;
     return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "/srv/ledger/state/1.run");
   }
+  [[nodiscard]] ledger::SubjectReader reader() const override {
+    return [this, read = chain_.ledger().reader()](const ledger::SubjectKey& key) {
+      return subject(key) ? read(key) : subject(key);
+    };
+  }
   [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
                                                           std::size_t limit) const override {
     if (prefix == "asset/") {
