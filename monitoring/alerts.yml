@@ -67,6 +67,13 @@ groups:
           summary: Voter {{ $labels.about }} is listed in ignore_voters
           description: Remove the voter as the runbook describes, or delete the setting.
 
+      - alert: CirculaRuleFault
+        expr: max by (job, finding) (circula_finding{finding="rule_fault"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: A bug in a rule has failed a record or deadline in the last 7 days
+          description: The chain continues. Report the log event rule_fault, and follow the runbook.
+
       - alert: CirculaVoterExcluded
         expr: max by (job, finding, about) (circula_finding{finding="does_not_count"}) == 1
         for: 2m

@@ -11,6 +11,7 @@
 #include "node/finality/block_proof.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
+#include "node/runtime/fault_log.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -48,6 +49,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(const NodeConfig& config, std::str
 Daemon::~Daemon() { stop(); }
 
 void Daemon::end_process(int exit_code, const std::string& reason) {
+  log_failed_execution(reason);  // a store can fail in the middle of a rule
   log_event(LogLevel::kCritical, "node_stops", {{"code", exit_code}, {"reason", reason}});
   close_event_log();
   std::_Exit(exit_code);
@@ -87,6 +89,7 @@ Result<void> Daemon::open() {
   if (auto own = storage_.store->claim_for(keys_->node.public_key()); !own) return own;
   store_ = storage_.store.get();
   ledger_ = storage_.ledger.get();
+  read_rule_faults();
   start_replica(std::move(started->restored));
   return start_transport();
 }

@@ -7,6 +7,7 @@
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
+#include "node/runtime/fault_log.h"
 
 namespace circula::node {
 namespace {
@@ -248,8 +249,9 @@ void Daemon::execute(std::vector<BlockPtr> blocks) {
     for (const BlockPtr& block : blocks) {
       if (stopping_) return;  // the next start executes it: whoever waits for this process does not
       const std::uint64_t began_ms = mono_ms();
-      auto executed = ledger_->execute(*block);
+      auto executed = execute_logged(*ledger_, *block);
       if (!executed) end_process(exit_code_of_state(executed.error()), executed.error().detail);
+      if (!executed->faults.empty()) read_rule_faults();
       auto due = ledger_->next_due_ms();
       if (!due) end_process(exit_code_of_state(due.error()), due.error().detail);
       if (const std::uint64_t took_ms = mono_ms() - began_ms; took_ms >= kSlowExecutionMs) {

@@ -1,4 +1,7 @@
 // What is wrong with this node and the others: looked at every second, logged, and told to the others.
+#include <fmt/core.h>
+
+#include "ledger/members/faults.h"
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -33,6 +36,29 @@ void Daemon::look_at_links() {
   links_ = std::move(links);
 }
 
+// on_read_failure() handles a failed read.
+void Daemon::read_rule_faults() {
+  const auto subject = ledger_->subject(ledger::faults_key());
+  if (!subject || !*subject) return;
+  const Lock lock(published_);
+  (void)rule_faults_.ParseFromString((*subject)->fields);
+}
+
+std::optional<Finding> Daemon::rule_fault_finding(const NodeStatus& status) const {
+  constexpr std::uint64_t kReportedMs = 7ULL * 24 * 3600 * 1000;
+  const bool is_scripted = genesis_->message().clock() == ledger::proto::CLOCK_SCRIPTED;
+  const std::uint64_t now_ms =
+      is_scripted ? status.ledger_time_ms : wall_ms();  // an idle chain's time stands still
+  const Lock lock(published_);
+  if (rule_faults_.count() == 0 || now_ms >= rule_faults_.time_ms() + kReportedMs) return std::nullopt;
+  return Finding{.kind = FindingKind::kRuleFault,
+                 .node = status.node_id,
+                 .text = fmt::format("a bug in a rule failed log entry {}; such entries on this chain: {}",
+                                     rule_faults_.entry(), rule_faults_.count()),
+                 .remedy = "report the log event rule_fault to the developers (docs/operations/runbook.md)",
+                 .command = {}};
+}
+
 void Daemon::watch_health(std::uint64_t now_ms) {
   if (now_ms < last_health_ms_ + kHealthMs) return;
   last_health_ms_ = now_ms;
@@ -48,9 +74,11 @@ void Daemon::watch_health(std::uint64_t now_ms) {
 
   look_at_links();
   const NodeStatus now = status();
+  std::vector<Finding> of_ledger = key_recoveries_.findings(now);
+  if (auto fault = rule_fault_finding(now)) of_ledger.push_back(std::move(*fault));
   const HealthWatch::News news = health_watch_.look(
       now, ledger::finality_quorum(now.voters, genesis_->message().parameters().finality_extra()), now_ms,
-      wall_ms(), key_recoveries_.findings(now));
+      wall_ms(), of_ledger);
   for (const Finding& finding : news.said) {
     log_event(LogLevel::kWarn, "finding_begins",
               {{"finding", word_of(finding.kind)},

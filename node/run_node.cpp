@@ -26,6 +26,7 @@
 #include "node/runtime/allocator.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
+#include "node/runtime/fault_log.h"
 #include "node/runtime/whole_file.h"
 #include "node/witness/witness_service.h"
 
@@ -147,9 +148,10 @@ struct Program {
   std::string_view words;
 };
 
-// Until a signal; returns whether to start again, or the error that kept it from starting.
+// Until a signal; returns whether to start again, or the error that kept it from starting. An exception ends the
+// process, as on the node's other threads.
 Result<Restart> serve(Reload& files, const Program& program, const Signals& signals, StorageDamage& damage,
-                      bool skips_ahead) {
+                      bool skips_ahead) noexcept {
   const NodeConfig& config = files.config();
   std::atomic<Restart> restart = Restart::kNo;  // read after the signal, or it was somebody else's
   const auto restarting = [&restart](Restart purpose) {
@@ -235,6 +237,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   const ConfigReading reading = read_whole_config(config_file);
   const NodeConfig& config = reading.config;
   set_up_event_log(config.log_format, config.log_level, config.node_id);
+  install_fault_handlers(config.log_format, config.node_id);
   release_memory_in_background();
   const NodeCheck checked = check_node(reading);
   for (const std::string& warning : checked.warnings)

@@ -11,6 +11,7 @@
 #include "ledger/storage/durable_file.h"
 #include "ledger/values/feature.h"
 #include "node/runtime/event_log.h"
+#include "node/runtime/fault_log.h"
 
 namespace circula::node {
 namespace {
@@ -209,7 +210,7 @@ Result<void> execute_final(const StorageOptions& options, const NodeStorage& sto
   while (ledger.position().height < final_height) {
     auto block = storage.store->block(ledger.position().height + 1);
     if (!block) return block.error();
-    if (auto executed = ledger.execute(**block); !executed) return executed.error();
+    if (auto executed = execute_logged(ledger, **block); !executed) return executed.error();
     const bool stops = options.told_to_stop && options.told_to_stop();
     if (!stops && ledger.pending_bytes() < ledger::Ledger::kFlushBytes) continue;
     if (auto flushed = ledger.flush(); !flushed) return flushed;

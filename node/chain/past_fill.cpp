@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "crypto/encoding.h"
+#include "node/runtime/fault_log.h"
 
 namespace circula::node {
 namespace {
@@ -88,7 +89,7 @@ Result<bool> PastFill::execute_some() {
   for (int block = 0; block < kBlocksAtOnce && executed_to() < base_; ++block) {
     auto next = place_.store.block(executed_to() + 1);
     if (!next) return next.error();
-    if (auto executed = ledger_->execute(**next); !executed) return executed.error();
+    if (auto executed = execute_logged(*ledger_, **next); !executed) return executed.error();
   }
   const bool done = executed_to() == base_;
   if (!done && ledger_->pending_bytes() < ledger::Ledger::kFlushBytes) return false;

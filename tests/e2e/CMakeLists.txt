@@ -24,7 +24,8 @@ circula_part(ci e2e_test)
 function(circula_story name label interpreter file timeout)
   add_test(NAME e2e.${name} COMMAND ${interpreter} ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
   set_tests_properties(e2e.${name} PROPERTIES LABELS ${label},unsanitized SKIP_RETURN_CODE 77 TIMEOUT ${timeout}
-    PROCESSORS 2 ENVIRONMENT "CIRCULA_BINARY=$<TARGET_FILE:circula>;PYTHONDONTWRITEBYTECODE=1")
+    PROCESSORS 2
+    ENVIRONMENT "CIRCULA_BINARY=$<TARGET_FILE:circula>;CIRCULA_ABORT_ON_RULE_FAULT=1;PYTHONDONTWRITEBYTECODE=1")
   circula_part(${label} circula)
 endfunction()
 set(debian_python /usr/bin/python3)  # it has Debian's packages
@@ -37,6 +38,16 @@ circula_story(setup ci bash setup.sh 300)
 circula_story(test_report ci python3 test_report.py 120)
 circula_story(parts ci python3 parts.py 120)
 circula_story(abort_sites ci python3 abort_sites.py 120)
+
+# The binary's libraries, with bugs in its rules.
+add_executable(circula_with_bugs ${CMAKE_SOURCE_DIR}/cli/main.cpp with_bugs/rule_book.cpp)
+target_link_libraries(circula_with_bugs PRIVATE circula_cli)
+target_link_options(circula_with_bugs PRIVATE -Wl,--wrap=_ZN7circula6ledger9rule_bookEv)
+circula_compile_fast(circula_with_bugs)
+circula_part(ci circula_with_bugs)
+circula_story(rule_faults ci python3 rule_faults.py 600)
+set_property(TEST e2e.rule_faults PROPERTY ENVIRONMENT
+             CIRCULA_BINARY=$<TARGET_FILE:circula_with_bugs> PYTHONDONTWRITEBYTECODE=1)
 
 circula_story(upgrade_older processes python3 upgrade.py 900 older)
 circula_story(genesis_switches processes python3 genesis_switches.py 120)
