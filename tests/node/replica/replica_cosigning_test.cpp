@@ -18,14 +18,14 @@ class ReplicaCosigning : public ::testing::Test {
   }
 
   // So many blocks of node 2 are executed; those that are promised.
-  Heights execute(int blocks, std::int64_t apart_ms = 1) {
+  Heights execute(int blocks, std::int64_t apart_ms = 1, const std::optional<ledger::Members>& members = {}) {
     Heights heights;
     for (; blocks > 0; --blocks) {
       const BlockPtr block = node.block(tip, 1, 2, {}, apart_ms);
       node.receive(2, H::append(1, tip, {block}, tip.height + 1));
       node.sync(node.take());
       (void)node.take();
-      node.executed(block);
+      node.executed(block, members);
       std::ranges::copy(promised(), std::back_inserter(heights));
       tip = H::link(block);
     }
@@ -55,6 +55,12 @@ TEST_F(ReplicaCosigning, of_quick_blocks_that_nobody_waits_for_every_fourth_is_p
   EXPECT_TRUE(tells_of_client(Hurry::kNone));
   EXPECT_EQ(execute(7), (Heights{4, 8}));
   EXPECT_EQ(execute(2, CosigningPace::kQuickMs), (Heights{10, 11}));
+}
+
+TEST_F(ReplicaCosigning, a_block_that_changes_the_members_is_always_promised) {
+  (void)execute(1);
+  hear_of_client(Hurry::kNone);
+  EXPECT_EQ(execute(2, 1, ledger::Members{}), (Heights{2, 3}));
 }
 
 TEST_F(ReplicaCosigning, the_last_block_before_a_pause_is_promised) {
