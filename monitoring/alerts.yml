@@ -126,6 +126,13 @@ groups:
           summary: Node {{ $labels.about }} has rebuilt a damaged store
           description: Check its disk. The log event storage_damaged has the details.
 
+      - alert: CirculaBudgetLow
+        expr: max by (job, finding, about) (circula_finding{finding="budget_low"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An organisation has used 80% of its budget on node {{ $labels.about }}
+          description: The log event budget_low names it. If its use is legitimate, raise its limits.
+
       - alert: CirculaDiskLow
         expr: max by (job, finding, about) (circula_finding{finding="disk_low"}) == 1
         for: 5m

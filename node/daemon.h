@@ -6,6 +6,7 @@
 //   execution thread  Ledger: blocks, then questions about the state
 //   state thread      state/ and index/: writes what execution has set aside
 //   verifiers         signatures, a worker a core
+//   sampler thread    estimates the work of large envelopes before they are admitted
 //   scrub thread      chain/ and meta/: looks for damage
 //   network threads   peer transport and HTTP
 //
@@ -32,6 +33,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "node/api/backend.h"
+#include "node/budget/budget_watch.h"
 #include "node/chain/chain_scrub.h"
 #include "node/chain/config.h"
 #include "node/chain/invite.h"
@@ -50,6 +52,7 @@
 #include "node/peers/peer_inbox.h"
 #include "node/peers/peer_transport.h"
 #include "node/replica/replica.h"
+#include "node/runtime/fair_queue.h"
 #include "node/runtime/mutex.h"
 #include "node/runtime/worker.h"
 #include "node/submissions.h"
@@ -105,8 +108,9 @@ class Daemon final : public Backend {
                       std::function<void(ledger::Result<void>)> done) override;
   void status_of(const Digest& id, std::function<void(EnvelopeStatus)> done) override;
   [[nodiscard]] ledger::Result<EnvelopeStatus> executed_status(const Digest& id) const;
-  void dry_run(Bytes envelope,
-               std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
+  [[nodiscard]] ledger::Result<std::vector<ledger::DryRun>> dry_run(
+      const ledger::Envelope& envelope) const override;
+  [[nodiscard]] Budgets& budgets() override { return budgets_; }
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override;
   [[nodiscard]] ledger::SubjectReader reader() const override { return ledger_->reader(); }
@@ -129,6 +133,13 @@ class Daemon final : public Backend {
     Digest envelope_id;
     Instant time;
     Charge charge;
+  };
+  struct Submission {
+    ledger::EnvelopePtr envelope;
+    Arrival arrival;
+    WaitFor wait;
+    std::uint64_t deadline_ms;
+    std::function<void(EnvelopeStatus)> done;
   };
 
   Daemon(const NodeConfig& config, std::string version, Beginning beginning, StorageDamage& damage);
@@ -187,7 +198,6 @@ class Daemon final : public Backend {
   void settle_admission(Admission admission);
   void log_leadership(const consensus::LeadershipChange& change);
   void end_if_stuck();
-  void next_dry_run();
   void take_frames();
   void write_blocks(std::vector<BlockWrite> writes);
   void execute(std::vector<BlockPtr> blocks);
@@ -201,8 +211,16 @@ class Daemon final : public Backend {
   void on_frame(ReceivedFrame frame);
   void publish_status();
   void wait_for_final(FinalReads::Reader reader);  // which is answered on the answers' thread
+
+  // daemon_admission.cpp: clients' envelopes, up to the replica.
   void reject(const ledger::Error& why, const Digest& envelope_id, const std::string& key);
-  [[nodiscard]] ledger::Result<Charge> admit(const ledger::Envelope& envelope);
+  void refuse(const Submission& submission, const ledger::Error& why);
+  [[nodiscard]] ledger::Result<Charge> check_rate(const ledger::Envelope& envelope);
+  [[nodiscard]] ledger::Result<Payer> payer_of(const ledger::Envelope& envelope) const;
+  void sample_first(Submission submission, const Payer& payer);
+  void hand_to_replica(Submission submission);
+  // The ledger time at which the envelope would be executed now.
+  [[nodiscard]] std::uint64_t present_ms(const ledger::Envelope& envelope) const;
 
   NodeConfig config_;
   const std::string version_;
@@ -230,6 +248,7 @@ class Daemon final : public Backend {
   std::optional<std::uint64_t> save_final_at_ms_;  // none: no final checkpoint waits for a promise
   DiskForecast disk_forecast_;
   HealthWatch health_watch_;
+  BudgetWatch budget_watch_;
   std::uint64_t last_health_ms_ = 0;
   std::vector<ledger::proto::Member> members_;           // whom the chain lets this node talk to
   std::vector<ledger::proto::Member> removed_learners_;  // that may still fetch their removal
@@ -267,15 +286,13 @@ class Daemon final : public Backend {
   mutable std::string voters_file_ CIRCULA_GUARDED_BY(voters_mutex_);
   mutable std::chrono::steady_clock::time_point voters_made_ CIRCULA_GUARDED_BY(voters_mutex_){};
 
-  Mutex dry_runs_mutex_;
-  std::deque<std::function<void()>> dry_runs_
-      CIRCULA_GUARDED_BY(dry_runs_mutex_);  // for the execution thread; the first one is under way
-
   // Of the watching thread: what was under way when it last looked, and how often it has been since.
   std::uint64_t watched_write_ = 0, watched_step_ms_ = 0, stuck_looks_ = 0;
 
   KeyRecoveryWatch key_recoveries_;  // polled by the history thread
   KeyQuota quota_;
+  Budgets budgets_{config_.budget};
+  FairQueue sampler_{"sampler", 1, 128};
   DaemonMetrics metrics_;
   std::atomic<std::uint64_t> last_step_ms_{0};
   std::atomic<std::uint64_t> records_executed_{0}, log_size_{0}, state_keys_{0}, evidence_kept_{0};

@@ -18,7 +18,6 @@ namespace {
 using ledger::Code;
 using ledger::error;
 
-constexpr std::size_t kRejectionsMax = 1'000;  // newest refusals that are kept for people
 constexpr std::uint64_t kAliveMs = 5'000;      // the replica's thread has stepped since
 constexpr std::uint64_t kReadyLagBlocks = 64;  // execution may be so far behind commit
 
@@ -139,85 +138,19 @@ std::string Daemon::metrics() const {
   if (scrub_)
     gauge("circula_scrub_height", "Last block that the scrub has verified.",
           static_cast<double>(scrub_->height()));
+  auto& used = prometheus::BuildGauge()
+                   .Name("circula_budget_used_ratio")
+                   .Help("Largest fraction of its budget that an active organisation has used.")
+                   .Register(registry);
+  prometheus::Gauge& bytes = used.Add({{"limit", "bytes_per_day"}});
+  prometheus::Gauge& time = used.Add({{"limit", "seconds_per_hour"}});
+  for (const Budgets::Used& one : budgets_.used(mono_ms())) {
+    bytes.Set(std::max(bytes.Value(), one.bytes));
+    time.Set(std::max(time.Value(), one.time));
+  }
   damage_.add_metrics(registry);
   add_health_metrics(now, health(), registry);
   return metrics_text(registry) + metrics_text(metrics_.registry);
-}
-
-void Daemon::reject(const ledger::Error& why, const Digest& envelope_id, const std::string& key) {
-  const Lock lock(published_);
-  ++rejected_by_code_[std::string(ledger::name(why.code))];
-  rejections_.push_back({wall_ms(), why.code, why.detail, why.field, envelope_id, key});
-  if (rejections_.size() > kRejectionsMax) rejections_.pop_front();
-}
-
-// Faults that this node can judge without the ledger's rules: no known key, too fast.
-ledger::Result<Daemon::Charge> Daemon::admit(const ledger::Envelope& envelope) {
-  for (const crypto::PublicKey& key : envelope.keys()) {
-    auto subject = ledger_->subject(ledger::key_key(key));
-    if (!subject) return subject.error();
-    if (!*subject) continue;
-    const Charge charge{key, envelope.records().size()};
-    if (!quota_.has_room(key, charge.records, mono_ms()))
-      return error(Code::E_QUOTA, "this key exceeds the limit of 5,000 records per second");
-    return charge;
-  }
-  return error(Code::E_KEY_UNKNOWN, "none of the signing keys is registered", "signatures");
-}
-
-void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout,
-                    std::function<void(EnvelopeStatus)> done) {
-  const Instant start = Instant::clock::now();
-  EnvelopeStatus refused;
-  refused.status = Status::kRefused;
-  auto decoded = ledger::Envelope::decode(std::move(bytes), genesis_->chain_id());
-  if (!decoded) {
-    reject(decoded.error(), {}, "");
-    refused.refusal = decoded.error();
-    done(std::move(refused));
-    return;
-  }
-  const ledger::EnvelopePtr envelope = *decoded;
-  refused.envelope_id = envelope->id();
-  if (auto listed = ledger_->is_listed(*envelope); listed && *listed) {
-    // The id does not cover the signatures, and the response contains details that only signers may read.
-    if (find_forged(*ledger_, {&envelope, 1}, verify_).front()) {
-      refused.refusal = error(Code::E_SIG, "a signature does not verify for this chain", "signatures");
-      reject(*refused.refusal, envelope->id(), crypto::to_hex(envelope->keys().front().view()));
-      done(std::move(refused));
-      return;
-    }
-    status_of(envelope->id(), std::move(done));  // spent: the same answer for ever
-    return;
-  }
-  const auto charge = admit(*envelope);
-  if (!charge) {
-    reject(charge.error(), envelope->id(), crypto::to_hex(envelope->keys().front().view()));
-    refused.refusal = charge.error();
-    done(std::move(refused));
-    return;
-  }
-  const std::uint64_t deadline_ms = mono_ms() + static_cast<std::uint64_t>(timeout.count());
-  done = [this, done = std::move(done)](const EnvelopeStatus& status) {
-    answers_->post([done, status] { done(status); });
-  };
-  const Arrival arrival{envelope->id(), start, *charge};
-  replica_thread_->post(
-      [this, envelope, arrival, wait, deadline_ms, refused, done = std::move(done)]() mutable {
-        // Executed since it was looked up above: nobody would tell a reader any more.
-        if (replica_->was_executed(envelope->id())) {
-          status_of(envelope->id(), std::move(done));
-          return;
-        }
-        const std::uint64_t token = submissions_.add(envelope->id(), wait, deadline_ms, done);
-        if (token == 0) {
-          refused.refusal = error(Code::E_QUOTA, "too many clients are waiting; retry later");
-          done(std::move(refused));
-          return;
-        }
-        arrivals_.emplace(token, arrival);
-        replica_->submit(token, envelope, wait == WaitFor::kFinal ? Hurry::kForFinality : Hurry::kNone);
-      });
 }
 
 void Daemon::agree_on_rules(ledger::proto::RulesInForce rules,
@@ -280,31 +213,13 @@ void Daemon::status_of(const Digest& id, std::function<void(EnvelopeStatus)> don
   });
 }
 
-void Daemon::dry_run(Bytes bytes, std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) {
-  auto decoded = ledger::Envelope::decode(std::move(bytes), genesis_->chain_id());
-  if (!decoded) {
-    done(decoded.error());
-    return;
-  }
-  const Lock lock(dry_runs_mutex_);
-  dry_runs_.push_back([this, envelope = *decoded, done = std::move(done)] {
-    const bool scripted = genesis_->message().clock() == ledger::proto::CLOCK_SCRIPTED;
-    done(ledger_->dry_run(*envelope, scripted ? envelope->latest_created_at_ms() : wall_ms()));
-  });
-  if (dry_runs_.size() == 1) execution_->post([this] { next_dry_run(); });
+std::uint64_t Daemon::present_ms(const ledger::Envelope& envelope) const {
+  const bool scripted = genesis_->message().clock() == ledger::proto::CLOCK_SCRIPTED;
+  return std::max(ledger_->time_ms(), scripted ? envelope.latest_created_at_ms() : wall_ms());
 }
 
-// One at a time: anybody may ask for them, and a block waits for one at the most.
-void Daemon::next_dry_run() {
-  std::function<void()> run;
-  {
-    const Lock lock(dry_runs_mutex_);
-    run = dry_runs_.front();
-  }
-  run();
-  const Lock lock(dry_runs_mutex_);
-  dry_runs_.pop_front();
-  if (!dry_runs_.empty()) execution_->post([this] { next_dry_run(); });
+ledger::Result<std::vector<ledger::DryRun>> Daemon::dry_run(const ledger::Envelope& envelope) const {
+  return ledger_->dry_run(envelope, present_ms(envelope));
 }
 
 ledger::Result<std::optional<ledger::Subject>> Daemon::subject(const ledger::SubjectKey& key) const {

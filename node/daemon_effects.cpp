@@ -147,6 +147,8 @@ void Daemon::carry_out(ReplicaEffects effects) {
     post_checkpoints();
   }
   for (Admission& admission : effects.admissions) settle_admission(std::move(admission));
+  for (const PayerCost& used : effects.costs)
+    budgets_.charge(used.payer, used.cost.stored_bytes, used.cost.time, mono_ms());
   for (const Digest& envelope : effects.expired) {
     metrics_.submissions.expired(envelope);
     submissions_.expired(envelope);
@@ -249,7 +251,7 @@ void Daemon::execute(std::vector<BlockPtr> blocks) {
     for (const BlockPtr& block : blocks) {
       if (stopping_) return;  // the next start executes it: whoever waits for this process does not
       const std::uint64_t began_ms = mono_ms();
-      auto executed = execute_logged(*ledger_, *block);
+      auto executed = execute_logged(*ledger_, *block, thread_cpu_time);
       if (!executed) end_process(exit_code_of_state(executed.error()), executed.error().detail);
       if (!executed->faults.empty()) read_rule_faults();
       auto due = ledger_->next_due_ms();
@@ -310,16 +312,17 @@ void Daemon::verify_waiting(std::size_t verifier) {
     std::vector<ledger::EnvelopePtr> envelopes;
     for (const Unverified::Waiting& one : waiting) envelopes.push_back(one.envelope);
     const std::vector<bool> forged = find_forged(*ledger_, envelopes, verify_);
-    std::vector<std::pair<Digest, EnvelopeVerdict>> verdicts;
+    std::vector<std::tuple<Digest, EnvelopeVerdict, Payer>> verdicts;
     for (const auto& [envelope, time_ms] : waiting) {
-      verdicts.emplace_back(envelope->body_hash(), forged[verdicts.size()]
-                                                       ? EnvelopeVerdict::kForged
-                                                       : judge_executed(*ledger_, *envelope, time_ms));
+      const EnvelopeVerdict verdict =
+          forged[verdicts.size()] ? EnvelopeVerdict::kForged : judge_executed(*ledger_, *envelope, time_ms);
+      auto payer = payer_of(*envelope);
+      verdicts.emplace_back(envelope->body_hash(), verdict, payer ? std::move(*payer) : Payer());
     }
     // After a failed read, a registered key would pass for unknown and a spent id for new.
     if (is_state_damaged()) continue;
     replica_thread_->dispatch([this, verdicts = std::move(verdicts)] {
-      for (const auto& [hash, verdict] : verdicts) replica_->on_verified(hash, verdict);
+      for (const auto& [hash, verdict, payer] : verdicts) replica_->on_verified(hash, verdict, payer);
     });
   }
 }

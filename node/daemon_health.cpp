@@ -74,11 +74,12 @@ void Daemon::watch_health(std::uint64_t now_ms) {
 
   look_at_links();
   const NodeStatus now = status();
-  std::vector<Finding> of_ledger = key_recoveries_.findings(now);
-  if (auto fault = rule_fault_finding(now)) of_ledger.push_back(std::move(*fault));
+  std::vector<Finding> watched = key_recoveries_.findings(now);
+  if (auto fault = rule_fault_finding(now)) watched.push_back(std::move(*fault));
+  if (auto low = budget_watch_.look(budgets_, now.node_id, now_ms)) watched.push_back(std::move(*low));
   const HealthWatch::News news = health_watch_.look(
       now, ledger::finality_quorum(now.voters, genesis_->message().parameters().finality_extra()), now_ms,
-      wall_ms(), of_ledger);
+      wall_ms(), watched);
   for (const Finding& finding : news.said) {
     log_event(LogLevel::kWarn, "finding_begins",
               {{"finding", word_of(finding.kind)},

@@ -73,6 +73,11 @@ bool Reload::take_over(const NodeConfig& wanted, const Users& users, std::string
     users.ignored_voters(wanted.ignored_voters);
     note(changed, "ignore_voters");
   }
+  if (wanted.budget != config_.budget) {
+    config_.budget = wanted.budget;
+    users.budget(wanted.budget);
+    note(changed, "budget");
+  }
   if (!wanted.http_certificate.empty() && !config_.http_certificate.empty()) {
     config_.http_certificate = wanted.http_certificate;
     config_.http_private_key = wanted.http_private_key;

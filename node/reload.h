@@ -28,6 +28,7 @@ class Reload {
     std::function<ledger::Result<void>(const HttpTls&)> certificate;
     std::function<void(std::vector<PeerConfig>)> peers;
     std::function<void(std::set<std::uint16_t>)> ignored_voters;
+    std::function<void(BudgetConfig)> budget = {};
   };
   Reload(std::filesystem::path config_file, NodeConfig config);
 

@@ -69,6 +69,7 @@ Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, const c
   options.operator_listener = HttpListener{config.listen_operator.host, config.listen_operator.port};
   options.hosts = config.http_hosts;
   options.origin = config.http_origin;
+  options.address_header = config.http_address_header;
   options.chain_id = crypto::to_hex(chain_id.view());
   const rlim_t descriptors = raise_descriptor_limit();
   options.limits = http_limits(descriptors);
@@ -200,7 +201,8 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
                       return renewed;
                     },
                     [&](std::vector<PeerConfig> listed) { (*daemon)->use_addresses(std::move(listed)); },
-                    [&](std::set<std::uint16_t> listed) { (*daemon)->ignore_voters(std::move(listed)); }});
+                    [&](std::set<std::uint16_t> listed) { (*daemon)->ignore_voters(std::move(listed)); },
+                    [&](BudgetConfig limits) { (*daemon)->budgets().configure(std::move(limits)); }});
   log_event(LogLevel::kInfo, "node_stopping", {{"signal", signal_number}});
   (*server)->stop();
   if (witnesses) witnesses->stop();

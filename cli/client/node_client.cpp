@@ -294,8 +294,11 @@ Result<boost::json::object> NodeClient::get(const std::string& target) {
 Result<boost::json::object> NodeClient::post_bytes(const std::string& target, crypto::ByteView body,
                                                    Freshness freshness) {
   CIRCULA_TRY(auto reply, ask({"POST", target, crypto::as_text(body), freshness}));
-  if (reply.status < 200 || reply.status > 299) return error_of_problem(reply.status, reply.body);
-  return object_of(target, reply.body);
+  if (reply.status >= 200 && reply.status <= 299) return object_of(target, reply.body);
+  Error problem = error_of_problem(reply.status, reply.body);
+  if (const auto seconds = crypto::u64_from_decimal(reply.headers["retry-after"]))
+    problem.retry_after_s = static_cast<std::uint32_t>(*seconds);
+  return problem;
 }
 
 Result<boost::json::array> NodeClient::get_all(const std::string& target, std::string_view list) {

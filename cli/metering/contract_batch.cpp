@@ -51,7 +51,10 @@ Result<boost::json::object> post_batch(NodeClient& client, DraftFile draft, Batc
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   while (std::chrono::steady_clock::now() < deadline) {
     auto answer = client.post_bytes(target, envelope);
-    if (!answer && answer.error().code != Code::E_QUOTA) return answer;
+    if (!answer &&
+        (answer.error().code != Code::E_QUOTA ||
+         std::chrono::steady_clock::now() + std::chrono::seconds(answer.error().retry_after_s) >= deadline))
+      return answer;
     if (answer && (pass == BatchPass::kDryRun || text_at(*answer, "status") == "final")) return answer;
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }

@@ -290,6 +290,7 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
                                                 text_at(*answer, "waits_for")));
     } else if (is_passing(answer.error())) {
       last = answer.error();
+      if (last.retry_after_s > 1 && std::chrono::seconds(last.retry_after_s) > left) break;
       if (!told && !has_left_chain(last))
         shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
       told = true;

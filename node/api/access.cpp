@@ -220,10 +220,7 @@ bool runs_node(const ledger::proto::Configuration& configuration, const std::str
 
 std::optional<ledger::proto::KeyState> active_key(const Backend& backend, const crypto::PublicKey& key) {
   auto state = read<ledger::proto::KeyState>(backend, ledger::key_key(key));
-  if (!state || state->revoked_at_s() != 0) return std::nullopt;
-  const std::int64_t now_s = ledger_time_s(backend);
-  const bool late = state->not_after_s() != 0 && state->not_after_s() <= now_s;
-  if (late || state->not_before_s() > now_s) return std::nullopt;
+  if (!state || !is_key_valid(*state, ledger_time_s(backend))) return std::nullopt;
   return state;
 }
 

@@ -14,6 +14,7 @@
 #include "ledger/format/genesis.h"
 #include "ledger/state/execution.h"
 #include "ledger/state/subject_page.h"
+#include "node/budget/budgets.h"
 #include "node/finality/node_status.h"
 #include "node/health/finding.h"
 
@@ -51,8 +52,10 @@ class Backend {
                               std::function<void(ledger::Result<void>)> done) = 0;
   // By envelope id or record id.
   virtual void status_of(const Digest& id, std::function<void(EnvelopeStatus)> done) = 0;
-  virtual void dry_run(Bytes envelope,
-                       std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) = 0;
+  // Runs on the calling thread, beside execution.
+  [[nodiscard]] virtual ledger::Result<std::vector<ledger::DryRun>> dry_run(
+      const ledger::Envelope& envelope) const = 0;
+  [[nodiscard]] virtual Budgets& budgets() = 0;
   // Of the executed state, now, like index(): who may read what is decided by it.
   [[nodiscard]] virtual ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const = 0;

@@ -1,7 +1,6 @@
 // What all handlers of the API share, and how a handler becomes a route's.
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <string>
@@ -30,10 +29,9 @@ struct Context {
   ApiOptions options;
   SessionTable sessions;
   std::shared_ptr<prometheus::Registry> request_metrics;
-  std::atomic<unsigned> dry_runs{0};  // that the node has not answered yet
-  FollowedNames* names = nullptr;     // one of the views that are followed
+  FollowedNames* names = nullptr;  // one of the views that are followed
   views::Follower followed;
-  ReadQueues read_queues;
+  ReadQueues read_queues{backend};
 };
 // Shared by the handlers and by the callbacks that they gave to the backend, which may come after the server
 // has stopped.

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "node/http/http_server.h"
+#include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 
 namespace circula::node::api {
@@ -26,12 +27,20 @@ constexpr ReadQueueRow kReadQueueRows[] = {
     {"lookup", 2, 4, 512}, {"directory", 1, 1, 128},
     {"scan", 1, 4, 64},    {"events", 1, 1, HttpLimits{}.streams + HttpLimits{}.operator_streams},
     {"report", 1, 1, 8},   {"views", 2, 4, 64},
-    {"tasks", 2, 4, 64},
+    {"tasks", 2, 4, 64},   {"dryrun", 2, 4, 64},
 };
+
+Payer payer_of(const Backend& backend, const Request& request) {
+  const auto read = [&backend](const ledger::SubjectKey& key) { return backend.subject(key); };
+  if (request.caller) {
+    if (auto payer = payer_of_session(read, *request.caller)) return std::move(*payer);
+  }
+  return {Allowance::kAnonymous, request.remote};
+}
 
 }  // namespace
 
-ReadQueues::ReadQueues() {
+ReadQueues::ReadQueues(Backend& backend) : backend_(backend) {
   const unsigned threads = std::thread::hardware_concurrency() / 2;
   for (const ReadQueueRow& row : kReadQueueRows)
     queues_.emplace_back(std::string("read-") + row.name,
@@ -39,10 +48,16 @@ ReadQueues::ReadQueues() {
 }
 
 void ReadQueues::post(ReadQueue queue, const Request& request, const std::function<void(Response)>& respond,
-                      std::function<void()> read) {
+                      std::function<void()> read, bool is_urgent) {
+  const Payer payer = payer_of(backend_, request);
+  if (!is_urgent && queue != ReadQueue::kLookup && queue != ReadQueue::kDirectory) {
+    if (const auto room = backend_.budgets().check(payer, 0, mono_ms()); !room)
+      return respond(Response::problem(room.error(), request.trace));
+  }
   const auto number = static_cast<std::size_t>(queue);
   FairQueue::Task task;
-  task.run = [read = std::move(read), respond, path = request.path, trace = request.trace] {
+  task.run = [this, payer, read = std::move(read), respond, path = request.path, trace = request.trace] {
+    const auto began = thread_cpu_time();
     try {
       read();
     } catch (const std::exception& thrown) {
@@ -50,6 +65,7 @@ void ReadQueues::post(ReadQueue queue, const Request& request, const std::functi
       respond(Response::problem(
           ledger::error(ledger::Code::E_UNAVAILABLE, "the read failed; see the node's log"), trace));
     }
+    backend_.budgets().charge(payer, 0, thread_cpu_time() - began, mono_ms());
   };
   task.reject = [number, respond, trace = request.trace] {
     const ReadQueueRow& row = kReadQueueRows[number];
@@ -57,8 +73,7 @@ void ReadQueues::post(ReadQueue queue, const Request& request, const std::functi
         "the {} queue of this node is full ({} reads); retry, or use another node", row.name, row.capacity);
     respond(Response::problem(ledger::error(ledger::Code::E_QUOTA, detail), trace));
   };
-  queues_[number].post(request.caller ? std::string(request.caller->text()) : request.remote,
-                       std::move(task));
+  queues_[number].post(payer.name, std::move(task));
 }
 
 void ReadQueues::stop() {

@@ -1,11 +1,12 @@
 // The queues on which reads run (docs/reference/api.md, "Read queues"). Each has its own threads, so a scan delays neither the
-// network threads nor the small reads that precede a submission.
+// network threads nor the small reads that precede a submission. A read's processor time is charged to its payer.
 //
 // Thread rule: as FairQueue.
 #pragma once
 
 #include <deque>
 
+#include "node/api/backend.h"
 #include "node/http/http_message.h"
 #include "node/runtime/fair_queue.h"
 
@@ -19,19 +20,22 @@ enum class ReadQueue : std::uint8_t {
   kReport,     // aggregates over much of the ledger
   kViews,      // searches, lists and figures from the views
   kTasks,      // reads that start from the views, and then run rules or the import planner
+  kDryRun,
 };
 
 class ReadQueues {
  public:
-  ReadQueues();
+  explicit ReadQueues(Backend& backend);
 
-  // Runs `read`, or responds with E_QUOTA if the queue is full and with E_UNAVAILABLE if `read` throws.
+  // Runs `read`, or responds with E_QUOTA if the queue is full or the payer's budget is exhausted, and with
+  // E_UNAVAILABLE if `read` throws. A budget never refuses an urgent read, nor a lookup: a revocation needs them.
   void post(ReadQueue queue, const Request& request, const std::function<void(Response)>& respond,
-            std::function<void()> read);
+            std::function<void()> read, bool is_urgent = false);
   void stop();
   [[nodiscard]] std::string metrics() const;  // Prometheus text format
 
  private:
+  Backend& backend_;
   std::deque<FairQueue> queues_;  // indexed by ReadQueue
 };
 

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
 #include "ledger/controls/policy_check.h"
 #include "ledger/format/envelope.h"
@@ -21,10 +22,8 @@ namespace json = boost::json;
 using ledger::Code;
 using ledger::error;
 
-// Anybody may ask for dry runs, and they share a thread with execution: a draft has a few records, and more
-// than these at once would hold up the blocks.
+// Anybody may ask for dry runs, and a draft has only a few records.
 constexpr std::size_t kDryRunRecordsMax = 64;
-constexpr unsigned kDryRunsAtOnceMax = 8;
 
 constexpr std::string_view kEnvelope = "envelope";
 
@@ -219,50 +218,44 @@ ledger::Result<void> check_replaced_terms_readable(const Backend& backend, const
   return {};
 }
 
+Answer answer_dry_run(const Backend& backend, const Caller& caller, const ledger::Envelope& envelope) {
+  CIRCULA_TRY(check_expectations_readable(caller, envelope));
+  CIRCULA_TRY(const auto runs, backend.dry_run(envelope));
+  CIRCULA_TRY(check_open_to(caller, runs));
+  CIRCULA_TRY(check_replaced_terms_readable(backend, caller, envelope));
+  json::array records;
+  for (std::size_t n = 0; n < runs.size(); ++n) {
+    json::object record = dry_run_view(backend, caller, runs[n]);
+    record["record"] = hex_text(envelope.records()[n].id.view());
+    record["position"] = n;
+    records.push_back(std::move(record));
+  }
+  const NodeStatus status = backend.status();
+  json::object answer{{"envelope", hex_text(envelope.id().view())},
+                      {"height", number_text(status.executed_height)}};
+  put_time(answer, "ledger_time", status.ledger_time_ms);
+  answer["records"] = std::move(records);
+  return json_answer(answer);
+}
+
+ledger::Result<ledger::EnvelopePtr> envelope_to_rehearse(const Backend& backend, const Request& request) {
+  CIRCULA_TRY(Bytes bytes, envelope_of(backend, request));
+  CIRCULA_TRY(auto envelope, ledger::Envelope::decode(std::move(bytes), backend.genesis().chain_id()));
+  if (envelope->records().size() <= kDryRunRecordsMax) return envelope;
+  return error(Code::E_LIMIT, fmt::format("a dry run accepts at most 64 records, but the envelope has {}",
+                                          envelope->records().size()));
+}
+
 void dry_run(const ContextPtr& context, const Request& request, const Respond& respond) {
-  Backend& backend = context->backend;
-  const auto refuse = [respond, trace = request.trace](const ledger::Error& why) {
-    respond(Response::problem(why, trace));
+  const auto envelope = envelope_to_rehearse(context->backend, request);
+  if (!envelope) return respond(Response::problem(envelope.error(), request.trace));
+  const auto run = [&backend = context->backend, envelope = *envelope, key = request.caller,
+                    trace = request.trace, respond] {
+    Answer answer = answer_dry_run(backend, Caller::of(backend, key), *envelope);
+    respond(answer ? std::move(*answer) : Response::problem(answer.error(), trace));
   };
-  auto bytes = envelope_of(backend, request);
-  if (!bytes) return refuse(bytes.error());
-  const auto envelope = ledger::Envelope::decode(*bytes, backend.genesis().chain_id());
-  if (!envelope) return refuse(envelope.error());
-  if ((*envelope)->records().size() > kDryRunRecordsMax) {
-    return refuse(
-        error(Code::E_LIMIT, fmt::format("a dry run accepts at most 64 records, but the envelope has {}",
-                                         (*envelope)->records().size())));
-  }
-  if (context->dry_runs.fetch_add(1) >= kDryRunsAtOnceMax) {
-    context->dry_runs.fetch_sub(1);
-    return refuse(error(Code::E_QUOTA, "this node is already processing 8 dry runs; retry later"));
-  }
-  // Counts down when the answer was given, or when the node drops the question.
-  const auto counted = std::shared_ptr<void>(nullptr, [context](void*) { context->dry_runs.fetch_sub(1); });
-  if (auto readable = check_expectations_readable(Caller::of(backend, request.caller), **envelope); !readable)
-    return refuse(readable.error());
-  backend.dry_run(std::move(*bytes),
-                  [context, respond, refuse, counted, envelope = *envelope,
-                   key = request.caller](const ledger::Result<std::vector<ledger::DryRun>>& runs) {
-                    if (!runs) return refuse(runs.error());
-                    const Caller caller = Caller::of(context->backend, key);
-                    if (auto open = check_open_to(caller, *runs); !open) return refuse(open.error());
-                    if (auto open = check_replaced_terms_readable(context->backend, caller, *envelope); !open)
-                      return refuse(open.error());
-                    json::array records;
-                    for (std::size_t n = 0; n < runs->size() && n < envelope->records().size(); ++n) {
-                      json::object record = dry_run_view(context->backend, caller, (*runs)[n]);
-                      record["record"] = hex_text(envelope->records()[n].id.view());
-                      record["position"] = n;
-                      records.push_back(std::move(record));
-                    }
-                    const NodeStatus status = context->backend.status();
-                    json::object answer{{"envelope", hex_text(envelope->id().view())},
-                                        {"height", number_text(status.executed_height)}};
-                    put_time(answer, "ledger_time", status.ledger_time_ms);
-                    answer["records"] = std::move(records);
-                    respond(json_answer(answer));
-                  });
+  const bool urgent = (*envelope)->records().size() == 1 && is_urgent(**envelope);
+  context->read_queues.post(ReadQueue::kDryRun, request, respond, run, urgent);
 }
 
 }  // namespace

@@ -4,7 +4,9 @@
 #include <toml++/toml.h>
 #include <algorithm>
 
+#include "ledger/format/envelope.h"
 #include "ledger/values/nearest_name.h"
+#include "ledger/values/organisation_code.h"
 #include "node/chain/node_files.h"
 #include "node/runtime/whole_file.h"
 
@@ -50,6 +52,9 @@ constexpr ConfigKey kKeys[] = {
      "name and address."},
     {"http.origin", "string", "",
      "Public URL of the node behind a reverse proxy, such as `https://ledger.example.org`."},
+    {"http.address_header", "string", "",
+     "Header in which the reverse proxy passes each client's IP address, such as `X-Real-IP`. The proxy must "
+     "overwrite it in every request. Without it, all anonymous clients of the proxy share one budget."},
     {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
     {"ignore_voters", "list", "",
      "Ids of voters that this node excludes from consensus, such as `[2]`. Use it only to remove a censoring "
@@ -69,6 +74,19 @@ constexpr ConfigKey kKeys[] = {
     {"storage.subject_cache_bytes", "integer", "805306368",
      "Maximum memory, in bytes, for cached subjects; 0 disables the cache. The default holds over a "
      "million."},
+    {"budget.bytes_per_day", "integer", "2147483648",
+     "Bytes that each member may add to the ledger per day; an institution may add 4 times as many. 0 "
+     "removes the limit."},
+    {"budget.seconds_per_hour", "integer", "600",
+     "Processor seconds per hour for the records and reads of each member, and for the reads of each "
+     "anonymous "
+     "address; an institution has 4 times as many. 0 removes the limit."},
+    {"budget.envelope_accesses", "integer", "500000",
+     "Estimated accesses to subjects above which an envelope of more than 128 records is refused. 0 removes "
+     "the limit."},
+    {"budget.organisations", "list", "",
+     "Organisations with their own limits, as tables with the keys `oid`, `bytes_per_day` and "
+     "`seconds_per_hour`."},
     {"log.level", "string", "info", "Minimum severity to log: `debug`, `info`, `warn` or `error`."},
     {"log.format", "string", "json",
      "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},
@@ -99,6 +117,8 @@ class ConfigReader {
     config_.http_private_key = path_of("http.private_key");
     read_hosts();
     read_origin();
+    read_address_header();
+    read_budget();
     read_peers();
     read_ignored_voters();
     read_witnesses();
@@ -287,6 +307,45 @@ class ConfigReader {
     if (text.empty()) return;
     auto parsed = PublicOrigin::parse(text);
     parsed ? (void)(config_.http_origin = std::move(*parsed)) : fault(parsed.error().detail, "http.origin");
+  }
+
+  void read_address_header() {
+    std::string name = value_of<std::string>("http.address_header", "");
+    if (!name.empty() && !config_.http_origin)
+      return fault("http.address_header requires http.origin: without a proxy, clients could set the header",
+                   "http.address_header");
+    std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::tolower(c); });
+    config_.http_address_header = std::move(name);
+  }
+
+  BudgetLimits limits_of(const std::string& table, const BudgetLimits& fallback) {
+    const BudgetLimits limits{count_of(table + ".bytes_per_day", fallback.bytes_per_day),
+                              count_of(table + ".seconds_per_hour", fallback.seconds_per_hour)};
+    if (limits.bytes_per_day != 0 && limits.bytes_per_day < ledger::kEnvelopeBytesMax)
+      fault("the value must be 0 for no limit, or at least 1048576, the size of the largest envelope",
+            table + ".bytes_per_day");
+    return limits;
+  }
+
+  void read_budget() {
+    BudgetConfig& budget = config_.budget;
+    budget.member = limits_of("budget", budget.member);
+    budget.envelope_accesses = count_of("budget.envelope_accesses", budget.envelope_accesses);
+    const auto node = table_.at_path("budget.organisations");
+    if (node && !node.is_array())
+      return fault("organisations must be a list of tables", "budget.organisations");
+    for (std::size_t at = 0; node && at < node.as_array()->size(); ++at) {
+      const std::string field = fmt::format("budget.organisations[{}]", at);
+      const auto entry = node[at];
+      const std::string oid = entry["oid"].value_or(std::string());
+      if (oid.empty() || !entry["bytes_per_day"] || !entry["seconds_per_hour"] ||
+          entry.as_table()->size() != 3)
+        fault("an organisation must have exactly three keys: oid, bytes_per_day and seconds_per_hour", field);
+      else if (const auto valid = ledger::check_oid(oid); !valid)
+        fault(valid.error().detail, field + ".oid");
+      else if (!budget.organisations.emplace(oid, limits_of(field, {})).second)
+        fault(fmt::format("the organisation {} is listed twice", oid), field + ".oid");
+    }
   }
 
   const toml::table& table_;

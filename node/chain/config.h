@@ -13,6 +13,7 @@
 
 #include "ledger/state/subject_cache.h"
 #include "ledger/values/outcome.h"
+#include "node/budget/budget_config.h"
 #include "node/http/public_origin.h"
 #include "node/peers/host_port.h"
 #include "node/runtime/event_log.h"
@@ -40,6 +41,8 @@ struct NodeConfig {
   std::string http_private_key;
   std::vector<std::string> http_hosts;
   std::optional<PublicOrigin> http_origin;  // of the proxy in front, if there is one
+  std::string http_address_header;          // in lower case; empty: none
+  BudgetConfig budget;
   std::vector<PeerConfig> peers;
   std::set<std::uint16_t> ignored_voters;
   std::vector<WitnessConfig> witnesses;

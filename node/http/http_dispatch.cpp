@@ -15,6 +15,14 @@ namespace {
 
 using ledger::Code;
 
+// A request without the proxy's header counts as the proxy's own.
+std::string client_address(const HttpConnection& connection, const Request& request,
+                           const std::string& header) {
+  boost::system::error_code invalid;
+  const auto named = boost::asio::ip::make_address(std::string(request.header(header)), invalid);
+  return counted_as(invalid ? connection.remote : named).to_string();
+}
+
 // W3C trace context: the client's trace id, else a new one.
 std::string trace_of(const Request& request) {
   constexpr std::size_t kVersionLength = 3, kTraceLength = 32;
@@ -216,7 +224,7 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
   Dispatched out;
   out.request.headers = std::move(arrived.headers);
   out.request.body = std::move(arrived.body);
-  out.request.remote = connection.remote.to_string();
+  out.request.remote = client_address(connection, out.request, options.address_header);
   out.request.trace = trace_of(out.request);
   const AppRequest app = connection.on_operator_listener
                              ? AppRequest::kNone

@@ -97,8 +97,9 @@ Response Response::problem(const ledger::Error& error, std::string_view trace) {
   problem["trace"] = trace;
   Response response{
       row.http_status, "application/problem+json", boost::json::serialize(problem), {}, nullptr};
-  // One second: what is retryable at all is a matter of an election or of a queue that drains.
-  if (row.retryable && row.http_status >= 429) response.headers.emplace_back("Retry-After", "1");
+  // Without a figure, it is a matter of an election or of a queue that drains.
+  if (row.retryable && row.http_status >= 429)
+    response.headers.emplace_back("Retry-After", std::to_string(std::max(error.retry_after_s, 1U)));
   if (row.http_status == 401) response.headers.emplace_back("WWW-Authenticate", "Bearer");
   return response;
 }

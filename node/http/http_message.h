@@ -34,7 +34,7 @@ struct Request {
   crypto::Bytes body;
   std::optional<crypto::PublicKey> caller;  // the session's key
   std::string origin;  // "http://127.0.0.1:8401", as the Host header and the listener say
-  std::string remote;  // the client's address
+  std::string remote;  // the client's address; of IPv6, its /64 network
   std::string trace;   // 32 hex characters; from `traceparent` or new
 
   [[nodiscard]] std::string_view header(const std::string& lower_case_name) const;

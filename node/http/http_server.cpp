@@ -27,14 +27,6 @@ constexpr std::chrono::seconds kStopPatience{2};
 
 ledger::Error bad_config(std::string why) { return ledger::error(ledger::Code::E_CONFIG, std::move(why)); }
 
-// Whom connections are counted for: who has an IPv6 address has 2^64 of them.
-asio::ip::address counted_as(const asio::ip::address& remote) {
-  if (!remote.is_v6() || remote.to_v6().is_v4_mapped()) return remote;
-  asio::ip::address_v6::bytes_type bytes = remote.to_v6().to_bytes();
-  std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t{0});
-  return asio::ip::address_v6(bytes);
-}
-
 ledger::Result<asio::ssl::context> tls_context(const HttpTls& tls) {
   asio::ssl::context context(asio::ssl::context::tls_server);
   SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
@@ -52,6 +44,13 @@ ledger::Result<asio::ssl::context> tls_context(const HttpTls& tls) {
 }
 
 }  // namespace
+
+asio::ip::address counted_as(const asio::ip::address& remote) {
+  if (!remote.is_v6() || remote.to_v6().is_v4_mapped()) return remote;
+  asio::ip::address_v6::bytes_type bytes = remote.to_v6().to_bytes();
+  std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t{0});
+  return asio::ip::address_v6(bytes);
+}
 
 bool ConnectionShare::take(const asio::ip::address& remote) {
   if (open_ >= most_) return false;

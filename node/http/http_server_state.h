@@ -56,6 +56,9 @@ class MailboxOwner {
   std::shared_ptr<Mailbox<T>> mailbox_;
 };
 
+// The address under which a client is counted: who has an IPv6 address has 2^64 of them.
+[[nodiscard]] boost::asio::ip::address counted_as(const boost::asio::ip::address& remote);
+
 // Connections that are counted together: so many in all, and of one address.
 class ConnectionShare {
  public:

@@ -2,31 +2,44 @@
 
 #include <algorithm>
 
+#include "crypto/try.h"
+
 namespace circula::node {
 
 using crypto::Digest;
 using ledger::EnvelopePtr;
 
-ledger::Result<void> RecordPool::add(EnvelopePtr envelope, bool by_stranger) {
+ledger::Result<void> RecordPool::check_room(const Payer& payer, std::size_t size) const {
+  const auto room = [&payer](std::size_t all) { return payer.has_reserve() ? all : all - all / 16; };
+  if (by_arrival_.size() >= room(limits_.envelopes_max) || bytes_ + size > room(limits_.bytes_max))
+    return ledger::error(ledger::Code::E_QUOTA, "this node's pool is full");
+  const auto found = shares_.find(payer);
+  const std::size_t envelopes = 1 + (found != shares_.end() ? found->second.envelopes : 0);
+  const std::size_t bytes = size + (found != shares_.end() ? found->second.bytes : 0);
+  if (envelopes * limits_.share_divisor > limits_.envelopes_max ||
+      bytes * limits_.share_divisor > limits_.bytes_max)
+    return ledger::error(ledger::Code::E_QUOTA, "this organisation has reached its limit of 10% of the pool");
+  // Budgets are charged after execution, and a whole share would exceed a small allowance.
+  const bool is_small = payer.has_reserve() || payer.allowance == Allowance::kSuspended ||
+                        payer.allowance == Allowance::kInvalidKeys;
+  if (is_small && bytes > ledger::kEnvelopeBytesMax)
+    return ledger::error(ledger::Code::E_QUOTA,
+                         "this organisation already has 1 MiB of such records pending");
+  return {};
+}
+
+ledger::Result<void> RecordPool::add(EnvelopePtr envelope, const Payer& payer) {
   if (arrival_of_.contains(envelope->body_hash())) return {};
   const std::size_t size = envelope->bytes().size();
-  if (by_arrival_.size() >= limits_.envelopes_max || bytes_ + size > limits_.bytes_max) {
-    return ledger::error(ledger::Code::E_QUOTA, "this node's pool is full");
-  }
-  const crypto::PublicKey share_of = by_stranger ? crypto::PublicKey{} : envelope->keys().front();
-  Share& share = shares_[share_of];
-  const bool over = (share.envelopes + 1) * limits_.key_share_divisor > limits_.envelopes_max ||
-                    (share.bytes + size) * limits_.key_share_divisor > limits_.bytes_max;
-  if (over) {
-    if (share.envelopes == 0) shares_.erase(share_of);
-    return ledger::error(ledger::Code::E_QUOTA, "this key has reached its limit of 10% of the pool");
-  }
+  CIRCULA_TRY(check_room(payer, size));
+  Share& share = shares_.try_emplace(payer, Share{payer}).first->second;
+  share.listed_records += envelope->records().size();  // until count_unlisted()
   share.bytes += size;
   ++share.envelopes;
   bytes_ += size;
   arrival_of_[envelope->body_hash()] = next_arrival_;
   hashes_of_[envelope->id()].push_back(envelope->body_hash());
-  by_arrival_[next_arrival_] = {std::move(envelope), share_of};
+  by_arrival_[next_arrival_] = {std::move(envelope), &share};
   count_unlisted(next_arrival_++);
   return {};
 }
@@ -39,9 +52,10 @@ void RecordPool::remove(const Digest& envelope_hash) {
   const EnvelopePtr& envelope = node.mapped().envelope;
   arrival_of_.erase(place);
   bytes_ -= envelope->bytes().size();
-  const auto share = shares_.find(node.mapped().share_of);
-  share->second.bytes -= envelope->bytes().size();
-  if (--share->second.envelopes == 0) shares_.erase(share);
+  Share& share = *node.mapped().share;
+  share.bytes -= envelope->bytes().size();
+  share.listed_records -= envelope->records().size();
+  if (--share.envelopes == 0) shares_.erase(shares_.find(share.payer));
   const auto intent = hashes_of_.find(envelope->id());
   std::erase(intent->second, envelope_hash);
   if (intent->second.empty()) hashes_of_.erase(intent);
@@ -57,6 +71,19 @@ void RecordPool::remove_intent(const Digest& envelope_id) {
 EnvelopePtr RecordPool::find(const Digest& envelope_hash) const {
   const auto place = arrival_of_.find(envelope_hash);
   return place == arrival_of_.end() ? nullptr : by_arrival_.at(place->second).envelope;
+}
+
+const RecordPool::Share* RecordPool::share_of(const Digest& envelope_hash) const {
+  const auto place = arrival_of_.find(envelope_hash);
+  return place == arrival_of_.end() ? nullptr : by_arrival_.at(place->second).share;
+}
+
+void RecordPool::set_acknowledged(const Digest& envelope_hash) {
+  by_arrival_.at(arrival_of_.at(envelope_hash)).is_acknowledged = true;
+}
+
+bool RecordPool::is_acknowledged(const Digest& envelope_hash) const {
+  return by_arrival_.at(arrival_of_.at(envelope_hash)).is_acknowledged;
 }
 
 bool RecordPool::holds_intent(const Digest& envelope_id) const { return hashes_of_.contains(envelope_id); }
@@ -85,16 +112,18 @@ void RecordPool::set_listed(const Digest& envelope_hash, bool listed) {
 
 void RecordPool::count_unlisted(std::uint64_t arrival) {
   if (!unlisted_.insert(arrival).second) return;
-  const EnvelopePtr& envelope = by_arrival_.at(arrival).envelope;
-  unlisted_load_.bytes += envelope->bytes().size();
-  unlisted_load_.records += envelope->records().size();
+  const Waiting& waiting = by_arrival_.at(arrival);
+  unlisted_load_.bytes += waiting.envelope->bytes().size();
+  unlisted_load_.records += waiting.envelope->records().size();
+  waiting.share->listed_records -= waiting.envelope->records().size();
 }
 
 void RecordPool::count_listed(std::uint64_t arrival) {
   if (unlisted_.erase(arrival) == 0) return;
-  const EnvelopePtr& envelope = by_arrival_.at(arrival).envelope;
-  unlisted_load_.bytes -= envelope->bytes().size();
-  unlisted_load_.records -= envelope->records().size();
+  const Waiting& waiting = by_arrival_.at(arrival);
+  unlisted_load_.bytes -= waiting.envelope->bytes().size();
+  unlisted_load_.records -= waiting.envelope->records().size();
+  waiting.share->listed_records += waiting.envelope->records().size();
 }
 
 std::vector<EnvelopePtr> RecordPool::drop_expired(std::uint64_t ledger_time_ms) {

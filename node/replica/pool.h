@@ -1,5 +1,5 @@
-// Verified envelopes that wait for a block: bounded in bytes and number, with a bound for each submitting key
-// and one for all that are not registered, oldest first.
+// Verified envelopes that wait for a block: bounded in bytes and number, with a share for each payer (payer.h),
+// oldest first.
 //
 // Invariants: 1. an envelope hash stands once; 2. the bounds hold after every call: what does not fit is
 // refused with E_QUOTA, never dropped in silence.
@@ -14,6 +14,7 @@
 
 #include "crypto/keyed_hash.h"
 #include "ledger/format/envelope.h"
+#include "node/budget/payer.h"
 
 namespace circula::node {
 
@@ -22,19 +23,31 @@ class RecordPool {
   struct Limits {
     std::size_t bytes_max = 64UL * 1024 * 1024;
     std::size_t envelopes_max = 50'000;
-    std::size_t key_share_divisor = 10;  // one key fills at most a tenth of either
+    std::size_t share_divisor = 10;  // one payer fills at most a tenth of either
+  };
+  // One payer's part of the pool.
+  struct Share {
+    Payer payer;
+    std::size_t bytes = 0;
+    std::size_t envelopes = 0;
+    std::size_t listed_records = 0;  // in blocks that are not executed
   };
 
   RecordPool() : RecordPool(Limits{}) {}
   explicit RecordPool(Limits limits) : limits_(limits) {}
 
-  // One that is there already is no error. Strangers, whose keys this node does not know (yet), have one
-  // share together: keys cost nothing.
-  [[nodiscard]] ledger::Result<void> add(ledger::EnvelopePtr envelope, bool by_stranger = false);
+  // One that is there already is no error. Envelopes whose keys this node does not know (yet) have one
+  // share together: keys cost nothing. The last sixteenth of the pool is kept for urgent envelopes.
+  [[nodiscard]] ledger::Result<void> add(ledger::EnvelopePtr envelope, const Payer& payer = {});
   void remove(const crypto::Digest& envelope_hash);
   // All envelopes of an intent; a spent one would only become E_REPLAY.
   void remove_intent(const crypto::Digest& envelope_id);
   [[nodiscard]] ledger::EnvelopePtr find(const crypto::Digest& envelope_hash) const;
+  // Null if the envelope is not here.
+  [[nodiscard]] const Share* share_of(const crypto::Digest& envelope_hash) const;
+  // The leader has promised to order it soon (censorship.h). REQUIRES of both: the envelope is here.
+  void set_acknowledged(const crypto::Digest& envelope_hash);
+  [[nodiscard]] bool is_acknowledged(const crypto::Digest& envelope_hash) const;
   [[nodiscard]] bool holds_intent(const crypto::Digest& envelope_id) const;
   // Of the envelopes of one intent only the oldest is ordered. REQUIRES: the envelope is here.
   [[nodiscard]] bool is_first_of_intent(const ledger::Envelope& envelope) const;
@@ -56,14 +69,12 @@ class RecordPool {
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
  private:
-  struct Share {
-    std::size_t bytes = 0;
-    std::size_t envelopes = 0;
-  };
   struct Waiting {
     ledger::EnvelopePtr envelope;
-    crypto::PublicKey share_of;
+    Share* share = nullptr;  // of shares_
+    bool is_acknowledged = false;
   };
+  [[nodiscard]] ledger::Result<void> check_room(const Payer& payer, std::size_t size) const;
   void count_unlisted(std::uint64_t arrival);
   void count_listed(std::uint64_t arrival);
 
@@ -73,7 +84,7 @@ class RecordPool {
   Load unlisted_load_;
   crypto::DigestMap<std::uint64_t> arrival_of_;               // by envelope hash
   crypto::DigestMap<std::vector<crypto::Digest>> hashes_of_;  // by envelope id
-  std::map<crypto::PublicKey, Share> shares_;
+  std::map<Payer, Share> shares_;
   std::uint64_t next_arrival_ = 0;
   std::size_t bytes_ = 0;
 };

@@ -18,8 +18,8 @@ constexpr std::uint64_t kFarewellMs = 10'000;  // for who has left, to ask for t
 
 bool ReplicaEffects::empty() const {
   return !save && !standing && !connect && writes.empty() && promises.empty() && messages.empty() &&
-         verify.empty() && execute.empty() && admissions.empty() && expired.empty() && !finalised &&
-         handovers.empty() && reads.empty() && evidence.empty() && alarms.empty() &&
+         verify.empty() && execute.empty() && admissions.empty() && costs.empty() && expired.empty() &&
+         !finalised && handovers.empty() && reads.empty() && evidence.empty() && alarms.empty() &&
          leadership_changes.empty() && !agreed_rules && !stop && !outdated;
 }
 
@@ -297,6 +297,7 @@ void Replica::on_executed(const ledger::ExecutedBlock& block, std::optional<std:
     due_from_voters_ = log_.committed_height();
   }
   if (done != nullptr) {
+    account_for(*done, block.costs);
     for (const ledger::EnvelopePtr& envelope : done->bodies) {
       held_.drop(envelope->body_hash());
       pool_.remove_intent(envelope->id());

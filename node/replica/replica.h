@@ -48,6 +48,7 @@
 #include "node/replica/held_blocks.h"
 #include "node/replica/learner_log.h"
 #include "node/replica/pace.h"
+#include "node/replica/pacing.h"
 #include "node/replica/peers.h"
 #include "node/replica/pool.h"
 #include "node/replica/relayed_reads.h"
@@ -75,7 +76,7 @@ class Replica {
   void on_peer_up(NodeNumber peer);
   void on_peer_down(NodeNumber peer);
   void submit(std::uint64_t token, const ledger::EnvelopePtr& envelope, Hurry hurry = Hurry::kForFinality);
-  void on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict);
+  void on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict, const Payer& payer = {});
   void on_durable(const consensus::AppendTicket& ticket);
   void on_promised(const BlockCheckpoint& promise);
   void on_executed(const ledger::ExecutedBlock& block, std::optional<std::uint64_t> next_due_ms);
@@ -295,7 +296,8 @@ class Replica {
   void keep_envelope(const ledger::EnvelopePtr& envelope);
   void verify_envelope(const ledger::EnvelopePtr& envelope, NodeNumber from);
   [[nodiscard]] std::optional<ledger::Error> add_to_pool(const ledger::EnvelopePtr& envelope,
-                                                         bool by_stranger = false);
+                                                         const Payer& payer = {});
+  void account_for(const ledger::Block& block, std::span<const ledger::BodyCost> costs);
   void count_failure(NodeNumber peer);
 
   // replica_gossip.cpp: envelopes and blocks between peers.
@@ -342,6 +344,7 @@ class Replica {
   // Envelopes on their way into a block.
   VerifyQueue verifying_;
   RecordPool pool_;
+  Pacing pacing_;
   EnvelopeExchange exchange_;
   std::vector<ledger::EnvelopePtr> to_gossip_;  // since the last take_effects(): pushed in one message
   NodeNumber reminded_ = 0;                     // of what waits here, when there is no leader

@@ -55,10 +55,7 @@ EnvelopeVerdict judge_executed(const ledger::Ledger& ledger, const ledger::Envel
   const auto listed = ledger.is_listed(envelope);
   if (listed && *listed) return EnvelopeVerdict::kExecuted;
   const auto spent = ledger.is_spent(envelope, time_ms);
-  if (spent && *spent) return EnvelopeVerdict::kSpent;
-  const bool known = std::ranges::any_of(
-      envelope.keys(), [&](const crypto::PublicKey& key) { return is_registered(ledger, key); });
-  return known ? EnvelopeVerdict::kGood : EnvelopeVerdict::kStranger;
+  return spent && *spent ? EnvelopeVerdict::kSpent : EnvelopeVerdict::kGood;
 }
 
 void Replica::submit(std::uint64_t token, const EnvelopePtr& envelope, Hurry hurry) {
@@ -129,7 +126,7 @@ void Replica::verify_envelope(const EnvelopePtr& envelope, NodeNumber from) {
   if (verifying_.add(envelope, from)) effects_.verify.push_back(envelope);
 }
 
-void Replica::on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict) {
+void Replica::on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict, const Payer& payer) {
   const std::optional<VerifyQueue::Verified> verified = verifying_.take(envelope_hash);
   if (!verified) return;
   const auto& [envelope, from, tokens] = *verified;
@@ -144,7 +141,7 @@ void Replica::on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict) 
     // Whose index/ lacks the past does not see that a block has listed it.
     const bool spent = verdict == EnvelopeVerdict::kExecuted || was_executed(envelope->id()) ||
                        (lacks_past_ && verdict == EnvelopeVerdict::kSpent);
-    if (!spent) refusal = add_to_pool(envelope, verdict == EnvelopeVerdict::kStranger);
+    if (!spent) refusal = add_to_pool(envelope, payer);
     if ((refusal || spent) && needed) keep_envelope(envelope);
     if (!refusal && !spent && !tokens.empty()) to_gossip_.push_back(envelope);
   }
@@ -161,12 +158,29 @@ void Replica::keep_envelope(const EnvelopePtr& envelope) {
 }
 
 // Also an envelope that a block lists, which may never be committed.
-std::optional<ledger::Error> Replica::add_to_pool(const EnvelopePtr& envelope, bool by_stranger) {
+std::optional<ledger::Error> Replica::add_to_pool(const EnvelopePtr& envelope, const Payer& payer) {
   if (auto refusal = judge_dates(*envelope)) return refusal;
-  const auto added = pool_.add(envelope, by_stranger);
+  const auto added = pool_.add(envelope, payer);
   if (!added) return added.error();
   if (log_.lists(envelope->body_hash())) pool_.set_listed(envelope->body_hash(), true);
   return std::nullopt;
+}
+
+// Only envelopes that were pending here have a payer, so a node that catches up charges nobody for the past.
+void Replica::account_for(const ledger::Block& block, std::span<const ledger::BodyCost> costs) {
+  std::map<const RecordPool::Share*, std::size_t> places;  // in effects_.costs
+  for (std::size_t at = 0; at < costs.size(); ++at) {
+    const RecordPool::Share* share = pool_.share_of(block.bodies[at]->body_hash());
+    if (share == nullptr) continue;
+    const auto [place, is_new] = places.emplace(share, effects_.costs.size());
+    PayerCost& sum =
+        is_new ? effects_.costs.emplace_back(PayerCost{share->payer}) : effects_.costs[place->second];
+    sum.cost.stored_bytes += costs[at].stored_bytes;
+    sum.cost.time += costs[at].time;
+    sum.records += block.bodies[at]->records().size();
+  }
+  for (const PayerCost& sum : std::span(effects_.costs).last(places.size()))
+    pacing_.executed(sum.payer, sum.records, sum.cost.time, now_ms_);
 }
 
 void Replica::count_failure(NodeNumber peer) {

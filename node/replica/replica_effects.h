@@ -10,6 +10,7 @@
 
 #include "consensus/raft.h"
 #include "ledger/format/block.h"
+#include "node/budget/payer.h"
 #include "node/finality/finality.h"
 #include "node/replica/standing.h"
 
@@ -44,7 +45,6 @@ enum class EnvelopeVerdict : std::uint8_t {
   kForged,    // a signature does not verify
   kExecuted,  // a block has listed it: another one with it would add nothing but replays
   kSpent,     // the same, but for all that is known its records may have come in other envelopes
-  kStranger,  // good, and by no key that is registered here
 };
 // Of one whose signatures are good, when blocks have come to `time_ms`. Any thread, as the next.
 [[nodiscard]] EnvelopeVerdict judge_executed(const ledger::Ledger& ledger, const ledger::Envelope& envelope,
@@ -54,6 +54,13 @@ enum class EnvelopeVerdict : std::uint8_t {
                                             std::span<const ledger::EnvelopePtr> envelopes,
                                             const crypto::Verify& verify);
 
+// What one payer's envelopes in an executed block have used on this node.
+struct PayerCost {
+  Payer payer;
+  ledger::BodyCost cost = {};
+  std::size_t records = 0;
+};
+
 struct ReplicaEffects {
   std::optional<consensus::HardState> save;
   std::vector<BlockWrite> writes;
@@ -62,6 +69,7 @@ struct ReplicaEffects {
   std::vector<ledger::EnvelopePtr> verify;  // answer each with on_verified
   std::vector<BlockPtr> execute;            // answer each with on_executed
   std::vector<Admission> admissions;
+  std::vector<PayerCost> costs;              // to be charged to budgets
   std::vector<Digest> expired;               // envelopes that were taken, and that no block can have any more
   std::optional<FinalCheckpoint> finalised;  // to be kept in meta/, soon
   std::vector<FinalCheckpoint> handovers;    // the same, for ever

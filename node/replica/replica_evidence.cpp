@@ -167,7 +167,10 @@ void Replica::on_acknowledgement_request(NodeNumber from, const proto::Acknowled
                        pool_.is_first_of_intent(*envelope) && log_.has_all_waiting() &&
                        log_.height_of(envelope->id()) == 0 && !was_executed(envelope->id()) &&
                        is_near_front(pool_, hash);
-  if (!certain) return;
+  // An acknowledged envelope is exempt from pacing, so a payer's rest must end first.
+  if (!certain || !pacing_.may_list(pool_.share_of(hash)->payer, 0, envelope->records().size(), now_ms_))
+    return;
+  pool_.set_acknowledged(hash);
   proto::PeerMessage answer;
   *answer.mutable_acknowledgement() =
       acknowledge(*envelope, log_.tip().term, log_.tip().height, genesis_.chain_id(), *options_.node_key);

@@ -101,8 +101,8 @@ void Replica::build_blocks() {
   }
 }
 
-// Oldest first, within a block's limits, leaving out what would only come to a time code and what stands in
-// the log already.
+// Oldest first, within a block's limits, leaving out what would only come to a time code, what stands in
+// the log already, and what has to wait for its payer's next turn.
 std::vector<ledger::EnvelopePtr> Replica::choose_envelopes() const {
   const bool scripted = genesis_.message().clock() == ledger::proto::CLOCK_SCRIPTED;
   const std::uint64_t parent_ms = log_.tip().time_ms;
@@ -110,9 +110,19 @@ std::vector<ledger::EnvelopePtr> Replica::choose_envelopes() const {
   std::vector<ledger::EnvelopePtr> chosen;
   std::size_t bytes = 0;
   std::size_t records = 0;
+  struct Turn {
+    std::size_t records = 0;
+    bool is_over = false;  // so that a payer's envelopes keep their order
+  };
+  std::map<const RecordPool::Share*, Turn> turns;
   pool_.visit_unlisted([&](const ledger::EnvelopePtr& envelope) {
     if (was_executed(envelope->id())) return true;
     if (!pool_.is_first_of_intent(*envelope)) return true;
+    const RecordPool::Share* share = pool_.share_of(envelope->body_hash());
+    Turn& turn = turns[share];
+    turn.is_over = turn.is_over || !pacing_.may_list(share->payer, share->listed_records + turn.records,
+                                                     envelope->records().size(), now_ms_);
+    if (turn.is_over && !pool_.is_acknowledged(envelope->body_hash())) return true;
     if (bytes + envelope->bytes().size() > ledger::kBlockBytesMax ||
         records + envelope->records().size() > ledger::kBlockRecordsMax) {
       return false;
@@ -128,6 +138,7 @@ std::vector<ledger::EnvelopePtr> Replica::choose_envelopes() const {
     time_ms = with_it;
     bytes += envelope->bytes().size();
     records += envelope->records().size();
+    turn.records += envelope->records().size();
     chosen.push_back(envelope);
     return true;
   });

@@ -4,6 +4,8 @@
 // Any thread.
 #pragma once
 
+#include <time.h>
+
 #include <chrono>
 #include <cstdint>
 
@@ -19,5 +21,11 @@ template <class Clock>
 [[nodiscard]] inline std::uint64_t mono_ms() { return clock_ms<std::chrono::steady_clock>(); }
 // Since 1970-01-01 UTC.
 [[nodiscard]] inline std::uint64_t wall_ms() { return clock_ms<std::chrono::system_clock>(); }
+// The processor time that the calling thread has used. Waiting for a disk or for other processes does not count.
+[[nodiscard]] inline std::chrono::nanoseconds thread_cpu_time() {
+  timespec used{};
+  (void)clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
 
 }  // namespace circula::node

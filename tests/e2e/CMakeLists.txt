@@ -32,6 +32,7 @@ set(debian_python /usr/bin/python3)  # it has Debian's packages
 
 circula_story(upgrade ci python3 upgrade.py 900 newest)
 circula_story(backup ci python3 backup.py 600)
+circula_story(budgets ci python3 budgets.py 300)
 circula_story(api_answers ci ${debian_python} api_answers.py 300)
 circula_story(quick_start ci python3 quick_start.py 600)
 circula_story(setup ci bash setup.sh 300)

@@ -192,18 +192,11 @@ void FakeBackend::status_of(const Digest& id, std::function<void(EnvelopeStatus)
   done(status);
 }
 
-void FakeBackend::dry_run(Bytes envelope,
-                          std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) {
-  std::unique_lock lock(mutex_);
-  if (holds_dry_runs) {
-    held_.push_back(std::move(done));
-    return;
-  }
-  const auto decoded = ledger::Envelope::decode(std::move(envelope), chain_.genesis().chain_id());
-  if (!decoded) return done(decoded.error());
-  auto runs = chain_.ledger().dry_run(**decoded, chain_.time_ms());
-  lock.unlock();
-  done(std::move(runs));
+ledger::Result<std::vector<ledger::DryRun>> FakeBackend::dry_run(const ledger::Envelope& envelope) const {
+  ++dry_runs_begun;
+  blocks_dry_runs.wait(true);
+  const std::lock_guard lock(mutex_);
+  return chain_.ledger().dry_run(envelope, chain_.time_ms());
 }
 
 std::size_t FakeBackend::blocks_read() const {
@@ -216,17 +209,6 @@ void FakeBackend::await_waiting() const {
     lock.unlock();
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
-}
-
-std::size_t FakeBackend::dry_runs_held() const {
-  const std::lock_guard lock(mutex_);
-  return held_.size();
-}
-
-void FakeBackend::drop_dry_runs() {
-  std::unique_lock lock(mutex_);
-  const auto dropped = std::exchange(held_, {});
-  lock.unlock();
 }
 
 void FakeBackend::proven(const ledger::SubjectKey& key, std::chrono::milliseconds,

@@ -34,9 +34,9 @@ class FakeBackend final : public Backend {
   Health health_now;
   bool is_alive = true;
   std::atomic<std::uint64_t> history_lacks_before{0};
-  std::vector<unsigned> cosigners;  // of the next checkpoints; empty: who votes
-  bool holds_dry_runs = false;      // instead of answering them
-  void drop_dry_runs();
+  std::vector<unsigned> cosigners;           // of the next checkpoints; empty: who votes
+  std::atomic<bool> blocks_dry_runs{false};  // notify after clearing it
+  mutable std::atomic<unsigned> dry_runs_begun{0};
   std::atomic<bool> fails_reads{false};  // of subjects and blocks
   mutable std::atomic<bool> state_damaged{false};
   std::atomic<bool> blocks_asset_lists{false};  // notify after clearing it
@@ -50,7 +50,6 @@ class FakeBackend final : public Backend {
   // Returns when a client waits for entries.
   void await_waiting() const;
 
-  [[nodiscard]] std::size_t dry_runs_held() const;
   [[nodiscard]] std::size_t blocks_read() const;
 
   [[nodiscard]] const ledger::Genesis& genesis() const override { return chain_.genesis(); }
@@ -78,8 +77,9 @@ class FakeBackend final : public Backend {
   void agree_on_rules(ledger::proto::RulesInForce rules,
                       std::function<void(ledger::Result<void>)> done) override;
   void status_of(const Digest& id, std::function<void(EnvelopeStatus)> done) override;
-  void dry_run(Bytes envelope,
-               std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
+  [[nodiscard]] ledger::Result<std::vector<ledger::DryRun>> dry_run(
+      const ledger::Envelope& envelope) const override;
+  [[nodiscard]] Budgets& budgets() override { return budgets_; }
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override {
     if (const auto* hook = before_read.load()) (*hook)(key);
@@ -136,7 +136,7 @@ class FakeBackend final : public Backend {
   std::optional<NodeStatus::AgreedRules> agreed_rules_;
   std::vector<Rejection> rejections_;
   std::list<Waiting> waiting_;
-  std::vector<std::function<void(ledger::Result<std::vector<ledger::DryRun>>)>> held_;
+  Budgets budgets_;
   mutable std::size_t blocks_read_ = 0;
   bool stopping_ = false;
   std::condition_variable changed_;

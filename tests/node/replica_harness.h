@@ -239,14 +239,16 @@ class ReplicaHarness {
   void sync(const ReplicaEffects& effects) {
     for (const BlockWrite& write : effects.writes) replica->on_durable(write.ticket);
   }
-  void verify(const ReplicaEffects& effects) {
-    for (const auto& one : effects.verify) replica->on_verified(one->body_hash(), EnvelopeVerdict::kGood);
+  void verify(const ReplicaEffects& effects, const Payer& payer = {}) {
+    for (const auto& one : effects.verify)
+      replica->on_verified(one->body_hash(), EnvelopeVerdict::kGood, payer);
   }
   // Says that `block` was executed; its log has ten entries a block.
   static BlockCheckpoint checkpoint(std::uint64_t height) {
     return {height, height * 10, crypto::sha256("root of " + std::to_string(height))};
   }
-  void executed(const BlockPtr& block, std::optional<ledger::Members> members = std::nullopt) {
+  void executed(const BlockPtr& block, std::optional<ledger::Members> members = std::nullopt,
+                std::vector<ledger::BodyCost> costs = {}) {
     const BlockCheckpoint reached = checkpoint(block->frame.header.height);
     ledger::ExecutedBlock done;
     done.height = reached.height;
@@ -254,6 +256,7 @@ class ReplicaHarness {
     done.log_size = reached.size;
     done.log_root = reached.root;
     done.members = std::move(members);
+    done.costs = std::move(costs);
     replica->on_executed(done, std::nullopt);
   }
   // What voter `node` says of a block.

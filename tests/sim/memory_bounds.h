@@ -9,7 +9,7 @@ namespace circula::sim {
 
 // Small, so that seeds come to them: three keys fill it.
 inline constexpr node::RecordPool::Limits kPoolLimits{
-    .bytes_max = 300'000, .envelopes_max = 120, .key_share_divisor = 3};
+    .bytes_max = 300'000, .envelopes_max = 120, .share_divisor = 3};
 
 // Which bound it breaks; empty: none.
 [[nodiscard]] std::string broken_bound(const node::Replica& replica);

@@ -264,12 +264,16 @@ void SimNode::check_read(const consensus::ReadOutcome& read) {
 // As the daemon, a node restarts rather than use a verdict that rests on a failed read.
 void SimNode::deliver_verdict(const ledger::Envelope& envelope, bool is_signed) {
   if (!is_signed) return replica_->on_verified(envelope.body_hash(), node::EnvelopeVerdict::kForged);
-  const auto judge = [&] { return node::judge_executed(*ledger_, envelope, replica_->executed_time_ms()); };
-  if (!files_) return replica_->on_verified(envelope.body_hash(), judge());
-  (void)files_->take_read_failure();
-  const node::EnvelopeVerdict verdict = files_->use(judge);
-  if (const auto failure = files_->take_read_failure()) return end(*failure);
-  replica_->on_verified(envelope.body_hash(), verdict);
+  node::Payer payer;
+  const auto judge = [&] {
+    const auto read = [this](const ledger::SubjectKey& key) { return ledger_->subject(key); };
+    if (auto found = node::payer_of_envelope(read, envelope, replica_->executed_time_ms())) payer = *found;
+    return node::judge_executed(*ledger_, envelope, replica_->executed_time_ms());
+  };
+  if (files_) (void)files_->take_read_failure();
+  const node::EnvelopeVerdict verdict = files_ ? files_->use(judge) : judge();
+  if (const auto failure = files_ ? files_->take_read_failure() : std::nullopt) return end(*failure);
+  replica_->on_verified(envelope.body_hash(), verdict, payer);
 }
 
 void SimNode::drain() {

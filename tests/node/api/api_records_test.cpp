@@ -165,28 +165,11 @@ TEST_F(ApiRecords, a_dry_run_names_the_signature_that_is_missing) {
   EXPECT_FALSE(asked[0].at("usages").as_array().empty());
 }
 
-TEST_F(ApiRecords, dry_runs_are_bounded_in_size_and_number) {
-  std::vector<ledger::testing::RecordSpec> many(65, registration("member", 500));
+TEST_F(ApiRecords, a_dry_run_has_at_most_64_records) {
+  std::vector<ledger::testing::RecordSpec> many(64, registration("member", 500));
+  EXPECT_EQ(post("/v1/dryrun", chain.envelope(many)->bytes()).status, 200);
+  many.push_back(many.back());
   EXPECT_EQ(post("/v1/dryrun", chain.envelope(many)->bytes()).code(), "E_LIMIT");
-  const auto envelope = registered("member", 500);
-  backend.holds_dry_runs = true;
-  std::vector<std::thread> clients;
-  for (std::size_t n = 0; n < 8; ++n) {
-    clients.emplace_back([&] {
-      HttpClientOptions options;
-      options.url = server->origin();
-      HttpClient client = HttpClient::make(options).value();
-      const auto reply =
-          client.post("/v1/dryrun", "application/octet-stream", crypto::as_text(envelope->bytes()));
-      EXPECT_EQ(reply->status, 503) << "the node drops the question";
-    });
-  }
-  EXPECT_TRUE(eventually([&] { return backend.dry_runs_held() == 8; }));
-  EXPECT_EQ(post("/v1/dryrun", envelope->bytes()).code(), "E_QUOTA");
-  backend.drop_dry_runs();
-  for (std::thread& client : clients) client.join();
-  backend.holds_dry_runs = false;
-  EXPECT_EQ(post("/v1/dryrun", envelope->bytes()).status, 200);
 }
 
 TEST_F(ApiRecords, a_large_envelope_is_shown_without_reading_it_again_for_each_record) {

@@ -35,6 +35,39 @@ TEST(Config, has_views_and_a_subject_cache_unless_told_otherwise) {
             "expected true or false, without quotes");
 }
 
+TEST(NodeConfig, reads_budgets) {
+  const auto fallback = [](std::string_view key) {
+    return std::stoull(std::string(std::ranges::find(config_keys(), key, &ConfigKey::name)->fallback));
+  };
+  const BudgetConfig usual = parse_config("node_id = 3", "/").value().budget;
+  EXPECT_EQ(usual.member,
+            (BudgetLimits{fallback("budget.bytes_per_day"), fallback("budget.seconds_per_hour")}));
+  EXPECT_EQ(usual.envelope_accesses, fallback("budget.envelope_accesses"));
+
+  const std::string own = "[[budget.organisations]]\noid = \"91350100M000100Y43\"\nbytes_per_day = 0\n";
+  const std::string whole = own + "seconds_per_hour = 9\n";
+  const BudgetConfig set =
+      parse_config("node_id = 3\n[budget]\nseconds_per_hour = 7\n" + whole, "/").value().budget;
+  EXPECT_EQ(set.member, (BudgetLimits{usual.member.bytes_per_day, 7}));
+  EXPECT_EQ(set.organisations.at("91350100M000100Y43"), (BudgetLimits{0, 9}));
+
+  for (const auto& [text, field] : std::vector<std::pair<std::string, std::string>>{
+           {"budget.bytes_per_day = 256", "budget.bytes_per_day"},
+           {"budget.organisations = 1", "budget.organisations"},
+           {"budget.organisations = [1]", "budget.organisations[0]"},
+           {own, "budget.organisations[0]"},
+           {own + "seconds_per_hour = \"9\"", "budget.organisations[0].seconds_per_hour"},
+           {whole + whole, "budget.organisations[1].oid"},
+           {"budget.organisations = [{oid = \"91350100M000100Y44\", bytes_per_day = 0, seconds_per_hour = "
+            "0}]",
+            "budget.organisations[0].oid"},
+           {"http.address_header = \"X-Real-IP\"", "http.address_header"}}) {
+    const auto config = parse_config("node_id = 3\n" + text, "/");
+    ASSERT_FALSE(config) << text;
+    EXPECT_EQ(config.error().field, field) << text;
+  }
+}
+
 TEST(NodeConfig, an_unknown_key_is_refused_with_the_nearest_name) {
   const auto config = parse_config("node_id = 3\n[listen]\npeer = \"127.0.0.1:1\"", "/");
   ASSERT_FALSE(config);

@@ -74,14 +74,14 @@ TEST(RecordPool, passes_over_what_a_block_lists) {
 // A peer made up a key for each envelope, and they filled the pool.
 TEST(RecordPool, all_strangers_together_fill_one_share) {
   TestChain chain;
-  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 20, .key_share_divisor = 10});
+  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 20, .share_divisor = 10});
   const EnvelopePtr first = envelope_of(chain, "provider");
-  ASSERT_TRUE(pool.add(first, true));
-  ASSERT_TRUE(pool.add(envelope_of(chain, "buyer"), true));
-  EXPECT_FALSE(pool.add(envelope_of(chain, "bank"), true));
-  ASSERT_TRUE(pool.add(envelope_of(chain, "bank")));
+  ASSERT_TRUE(pool.add(first));
+  ASSERT_TRUE(pool.add(envelope_of(chain, "buyer")));
+  EXPECT_FALSE(pool.add(envelope_of(chain, "bank")));
+  ASSERT_TRUE(pool.add(envelope_of(chain, "bank"), {Allowance::kInstitution, "bank"}));
   pool.remove(first->body_hash());
-  EXPECT_TRUE(pool.add(envelope_of(chain, "regulator"), true));
+  EXPECT_TRUE(pool.add(envelope_of(chain, "regulator")));
 }
 
 // Envelopes with another organisation's key and no good signature used that one's quota up.
@@ -97,20 +97,46 @@ TEST(KeyQuota, takes_what_has_been_signed_and_fills_up_again) {
   EXPECT_TRUE(quota.has_room(key, KeyQuota::kRecordsPerSecond, 2'000));
 }
 
-TEST(RecordPool, one_key_fills_a_share_and_leaves_room_for_others) {
+TEST(RecordPool, a_payer_has_one_share_whichever_keys_sign) {
   TestChain chain;
-  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 20, .key_share_divisor = 10});
-  ASSERT_TRUE(pool.add(envelope_of(chain, "provider")));
-  ASSERT_TRUE(pool.add(envelope_of(chain, "provider")));
-  const auto third = pool.add(envelope_of(chain, "provider"));
+  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 20, .share_divisor = 10});
+  const Payer provider{Allowance::kMember, "provider"};
+  ASSERT_TRUE(pool.add(envelope_of(chain, "provider"), provider));
+  ASSERT_TRUE(pool.add(envelope_of(chain, "bank"), provider));
+  const auto third = pool.add(envelope_of(chain, "broker"), provider);
   ASSERT_FALSE(third);
   EXPECT_EQ(third.error().code, ledger::Code::E_QUOTA);
-  EXPECT_TRUE(pool.add(envelope_of(chain, "buyer")));
+  EXPECT_TRUE(pool.add(envelope_of(chain, "buyer"), {Allowance::kMember, "buyer"}));
+}
+
+TEST(RecordPool, keeps_room_for_urgent_envelopes) {
+  TestChain chain;
+  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 16, .share_divisor = 1});
+  Payer provider{Allowance::kMember, "provider"};
+  while (pool.add(envelope_of(chain, "provider"), provider)) {
+  }
+  EXPECT_EQ(pool.size(), 15U);
+  provider.reserve = ledger::proto::KEY_USAGE_OFFICER;
+  EXPECT_TRUE(pool.add(envelope_of(chain, "provider"), provider));
+}
+
+TEST(RecordPool, holds_only_1_MiB_of_a_small_allowance) {
+  TestChain chain;
+  RecordPool pool;
+  ledger::proto::Org body;
+  body.mutable_update()->mutable_profile()->set_name(std::string(30'000, 'x'));
+  const auto large = [&] {
+    return chain.envelope(std::vector(20, ledger::testing::spec("provider", 1, body)));
+  };
+  for (const Allowance allowance : {Allowance::kInvalidKeys, Allowance::kSuspended, Allowance::kMember}) {
+    EXPECT_TRUE(pool.add(large(), {allowance, "provider"}));
+    EXPECT_EQ(pool.add(large(), {allowance, "provider"}).has_value(), allowance == Allowance::kMember);
+  }
 }
 
 TEST(RecordPool, a_share_is_free_again_when_its_records_are_gone) {
   TestChain chain;
-  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 10, .key_share_divisor = 10});
+  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 10, .share_divisor = 10});
   const EnvelopePtr first = envelope_of(chain, "provider");
   ASSERT_TRUE(pool.add(first));
   ASSERT_FALSE(pool.add(envelope_of(chain, "provider")));
@@ -120,7 +146,7 @@ TEST(RecordPool, a_share_is_free_again_when_its_records_are_gone) {
 
 TEST(RecordPool, refuses_what_does_not_fit_and_drops_nothing) {
   TestChain chain;
-  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 1, .key_share_divisor = 1});
+  RecordPool pool({.bytes_max = 1'000'000, .envelopes_max = 1, .share_divisor = 1});
   const EnvelopePtr first = envelope_of(chain, "provider");
   ASSERT_TRUE(pool.add(first));
   ASSERT_FALSE(pool.add(envelope_of(chain, "buyer")));
