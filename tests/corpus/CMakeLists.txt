@@ -6,9 +6,9 @@ circula_precompile(circula_corpus RARELY_HOT)
 add_executable(circula-corpus circula_corpus.cpp)
 target_link_libraries(circula-corpus PRIVATE circula_corpus)
 
-set(resumed_audits "*.two_audits_*")  # they audit each corpus twice more
-circula_test(corpus_test LABEL quick TIMEOUT 900 FILES corpus_test.cpp audit_keys_test.cpp FILTER "-${resumed_audits}"
-             LINK circula_corpus circula_ledger_fixtures)
-gtest_discover_tests(corpus_test TEST_PREFIX "corpus_test." TEST_FILTER "${resumed_audits}" TEST_LIST corpus_resumed
+set(further_audits "*.two_audits_*:*FailedDeadlines.*")  # they audit each corpus again
+circula_test(corpus_test LABEL quick TIMEOUT 900 FILES corpus_test.cpp audit_keys_test.cpp failed_deadlines_test.cpp
+             FILTER "-${further_audits}" LINK circula_corpus circula_ledger_fixtures)
+gtest_discover_tests(corpus_test TEST_PREFIX "corpus_test." TEST_FILTER "${further_audits}" TEST_LIST corpus_resumed
                      DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 900 COST 900 LABELS older-rules)
 circula_part(older-rules corpus_test)
