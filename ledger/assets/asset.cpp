@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/protection.h"
 #include "ledger/assets/registered.h"
@@ -147,6 +148,7 @@ Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDesc
 // grade at least, or important data would lose its protection by being registered again.
 Result<void> check_sources(Execution& execution, const proto::AssetDescription& description,
                            const std::string& applicant) {
+  ClearedTitles cleared(execution);
   std::set<std::string> sources;
   for (int item = 0; item < description.sources_size(); ++item) {
     const std::string field = "description.sources[" + std::to_string(item) + "].asset";

@@ -3,9 +3,11 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/product.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/unfrozen.pb.h"
+#include "ledger/assets/version_ancestors.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
 
@@ -65,26 +67,15 @@ void append_sources(const proto::AssetDescription& description, std::vector<Shor
 // Adds indirect sources, breadth first. Earlier rules did not limit their depth, so the search stops beyond the limit.
 std::vector<ShortId> with_all_sources(Execution& execution, std::vector<ShortId> upstream) {
   for (std::size_t next = 0; next < upstream.size() && upstream.size() <= kProductAncestorsMax; ++next) {
-    if (const auto asset = execution.read<proto::AssetState>(asset_key(upstream[next])))
-      append_sources(asset->description(), upstream);
+    const ShortId id = upstream[next];
+    ClearedTitles::examine(execution, ClearedTitles::Of::kSources, id, [&] {
+      const auto asset = execution.read<proto::AssetState>(asset_key(id));
+      if (asset) append_sources(asset->description(), upstream);
+      return !asset || std::ranges::all_of(asset->description().sources(),
+                                           [](const auto& source) { return source.asset().empty(); });
+    });
   }
   return upstream;
-}
-
-// Newest version first. A product from earlier rules can exceed the limits, at which the search stops.
-std::vector<ShortId> ancestors_of_versions(Execution& execution, const ShortId& product, std::uint32_t newest,
-                                           std::uint32_t count) {
-  std::vector<ShortId> ancestors;
-  std::set<std::string> seen;
-  for (std::uint32_t back = 0; back < count && ancestors.size() <= kProductAncestorsMax; ++back) {
-    const auto made = execution.read<proto::ProductVersionState>(product_key(product, newest - back));
-    if (!made) break;
-    for (const std::string& id : made->ancestors()) {
-      if (ancestors.size() <= kProductAncestorsMax && seen.insert(id).second)
-        ancestors.push_back(short_id(id));
-    }
-  }
-  return ancestors;
 }
 
 std::optional<Veto> first_freeze(Execution& execution, const Target& target, const SkipOrder& skip) {
@@ -92,7 +83,12 @@ std::optional<Veto> first_freeze(Execution& execution, const Target& target, con
     return freeze_of_data(execution, target.digest, Reach::kItself, "the data", skip);
   if (auto found = freeze_of_title(execution, target.id, Reach::kItself, skip)) return found;
   for (const ShortId& id : upstream_titles(execution, target)) {
-    if (auto found = freeze_of_title(execution, id, Reach::kProducts, skip)) return found;
+    std::optional<Veto> found;
+    ClearedTitles::examine(execution, ClearedTitles::Of::kFreezes, id, [&] {
+      found = freeze_of_title(execution, id, Reach::kProducts, skip);
+      return !found && !skip;  // `skip` may have passed over an order
+    });
+    if (found) return found;
   }
   return std::nullopt;
 }
@@ -232,12 +228,11 @@ std::vector<ShortId> upstream_titles(Execution& execution, const Target& target)
   if (target.kind == Target::Kind::kTitle && !all_derivatives) return {};
   std::vector<ShortId> upstream;
   if (target.kind == Target::Kind::kVersion) {
-    upstream = ancestors_of_versions(execution, target.id, target.version, 1);
+    upstream = ancestors_of_version(execution, target.id, target.version);
   } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
     const std::uint32_t newest = found->product()->versions();
-    upstream = ancestors_of_versions(
-        execution, target.id, newest,
-        target.kind == Target::Kind::kTitle ? std::min(newest, kProductVersionsMax) : 1);
+    upstream = target.kind == Target::Kind::kTitle ? ancestors_of_all_versions(execution, target.id, newest)
+                                                   : ancestors_of_version(execution, target.id, newest);
   }
   if (!all_derivatives) return upstream;
   if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))

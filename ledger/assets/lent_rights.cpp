@@ -303,22 +303,31 @@ Result<void> note_licensed(proto::TitleState& title, const std::vector<proto::Li
 }
 
 Result<void> check_licences_stand(Execution& execution, const Registered& product, const Target& sold,
-                                  const std::set<std::string>& below, const std::string& field) {
+                                  const std::set<std::string>& below, BarsOnInputs& known,
+                                  const std::string& field) {
   if (!execution.rules().has(Feature::kStandaloneLicences) || product.product() == nullptr) return {};
   const proto::TitleState title = title_of(execution, product);
   for (const proto::LicensedInput& licensed : title.licensed()) {
     if (!below.contains(licensed.input())) continue;  // of another version
+    BarOnInput& bar = known[{licensed.input(), product.applicant()}];
+    if (bar == BarOnInput::kNone) continue;
     const auto input = read_registered(execution, short_id(licensed.input()));
     if (!input) continue;
     proto::TitleState lender = title_of(execution, *input);
     advance_licences(execution, lender);
-    if (!is_barred(lender, product.applicant())) continue;
+    if (!is_barred(lender, product.applicant())) {
+      bar = BarOnInput::kNone;
+      continue;
+    }
     const proto::RightState use = right_table(execution, input->id(), proto::RIGHT_KIND_USE);
     if (held_ppm(use, product.applicant()) > 0) continue;
-    if (execution.rules().has(Feature::kLastingBars) &&
-        (operators_can_derive(execution, product.id(), licensed, lender, use) ||
-         !depends_on_licence(execution, sold, product.applicant(), licensed.input())))
-      continue;
+    if (execution.rules().has(Feature::kLastingBars)) {
+      if (operators_can_derive(execution, product.id(), licensed, lender, use)) continue;
+      if (bar == BarOnInput::kUnknown &&
+          !depends_on_licence(execution, sold, product.applicant(), licensed.input()))
+        bar = BarOnInput::kOnUnsoldVersions;
+      if (bar == BarOnInput::kOnUnsoldVersions) continue;
+    }
     return error(Code::E_LICENCE_INACTIVE,
                  fmt::format("the licence for {}, an input of {}, was revoked",
                              title_in_error(execution, *input), title_in_error(execution, product)),

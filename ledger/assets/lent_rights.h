@@ -41,10 +41,13 @@ void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inp
 [[nodiscard]] Result<void> note_licensed(proto::TitleState& title,
                                          const std::vector<proto::LicensedInput>& inputs,
                                          const std::string& field);
+// What check_licences_stand() has found about one sale, by input and maker. Upstream products share their licensed inputs.
+enum class BarOnInput : std::uint8_t { kUnknown, kNone, kOnUnsoldVersions };
+using BarsOnInputs = std::map<std::pair<std::string, std::string>, BarOnInput>;
 // Of what is sold, `below` has all that it is made of (16 bytes each): no licence that the product was made by has been taken
 // back, unless its maker has some of right U or, from rules 3, its holders can derive from the input. E_LICENCE_INACTIVE.
 [[nodiscard]] Result<void> check_licences_stand(Execution& execution, const Registered& product,
                                                 const Target& sold, const std::set<std::string>& below,
-                                                const std::string& field);
+                                                BarsOnInputs& known, const std::string& field);
 
 }  // namespace circula::ledger

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
@@ -242,6 +243,7 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
 }
 
 Result<void> apply_product(Execution& execution, const proto::Product& body) {
+  ClearedTitles cleared(execution);
   switch (body.op_case()) {
     case proto::Product::kRegister:
       return register_product(execution, body.register_());

@@ -151,6 +151,7 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
 
 Result<void> check_unrevoked(Execution& execution, const Target& target, const std::set<std::string>& below,
                              const std::string& field) {
+  BarsOnInputs bars;
   for (const std::string& ancestor : below) {
     const auto found = read_registered(execution, short_id(ancestor));
     if (!found) continue;
@@ -158,11 +159,11 @@ Result<void> check_unrevoked(Execution& execution, const Target& target, const s
       return error(Code::E_NOT_CERTIFIED,
                    fmt::format("the certificate of input {} was revoked", title_in_error(execution, *found)),
                    field);
-    if (auto good = check_licences_stand(execution, *found, target, below, field); !good) return good;
+    if (auto good = check_licences_stand(execution, *found, target, below, bars, field); !good) return good;
   }
   if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
   const auto itself = read_registered(execution, target.id);
-  return itself ? check_licences_stand(execution, *itself, target, below, field) : Result<void>();
+  return itself ? check_licences_stand(execution, *itself, target, below, bars, field) : Result<void>();
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/lent_rights.h"
 
 namespace circula::ledger {
@@ -62,9 +63,12 @@ RoyaltyRates rates_of_version(Execution& execution, const ShortId& product, std:
   const auto made = execution.must_read<proto::ProductVersionState>(product_key(product, version));
   RoyaltyRates rates = rates_up_to_version(execution, product, version);
   for (const std::string& ancestor : made.ancestors()) {
-    const proto::RoyaltiesState state = royalties_state(execution, short_id(ancestor));
-    for (const proto::LicensedInput& one : state.earlier_royalties())
-      raise_rate(rates, one.input(), one.royalty_ppm());
+    ClearedTitles::examine(execution, ClearedTitles::Of::kRoyalties, short_id(ancestor), [&] {
+      const proto::RoyaltiesState state = royalties_state(execution, short_id(ancestor));
+      for (const proto::LicensedInput& one : state.earlier_royalties())
+        raise_rate(rates, one.input(), one.royalty_ppm());
+      return state.earlier_royalties().empty();
+    });
   }
   std::erase_if(rates,
                 [&](const auto& rate) { return !std::ranges::binary_search(made.ancestors(), rate.first); });

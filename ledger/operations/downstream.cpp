@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <set>
 
+#include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/operated.h"
 #include "ledger/attestations/parties.h"
@@ -13,7 +14,11 @@ namespace {
 std::set<std::string> upstream_operations(Execution& execution, const Target& target) {
   std::set<std::string> ids;
   for (const ShortId& title : upstream_titles(execution, target)) {
-    if (const auto operated = operated_product(execution, title)) ids.insert(operated->operation_id());
+    ClearedTitles::examine(execution, ClearedTitles::Of::kOperations, title, [&] {
+      const auto operated = operated_product(execution, title);
+      if (operated) ids.insert(operated->operation_id());
+      return !operated;
+    });
   }
   return ids;
 }
