@@ -1,6 +1,7 @@
 #include "node/api/fields.h"
 
 #include <boost/json/object.hpp>
+#include <map>
 
 #include "ledger/families.h"
 #include "ledger/format/new_message.h"
@@ -13,6 +14,22 @@ MessagePtr parse(const google::protobuf::Descriptor& type, const std::string& by
   MessagePtr message = ledger::new_message(type);
   if (!message->ParseFromString(bytes)) return nullptr;
   return message;
+}
+
+// Each version of a product names up to 256 titles, and a page can have 1,000 versions. The kind of an existing title
+// never changes, so each thread remembers it.
+ledger::ObjectKind kind_of_title(const Backend& backend, const ledger::ObjectId& id) {
+  constexpr std::size_t kRememberedMax = 16'384;
+  thread_local std::map<ledger::ObjectId, ledger::ObjectKind> remembered;
+  if (const auto known = remembered.find(id); known != remembered.end()) return known->second;
+  if (remembered.size() == kRememberedMax) remembered.clear();
+  const auto exists = [&backend](const ledger::SubjectKey& key) {
+    const auto subject = backend.subject(key);
+    return subject && *subject;
+  };
+  if (exists(ledger::product_key(id))) return remembered[id] = ledger::ObjectKind::kProduct;
+  if (exists(ledger::asset_key(id))) remembered[id] = ledger::ObjectKind::kAsset;
+  return ledger::ObjectKind::kAsset;
 }
 
 }  // namespace
@@ -68,8 +85,7 @@ bool is_organisation(const google::protobuf::FieldDescriptor& field, const std::
 boost::json::object message_view(const Backend& backend, const google::protobuf::Message& message,
                                  bool with_defaults) {
   const ledger::ObjectKindOf kind_of = [&backend](const ledger::ObjectId& id) {
-    const auto product = backend.subject(ledger::product_key(id));
-    return product && *product ? ledger::ObjectKind::kProduct : ledger::ObjectKind::kAsset;
+    return kind_of_title(backend, id);
   };
   return ledger::json_view(message, {.with_defaults = with_defaults, .kinds = {}, .kind_of = &kind_of});
 }
