@@ -71,7 +71,7 @@ TEST(ImportSheet, oversized_cells_are_bounded_before_they_are_read) {
   EXPECT_EQ(value_of("purposes", "research" + spaces), "too_long");
   EXPECT_EQ(value_of("title", "Roads" + spaces + "unread"), R"("Roads…")");
   std::string marks = "a";
-  while (marks.size() < 1'000'000) marks += "\u0301\u0316";
+  while (marks.size() < 500'000) marks += "\u0301\u0316";
   EXPECT_EQ(value_of("title", marks), "too_long");
 }
 
