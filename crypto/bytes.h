@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <cstring>
 #include <span>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,11 +35,12 @@ struct FixedBytes : std::array<std::uint8_t, N> {
   [[nodiscard]] ByteView view() const { return {this->data(), N}; }
   [[nodiscard]] std::string_view text() const { return {reinterpret_cast<const char*>(this->data()), N}; }
 
-  // REQUIRES: bytes.size() == N; the caller has checked the length.
+  // The caller checks the length. A mistake throws, so that in a rule it fails one entry and not the node.
   [[nodiscard]] static FixedBytes from(ByteView bytes) {
-    assert(bytes.size() == N);
+    if (bytes.size() != N) [[unlikely]]
+      throw std::length_error("an id, key, digest or signature has the wrong length");
     FixedBytes out{};
-    std::copy_n(bytes.data(), std::min(N, bytes.size()), out.data());
+    std::copy_n(bytes.data(), N, out.data());
     return out;
   }
 

@@ -3,6 +3,7 @@
 
 #include "ledger/trade/contract.pb.h"
 #include "ledger/values/apportion.h"
+#include "ledger/values/object_id.h"
 #include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
@@ -24,6 +25,11 @@ TEST(Assumptions, an_index_beyond_a_repeated_field_is_contained) {
   EXPECT_TRUE(is_contained([&] { (void)contract.milestones(1); }));
   EXPECT_TRUE(is_contained([&] { (void)contract.mutable_milestones(-1); }));
   EXPECT_TRUE(is_contained([&] { (void)contract.versions(0); }));
+}
+
+TEST(Assumptions, an_id_of_the_wrong_length_is_contained) {
+  for (const std::size_t size : {0U, 15U, 16U, 17U})
+    EXPECT_EQ(is_contained([&] { (void)short_id(std::string(size, 'a')); }), size != 16);
 }
 
 TEST(Assumptions, a_division_by_zero_is_contained) {
