@@ -306,9 +306,6 @@ Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) t
   return executed;
 } catch (const StorageFault& fault) {
   return fault.error;
-} catch (const std::bad_alloc&) {
-  return error(Code::E_OUT_OF_MEMORY,
-               fmt::format("out of memory while executing block {}", block.frame.header.height));
 }
 
 void Ledger::publish(const WriteBatch& rows, const StateChanges& changes, const Position& position) {

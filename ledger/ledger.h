@@ -8,8 +8,8 @@
 // Invariants
 //  1. equal genesis and equal blocks give equal entries, state root and log root on every node: each block is
 //     executed by the rules that the newest configuration up to its own names;
-//  2. execute() takes the block after position().height and nothing else; on a storage fault or without
-//     memory it returns the error, and the object must not be used any more;
+//  2. execute() takes the block after position().height and nothing else; after a storage fault, which it
+//     returns, or an exception such as std::bad_alloc, the object must not be used any more;
 //  3. state/ and index/ are flushed index first, so index/ is never behind; a crash is answered by executing
 //     the blocks after position() again;
 //  4. a reader that has seen a block in index() also sees it in subject(), and the other way round, once the

@@ -138,7 +138,7 @@ CIRCULA_ELSEWHERE(E_STORAGE_LOCKED, "ledger_test.Directory.is_open_once_also_wit
 CIRCULA_ELSEWHERE(E_FORMAT_VERSION, "ledger_test.Directory.stops_at_another_version_and_names_both")
 CIRCULA_RESERVED(E_IN_DOUBT)
 CIRCULA_RESERVED(E_DIVERGED)
-CIRCULA_ELSEWHERE(E_OUT_OF_MEMORY, "ledger_test.RuleFaults.exclude_exhausted_memory")
+CIRCULA_ELSEWHERE(E_OUT_OF_MEMORY, "e2e.rule_faults")
 CIRCULA_ELSEWHERE(E_CONFIG, "node_test.NodeConfig.checks_each_value")
 CIRCULA_ELSEWHERE(E_PROOF, "ledger_test.Statements.show_that_an_entry_was_left_out")
 CIRCULA_ELSEWHERE(E_TRUST, "ledger_test.Receipt.with_too_few_cosignatures_fails_at_the_quorum")

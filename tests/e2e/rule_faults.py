@@ -164,7 +164,7 @@ def stop_one_node(cluster, deadline):
     expect_exit(0, [])
     # Without state/ and index/, the node executes all final blocks again while it starts.
     for failure, *expected in [
-        ("memory", 22, [], record),
+        ("memory", 22, [22], record),
         ("storage", 21, [], record),
         ("exception", -signal.SIGABRT, [134], record),
         ("abort", -signal.SIGABRT, [134], record),

@@ -298,7 +298,8 @@ TEST_F(RuleFaults, do_not_invalidate_a_saved_audit) {
 
 TEST_F(RuleFaults, exclude_exhausted_memory) {
   SecondNode node(chain);
-  expect_stops(*node.ledger, block_with([](Execution&) { throw std::bad_alloc(); }), Code::E_OUT_OF_MEMORY);
+  const Block& block = block_with([](Execution&) { throw std::bad_alloc(); });
+  EXPECT_THROW((void)node.ledger->execute(block), std::bad_alloc);
 }
 
 TEST_F(RuleFaults, exclude_exceptions_that_depend_on_the_machine) {
