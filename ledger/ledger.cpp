@@ -370,8 +370,8 @@ Result<void> Ledger::write_aside() {
   return state_->write_aside();
 }
 
-Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> records,
-                                            std::uint64_t time_ms) const try {
+Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> records, std::uint64_t time_ms,
+                                            const std::function<bool(const DryRun&)>& goes_on) const try {
   std::shared_lock lock(publish_mutex_);
   const Position from = position();
   BlockState block_state(reader_since(overwritten_.from_now()), state_.get());
@@ -381,7 +381,10 @@ Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> record
   block_state.changes().secret = NodeSecret();  // so that nobody foresees what the true one will give
   BlockRun run(block_state, chain, from.log, from.height + 1, chain.time_ms);
   std::vector<DryRun> results;
-  for (const SignedRecord& record : records) results.push_back(run.dry_record(record));
+  for (const SignedRecord& record : records) {
+    results.push_back(run.dry_record(record));
+    if (goes_on && !goes_on(results.back())) break;
+  }
   return results;
 } catch (const StorageFault& fault) {
   return fault.error;

@@ -153,8 +153,10 @@ class Ledger {
   [[nodiscard]] Result<std::vector<DryRun>> dry_run(const Envelope& envelope, std::uint64_t time_ms) const {
     return dry_run(envelope.records(), time_ms);
   }
-  [[nodiscard]] Result<std::vector<DryRun>> dry_run(std::span<const SignedRecord> records,
-                                                    std::uint64_t time_ms) const;
+  // Ends early after a record for which `goes_on` returns false.
+  [[nodiscard]] Result<std::vector<DryRun>> dry_run(
+      std::span<const SignedRecord> records, std::uint64_t time_ms,
+      const std::function<bool(const DryRun&)>& goes_on = {}) const;
   // Reads the present state, also after later blocks. It keeps what they overwrite in memory, so drop it soon.
   [[nodiscard]] SubjectReader reader() const;
   [[nodiscard]] Result<StateAnswer> prove(const SubjectKey& key) const;

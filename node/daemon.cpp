@@ -232,7 +232,7 @@ void Daemon::stop() {
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
   }
-  sampler_.stop();
+  work_checks_.stop();
   if (transport_) transport_->stop();
   if (replica_thread_) replica_thread_->stop();
   for (const auto& verifier : verifiers_) verifier->stop();

@@ -6,7 +6,7 @@
 //   execution thread  Ledger: blocks, then questions about the state
 //   state thread      state/ and index/: writes what execution has set aside
 //   verifiers         signatures, a worker a core
-//   sampler thread    estimates the work of large envelopes before they are admitted
+//   work checks       dry runs of large envelopes before they are admitted
 //   scrub thread      chain/ and meta/: looks for damage
 //   network threads   peer transport and HTTP
 //
@@ -217,7 +217,7 @@ class Daemon final : public Backend {
   void refuse(const Submission& submission, const ledger::Error& why);
   [[nodiscard]] ledger::Result<Charge> check_rate(const ledger::Envelope& envelope);
   [[nodiscard]] ledger::Result<Payer> payer_of(const ledger::Envelope& envelope) const;
-  void sample_first(Submission submission, const Payer& payer);
+  void check_work(Submission submission, const Payer& payer);
   void hand_to_replica(Submission submission);
   // The ledger time at which the envelope would be executed now.
   [[nodiscard]] std::uint64_t present_ms(const ledger::Envelope& envelope) const;
@@ -292,7 +292,7 @@ class Daemon final : public Backend {
   KeyRecoveryWatch key_recoveries_;  // polled by the history thread
   KeyQuota quota_;
   Budgets budgets_{config_.budget};
-  FairQueue sampler_{"sampler", 1, 128};
+  FairQueue work_checks_{"work-check", 2, 128};
   DaemonMetrics metrics_;
   std::atomic<std::uint64_t> last_step_ms_{0};
   std::atomic<std::uint64_t> records_executed_{0}, log_size_{0}, state_keys_{0}, evidence_kept_{0};

@@ -87,26 +87,27 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
   // Anybody can name a key, but only its holder may learn the organisation's usage, or cause work in its name.
   if (const auto room = budgets_.check(*payer, envelope->bytes().size(), mono_ms()); !room)
     return refuse(submission, is_forged() ? forged() : room.error());
-  if (envelope->records().size() <= kUnsampledRecordsMax || budgets_.envelope_accesses() == 0)
+  if (envelope->records().size() <= kUncheckedRecordsMax || budgets_.envelope_accesses() == 0)
     return hand_to_replica(std::move(submission));
   if (is_forged()) return refuse(submission, forged());
-  sample_first(std::move(submission), *payer);
+  check_work(std::move(submission), *payer);
 }
 
-void Daemon::sample_first(Submission submission, const Payer& payer) {
+void Daemon::check_work(Submission submission, const Payer& payer) {
   const auto shared = std::make_shared<Submission>(std::move(submission));
   FairQueue::Task task;
   task.run = [this, shared, payer] {
     const auto began = thread_cpu_time();
-    const auto light = check_envelope_work(*ledger_, *shared->envelope, present_ms(*shared->envelope),
-                                           budgets_.envelope_accesses());
+    const WorkLimit limit{budgets_.envelope_accesses(), budgets_.is_suspected(payer, mono_ms())};
+    const auto light = check_envelope_work(*ledger_, *shared->envelope, present_ms(*shared->envelope), limit);
     budgets_.charge(payer, 0, thread_cpu_time() - began, mono_ms());
+    if (!light) budgets_.suspect(payer, mono_ms());
     light ? hand_to_replica(std::move(*shared)) : refuse(*shared, light.error());
   };
   task.reject = [this, shared] {
     refuse(*shared, error(Code::E_QUOTA, "too many envelopes are waiting for verification"));
   };
-  sampler_.post(payer.name, std::move(task));
+  work_checks_.post(payer.name, std::move(task));
 }
 
 void Daemon::hand_to_replica(Submission submission) {

@@ -147,8 +147,10 @@ void Daemon::carry_out(ReplicaEffects effects) {
     post_checkpoints();
   }
   for (Admission& admission : effects.admissions) settle_admission(std::move(admission));
-  for (const PayerCost& used : effects.costs)
+  for (const PayerCost& used : effects.costs) {
     budgets_.charge(used.payer, used.cost.stored_bytes, used.cost.time, mono_ms());
+    if (Pacing::excess(used.records, used.cost.time).count() > 0) budgets_.suspect(used.payer, mono_ms());
+  }
   for (const Digest& envelope : effects.expired) {
     metrics_.submissions.expired(envelope);
     submissions_.expired(envelope);

@@ -123,6 +123,19 @@ void Budgets::charge(const Payer& payer, std::size_t bytes, std::chrono::nanosec
   sweep_at_ = std::max(kSweepFrom, 2 * usage_.size());
 }
 
+void Budgets::suspect(const Payer& payer, std::uint64_t now_ms) {
+  constexpr std::uint64_t kSuspectedMs = 3'600'000;
+  const Lock lock(mutex_);
+  std::erase_if(suspected_until_ms_, [now_ms](const auto& entry) { return entry.second <= now_ms; });
+  suspected_until_ms_[payer.name] = now_ms + kSuspectedMs;
+}
+
+bool Budgets::is_suspected(const Payer& payer, std::uint64_t now_ms) const {
+  const Lock lock(mutex_);
+  const auto found = suspected_until_ms_.find(payer.name);
+  return found != suspected_until_ms_.end() && now_ms < found->second;
+}
+
 std::vector<Budgets::Used> Budgets::used(std::uint64_t now_ms) const {
   const Lock lock(mutex_);
   std::vector<Used> all;

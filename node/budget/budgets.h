@@ -28,6 +28,10 @@ class Budgets {
   [[nodiscard]] ledger::Result<void> check(const Payer& payer, std::size_t bytes, std::uint64_t now_ms) const;
   void charge(const Payer& payer, std::size_t bytes, std::chrono::nanoseconds time, std::uint64_t now_ms);
 
+  // After unusually expensive records, a payer's envelopes are checked in full for an hour (envelope_work.h).
+  void suspect(const Payer& payer, std::uint64_t now_ms);
+  [[nodiscard]] bool is_suspected(const Payer& payer, std::uint64_t now_ms) const;
+
   // An active organisation's usage, as fractions of its limits.
   struct Used {
     std::string oid;
@@ -56,6 +60,7 @@ class Budgets {
   BudgetConfig config_ CIRCULA_GUARDED_BY(mutex_);
   // Drained accounts are swept whenever the map has doubled, so that many addresses cannot fill the memory.
   std::map<Payer, Usage> usage_ CIRCULA_GUARDED_BY(mutex_);
+  std::map<std::string, std::uint64_t> suspected_until_ms_ CIRCULA_GUARDED_BY(mutex_);  // by organisation
   std::size_t sweep_at_ CIRCULA_GUARDED_BY(mutex_) = kSweepFrom;
 };
 

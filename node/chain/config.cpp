@@ -82,8 +82,8 @@ constexpr ConfigKey kKeys[] = {
      "anonymous "
      "address; an institution has 4 times as many. 0 removes the limit."},
     {"budget.envelope_accesses", "integer", "500000",
-     "Estimated accesses to subjects above which an envelope of more than 128 records is refused. 0 removes "
-     "the limit."},
+     "Accesses to subjects that the records of one envelope may make in total, beyond the first 200 of each "
+     "record. Those of a failing record count 20 times. 0 removes the limit."},
     {"budget.organisations", "list", "",
      "Organisations with their own limits, as tables with the keys `oid`, `bytes_per_day` and "
      "`seconds_per_hour`."},

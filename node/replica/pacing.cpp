@@ -16,9 +16,9 @@ void Pacing::executed(const Payer& payer, std::size_t records, Duration time, st
   // It rises at once but falls gradually, so that one cheap record does not buy a long turn.
   recent.per_record = std::max({time / count, recent.per_record / 2, kRecordMin});
   recent.executed_ms = now_ms;
-  const Duration excess = time - kFreePerBlock - kFreePerRecord * count;
-  if (excess <= Duration::zero()) return;
-  const auto rest = std::chrono::duration_cast<std::chrono::milliseconds>(excess * kRestFactor);
+  const auto rest =
+      std::chrono::duration_cast<std::chrono::milliseconds>(excess(records, time) * kRestFactor);
+  if (rest.count() <= 0) return;
   recent.rests_until_ms = std::max(recent.rests_until_ms, now_ms) + static_cast<std::uint64_t>(rest.count());
 }
 

@@ -30,6 +30,11 @@ class Pacing {
   static constexpr int kRestFactor = 8;  // times the excess
   static constexpr std::uint64_t kRestMaxMs = 8'000;
 
+  // Positive if the records took far longer than ordinary ones.
+  [[nodiscard]] static Duration excess(std::size_t records, Duration time) {
+    return time - kFreePerBlock - kFreePerRecord * static_cast<Duration::rep>(records);
+  }
+
   // Once for each payer of an executed block.
   void executed(const Payer& payer, std::size_t records, Duration time, std::uint64_t now_ms);
   // Whether an envelope of `records` may follow the payer's `listed` records, which wait for execution.

@@ -55,6 +55,13 @@ def costly_records(maker: Member, version: CostlyVersion, halves: bool) -> Abuse
     )
 
 
+def successful_records(maker: Member, version: CostlyVersion) -> Abuse:
+    def make(count: int) -> list[bytes]:
+        return maker.records(PRODUCT, version.registration, count)
+
+    return Abuse(Endpoint(maker.port), 1, lambda send: submit_forever(send, maker, make, halves=True))
+
+
 def dry_runs(maker: Member, version: CostlyVersion) -> Abuse:
     envelope = maker.envelope(version.records(maker, DRY_RUN_RECORDS_MAX))
     return Abuse(Endpoint(maker.port, source=STRANGER), 2, repeat("/v1/dryrun", envelope))

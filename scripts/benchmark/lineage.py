@@ -16,6 +16,7 @@ class CostlyVersion(NamedTuple):
 
     body: bytes
     expectation: bytes
+    registration: bytes  # of another product with the same inputs, which succeeds
 
     def records(self, maker: Member, count: int) -> list[bytes]:
         return maker.records(PRODUCT, self.body, count, self.expectation)
@@ -33,12 +34,11 @@ def execute(maker: Member, bodies: Sequence[bytes]) -> list[bytes]:
     """Submits records that must succeed, within the maker's budget. Returns the ids of their objects."""
     node = Connection(Endpoint(maker.port))
     records = [maker.records(PRODUCT, body)[0] for body in bodies]
-    done, batch = 0, 64
+    done, batch = 0, 16
     while done < len(records):
         response = node.send("/v1/records?timeout_ms=60000", maker.envelope(records[done : done + batch]))
         if response.status == 429:
             time.sleep(response.retry_after_s)
-            batch = max(batch // 2, 1)
             continue
         for outcome in response.json()["records"]:
             if outcome["code"] != "E_OK":
@@ -62,4 +62,5 @@ def build(maker: Member, asset: bytes, versions: int) -> CostlyVersion:
         return field(2, field(1, product) + field(2, number) + field(3, description))
 
     execute(maker, [version(number) for number in range(2, versions + 1)])
-    return CostlyVersion(version(versions + 1), field(1, f"product/{product.hex()}".encode()) + field(2, 1))
+    stale = field(1, f"product/{product.hex()}".encode()) + field(2, 1)
+    return CostlyVersion(version(versions + 1), stale, field(1, field(1, description)))

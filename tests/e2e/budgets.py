@@ -15,7 +15,7 @@ sys.path.append(str(Path(__file__).parent.parent / "vectors"))
 import formats  # noqa: E402
 
 MIB = 1 << 20
-ORG, PRODUCT = 1, 14
+PRODUCT = 14
 
 
 class Cluster:
@@ -72,12 +72,7 @@ def story(cluster):
     keys = [KeyFile(cluster.net / f"homes/provider/keys/k{n}.pem") for n in range(10)]
     oid = json.loads((cluster.net / "homes/provider/member.json").read_text())["organisation"]["oid"]
 
-    cluster.reload(f"[budget]\nbytes_per_day = {2 * MIB}\nenvelope_accesses = 1")
-    for records, code in (128, None), (129, "E_LIMIT"):
-        renamings = cluster.envelope(keys[0], ORG, [formats.data(2, formats.data(1, oid))] * records)
-        assert json.loads(submit(cluster.nodes[0], renamings).body).get("code") == code
-    print("ok    a large envelope is refused for its estimated work")
-
+    cluster.reload(f"[budget]\nbytes_per_day = {2 * MIB}")
     ordered, refusal = cluster.flood(keys)
     assert 1.5 * MIB < ordered < 2.5 * MIB, ordered
     assert f"the budget of {oid} is exhausted" in json.loads(refusal.body)["detail"]

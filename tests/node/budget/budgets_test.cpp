@@ -102,6 +102,14 @@ TEST_F(SmallBudgets, run_low_at_80_percent_of_an_active_organisation) {
   EXPECT_FALSE(is_low(kHourInMs / 5));
 }
 
+TEST_F(SmallBudgets, suspect_an_organisation_for_an_hour) {
+  budgets_.suspect(vendor_, 0);
+  EXPECT_TRUE(
+      budgets_.is_suspected({Allowance::kMember, "vendor", ledger::proto::KEY_USAGE_CDO}, kHourInMs - 1));
+  EXPECT_FALSE(budgets_.is_suspected(vendor_, kHourInMs));
+  EXPECT_FALSE(budgets_.is_suspected({Allowance::kMember, "buyer"}, 0));
+}
+
 TEST_F(SmallBudgets, forget_drained_addresses_but_no_debt) {
   budgets_.charge(vendor_, 0, 600s, 0);
   for (std::uint64_t n = 0; n < 10'000; ++n)

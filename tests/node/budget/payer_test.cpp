@@ -76,18 +76,53 @@ TEST(KeyValidity, ends_with_its_period) {
     EXPECT_EQ(is_key_valid(key, time_s), time_s == 10 || time_s == 19);
 }
 
-TEST_F(Payers, cannot_submit_an_envelope_that_would_hold_up_the_chain) {
-  const auto envelope = chain_.envelope(std::vector(1'000, suspension("provider")));
-  const auto check = [&](std::uint64_t most) {
-    return check_envelope_work(chain_.ledger(), *envelope, chain_.time_ms(), most);
-  };
-  const std::size_t each = chain_.ledger().dry_run(*envelope, chain_.time_ms()).value().front().accesses;
-  ASSERT_GT(each, 0U);
-  EXPECT_TRUE(check(1'000 * each));
-  EXPECT_FALSE(check(1'000 * each - 1));
-  const ledger::Error refusal = check(300 * each).error();
+// Treats whatever costs more than a plain renaming as expensive.
+class EnvelopeWork : public Payers {
+ protected:
+  std::size_t accesses(const std::vector<RecordSpec>& records) {
+    return chain_.ledger().dry_run(*chain_.envelope(records), chain_.time_ms()).value().back().accesses;
+  }
+  ledger::Result<void> check(const std::vector<RecordSpec>& records, std::uint64_t most,
+                             bool runs_all = false) {
+    return check_envelope_work(chain_.ledger(), *chain_.envelope(records), chain_.time_ms(),
+                               {most, runs_all, accesses({renaming()})});
+  }
+  RecordSpec renaming(std::vector<std::string> signers = {}) {
+    ledger::proto::Org body;
+    body.mutable_update()->set_oid(chain_.oid("provider"));
+    *body.mutable_update()->mutable_profile() =
+        chain_.read<ledger::proto::OrgState>(ledger::org_key(chain_.oid("provider"))).value().profile();
+    return ledger::testing::spec("provider", 1, body, std::move(signers));
+  }
+  RecordSpec costly() { return renaming({"buyer", "bank", "broker", "merchant", "vendor-b"}); }
+};
+
+TEST_F(EnvelopeWork, is_limited_beyond_the_free_accesses_of_each_record) {
+  const std::size_t excess = accesses({costly()}) - accesses({renaming()});
+  ASSERT_GT(excess, 0U);
+  EXPECT_TRUE(check(std::vector(200, renaming()), 0));
+  EXPECT_TRUE(check(std::vector(200, costly()), 200 * excess));
+  EXPECT_FALSE(check(std::vector(200, costly()), 200 * excess - 1));
+  const ledger::Error refusal = check(std::vector(200, costly()), 30 * excess).error();
   EXPECT_EQ(refusal.code, ledger::Code::E_LIMIT);
-  EXPECT_THAT(refusal.detail, ::testing::HasSubstr("submit at most 300 of these records"));
+  EXPECT_THAT(refusal.detail, ::testing::HasSubstr("submit at most 30 of them"));
+}
+
+TEST_F(EnvelopeWork, counts_more_if_the_records_fail) {
+  RecordSpec stale = costly();
+  stale.expects = {{ledger::org_key(chain_.oid("provider")), 99}};
+  const std::size_t excess = accesses({stale}) - accesses({renaming()});
+  ASSERT_GT(excess, 0U);
+  EXPECT_TRUE(check(std::vector(10, stale), 10 * excess * kFailureWeight));
+  EXPECT_FALSE(check(std::vector(10, stale), 10 * excess * kFailureWeight - 1));
+}
+
+TEST_F(EnvelopeWork, is_found_behind_padding_if_the_payer_is_suspected_or_a_sample_fails) {
+  std::vector padded(200, renaming());
+  padded[100] = costly();
+  EXPECT_FALSE(check(padded, 0, true));
+  std::fill_n(padded.begin(), 64, junk("provider"));
+  EXPECT_FALSE(check(padded, 0));
 }
 
 }  // namespace
