@@ -90,7 +90,9 @@ def story(cluster):
     print("ok    it can still revoke a key, and another member is unaffected")
 
     def findings():
-        return [finding for finding in cluster.nodes[0].json("/v1/status")["findings"] if "budget_low" in finding.values()]
+        return [
+            finding for finding in cluster.nodes[0].json("/v1/status")["findings"] if "budget_low" in finding.values()
+        ]
 
     eventually("the health finding", findings)
     assert oid not in json.dumps(findings()) and oid in cluster.events(1, "budget_low")[0]
