@@ -121,13 +121,21 @@ void BlockRun::genesis(const Genesis& genesis) {
   append(GenesisEntry{genesis.chain_id(), effects.count, effects.root}, row);
 }
 
-template <class Work>
-bool BlockRun::attempt(Execution& execution, const EntryName& name, const Work& work) {
-  auto cause = contain(name.deadline ? "deadline" : "record", work);
+template <class Source, class Work>
+bool BlockRun::attempt(Execution& execution, const Source& source, const Work& work) {
+  constexpr bool kIsDeadline = std::is_same_v<Source, DueRow>;
+  auto cause = contain(kIsDeadline ? "deadline" : "record", work);
   if (!cause) return true;
   execution.verify_reads();
   execution.roll_back();
-  faults_.push_back({name, std::move(*cause)});
+  ContainedFault& fault = faults_.emplace_back();
+  fault.cause = std::move(*cause);
+  fault.entry.log_index = log_.size();
+  if constexpr (kIsDeadline) {
+    fault.entry.deadline = source;
+  } else {
+    fault.entry.record_id = source.id;
+  }
   return false;
 }
 
@@ -141,11 +149,10 @@ void BlockRun::due(const DueRow& due) {
   const Digest seed = before->history.root();
   // The legal time of the event is its due time, however late the block came.
   Execution execution = begin(nullptr, due.time_ms, false);
-  const EntryName name{.log_index = log_.size(), .deadline = due};
-  const bool succeeded = attempt(execution, name, [&] { rule->execute(execution, due.subject); });
+  const bool succeeded = attempt(execution, due, [&] { rule->execute(execution, due.subject); });
   if (!succeeded) {
     if (rule->after_fault != nullptr)
-      (void)attempt(execution, name, [&] { rule->after_fault(execution, due.subject); });
+      (void)attempt(execution, due, [&] { rule->after_fault(execution, due.subject); });
     note_failed_deadline(execution, due);
   }
   execution.done(due);
@@ -263,9 +270,8 @@ Result<void> BlockRun::check_room(const Execution& execution) const {
 }
 
 Error BlockRun::decide(Execution& execution, const SignedRecord& record) {
-  const EntryName name{log_.size(), record.id};
   Error outcome{};
-  const bool has_outcome = attempt(execution, name, [&] {
+  const bool has_outcome = attempt(execution, record, [&] {
     Result<void> done = run_rule(execution, record);
     if (done) done = check_room(execution);
     if (!done) {
@@ -279,7 +285,7 @@ Error BlockRun::decide(Execution& execution, const SignedRecord& record) {
   if (!has_outcome) {
     outcome = rule_fault_error();
     // If this faults too, the approval stays open until it expires.
-    (void)attempt(execution, name, [&] { close_approval_of(execution, record.fields, false); });
+    (void)attempt(execution, record, [&] { close_approval_of(execution, record.fields, false); });
     note_failed_record(execution);
   }
   rows_.add_record(record.id, log_.size());

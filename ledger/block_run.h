@@ -37,8 +37,9 @@ class BlockRun {
  private:
   [[nodiscard]] Execution begin(const SignedRecord* record, std::uint64_t time_ms, bool collects) const;
   // Runs `work` inside the fault boundary. After a fault, rolls the entry back and returns false.
-  template <class Work>
-  [[nodiscard]] bool attempt(Execution& execution, const EntryName& name, const Work& work);
+  // `source` is the entry's SignedRecord or DueRow.
+  template <class Source, class Work>
+  [[nodiscard]] bool attempt(Execution& execution, const Source& source, const Work& work);
   // Runs a record that is in time and unspent, and spends it. Returns its outcome.
   [[nodiscard]] Error decide(Execution& execution, const SignedRecord& record);
   // Time and replay: E_TIME, E_EARLY, E_EXPIRED, E_REPLAY.
