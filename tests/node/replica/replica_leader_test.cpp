@@ -11,9 +11,9 @@ using H = ReplicaHarness;
 
 class ReplicaLeader : public ::testing::Test {
  protected:
-  void submit(const ledger::EnvelopePtr& body) {
+  void submit(const ledger::EnvelopePtr& body, const Payer& payer = {}) {
     node.replica->submit(1, body);
-    node.verify(node.take());
+    node.verify(node.take(), payer);
     (void)node.take();
   }
   // Everything that is committed.
@@ -168,7 +168,8 @@ TEST_F(ReplicaLeader, puts_no_more_bytes_into_a_block_than_it_may_have) {
 }
 
 TEST_F(ReplicaLeader, puts_no_more_records_into_a_block_than_it_may_have) {
-  for (int count = 0; count < 3; ++count) submit(node.envelope(ledger::kEnvelopeRecordsMax));
+  for (const char* payer : {"a", "b", "c"})
+    submit(node.envelope(ledger::kEnvelopeRecordsMax), {Allowance::kMember, payer});
   node.lead();
   EXPECT_EQ(bodies(), (std::vector<std::size_t>{0, 2, 1}));
 }
