@@ -196,7 +196,9 @@ Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
 }
 
 Result<node::HttpReply> NodeClient::ask(const Request& request) {
-  if (request.method != "GET") return ask_each_node(request);
+  const bool is_read = request.method == "GET" || request.target.starts_with("/v1/dryrun") ||
+                       request.target.starts_with("/v1/imports/plan");
+  if (!is_read) return ask_each_node(request);
   bool has_explained = false;
   return read_with_retries([&] {
     auto reply = ask_each_node(request);

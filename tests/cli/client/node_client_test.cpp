@@ -57,12 +57,15 @@ class Client : public ::testing::Test {
              return respond(Response::problem(error(Code::E_SESSION, "who asks?"), request.trace));
            respond(Response::json(200, R"({"ledger_time_ms":"7"})"));
          }});
+    const node::Handler clock = routes.back().handler;
+    for (const char* path : {"/v1/dryrun", "/v1/imports/plan", "/v1/records"})
+      routes.push_back({node::Method::post, path, Visibility::public_, "", clock});
     auto started = node::HttpServer::start({}, node::RouteTable::make(std::move(routes)).value());
     ASSERT_TRUE(started);
     server_ = std::move(*started);
   }
 
-  Result<boost::json::object> ask(const std::string& urls) {
+  Result<boost::json::object> ask(const std::string& urls, const std::string& post_to = {}) {
     Arguments globals;
     globals.set("home", {home_.directory});
     Shell shell(
@@ -77,7 +80,7 @@ class Client : public ::testing::Test {
     if (is_public_) {
       EXPECT_TRUE(client->open_session());
     }
-    return client->get("/v1/clock");
+    return post_to.empty() ? client->get("/v1/clock") : client->post_bytes(post_to, {});
   }
 
   ledger::test::ScratchDirectory scratch_;
@@ -135,6 +138,14 @@ TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {
   asked_ = 0;
   rejections_ = 10;
   EXPECT_EQ(ask(server_->origin()).error().code, Code::E_QUOTA);
+}
+
+TEST_F(Client, repeats_only_the_posts_that_change_nothing) {
+  rejections_ = 1;
+  for (const std::string path : {"/v1/dryrun", "/v1/imports/plan", "/v1/records"}) {
+    asked_ = 0;
+    EXPECT_EQ(ask(server_->origin(), path).has_value(), path != "/v1/records") << path;
+  }
 }
 
 TEST_F(Client, reports_the_cause_when_every_node_is_busy) {
