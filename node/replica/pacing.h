@@ -25,8 +25,8 @@ class Pacing {
   static constexpr Duration kRecordMin = std::chrono::microseconds(25);
   static constexpr Duration kRecordUnknown = std::chrono::microseconds(100);
   // A payer's records in one block may take this long without a rest.
-  static constexpr Duration kFreePerBlock = std::chrono::milliseconds(100);
-  static constexpr Duration kFreePerRecord = std::chrono::microseconds(250);
+  static constexpr Duration kFreePerBlock = std::chrono::milliseconds(20);
+  static constexpr Duration kFreePerRecord = std::chrono::microseconds(300);
   static constexpr int kRestFactor = 8;  // times the excess
   static constexpr std::uint64_t kRestMaxMs = 8'000;
 

@@ -23,12 +23,12 @@ TEST(Pacing, never_rests_ordinary_records) {
 TEST(Pacing, shortens_a_turn_at_once_and_lengthens_it_gradually) {
   Pacing pacing;
   pacing.executed(kHeavy, 10, 50ms, 0);
-  EXPECT_TRUE(pacing.may_list(kHeavy, 9, 1, 0));
-  EXPECT_FALSE(pacing.may_list(kHeavy, 10, 1, 0));
-  EXPECT_TRUE(pacing.may_list(kLight, 499, 1, 0));
+  EXPECT_TRUE(pacing.may_list(kHeavy, 9, 1, 1'000));
+  EXPECT_FALSE(pacing.may_list(kHeavy, 10, 1, 1'000));
+  EXPECT_TRUE(pacing.may_list(kLight, 499, 1, 1'000));
   pacing.executed(kHeavy, 1, 1us, 0);
-  EXPECT_TRUE(pacing.may_list(kHeavy, 19, 1, 0));
-  EXPECT_FALSE(pacing.may_list(kHeavy, 20, 1, 0));
+  EXPECT_TRUE(pacing.may_list(kHeavy, 19, 1, 1'000));
+  EXPECT_FALSE(pacing.may_list(kHeavy, 20, 1, 1'000));
 }
 
 TEST(Pacing, lets_one_envelope_through_before_a_follower_would_raise_an_alarm) {
@@ -95,7 +95,7 @@ class PacingLeader : public ::testing::Test {
 };
 
 TEST_F(PacingLeader, orders_others_ahead_of_a_backlog_and_keeps_its_order) {
-  const std::vector backlog{pending(kHeavy, 20), pending(kHeavy, 20), pending(kHeavy, 20),
+  const std::vector backlog{pending(kHeavy, 100), pending(kHeavy, 100), pending(kHeavy, 100),
                             pending(kHeavy, 1)};
   const auto light = pending(kLight, 1);
   EXPECT_THAT(execute(40ms), ElementsAre(backlog[0]));
@@ -109,7 +109,7 @@ TEST_F(PacingLeader, orders_others_ahead_of_a_backlog_and_keeps_its_order) {
 
 TEST_F(PacingLeader, rests_a_payer_after_expensive_records_and_promises_nothing_meanwhile) {
   const std::vector backlog{pending(kHeavy, 4), pending(kHeavy, 4)};
-  EXPECT_THAT(execute(351ms), ElementsAre(backlog[0]));  // 250 ms too long
+  EXPECT_THAT(execute(271ms), ElementsAre(backlog[0]));  // 250 ms too long
   const auto light = pending(kLight, 1);
   EXPECT_THAT(execute(1ms), ElementsAre(light));
   pass(1'900);
@@ -120,9 +120,10 @@ TEST_F(PacingLeader, rests_a_payer_after_expensive_records_and_promises_nothing_
 }
 
 TEST_F(PacingLeader, keeps_a_promise_that_it_gave_before_a_rest) {
-  const std::vector backlog{pending(kHeavy, 1), pending(kHeavy, 1), pending(kHeavy, 1), pending(kHeavy, 1)};
+  const std::vector backlog{pending(kHeavy, 100), pending(kHeavy, 100), pending(kHeavy, 100),
+                            pending(kHeavy, 100)};
   pass(100);
-  EXPECT_THAT(execute(60ms), ElementsAre(backlog[0]));
+  EXPECT_THAT(execute(40ms), ElementsAre(backlog[0]));
   ASSERT_TRUE(acknowledges(backlog[3], 2));
   EXPECT_THAT(execute(10s), ElementsAre(backlog[1]));
   EXPECT_THAT(execute(1ms), ElementsAre(backlog[3]));
