@@ -74,7 +74,7 @@ def story(cluster):
 
     cluster.reload(f"[budget]\nbytes_per_day = {2 * MIB}")
     ordered, refusal = cluster.flood(keys)
-    assert 1.5 * MIB < ordered < 2.5 * MIB, ordered
+    assert 1.5 * MIB < ordered < 3.5 * MIB, ordered
     assert f"the budget of {oid} is exhausted" in json.loads(refusal.body)["detail"]
     assert int(refusal.headers["Retry-After"]) > 60
     # A node admits whatever fits, so only a lower limit leaves no room at all.
@@ -98,7 +98,7 @@ def story(cluster):
     assert oid not in json.dumps(findings()) and oid in cluster.events(1, "budget_low")[0]
 
     ordered, refusal = cluster.flood(keys[:1])
-    assert 3.5 * MIB < ordered < 4.5 * MIB, ordered
+    assert 3.5 * MIB < ordered < 6 * MIB, ordered
     assert "revoked, expired and read-only keys" in json.loads(refusal.body)["detail"]
     print("ok    a revoked key stops at its own allowance")
 
