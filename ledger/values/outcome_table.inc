@@ -78,8 +78,9 @@ CIRCULA_CODE(19, E_DUPLICATE, kExecution, 409, false, 4,
              "Use the existing item, or specify a different value.",
              "Duplicate", "重复")
 CIRCULA_CODE(20, E_AMOUNT, kExecution, 422, false, 4,
-             "An amount is not allowed here, or an amount or sum exceeds its limit.",
-             "Correct the amount. No amount may exceed 9,000,000,000,000,000 minor units.",
+             "An amount is not allowed here, or is out of range. No amount or sum may exceed "
+             "9,000,000,000,000,000 minor units.",
+             "Correct the reported amount.",
              "Invalid amount", "金额无效")
 CIRCULA_CODE(21, E_CURRENCY, kExecution, 422, false, 4,
              "The currency is not a current ISO 4217 code, or differs from the agreed currency.",
@@ -91,7 +92,7 @@ CIRCULA_CODE(22, E_REF, kExecution, 422, false, 4,
              "Inconsistent reference", "引用不一致")
 CIRCULA_CODE(23, E_LIMIT, kExecution, 422, false, 4,
              "A count, length or size is outside the allowed range.",
-             "Stay within the reported limit. If possible, split the work into smaller parts.",
+             "Stay within the reported limit.",
              "Limit exceeded", "超过上限")
 CIRCULA_CODE(24, E_PI_FIELD, kExecution, 422, false, 4,
              "A text field appears to contain personal information, or a digest of such information is not salted.",
@@ -103,8 +104,8 @@ CIRCULA_CODE(25, E_RULE_FAULT, kExecution, 500, false, 4,
              "Report the record's id to the node operator. Signing the same record again will not help.",
              "Rule fault", "账本规则内部错误")
 CIRCULA_CODE(30, E_SIZE, kAdmission, 413, false, 4,
-             "A record, envelope or other message exceeds its size limit.",
-             "Reduce its size. A record is limited to 32 KiB, and an envelope to 1 MiB and 4,096 records.",
+             "A record (32 KiB), an envelope (1 MiB, 4,096 records) or another message exceeds its size limit.",
+             "Reduce its size to the reported limit.",
              "Too large", "超过大小限制")
 CIRCULA_CODE(31, E_SIG, kAdmission, 422, false, 4,
              "A signature does not match the content, the key or the chain.",
@@ -230,7 +231,7 @@ CIRCULA_CODE(1103, E_ENCUMBERED, kExecution, 409, false, 4,
              "Right encumbered", "权利已设负担")
 CIRCULA_CODE(1104, E_GRADE_APPROVAL, kExecution, 403, false, 5,
              "This action on important data (grade 5) requires a regulator's approval.",
-             "Ask a regulator to sign the draft.",
+             "Add the responsible regulator to the draft's signers, and ask it to sign.",
              "Regulatory approval required", "重要数据须经监管批准")
 CIRCULA_CODE(1201, E_SCOPE_EXCEEDS, kExecution, 422, false, 4,
              "The licence does not cover the requested act, purpose, region or delivery mode.",
@@ -370,8 +371,8 @@ CIRCULA_CODE(2604, E_STEPS, kExecution, 422, false, 4,
              "Correct the reported step. Put taxes first, and end with exactly one split.",
              "Invalid steps", "分配步骤错误")
 CIRCULA_CODE(2605, E_RATE, kExecution, 422, false, 4,
-             "A rate or share is out of range.",
-             "Use 0 to 1,000,000 ppm. Each share of a split must be at least 1 ppm.",
+             "A rate or share is out of range. The whole is 1,000,000 ppm, and a share of a split is at least 1 ppm.",
+             "Use a rate or share in the reported range.",
              "Invalid rate", "比例超出范围")
 CIRCULA_CODE(2606, E_SHARE_SUM, kExecution, 422, false, 4,
              "A split does not add up to 1,000,000 ppm, or a royalty step is empty or exceeds that total.",
