@@ -9,10 +9,10 @@
 #include "cli/digests/data_digest_file.h"
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_report.h"
-#include "cli/reconcile/refusal.h"
-#include "cli/reconcile/vocabulary.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/tables/refusal.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "crypto/utf8.h"
@@ -41,7 +41,7 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
       std::vector<std::string> names;
       for (const imports::Column& one : kind.columns) names.push_back(one.name);
       return error(Code::E_USAGE, fmt::format("--{} requires NAME=VALUE, not {}; the names are {}", option,
-                                              bank::excerpt(text), fmt::join(names, ", ")));
+                                              tables::excerpt(text), fmt::join(names, ", ")));
     }
     previous = &(all[column->name] = text.substr(equals + 1));
   }
@@ -135,7 +135,7 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
   const std::string path = arguments.text("FILE");
   if (arguments.has("template")) return write_template(kind, shell, path);
   CIRCULA_TRY(const auto options, run_options(arguments));
-  CIRCULA_TRY(const auto bytes, read_text(path, bank::limit("file_bytes")));
+  CIRCULA_TRY(const auto bytes, read_text(path, tables::limit("file_bytes")));
   CIRCULA_TRY(auto importer, Importer::connect(shell));
   Names names(importer.client, importer.home);
   CIRCULA_TRY(const auto reading, sheet_options(kind, arguments, names));
@@ -143,8 +143,8 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
   resolve_aliases(kind, names, sheet);
   resolve_files(kind, importer.home.settings.oid, std::filesystem::path(path).parent_path(), sheet);
   if (!shell.json() && !sheet.ignored.empty())
-    shell.terminal().note(
-        tr("Ignored columns: {}. To import one, use --column NAME=HEADING.", bank::excerpts(sheet.ignored)));
+    shell.terminal().note(tr("Ignored columns: {}. To import one, use --column NAME=HEADING.",
+                             tables::excerpts(sheet.ignored)));
 
   CIRCULA_TRY(const auto result, run_import(importer, kind, sheet, options));
   shell.answer("import", import_json(sheet, result),

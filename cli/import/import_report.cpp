@@ -6,8 +6,8 @@
 
 #include "cli/client/names.h"
 #include "cli/display/terms.h"
-#include "cli/reconcile/refusal.h"
 #include "cli/shell/language.h"
+#include "cli/tables/refusal.h"
 #include "ledger/values/text.h"
 
 namespace circula::cli::importing {
@@ -29,7 +29,7 @@ std::string problem_message(const imports::Problem& problem) {
   const bool is_quoted = !is_refusal && problem.problem != "too_many";
   return fmt::format(
       fmt::runtime(text), fmt::arg("column", problem.column),
-      fmt::arg("value", is_quoted ? bank::excerpt(problem.value) : ledger::shown_text(problem.value)),
+      fmt::arg("value", is_quoted ? tables::excerpt(problem.value) : ledger::shown_text(problem.value)),
       fmt::arg("detail", ledger::shown_text(is_refusal ? translated(problem.detail) : problem.detail)));
 }
 
@@ -61,7 +61,7 @@ std::string problem_lines(const Terminal& terminal, const InputSheet& sheet, con
     const auto& [column, message] = group;
     const std::string place =
         column.empty() ? row_ranges(rows)
-                       : tr("{}, column {}", row_ranges(rows), bank::excerpt(heading_of(sheet, column)));
+                       : tr("{}, column {}", row_ranges(rows), tables::excerpt(heading_of(sheet, column)));
     lines[rows.front()] += terminal.bad() + " " + with_label(place, message) + "\n";
   }
   std::string text;

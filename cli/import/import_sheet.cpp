@@ -8,9 +8,9 @@
 #include <set>
 
 #include "cli/import/source_table.h"
-#include "cli/reconcile/cell_amount.h"
-#include "cli/reconcile/cell_date.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/cell_amount.h"
+#include "cli/tables/cell_date.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 #include "ledger/values/currency.h"
 #include "node/imports/cell_text.h"
@@ -25,7 +25,7 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
                             const SheetOptions& options) {
   std::map<std::string, std::vector<std::size_t>> exact, without_note;
   for (std::size_t at = 0; at < headings.size(); ++at) {
-    const std::string key = bank::word_key(headings[at]);
+    const std::string key = tables::word_key(headings[at]);
     exact[key].push_back(at);
     exact["#" + std::to_string(at + 1)] = {at};
     without_note[key.substr(0, key.find('('))].push_back(at);
@@ -37,7 +37,7 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
     const auto chosen = options.headings.find(column.name);
     for (const std::string& name :
          chosen == options.headings.end() ? column.headings : std::vector{chosen->second}) {
-      if (const auto found = exact.find(bank::word_key(name)); found != exact.end())
+      if (const auto found = exact.find(tables::word_key(name)); found != exact.end())
         matches.emplace(column.name, found->second);
     }
   }
@@ -52,12 +52,12 @@ Result<void> check_source(const SourceTable& source, const ColumnMatches& matche
   for (const auto& [column, heading] : options.headings) {
     if (!heading.empty() && !matches.contains(column))
       return error(Code::E_USAGE, fmt::format("the file has no heading {}; choose one of {}",
-                                              bank::excerpt(heading), bank::excerpts(source.headings)));
+                                              tables::excerpt(heading), tables::excerpts(source.headings)));
   }
   if (matches.empty())
     return error(Code::E_FORMAT, fmt::format("none of the headings {} is known; assign them with --column "
                                              "NAME=HEADING, or start from --template",
-                                             bank::excerpts(source.headings)));
+                                             tables::excerpts(source.headings)));
   for (const auto& [column, positions] : matches) {
     if (positions.size() > 1)
       return error(
@@ -107,55 +107,56 @@ InputRow input_row(const SourceRow& source, const ColumnMatches& matches, const 
   return row;
 }
 
-bank::Cell scalar_cell(const InputRow& row, const std::string& column) {
+tables::Cell scalar_cell(const InputRow& row, const std::string& column) {
   const auto* cell = row.cells.if_contains(column);
-  if (cell != nullptr && cell->is_double()) return bank::number_cell(cell->get_double());
+  if (cell != nullptr && cell->is_double()) return tables::number_cell(cell->get_double());
   const auto texts = cell == nullptr ? std::vector<std::string>() : imports::cell_texts(*cell, "en").texts;
-  return texts.size() == 1 ? bank::Cell{imports::clean_text(texts.front()), cell->is_number()} : bank::Cell();
+  return texts.size() == 1 ? tables::Cell{imports::clean_text(texts.front()), cell->is_number()}
+                           : tables::Cell();
 }
 
 std::string row_currency(const imports::Kind& kind, const InputRow& row) {
-  const std::string named = bank::currency_named(scalar_cell(row, "currency").text);
+  const std::string named = tables::currency_named(scalar_cell(row, "currency").text);
   return named.empty() ? kind.find("currency")->otherwise : named;
 }
 
 // "Price (CNY)" and "单价（元/次）" agree with CNY, but "金额（万元）" does not.
 bool unit_agrees(const std::string& heading, const std::string& currency) {
-  const std::string form = bank::normalized(heading);
+  const std::string form = tables::normalized(heading);
   const std::size_t open = form.find('(');
   return open == std::string::npos ||
-         bank::denotes_currency(form.substr(open + 1, form.find_first_of("/)", open) - open - 1), currency);
+         tables::denotes_currency(form.substr(open + 1, form.find_first_of("/)", open) - open - 1), currency);
 }
 
 void normalise_amounts(const imports::Kind& kind, const std::string& column, InputSheet& sheet) {
   const std::string heading = sheet.headings.contains(column) ? sheet.headings.at(column) : "";
-  std::map<std::string, bank::AmountParser> parsers;
+  std::map<std::string, tables::AmountParser> parsers;
   for (const InputRow& row : sheet.rows) {
     const std::string currency = row_currency(kind, row);
     parsers.try_emplace(currency, currency, "").first->second.observe(scalar_cell(row, column));
   }
   for (InputRow& row : sheet.rows) {
-    const bank::Cell cell = scalar_cell(row, column);
+    const tables::Cell cell = scalar_cell(row, column);
     if (cell.text.empty()) continue;
     const std::string currency = row_currency(kind, row);
     if (!unit_agrees(heading, currency)) row.problems.push_back({column, "unit", heading, currency});
-    const bool is_free = cell.text == "免费" || bank::word_key(cell.text) == "FREE";
+    const bool is_free = cell.text == "免费" || tables::word_key(cell.text) == "FREE";
     try {
       row.cells[column] = ledger::format_amount(is_free ? 0 : parsers.at(currency).parse(cell, {}), currency);
-    } catch (const bank::Refusal&) {
+    } catch (const tables::Refusal&) {
       row.problems.push_back({column, "amount", cell.text, currency});
     }
   }
 }
 
 void normalise_dates(const std::string& column, bool has_1904_dates, InputSheet& sheet) {
-  bank::DateParser parser({}, has_1904_dates);
+  tables::DateParser parser({}, has_1904_dates);
   for (const InputRow& row : sheet.rows) parser.observe(scalar_cell(row, column));
   for (InputRow& row : sheet.rows) {
-    const bank::Cell cell = scalar_cell(row, column);
+    const tables::Cell cell = scalar_cell(row, column);
     try {
       if (!cell.text.empty()) row.cells[column] = ledger::format_date(parser.parse(cell, {}));
-    } catch (const bank::Refusal&) {
+    } catch (const tables::Refusal&) {
       row.problems.push_back({column, "date", cell.text});
     }
   }

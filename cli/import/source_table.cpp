@@ -5,27 +5,27 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/reconcile/statement_file.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/table_file.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 #include "node/imports/definition.h"
 
 namespace circula::cli::importing {
 namespace {
 
-std::vector<std::string> row_texts(const bank::Row& row) {
+std::vector<std::string> row_texts(const tables::Row& row) {
   std::vector<std::string> texts;
-  for (const bank::Cell& cell : row.cells) texts.push_back(cell.text);
+  for (const tables::Cell& cell : row.cells) texts.push_back(cell.text);
   while (!texts.empty() && texts.back().empty()) texts.pop_back();
   return texts;
 }
 
 struct HeadingRow {
-  const bank::Table* table = nullptr;
+  const tables::Table* table = nullptr;
   std::size_t position = 0, score = 0;
 };
 
-HeadingRow best_heading_row(const bank::Table& table, const HeadingScore& score) {
+HeadingRow best_heading_row(const tables::Table& table, const HeadingScore& score) {
   HeadingRow best{&table};
   for (std::size_t at = 0; at < std::min(table.rows.size(), node::imports::definition().title_rows); ++at) {
     if (const std::size_t columns = score(row_texts(table.rows[at])); columns > best.score)
@@ -34,27 +34,27 @@ HeadingRow best_heading_row(const bank::Table& table, const HeadingScore& score)
   return best;
 }
 
-Result<HeadingRow> find_heading_row(const std::vector<bank::Table>& tables, const std::string& sheet,
+Result<HeadingRow> find_heading_row(const std::vector<tables::Table>& tables, const std::string& sheet,
                                     const HeadingScore& score) {
   std::vector<HeadingRow> found;
   std::vector<std::string> sheets;
-  for (const bank::Table& table : tables) {
+  for (const tables::Table& table : tables) {
     sheets.push_back(table.sheet);
-    if (sheet.empty() || table.sheet.empty() || bank::normalized(table.sheet) == bank::normalized(sheet))
+    if (sheet.empty() || table.sheet.empty() || tables::normalized(table.sheet) == tables::normalized(sheet))
       found.push_back(best_heading_row(table, score));
   }
   std::ranges::stable_sort(found, std::greater(), &HeadingRow::score);
   // A sheet of instructions can mention one heading per row.
   if (found.empty() || (found.size() > 1 && !found[1].table->sheet.empty() && found[1].score > 1))
     return error(Code::E_FORMAT,
-                 fmt::format("choose one of the sheets {} with --sheet", bank::excerpts(sheets)));
-  const bank::Table& table = *found.front().table;
+                 fmt::format("choose one of the sheets {} with --sheet", tables::excerpts(sheets)));
+  const tables::Table& table = *found.front().table;
   if (table.fault) return error(Code::E_FORMAT, table.fault->what());
   if (table.rows.empty()) return error(Code::E_FORMAT, "the file has no rows to import");
   return found.front();
 }
 
-boost::json::value source_cell(const bank::Cell& cell) {
+boost::json::value source_cell(const tables::Cell& cell) {
   boost::json::error_code invalid;
   boost::json::value number = cell.is_number ? boost::json::parse(cell.text, invalid) : nullptr;
   // A number with an exponent has lost digits, which the planner reports.
@@ -63,9 +63,9 @@ boost::json::value source_cell(const bank::Cell& cell) {
 }
 
 SourceTable rows_below(const HeadingRow& heading) {
-  const bank::Table& table = *heading.table;
+  const tables::Table& table = *heading.table;
   SourceTable source{row_texts(table.rows[heading.position]), {}, table.has_1904_dates};
-  for (const bank::Row& row : std::span(table.rows).subspan(heading.position + 1)) {
+  for (const tables::Row& row : std::span(table.rows).subspan(heading.position + 1)) {
     const auto texts = row_texts(row);
     if (texts == source.headings) continue;  // repeated on each printed page
     SourceRow& added = source.rows.emplace_back();
@@ -81,8 +81,9 @@ SourceTable rows_below(const HeadingRow& heading) {
 }  // namespace
 
 Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet, const HeadingScore& score) {
-  if (!bank::is_workbook(bytes)) {
-    CIRCULA_TRY(const std::string text, bank::decoded_text(bytes));
+  if (!tables::is_workbook(bytes)) {
+    CIRCULA_TRY(const auto decoded, tables::decoded_text(bytes));
+    const std::string& text = decoded.text;
     const std::size_t start = text.find_first_not_of(" \t\n");
     if (start == std::string::npos || text[start] == '<' || text.starts_with("%PDF") ||
         text.find('\0') != std::string::npos)
@@ -94,7 +95,7 @@ Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet
       if (text.compare(start, opening.size(), opening) == 0) return read_json_source(text);
     }
   }
-  CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
+  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
   CIRCULA_TRY(const auto heading, find_heading_row(tables, sheet, score));
   return rows_below(heading);
 }

@@ -3,8 +3,8 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "cli/reconcile/statement_file.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/table_file.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 #include "ledger/values/object_id.h"
 
@@ -12,17 +12,17 @@ namespace circula::cli {
 namespace {
 
 // The width of the row if no cell has one of the headings.
-std::size_t key_table_column(const bank::Row& row, std::initializer_list<std::string_view> headings) {
-  const auto found = std::ranges::find_if(row.cells, [&](const bank::Cell& cell) {
-    return std::ranges::count(headings, bank::word_key(cell.text)) != 0;
+std::size_t key_table_column(const tables::Row& row, std::initializer_list<std::string_view> headings) {
+  const auto found = std::ranges::find_if(row.cells, [&](const tables::Cell& cell) {
+    return std::ranges::count(headings, tables::word_key(cell.text)) != 0;
   });
   return static_cast<std::size_t>(found - row.cells.begin());
 }
 
-Result<ContractsByKey> key_table_rows(std::span<const bank::Row> rows, std::size_t key_column,
+Result<ContractsByKey> key_table_rows(std::span<const tables::Row> rows, std::size_t key_column,
                                       std::size_t contract_column) {
   ContractsByKey contracts;
-  for (const bank::Row& row : rows) {
+  for (const tables::Row& row : rows) {
     const std::string &key = row.at(key_column).text, &contract = row.at(contract_column).text;
     if (key.empty() || !ledger::parse_object_id(ledger::ObjectKind::kContract, contract))
       return error(
@@ -41,8 +41,8 @@ Result<ContractsByKey> key_table_rows(std::span<const bank::Row> rows, std::size
 }  // namespace
 
 Result<ContractsByKey> read_key_table(std::string_view bytes) {
-  CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
-  for (const bank::Table& table : tables) {
+  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
+  for (const tables::Table& table : tables) {
     for (auto row = table.rows.begin(); row != table.rows.end(); ++row) {
       const std::size_t key = key_table_column(*row, {"KEY", "APIKEY", "密钥", "调用方标识"});
       const std::size_t contract = key_table_column(*row, {"CONTRACT", "合同", "合同编号"});

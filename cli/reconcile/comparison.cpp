@@ -5,14 +5,14 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
 namespace circula::cli::bank {
 namespace {
 
-Day booking_days() { return static_cast<Day>(limit("booking_days")); }
+Day booking_days() { return static_cast<Day>(tables::limit("booking_days")); }
 
 DayRange whole_months(const DayRange& period) {
   const auto month_of = [](Day day) {
@@ -23,7 +23,7 @@ DayRange whole_months(const DayRange& period) {
 
 // The form whose digest the ledger stores.
 std::string reference_key(std::string_view text) {
-  std::string key = normalized(text);
+  std::string key = tables::normalized(text);
   std::erase(key, ' ');
   return key;
 }

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <span>
 
-#include "cli/reconcile/cell_date.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/cell_date.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 
 namespace circula::cli::bank {
@@ -25,15 +25,16 @@ std::optional<std::size_t> numbered_column(const ReadOptions& options, const std
 
 // The role that the vocabulary gives a heading. Also fills in the column's unit, sign and rank.
 std::string recognize(Column& column, const std::string& currency) {
-  Word word = find_word("headings", column.heading);
-  const auto parts = captures("qualified_heading", normalized(column.heading));
+  tables::Word word = tables::find_word("headings", column.heading);
+  const auto parts = tables::captures("qualified_heading", tables::normalized(column.heading));
   if (word.meaning.empty() && !parts.empty()) {
-    word = find_word("headings", parts[0]);
+    word = tables::find_word("headings", parts[0]);
     column.is_negative = parts[1] == "-";
     column.unit = parts[2];
-    const bool is_understood = column.unit.empty() || denotes_currency(column.unit, currency) ||
-                               !currency_named(column.unit).empty() || matches("scaled_unit", column.unit) ||
-                               find_word("headings", column.unit).meaning == word.meaning;
+    const bool is_understood = column.unit.empty() || tables::denotes_currency(column.unit, currency) ||
+                               !tables::currency_named(column.unit).empty() ||
+                               tables::matches("scaled_unit", column.unit) ||
+                               tables::find_word("headings", column.unit).meaning == word.meaning;
     if (is_money_role(word.meaning) && !is_understood) return {};
   }
   column.rank = word.rank;
@@ -49,8 +50,8 @@ Candidates candidates_in(const Layout& layout, std::size_t width, const ReadOpti
     const std::string known = recognize(column, options.currency);
     bool is_chosen = false;
     for (const auto& [role, heading] : options.columns) {
-      if (heading.empty() ||
-          (numbered_column(options, role) != index && word_key(heading) != word_key(column.heading)))
+      if (heading.empty() || (numbered_column(options, role) != index &&
+                              tables::word_key(heading) != tables::word_key(column.heading)))
         continue;
       found[role].push_back(column);
       is_chosen = true;
@@ -79,7 +80,7 @@ bool select_roles(Candidates& found, const ReadOptions& options) {
   return found.contains("member") && found.contains("balance");
 }
 
-void assign_columns(Layout& layout, Candidates& found, std::span<const Row> body) {
+void assign_columns(Layout& layout, Candidates& found, std::span<const tables::Row> body) {
   for (auto& [role, columns] : found) {
     std::ranges::stable_sort(columns, {}, &Column::rank);
     if (role == "reference") {
@@ -87,41 +88,44 @@ void assign_columns(Layout& layout, Candidates& found, std::span<const Row> body
       continue;
     }
     const auto is_empty = [body](const Column& column) {
-      return std::ranges::all_of(
-          body, [&](const Row& row) { return matches("placeholder", row.at(column.index).text); });
+      return std::ranges::all_of(body, [&](const tables::Row& row) {
+        return tables::matches("placeholder", row.at(column.index).text);
+      });
     };
     const Column preferred = columns.front();
     std::erase_if(columns, is_empty);
     if (columns.empty() && !is_money_role(role) && role != "date" && role != "member") continue;
     const Column& column = columns.empty() ? preferred : columns.front();
-    const Location where{layout.headings.number, column.heading, role};
-    if (columns.size() > 1 && columns[1].rank == column.rank) throw Refusal("duplicate_column", where);
-    if (is_money_role(role) && matches("scaled_unit", column.unit))
-      throw Refusal("unit", where, excerpt(column.unit));
+    const tables::Location where{layout.headings.number, column.heading, role};
+    if (columns.size() > 1 && columns[1].rank == column.rank)
+      throw tables::Refusal("duplicate_column", where);
+    if (is_money_role(role) && tables::matches("scaled_unit", column.unit))
+      throw tables::Refusal("unit", where, tables::excerpt(column.unit));
     layout.columns[role] = column;
   }
 }
 
-std::span<const Row> top_rows(const Table& table) {
-  return std::span(table.rows).first(std::min(table.rows.size(), limit("title_rows") + 1));
+std::span<const tables::Row> top_rows(const tables::Table& table) {
+  return std::span(table.rows).first(std::min(table.rows.size(), tables::limit("title_rows") + 1));
 }
 
 }  // namespace
 
-bool has_digit(const Cell& cell) {
-  return normalized(cell.text).find_first_of("0123456789") != std::string::npos;
+bool has_digit(const tables::Cell& cell) {
+  return tables::normalized(cell.text).find_first_of("0123456789") != std::string::npos;
 }
 
-const Cell& Layout::cell(const Row& row, std::string_view role) const {
-  static const Cell empty;
+const tables::Cell& Layout::cell(const tables::Row& row, std::string_view role) const {
+  static const tables::Cell empty;
   const auto column = columns.find(role);
   if (column == columns.end()) return empty;
-  const Cell& found = row.at(column->second.index);
+  const tables::Cell& found = row.at(column->second.index);
   // "-" can be a direction.
-  return role != "direction" && matches("placeholder", normalized(found.text)) ? empty : found;
+  return role != "direction" && tables::matches("placeholder", tables::normalized(found.text)) ? empty
+                                                                                               : found;
 }
 
-Location Layout::location(const Row& row, std::string_view role) const {
+tables::Location Layout::location(const tables::Row& row, std::string_view role) const {
   const auto column = columns.find(role);
   return {row.number, column == columns.end() ? std::string_view() : column->second.heading, role};
 }
@@ -130,14 +134,14 @@ std::string Layout::heading(std::size_t index) const {
   return headings.at(index).text.empty() ? "#" + std::to_string(index + 1) : headings.at(index).text;
 }
 
-std::optional<Layout> find_layout(const Table& table, const ReadOptions& options) {
+std::optional<Layout> find_layout(const tables::Table& table, const ReadOptions& options) {
   const auto date_column = numbered_column(options, "date");
   const auto top = top_rows(table);
   for (std::size_t at = 0; at < top.size(); ++at) {
     Layout layout;
     // Numbered columns fit any row, so the first date marks the start of the data.
-    const bool is_data = date_column && (looks_like_date(top[at].at(*date_column)) ||
-                                         matches("data_start", top[at].at(*date_column).text));
+    const bool is_data = date_column && (tables::looks_like_date(top[at].at(*date_column)) ||
+                                         tables::matches("data_start", top[at].at(*date_column).text));
     if (date_column && !is_data && at + 1 < top.size() && !has_digit(top[at + 1].at(*date_column))) continue;
     if (!is_data) layout.headings = top[at];
     layout.first_row = is_data ? at : at + 1;
@@ -146,7 +150,7 @@ std::optional<Layout> find_layout(const Table& table, const ReadOptions& options
     if (!select_roles(used, options)) continue;
     for (const auto& [role, heading] : options.columns) {
       if (!heading.empty() && !all.contains(role))
-        throw Refusal("no_such_column", {top[at].number, {}, role}, excerpt(heading));
+        throw tables::Refusal("no_such_column", {top[at].number, {}, role}, tables::excerpt(heading));
     }
     assign_columns(layout, used, std::span(table.rows).subspan(layout.first_row));
     return layout;
@@ -154,20 +158,21 @@ std::optional<Layout> find_layout(const Table& table, const ReadOptions& options
   return std::nullopt;
 }
 
-Refusal missing_headings(const std::vector<Table>& tables) {
-  Refusal refusal = tables.empty() ? Refusal("empty") : tables.front().fault.value_or(Refusal("empty"));
+tables::Refusal missing_headings(const std::vector<tables::Table>& tables) {
+  tables::Refusal refusal =
+      tables.empty() ? tables::Refusal("empty") : tables.front().fault.value_or(tables::Refusal("empty"));
   std::pair<std::size_t, std::size_t> best;  // known headings, filled cells
-  for (const Table& table : tables) {
-    for (const Row& row : top_rows(table)) {
+  for (const tables::Table& table : tables) {
+    for (const tables::Row& row : top_rows(table)) {
       std::vector<std::string> texts;
       std::size_t known = 0;
-      for (const Cell& cell : row.cells) {
+      for (const tables::Cell& cell : row.cells) {
         if (!cell.text.empty()) texts.push_back(cell.text);
-        if (!find_word("headings", cell.text).meaning.empty()) ++known;
+        if (!tables::find_word("headings", cell.text).meaning.empty()) ++known;
       }
       if (std::pair(known, texts.size()) <= best) continue;
       best = {known, texts.size()};
-      refusal = Refusal("headings", {row.number}, excerpts(texts));
+      refusal = tables::Refusal("headings", {row.number}, tables::excerpts(texts));
     }
   }
   return refusal;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/reconcile/read_options.h"
-#include "cli/reconcile/table.h"
+#include "cli/tables/table.h"
 
 namespace circula::cli::bank {
 
@@ -20,23 +20,23 @@ struct Column {
 };
 
 struct Layout {
-  Row headings;                                        // number 0 if there are none
+  tables::Row headings;                                // number 0 if there are none
   std::size_t first_row = 0;                           // index of the first row below them
   std::map<std::string, Column, std::less<>> columns;  // by role
   std::vector<Column> references;
 
   [[nodiscard]] bool has(std::string_view role) const { return columns.contains(role); }
   // An empty cell if no column has this role, or if the cell is a placeholder such as "-".
-  [[nodiscard]] const Cell& cell(const Row& row, std::string_view role) const;
-  [[nodiscard]] Location location(const Row& row, std::string_view role) const;
+  [[nodiscard]] const tables::Cell& cell(const tables::Row& row, std::string_view role) const;
+  [[nodiscard]] tables::Location location(const tables::Row& row, std::string_view role) const;
   [[nodiscard]] std::string heading(std::size_t index) const;
 };
 
 // A layout has "date" with "amount" or with "credit" and "debit"; or else "member" and "balance", but no "date".
-[[nodiscard]] std::optional<Layout> find_layout(const Table& table, const ReadOptions& options);
+[[nodiscard]] std::optional<Layout> find_layout(const tables::Table& table, const ReadOptions& options);
 // The error for a file in which no table has a layout. It quotes the row that most resembles headings.
-[[nodiscard]] Refusal missing_headings(const std::vector<Table>& tables);
+[[nodiscard]] tables::Refusal missing_headings(const std::vector<tables::Table>& tables);
 
-[[nodiscard]] bool has_digit(const Cell& cell);
+[[nodiscard]] bool has_digit(const tables::Cell& cell);
 
 }  // namespace circula::cli::bank

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/reconcile/refusal.h"
-#include "cli/reconcile/vocabulary.h"
 #include "cli/shell/local_file.h"
+#include "cli/tables/refusal.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/utf8.h"
 #include "ledger/values/currency.h"
@@ -33,11 +33,12 @@ constexpr MapSetting kMapSettings[] = {{"columns", "column", &ReadOptions::colum
 
 bool belongs_to(std::string_view table, const std::string& meaning) {
   if (table == "currencies") return ledger::currency_decimals(meaning).has_value();
-  return std::ranges::count(meanings_of(table), meaning) > 0;
+  return std::ranges::count(tables::meanings_of(table), meaning) > 0;
 }
 
 Error invalid_option(std::string_view option, const std::string& expected, const std::string& found) {
-  return error(Code::E_USAGE, fmt::format("--{} requires {}, not {}", option, expected, excerpt(found)));
+  return error(Code::E_USAGE,
+               fmt::format("--{} requires {}, not {}", option, expected, tables::excerpt(found)));
 }
 
 Result<ReadOptions> validated(ReadOptions options) {
@@ -46,15 +47,16 @@ Result<ReadOptions> validated(ReadOptions options) {
   if (!ledger::currency_decimals(options.currency))
     return invalid_option("currency", "an ISO 4217 code such as CNY", options.currency);
   for (const auto& [key, option, value] : kTextSettings) {
-    const auto choices = choices_of(key);
+    const auto choices = tables::choices_of(key);
     if (!(options.*value).empty() && !choices.empty() && std::ranges::count(choices, options.*value) == 0)
-      return invalid_option(option, fmt::format("one of {}", excerpts(choices)), options.*value);
+      return invalid_option(option, fmt::format("one of {}", tables::excerpts(choices)), options.*value);
   }
   for (const auto& [role, heading] : options.columns) {
     if (belongs_to("headings", role)) continue;
-    Error unknown =
-        invalid_option("column", fmt::format("one of the names {}", excerpts(meanings_of("headings"))), role);
-    unknown.detail += ledger::nearest_name_hint(role, meanings_of("headings"));
+    Error unknown = invalid_option(
+        "column", fmt::format("one of the names {}", tables::excerpts(tables::meanings_of("headings"))),
+        role);
+    unknown.detail += ledger::nearest_name_hint(role, tables::meanings_of("headings"));
     return unknown;
   }
   for (const auto& [text, meaning] : options.meanings) {
@@ -76,9 +78,9 @@ Result<ReadOptions> load_profile(const std::string& path) {
 
 std::string ReadOptions::meaning(std::string_view table, std::string_view text) const {
   for (const auto& [word, given] : meanings) {
-    if (normalized(word) == normalized(text) && belongs_to(table, given)) return given;
+    if (tables::normalized(word) == tables::normalized(text) && belongs_to(table, given)) return given;
   }
-  return table == "currencies" ? currency_named(text) : find_word(table, text).meaning;
+  return table == "currencies" ? tables::currency_named(text) : tables::find_word(table, text).meaning;
 }
 
 Result<ReadOptions> parse_profile(const boost::json::value& profile) {
@@ -90,7 +92,7 @@ Result<ReadOptions> parse_profile(const boost::json::value& profile) {
     const Error invalid = error(
         Code::E_USAGE,
         fmt::format("the setting {} is unknown or has the wrong type; create the profile with --save-profile",
-                    excerpt(key)));
+                    tables::excerpt(key)));
     const auto* text = std::ranges::find(kTextSettings, key, &Setting<std::string>::key);
     if (text != std::end(kTextSettings) && entry.value().is_string()) {
       options.*text->value = entry.value().get_string();

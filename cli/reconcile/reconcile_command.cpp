@@ -5,14 +5,14 @@
 
 #include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
-#include "cli/reconcile/refusal.h"
 #include "cli/reconcile/report.h"
 #include "cli/reconcile/statement_file.h"
-#include "cli/reconcile/vocabulary.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
+#include "cli/tables/refusal.h"
+#include "cli/tables/vocabulary.h"
 
 namespace circula::cli {
 namespace bank {
@@ -88,12 +88,12 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
   std::set<std::string> listed;
   for (const MemberBalance& one : statement.members) {
     const std::string row = fmt::format("row {}", one.row);
-    const auto exported = captures("exported_member", one.member);
+    const auto exported = tables::captures("exported_member", one.member);
     const auto oid = books.names.organisation(exported.empty() ? one.member : exported[0] + exported[1]);
     if (!oid) return error(oid.error().code, row + ": " + oid.error().detail);
     if (!listed.insert(*oid).second)
       return error(Code::E_FORMAT, fmt::format("{}: {} is listed twice; merge the rows, or use --skip-row {}",
-                                               row, excerpt(one.member), one.row));
+                                               row, tables::excerpt(one.member), one.row));
     report.add_member(one.row, *oid, one.balance_minor, (*balances)[*oid]);
   }
   for (const auto& [oid, balance] : *balances) {
@@ -118,7 +118,7 @@ Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
   const auto options = read_options(arguments);
   if (!options) return options.error();
   const std::string path = arguments.text("FILE");
-  const auto bytes = read_text(path, limit("file_bytes"));
+  const auto bytes = read_text(path, tables::limit("file_bytes"));
   if (!bytes) return bytes.error();
   const auto statement = read_statement(*bytes, *options);
   if (!statement) return error(statement.error().code, path + ": " + statement.error().detail);

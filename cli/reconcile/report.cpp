@@ -6,10 +6,10 @@
 
 #include "cli/client/date_text.h"
 #include "cli/display/terms.h"
-#include "cli/reconcile/refusal.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
+#include "cli/tables/refusal.h"
 
 namespace circula::cli::bank {
 namespace {
@@ -116,7 +116,7 @@ void Report::add_difference(const Difference& difference) {
     json["date"] = ledger::format_date(line->day);
     json["amount_minor"] = std::to_string(line->amount_minor);
     details = compared_row(tr("file row {}", line->row), line->day, money(line->amount_minor),
-                           excerpts(line->references));
+                           tables::excerpts(line->references));
   }
   if (difference.movement) {
     put_movement(json, *difference.movement);

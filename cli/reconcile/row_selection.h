@@ -10,18 +10,18 @@
 namespace circula::cli::bank {
 
 struct SelectedRow {
-  const Row* row = nullptr;
-  std::string label;  // "opening" or "closing" for a stated balance; empty for a data row
-  Cell balance;       // of a labelled row
+  const tables::Row* row = nullptr;
+  std::string label;     // "opening" or "closing" for a stated balance; empty for a data row
+  tables::Cell balance;  // of a labelled row
 };
 
 struct RowSelection {
   std::vector<SelectedRow> rows;
-  std::vector<Cell> period_dates;  // from title rows that mention a period
+  std::vector<tables::Cell> period_dates;  // from title rows that mention a period
 };
 
 // Records every other row below the headings in `statement.skipped`. Throws Refusal.
-[[nodiscard]] RowSelection select_rows(const Table& table, const Layout& layout, const ReadOptions& options,
-                                       Statement& statement);
+[[nodiscard]] RowSelection select_rows(const tables::Table& table, const Layout& layout,
+                                       const ReadOptions& options, Statement& statement);
 
 }  // namespace circula::cli::bank

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "cli/reconcile/refusal.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/refusal.h"
+#include "cli/tables/vocabulary.h"
 
 namespace circula::cli::bank {
 
@@ -16,7 +16,7 @@ void set_items(Statement& statement, const std::vector<Item>& items) {
   std::int64_t running = 0, turnover = 0;
   for (const auto& [line, balance] : items) {
     turnover += std::abs(line.amount_minor);
-    check_limit("amount_digits", std::to_string(turnover).size());  // so that no sum overflows
+    tables::check_limit("amount_digits", std::to_string(turnover).size());  // so that no sum overflows
     running += line.amount_minor;
     if (line.amount_minor != 0) {
       statement.lines.push_back(line);
@@ -37,13 +37,13 @@ std::string choose_account(const std::vector<std::string>& named, const std::str
   std::set<std::string> keys;
   std::vector<std::string> accounts;
   for (const std::string& account : named) {
-    if (keys.insert(word_key(account)).second) accounts.push_back(account);
+    if (keys.insert(tables::word_key(account)).second) accounts.push_back(account);
   }
   if (keys.empty()) return {};
   if (wanted.empty() && keys.size() == 1) return *keys.begin();
-  if (!wanted.empty() && keys.contains(word_key(wanted))) return word_key(wanted);
-  if (keys == std::set<std::string>{""}) throw Refusal("no_accounts", {}, excerpt(wanted));
-  throw Refusal("accounts", {}, excerpts(accounts));
+  if (!wanted.empty() && keys.contains(tables::word_key(wanted))) return tables::word_key(wanted);
+  if (keys == std::set<std::string>{""}) throw tables::Refusal("no_accounts", {}, tables::excerpt(wanted));
+  throw tables::Refusal("accounts", {}, tables::excerpts(accounts));
 }
 
 }  // namespace circula::cli::bank

@@ -7,18 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "ledger/values/calendar.h"
+#include "cli/tables/cell_date.h"
 
 namespace circula::cli::bank {
 
-using Day = ledger::DayNumber;
+using tables::Day;
+using tables::DayRange;
 
-struct DayRange {
-  Day first = 0;
-  Day last = 0;  // inclusive
-
-  [[nodiscard]] bool contains(Day day) const { return first <= day && day <= last; }
-};
 // Extends `range` to include `day`.
 void widen(std::optional<DayRange>& range, Day day);
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "cli/reconcile/cell_amount.h"
-#include "cli/reconcile/cell_date.h"
-#include "cli/reconcile/vocabulary.h"
-#include "cli/reconcile/xml.h"
+#include "cli/tables/cell_amount.h"
+#include "cli/tables/cell_date.h"
+#include "cli/tables/vocabulary.h"
+#include "cli/tables/xml.h"
 
 namespace circula::cli::bank {
 namespace {
@@ -16,7 +16,8 @@ using Paths = std::initializer_list<const char*>;
 // The first text that is not empty.
 std::string element_text(Element parent, Paths paths) {
   for (const char* path : paths) {
-    if (Cell cell = text_cell(parent.first_element_by_path(path).child_value(), 0); !cell.text.empty())
+    if (tables::Cell cell = tables::text_cell(parent.first_element_by_path(path).child_value(), 0);
+        !cell.text.empty())
       return cell.text;
   }
   return {};
@@ -36,7 +37,7 @@ void find_reports(Element parent, std::vector<Element>& reports) {
 void add_references(std::vector<std::string>& references, Element parent, Paths paths) {
   for (const char* path : paths) {
     std::string text = element_text(parent, {path});
-    if (!matches("placeholder", normalized(text))) references.push_back(std::move(text));
+    if (!tables::matches("placeholder", tables::normalized(text))) references.push_back(std::move(text));
   }
 }
 
@@ -55,11 +56,11 @@ class CamtReader {
     for (const Element report : reports) {
       if (has_currency(report)) accounts.push_back(account_of(report));
     }
-    if (accounts.empty()) throw Refusal("other_currency", {}, options_.currency);
+    if (accounts.empty()) throw tables::Refusal("other_currency", {}, options_.currency);
     const std::string account = choose_account(accounts, options_.account);
     std::multimap<Day, std::vector<Item>> by_start;
     for (const Element report : reports) {
-      if (has_currency(report) && word_key(account_of(report)) == account) {
+      if (has_currency(report) && tables::word_key(account_of(report)) == account) {
         by_start.insert(read_report(report));
         continue;
       }
@@ -77,11 +78,13 @@ class CamtReader {
   static std::string account_of(Element report) {
     return element_text(report, {"Acct/Id/IBAN", "Acct/Id/Othr/Id"});
   }
-  static Location in_header(std::string_view element) { return {0, element, {}, true}; }
-  [[nodiscard]] Location in_entry(std::string_view element) const { return {entry_, element, {}, true}; }
+  static tables::Location in_header(std::string_view element) { return {0, element, {}, true}; }
+  [[nodiscard]] tables::Location in_entry(std::string_view element) const {
+    return {entry_, element, {}, true};
+  }
 
   [[nodiscard]] bool is_foreign(Element amount) const {
-    const std::string code = currency_named(amount.attribute("Ccy").value());
+    const std::string code = tables::currency_named(amount.attribute("Ccy").value());
     return !code.empty() && code != options_.currency;
   }
 
@@ -100,12 +103,12 @@ class CamtReader {
   [[nodiscard]] std::int64_t signed_amount(Element amount, const std::string& direction,
                                            std::size_t entry) const {
     const auto invalid = [entry](std::string_view element, std::string_view value) {
-      return Refusal("camt_value", {entry, element, {}, true}, excerpt(value));
+      return tables::Refusal("camt_value", {entry, element, {}, true}, tables::excerpt(value));
     };
-    const Cell cell = text_cell(amount.child_value(), 0);
+    const tables::Cell cell = tables::text_cell(amount.child_value(), 0);
     if (cell.text.find_first_not_of("+0123456789.") != std::string::npos) throw invalid("Amt", cell.text);
     const std::int64_t minor = amounts_.parse(cell, {entry, "Amt", {}, true});
-    if (currency_named(amount.attribute("Ccy").value()).empty())
+    if (tables::currency_named(amount.attribute("Ccy").value()).empty())
       throw invalid("Ccy", amount.attribute("Ccy").value());
     if (direction != "CRDT" && direction != "DBIT") throw invalid("CdtDbtInd", direction);
     return direction == "DBIT" ? -minor : minor;
@@ -128,7 +131,7 @@ class CamtReader {
     if (const Element range = report.child("FrToDt"))
       return dates_.parse_period({element_text(range, {"FrDtTm"})}, {element_text(range, {"ToDtTm"})},
                                  in_header("FrToDt"));
-    const Cell from{element_text(opening, {"Dt/Dt", "Dt/DtTm"})},
+    const tables::Cell from{element_text(opening, {"Dt/Dt", "Dt/DtTm"})},
         to{element_text(closing, {"Dt/Dt", "Dt/DtTm"})};
     if (to.text.empty()) return std::nullopt;
     DayRange period = dates_.parse_period(from.text.empty() ? to : from, to, in_header("Bal"));
@@ -153,14 +156,15 @@ class CamtReader {
       widen(statement_.period, days->last);
     }
     for (const Element entry : report.children("Ntry")) {
-      check_limit("rows", ++entry_);
+      tables::check_limit("rows", ++entry_);
       for (Line& line : read_entry(entry)) {
         widen(days, line.day);
         items.push_back({std::move(line), {}});
       }
     }
     add_balance(closing);
-    if (matches("ledger_account", element_text(report, {"Acct/Nm"}))) statement_.is_ledger_export = true;
+    if (tables::matches("ledger_account", element_text(report, {"Acct/Nm"})))
+      statement_.is_ledger_export = true;
     return {days ? days->first : 0, std::move(items)};
   }
 
@@ -171,14 +175,14 @@ class CamtReader {
     };
     if (options_.skip_rows.contains(entry_)) return skip("requested");
     if (is_foreign(entry.child("Amt"))) return skip("currency");
-    if (entry.child("Ntry")) throw Refusal("camt_value", in_entry("Ntry"), excerpt("Ntry"));
+    if (entry.child("Ntry")) throw tables::Refusal("camt_value", in_entry("Ntry"), tables::excerpt("Ntry"));
     if (entry.child("Sts")) {
       const std::string code = element_text(entry, {"Sts/Cd", "Sts/Prtry", "Sts"});
       const std::string status = options_.meaning("statuses", code);
-      if (status.empty()) throw Refusal("status", in_entry("Sts"), excerpt(code));
+      if (status.empty()) throw tables::Refusal("status", in_entry("Sts"), tables::excerpt(code));
       if (status != "booked") return skip("unbooked");
     }
-    const Cell date{element_text(entry, {"BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"})};
+    const tables::Cell date{element_text(entry, {"BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"})};
     Line whole{entry_,
                dates_.parse(date, in_entry("BookgDt")),
                signed_amount(entry.child("Amt"), element_text(entry, {"CdtDbtInd"}), entry_),
@@ -216,7 +220,7 @@ class CamtReader {
       add_detail_references(line.references, detail);
       line.references.insert(line.references.end(), whole.references.begin(), whole.references.end());
       whole.amount_minor -= line.amount_minor;
-      check_limit("amount_digits", std::to_string(std::abs(whole.amount_minor)).size());
+      tables::check_limit("amount_digits", std::to_string(std::abs(whole.amount_minor)).size());
       lines.push_back(std::move(line));
     }
     lines.push_back(std::move(whole));
@@ -224,8 +228,8 @@ class CamtReader {
   }
 
   const ReadOptions& options_;
-  AmountParser amounts_;
-  DateParser dates_;
+  tables::AmountParser amounts_;
+  tables::DateParser dates_;
   Statement statement_;
   std::size_t entry_ = 0;  // number of the current entry, counted over the whole file
 };
@@ -233,10 +237,10 @@ class CamtReader {
 }  // namespace
 
 Statement camt_statement(std::string_view text, const ReadOptions& options) {
-  const pugi::xml_document document = parse_xml(text);
+  const pugi::xml_document document = tables::parse_xml(text);
   std::vector<Element> reports;
   find_reports(document, reports);
-  if (reports.empty()) throw Refusal("not_camt");
+  if (reports.empty()) throw tables::Refusal("not_camt");
   return CamtReader(options).read(reports);
 }
 

@@ -2,23 +2,23 @@
 
 #include <algorithm>
 
-#include "cli/reconcile/cell_amount.h"
-#include "cli/reconcile/cell_date.h"
 #include "cli/reconcile/row_selection.h"
-#include "cli/reconcile/vocabulary.h"
+#include "cli/tables/cell_amount.h"
+#include "cli/tables/cell_date.h"
+#include "cli/tables/vocabulary.h"
 
 namespace circula::cli::bank {
 namespace {
 
 class TableReader {
  public:
-  TableReader(const Table& table, const Layout& layout, const ReadOptions& options)
+  TableReader(const tables::Table& table, const Layout& layout, const ReadOptions& options)
       : layout_(layout),
         options_(options),
         selection_(select_rows(table, layout, options, statement_)),
         amounts_(options.currency, options.decimal_mark),
         dates_(options.date_order, table.has_1904_dates) {
-    for (const Cell& date : selection_.period_dates) dates_.observe(date);
+    for (const tables::Cell& date : selection_.period_dates) dates_.observe(date);
     for (const SelectedRow& one : selection_.rows) {
       amounts_.observe(one.balance);
       if (!one.label.empty()) continue;
@@ -26,8 +26,8 @@ class TableReader {
       for (const char* role : {"amount", "credit", "debit", "balance"})
         amounts_.observe(layout.cell(*one.row, role));
     }
-    statement_.is_ledger_export = std::ranges::any_of(layout.headings.cells, [](const Cell& heading) {
-      return find_word("labels", heading.text).meaning == "ledger_export";
+    statement_.is_ledger_export = std::ranges::any_of(layout.headings.cells, [](const tables::Cell& heading) {
+      return tables::find_word("labels", heading.text).meaning == "ledger_export";
     });
   }
 
@@ -63,45 +63,47 @@ class TableReader {
 
  private:
   struct Transaction {
-    const Row* row = nullptr;
+    const tables::Row* row = nullptr;
     Item item;              // with the amount as written
     bool is_debit = false;  // by its column, or by the direction column
   };
 
-  [[nodiscard]] std::int64_t required_amount(const Row& row, const std::string& role) const {
+  [[nodiscard]] std::int64_t required_amount(const tables::Row& row, const std::string& role) const {
     return amounts_.parse(row.at(layout_.columns.at(role).index), layout_.location(row, role));
   }
 
-  [[nodiscard]] std::optional<std::int64_t> amount(const Row& row, const std::string& role) const {
+  [[nodiscard]] std::optional<std::int64_t> amount(const tables::Row& row, const std::string& role) const {
     return layout_.cell(row, role).text.empty() ? std::nullopt : std::optional(required_amount(row, role));
   }
 
-  [[nodiscard]] Refusal refusal(std::string_view problem, const Row& row, std::string_view role) const {
-    return Refusal(problem, layout_.location(row, role), excerpt(layout_.cell(row, role).text));
+  [[nodiscard]] tables::Refusal refusal(std::string_view problem, const tables::Row& row,
+                                        std::string_view role) const {
+    return tables::Refusal(problem, layout_.location(row, role),
+                           tables::excerpt(layout_.cell(row, role).text));
   }
 
-  [[nodiscard]] std::vector<std::string> references(const Row& row) const {
+  [[nodiscard]] std::vector<std::string> references(const tables::Row& row) const {
     constexpr std::string_view kRecordPrefix = "record ";
     std::vector<std::string> found;
     const Column* rounded = nullptr;
     for (const Column& column : layout_.references) {
       const std::string& text = row.at(column.index).text;
-      const std::string form = normalized(text);
-      if (matches("rounded_reference", form)) {
+      const std::string form = tables::normalized(text);
+      if (tables::matches("rounded_reference", form)) {
         rounded = &column;
-      } else if (!matches("placeholder", form)) {
+      } else if (!tables::matches("placeholder", form)) {
         found.push_back(statement_.is_ledger_export && text.starts_with(kRecordPrefix)
                             ? text.substr(kRecordPrefix.size())
                             : text);
       }
     }
     if (rounded != nullptr && found.empty())
-      throw Refusal("rounded_reference", {row.number, rounded->heading},
-                    excerpt(row.at(rounded->index).text));
+      throw tables::Refusal("rounded_reference", {row.number, rounded->heading},
+                            tables::excerpt(row.at(rounded->index).text));
     return found;
   }
 
-  void read_row(const Row& row) {
+  void read_row(const tables::Row& row) {
     Transaction one{&row, {{row.number, 0, 0, references(row)}, {}}};
     Line& line = one.item.line;
     const std::string main_role = layout_.has("amount") ? "amount" : "credit";
@@ -115,11 +117,11 @@ class TableReader {
     if (!main && !debit && (!one.item.balance_minor || !line.references.empty()))
       throw refusal("amount", row, main_role);
     one.is_debit = debit.value_or(0) != 0;
-    if (one.is_debit && main.value_or(0) != 0) throw Refusal("both_sides", {row.number});
+    if (one.is_debit && main.value_or(0) != 0) throw tables::Refusal("both_sides", {row.number});
     line.amount_minor = one.is_debit ? *debit : main.value_or(0);
     std::int64_t& sum = one.is_debit ? debit_sum_ : main_sum_;
     sum += line.amount_minor;
-    check_limit("amount_digits", std::to_string(std::abs(sum)).size());
+    tables::check_limit("amount_digits", std::to_string(std::abs(sum)).size());
 
     if (line.amount_minor == 0) {
       statement_.skipped["zero"].push_back(row.number);
@@ -132,9 +134,9 @@ class TableReader {
     transactions_.push_back(std::move(one));
   }
 
-  [[nodiscard]] bool is_flagged_reversal(const Row& row) const {
-    const std::string flag = normalized(layout_.cell(row, "reversal").text);
-    return !flag.empty() && !matches("not_reversed", flag);
+  [[nodiscard]] bool is_flagged_reversal(const tables::Row& row) const {
+    const std::string flag = tables::normalized(layout_.cell(row, "reversal").text);
+    return !flag.empty() && !tables::matches("not_reversed", flag);
   }
 
   // Unsigned amounts beside a direction column with an unknown heading would all be read as credits.
@@ -148,7 +150,8 @@ class TableReader {
         const std::string& text = one.row->cells[at].text;
         if (options_.meaning("directions", text) == "debit" &&
             std::ranges::count(layout_.references, at, &Column::index) == 0)
-          throw Refusal("unnamed_direction", {one.row->number, layout_.heading(at)}, excerpt(text));
+          throw tables::Refusal("unnamed_direction", {one.row->number, layout_.heading(at)},
+                                tables::excerpt(text));
       }
     }
   }
@@ -157,16 +160,16 @@ class TableReader {
   [[nodiscard]] bool debits_are_negative() const {
     if (!options_.debit_sign.empty()) return options_.debit_sign == "negative";
     const char* role = layout_.has("debit") ? "debit" : "amount";
-    const Row* negative = nullptr;
-    const Row* negative_reversal = nullptr;
+    const tables::Row* negative = nullptr;
+    const tables::Row* negative_reversal = nullptr;
     bool has_positive = false;
     for (const Transaction& one : transactions_) {
       if (!one.is_debit) continue;
       const bool is_reversal =
-          is_flagged_reversal(*one.row) || std::ranges::any_of(one.row->cells, [](const Cell& cell) {
-            return matches("reversal", normalized(cell.text));
+          is_flagged_reversal(*one.row) || std::ranges::any_of(one.row->cells, [](const tables::Cell& cell) {
+            return tables::matches("reversal", tables::normalized(cell.text));
           });
-      const Row*& first = is_reversal ? negative_reversal : negative;
+      const tables::Row*& first = is_reversal ? negative_reversal : negative;
       if (one.item.line.amount_minor < 0 && first == nullptr) first = one.row;
       if (one.item.line.amount_minor > 0 && !is_reversal) has_positive = true;
     }
@@ -179,10 +182,10 @@ class TableReader {
   }
 
   void read_period() {
-    std::vector<Cell> bounds = selection_.period_dates;
+    std::vector<tables::Cell> bounds = selection_.period_dates;
     if (statement_.is_ledger_export) {
       for (const SelectedRow& one : selection_.rows) {
-        const Cell& date = layout_.cell(*one.row, "date");
+        const tables::Cell& date = layout_.cell(*one.row, "date");
         if (!one.label.empty() && !date.text.empty()) bounds.push_back(date);
       }
     }
@@ -209,8 +212,8 @@ class TableReader {
   const ReadOptions& options_;
   Statement statement_;
   RowSelection selection_;
-  AmountParser amounts_;
-  DateParser dates_;
+  tables::AmountParser amounts_;
+  tables::DateParser dates_;
   std::vector<Transaction> transactions_;
   std::int64_t main_sum_ = 0;  // of the amount or credit column
   std::int64_t debit_sum_ = 0;
@@ -218,8 +221,8 @@ class TableReader {
 
 }  // namespace
 
-Statement table_statement(const Table& table, const Layout& layout, const ReadOptions& options) {
-  if (table.fault) throw Refusal(*table.fault);
+Statement table_statement(const tables::Table& table, const Layout& layout, const ReadOptions& options) {
+  if (table.fault) throw tables::Refusal(*table.fault);
   TableReader reader(table, layout, options);
   return layout.has("member") ? reader.read_members() : reader.read_transactions();
 }

@@ -7,6 +7,7 @@
 namespace circula::cli::bank {
 
 // Throws Refusal.
-[[nodiscard]] Statement table_statement(const Table& table, const Layout& layout, const ReadOptions& options);
+[[nodiscard]] Statement table_statement(const tables::Table& table, const Layout& layout,
+                                        const ReadOptions& options);
 
 }  // namespace circula::cli::bank

@@ -6,9 +6,9 @@
 #include <charconv>
 #include <cmath>
 
-#include "cli/reconcile/statement_file.h"
-#include "cli/reconcile/vocabulary.h"
 #include "cli/shell/typed_text.h"
+#include "cli/tables/table_file.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
@@ -33,7 +33,7 @@ using ScoreCells = std::vector<ScoreCell>;
 
 // "SCOREPPM" for "Score (ppm)".
 std::string score_label(std::string_view text) {
-  std::string label = bank::word_key(text);
+  std::string label = tables::word_key(text);
   std::erase_if(label, [](char c) { return c == '(' || c == ')'; });
   return label;
 }
@@ -45,57 +45,57 @@ bool is_labelled(const std::string& label, std::string_view word) {
 }
 
 // Empty if the cell names no dimension.
-std::string_view dimension_in(const bank::Cell& cell) {
+std::string_view dimension_in(const tables::Cell& cell) {
   const std::string label = score_label(cell.text);
   for (const QualityDimension& one : kQualityDimensions) {
-    if (is_labelled(label, bank::word_key(one.name)) || is_labelled(label, one.chinese)) return one.name;
+    if (is_labelled(label, tables::word_key(one.name)) || is_labelled(label, one.chinese)) return one.name;
   }
   return {};
 }
 
-bool names_dimension(const bank::Cell& cell) { return !dimension_in(cell).empty(); }
+bool names_dimension(const tables::Cell& cell) { return !dimension_in(cell).empty(); }
 
-bool is_score_heading(const bank::Cell& cell) {
+bool is_score_heading(const tables::Cell& cell) {
   const std::string label = score_label(cell.text);
   return label == "PPM" ||
          std::ranges::any_of(kScoreHeadings, [&](std::string_view word) { return is_labelled(label, word); });
 }
 
 // An unquoted decimal comma would otherwise truncate a score.
-Result<void> check_score_columns(const bank::Row& row, std::size_t columns) {
+Result<void> check_score_columns(const tables::Row& row, std::size_t columns) {
   for (std::size_t column = columns; column < row.cells.size(); ++column) {
     if (!row.at(column).text.empty())
       return error(
           Code::E_FORMAT,
           fmt::format(
               "row {} has a value without a heading, {}; use decimal points, and label the scores \"score\"",
-              row.number, bank::excerpt(row.at(column).text)));
+              row.number, tables::excerpt(row.at(column).text)));
   }
   return {};
 }
 
 // The first row contains the dimensions.
-Result<ScoreCells> scores_by_column(std::span<const bank::Row> rows) {
-  const bank::Row& headings = rows.front();
+Result<ScoreCells> scores_by_column(std::span<const tables::Row> rows) {
+  const tables::Row& headings = rows.front();
   if (rows.size() != 2)
     return error(Code::E_FORMAT,
                  fmt::format("row {} must be followed by exactly one row of scores", headings.number));
   CIRCULA_TRY(check_score_columns(rows[1], headings.cells.size()));
   ScoreCells scores;
   for (std::size_t column = 0; column < headings.cells.size(); ++column) {
-    const bank::Cell& heading = headings.at(column);
+    const tables::Cell& heading = headings.at(column);
     if (names_dimension(heading))
       scores.push_back({dimension_in(heading), rows[1].number, rows[1].at(column).text, heading.text});
   }
   return scores;
 }
 
-Result<ScoreCells> find_scores(const bank::Table& table) {
+Result<ScoreCells> find_scores(const tables::Table& table) {
   if (table.fault) return error(Code::E_FORMAT, table.fault->what());
   ScoreCells scores;
-  const bank::Row* headings = nullptr;
+  const tables::Row* headings = nullptr;
   for (std::size_t at = 0; at < table.rows.size(); ++at) {
-    const bank::Row& row = table.rows[at];
+    const tables::Row& row = table.rows[at];
     if (scores.empty() && std::ranges::count_if(row.cells, names_dimension) > 2)
       return scores_by_column(std::span(table.rows).subspan(at));
     const auto name = std::ranges::find_if(row.cells, names_dimension);
@@ -115,11 +115,11 @@ Result<ScoreCells> find_scores(const bank::Table& table) {
 }
 
 // Uses every sheet, or the CSV separator, that yields several dimensions.
-Result<ScoreCells> find_scores(const std::vector<bank::Table>& tables) {
+Result<ScoreCells> find_scores(const std::vector<tables::Table>& tables) {
   ScoreCells all;
-  for (const bank::Table& table : tables) {
+  for (const tables::Table& table : tables) {
     std::ptrdiff_t named = 0;
-    for (const bank::Row& row : table.rows) named += std::ranges::count_if(row.cells, names_dimension);
+    for (const tables::Row& row : table.rows) named += std::ranges::count_if(row.cells, names_dimension);
     if (named < 2) continue;
     CIRCULA_TRY(const auto scores, find_scores(table));
     all.insert(all.end(), scores.begin(), scores.end());
@@ -165,7 +165,7 @@ ScoreNumber score_number(const ScoreCell& cell) {
 }  // namespace
 
 Result<boost::json::object> read_quality_scores(std::string_view bytes) {
-  CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
+  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
   CIRCULA_TRY(const auto cells, find_scores(tables));
   const auto may_be_fraction = [](ScoreNumber number) { return number.unit_ppm == 0 && number.value <= 1; };
   // A workbook stores percentages as fractions.
@@ -180,7 +180,7 @@ Result<boost::json::object> read_quality_scores(std::string_view bytes) {
       return error(
           Code::E_FORMAT,
           fmt::format("row {} has an invalid or ambiguous score, {}; write a percentage from 0% to 100%",
-                      cell.row, bank::excerpt(cell.text)));
+                      cell.row, tables::excerpt(cell.text)));
     scores[std::string(cell.dimension) + "_ppm"] = std::lround(ppm);
   }
   return scores;

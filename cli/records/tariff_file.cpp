@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <span>
 
-#include "cli/reconcile/statement_file.h"
 #include "cli/shell/command.h"
+#include "cli/tables/table_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/market/tariff.h"
@@ -21,11 +21,11 @@ struct TariffColumns {
   bool has_sizes = false;  // `units` contains each tier's size instead of its upper end
 };
 
-std::optional<TariffColumns> tariff_columns(const bank::Row& row) {
+std::optional<TariffColumns> tariff_columns(const tables::Row& row) {
   static const RE2 ends("(?i)up[ _]to|上限"), sizes("(?i)size|本档用量"), prices("(?i)price|单价");
   const auto column = [&](const RE2& heading) {
     const auto cell = std::ranges::find_if(
-        row.cells, [&](const bank::Cell& one) { return RE2::FullMatch(one.text, heading); });
+        row.cells, [&](const tables::Cell& one) { return RE2::FullMatch(one.text, heading); });
     return static_cast<std::size_t>(cell - row.cells.begin());
   };
   const bool has_sizes = column(ends) == row.cells.size();
@@ -40,14 +40,14 @@ Result<std::uint64_t> tier_units(std::string text) {
   if (text.empty()) return 0;
   if (!RE2::FullMatch(text, number))
     return error(Code::E_FORMAT,
-                 fmt::format("expected a number of calls such as 50000, found {}", bank::excerpt(text)));
+                 fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(text)));
   std::erase(text, ',');
   return crypto::u64_from_decimal(text).value();
 }
 
-Result<void> add_tier(ledger::proto::Tariff& tariff, const bank::Row& row, const TariffColumns& columns,
+Result<void> add_tier(ledger::proto::Tariff& tariff, const tables::Row& row, const TariffColumns& columns,
                       std::string_view currency) {
-  const bank::Cell& price = row.at(columns.price);
+  const tables::Cell& price = row.at(columns.price);
   // The table reader writes a workbook's small numbers with an exponent.
   const std::string decimal =
       price.is_number ? fmt::format("{:.6f}", std::strtod(price.text.c_str(), nullptr)) : price.text;
@@ -61,11 +61,11 @@ Result<void> add_tier(ledger::proto::Tariff& tariff, const bank::Row& row, const
 }
 
 // `rows` starts with the headings.
-Result<ledger::proto::Tariff> tariff_in(std::span<const bank::Row> rows, const TariffColumns& columns,
+Result<ledger::proto::Tariff> tariff_in(std::span<const tables::Row> rows, const TariffColumns& columns,
                                         std::string_view currency) {
   static const RE2 on_request("(?i)|on request|面议");
   ledger::proto::Tariff tariff;
-  for (const bank::Row& row : rows.subspan(1)) {
+  for (const tables::Row& row : rows.subspan(1)) {
     // An unquoted 50,000 or 0,5 would otherwise be read as two different numbers.
     if (!row.at(rows.front().cells.size()).text.empty())
       return error(
@@ -83,8 +83,8 @@ Result<ledger::proto::Tariff> tariff_in(std::span<const bank::Row> rows, const T
 }  // namespace
 
 Result<ledger::proto::Tariff> read_tariff(std::string_view bytes, std::string_view currency) {
-  CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
-  for (const bank::Table& table : tables) {
+  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
+  for (const tables::Table& table : tables) {
     for (std::size_t at = 0; at < table.rows.size(); ++at) {
       const auto columns = tariff_columns(table.rows[at]);
       if (!columns) continue;

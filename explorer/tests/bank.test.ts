@@ -1,12 +1,9 @@
 // Runs tests/vectors/reconciliation, as tests/cli/reconcile does for the command.
 import { readFileSync } from "node:fs";
 import { referenceDigest, toHex } from "circula";
+import { type Balances, Comparison, isProfile, readStatement, type Statement } from "circula/reconciliation";
+import { dayOf, isoDate } from "circula/tables";
 import { describe, expect, test } from "vitest";
-import { Comparison } from "../src/pages/month/bank/comparison.ts";
-import { dayOf, isoDate } from "../src/pages/month/bank/days.ts";
-import { isProfile } from "../src/pages/month/bank/read_options.ts";
-import type { Balances, Statement } from "../src/pages/month/bank/statement.ts";
-import { readStatement } from "../src/pages/month/bank/statement_file.ts";
 
 const fixture = (name: string) =>
   readFileSync(new URL(`../../tests/vectors/reconciliation/${name}`, import.meta.url));

@@ -1,4 +1,6 @@
 // The problems and the status of each row.
+
+import { excerpt } from "circula/tables";
 import type { ComponentChildren } from "preact";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -8,7 +10,6 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { excerpt } from "../month/bank/refusal.ts";
 import { importWord, type RowProblem } from "./definition.ts";
 import type { PlannedRow } from "./plan.ts";
 import { words } from "./words.ts";

@@ -1,5 +1,6 @@
 // Lets the user assign a sheet's headings to columns, and then starts the import.
 import { isJsonObject, shownText } from "circula";
+import { excerpts } from "circula/tables";
 import { useState } from "preact/hooks";
 import type { Who } from "../../api_types.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -15,7 +16,6 @@ import { Picker } from "../../forms/controls/Picker.tsx";
 import { organisations } from "../../forms/sources.ts";
 import { type Language, language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
-import { excerpts } from "../month/bank/refusal.ts";
 import { columnNamed, columnsOf, type ImportColumn, type Kind } from "./definition.ts";
 import { Run } from "./Run.tsx";
 import { digestColumns, type InputRow, type Mapping, mapRows, resolveFiles, scalarCell } from "./rows.ts";

@@ -1,7 +1,7 @@
 // Recognises the chosen files: one table, or the drafts of another party's import.
 import { type Draft, isDraft } from "circula";
+import { limits } from "circula/tables";
 import { mergeFiles } from "../../draft/files.ts";
-import { limits } from "../month/bank/vocabulary.ts";
 import type { Kind } from "./definition.ts";
 import { readSources, type Source, UnusableFile } from "./source.ts";
 import { words } from "./words.ts";

@@ -1,11 +1,17 @@
 // Assigns a file's cells to columns, and writes amounts, dates and digests as the planner expects them.
 import { isJsonObject, type Json, type JsonObject, plainAmount, writeJson } from "circula";
-import { AmountParser } from "../month/bank/cell_amount.ts";
-import { DateParser } from "../month/bank/cell_date.ts";
-import { isoDate } from "../month/bank/days.ts";
-import { Refusal } from "../month/bank/refusal.ts";
-import { type Cell, numberCell } from "../month/bank/table.ts";
-import { currencyNamed, denotesCurrency, normalized, wordKey } from "../month/bank/vocabulary.ts";
+import {
+  AmountParser,
+  type Cell,
+  currencyNamed,
+  DateParser,
+  denotesCurrency,
+  isoDate,
+  normalized,
+  numberCell,
+  Refusal,
+  wordKey,
+} from "circula/tables";
 import { columnNamed, columnsOf, type Kind, limits, type RowProblem, rowProblem } from "./definition.ts";
 import type { Source, SourceRow } from "./source.ts";
 

@@ -1,13 +1,20 @@
 // The headings and rows of a file, before they are assigned to columns.
 import { isJsonObject, type Json, LedgerError, parseJson } from "circula";
+import {
+  type Cell,
+  decodedText,
+  magicOf,
+  Refusal,
+  type Row,
+  readCsv,
+  readXlsx,
+  separators,
+  type Table,
+  limits as tableLimits,
+  wordKey,
+} from "circula/tables";
 import { count } from "../../amount.ts";
 import { language } from "../../language.ts";
-import { decodedText, magicOf } from "../month/bank/file_text.ts";
-import { Refusal } from "../month/bank/refusal.ts";
-import type { Cell, Row, Table } from "../month/bank/table.ts";
-import { readCsv, separators } from "../month/bank/table_csv.ts";
-import { readXlsx } from "../month/bank/table_xlsx.ts";
-import { limits as tableLimits, wordKey } from "../month/bank/vocabulary.ts";
 import { columnsOf, datasetKeys, type Kind, limits } from "./definition.ts";
 import { words } from "./words.ts";
 
@@ -68,7 +75,7 @@ function parse(kind: Kind, bytes: Uint8Array): Source[] {
   const magic = magicOf(bytes);
   if (magic === "PK\x03\x04") return headingRows(kind, readXlsx(bytes)).map(rowsBelow);
   if (magic === "\xd0\xcf\x11\xe0") throw new UnusableFile(words().xls);
-  const text = decodedText(bytes);
+  const { text } = decodedText(bytes);
   if (/^\s*(<|%PDF|-----BEGIN)/.test(text) || text.includes("\0"))
     throw new UnusableFile(words().unsupported);
   if (/^\s*([[{]|\/\/|```json)/.test(text)) return [jsonSource(kind, text)];

@@ -1,8 +1,8 @@
 // The records that an import may sign. Their bytes come from the node or from another party, and a long review is
 // paged, so nothing else must be able to hide among them.
 import { type Draft, type JsonObject, type LedgerRecord, plainAmount } from "circula";
+import { wordKey } from "circula/tables";
 import { bodyOf, offerIn } from "../../draft/requests.ts";
-import { wordKey } from "../month/bank/vocabulary.ts";
 import type { Kind } from "./definition.ts";
 import { scalarCell } from "./rows.ts";
 

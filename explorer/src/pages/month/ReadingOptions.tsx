@@ -1,11 +1,11 @@
+import { isProfile, type Profile } from "circula/reconciliation";
+import { choices, type Role } from "circula/tables";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, FileButton } from "../../components/Button.tsx";
 import { Field, FieldError } from "../../components/Field.tsx";
 import { Grid } from "../../components/Layout.tsx";
 import { downloadText } from "../../download.ts";
-import { isProfile, type Profile } from "./bank/read_options.ts";
-import { choices, type Role } from "./bank/vocabulary.ts";
 import { words } from "./bank/words.ts";
 
 interface ProfileProps {

@@ -1,4 +1,15 @@
 import { plainAmount } from "circula";
+import { Comparison, type Profile, readStatement, type Statement } from "circula/reconciliation";
+import {
+  AmountParser,
+  contains,
+  type DayRange,
+  limits,
+  msPerDay,
+  Refusal,
+  wholeMonths,
+  widened,
+} from "circula/tables";
 import { useMemo, useState } from "preact/hooks";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -12,15 +23,7 @@ import { useDrop } from "../../drop.ts";
 import { language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day as dayText } from "../../time.ts";
-import { AmountParser } from "./bank/cell_amount.ts";
-import { Comparison } from "./bank/comparison.ts";
-import { contains, type DayRange, msPerDay, wholeMonths, widened } from "./bank/days.ts";
 import { readLedgerAccount } from "./bank/ledger_account.ts";
-import type { Profile } from "./bank/read_options.ts";
-import { Refusal } from "./bank/refusal.ts";
-import type { Statement } from "./bank/statement.ts";
-import { readStatement } from "./bank/statement_file.ts";
-import { limits } from "./bank/vocabulary.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";

@@ -1,3 +1,4 @@
+import { isoDate } from "circula/tables";
 import { Download } from "lucide-preact";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -9,7 +10,6 @@ import { csvText, downloadText, textCell } from "../../download.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { nameOf } from "../../ledger/names.ts";
 import { isoMoment } from "../../time.ts";
-import { isoDate } from "./bank/days.ts";
 import { words } from "./bank/words.ts";
 import { differenceColumns } from "./difference_columns.tsx";
 import { matchesOf, notesOf, type Outcome, summaryOf, verdictOf } from "./outcome.ts";

@@ -1,3 +1,5 @@
+import { type Difference, dayOfDifference } from "circula/reconciliation";
+import { isoDate, msPerDay } from "circula/tables";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
@@ -8,8 +10,6 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
 import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type Difference, dayOfDifference } from "./bank/comparison.ts";
-import { isoDate, msPerDay } from "./bank/days.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 

@@ -1,9 +1,9 @@
 // The verdict of a reconciliation, and its explanation for the page and the downloaded report.
+
+import { type Comparison, type Statement, sumOf } from "circula/reconciliation";
+import { contains, dayOf, msPerDay, wholeMonths, widened } from "circula/tables";
 import { count, money } from "../../amount.ts";
 import { month, shortDay } from "../../time.ts";
-import type { Comparison } from "./bank/comparison.ts";
-import { contains, dayOf, msPerDay, wholeMonths, widened } from "./bank/days.ts";
-import { type Statement, sumOf } from "./bank/statement.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 

@@ -1,8 +1,8 @@
 import type { Shape } from "circula";
+import { firstPostingDay, type LedgerAccount, type Posting } from "circula/reconciliation";
+import { type DayRange, dayOf, isoDate } from "circula/tables";
 import { ApiProblem, ask } from "../../../api.ts";
 import type { History } from "../../../ledger/history.ts";
-import { firstPostingDay, type LedgerAccount, type Posting } from "./comparison.ts";
-import { type DayRange, dayOf, isoDate } from "./days.ts";
 
 /** Reads postings up to today, because a deposit can be recorded or corrected long after its value date. */
 export async function readLedgerAccount(

@@ -1,0 +1,73 @@
+#include "cli/tables/cell_amount.h"
+
+#include <algorithm>
+
+#include "cli/tables/vocabulary.h"
+#include "ledger/values/currency.h"
+
+namespace circula::cli::tables {
+
+AmountParser::AmountParser(std::string currency, std::string decimal_mark)
+    : currency_(std::move(currency)), given_mark_(std::move(decimal_mark)) {}
+
+void AmountParser::observe(const Cell& cell) {
+  const auto parts = captures("amount", normalized(cell.text));
+  if (cell.is_number || parts.empty()) return;
+  const std::string& number = parts[1];
+  const std::size_t last = number.find_last_of(".,");
+  if (last == std::string::npos) return;
+  const char mark = number[last], other = mark == '.' ? ',' : '.';
+  const bool is_grouped = matches("grouped_digits", number);
+  if (number.find(mark) != last) {
+    if (is_grouped) observed_marks_.insert(other);
+  } else if (!is_grouped || number.find_first_not_of("0123456789") != last) {
+    observed_marks_.insert(mark);
+  }
+}
+
+int AmountParser::sign_of(const std::string& prefix, const std::string& suffix) const {
+  if (prefix.empty() && suffix.empty()) return 1;
+  std::string affixes = prefix + "#" + suffix;
+  std::erase(affixes, ' ');
+  const auto parts = captures("amount_affixes", affixes);
+  if (parts.empty()) return 0;
+  std::string signs;
+  for (std::size_t at = 0; at < parts.size(); ++at) {
+    const bool is_currency = at == 3 || at == 8;
+    if (!is_currency) signs += parts[at];
+    if (is_currency && !parts[at].empty() && !denotes_currency(parts[at], currency_)) return 0;
+  }
+  if (signs.empty() || signs == "+" || signs == "CR") return 1;
+  return signs == "-" || signs == "()" || signs == "DR" ? -1 : 0;
+}
+
+std::int64_t AmountParser::parse(const Cell& cell, const Location& where) const {
+  const auto refusal = [&](std::string_view problem) {
+    return Refusal(where.is_entry ? "camt_value" : problem, where, excerpt(cell.text));
+  };
+  const auto parts = captures("amount", normalized(cell.text));
+  const int sign = parts.empty() ? 0 : sign_of(parts[0], parts[2]);
+  if (sign == 0) throw refusal("amount");
+  const std::string& number = parts[1];
+  char mark = '.';
+  if (!cell.is_number && number.find_first_of(".,") != std::string::npos) {
+    if (given_mark_.empty() && observed_marks_.size() != 1) throw refusal("decimal_mark");
+    mark = given_mark_.empty() ? *observed_marks_.begin() : given_mark_.front();
+  }
+  const std::size_t point = number.find(mark);
+  std::string digits = number.substr(0, point);
+  std::string fraction = point == std::string::npos ? "" : number.substr(point + 1);
+  const auto is_separator = [](char c) { return c < '0' || c > '9'; };
+  if (!matches("grouped_digits", digits) || std::ranges::any_of(fraction, is_separator))
+    throw refusal("amount");
+  const unsigned decimals = ledger::currency_decimals(currency_).value();
+  if (fraction.find_first_not_of('0', decimals) != std::string::npos) throw refusal("decimals");
+  fraction.resize(decimals, '0');
+  std::erase_if(digits, is_separator);
+  digits += fraction;
+  digits.erase(0, digits.find_first_not_of('0'));
+  check_limit("amount_digits", digits.size(), where);
+  return digits.empty() ? 0 : sign * std::stoll(digits);
+}
+
+}  // namespace circula::cli::tables

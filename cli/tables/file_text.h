@@ -1,0 +1,20 @@
+// Decodes a text file.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "cli/shell/command.h"
+
+namespace circula::cli::tables {
+
+struct DecodedText {
+  std::string text;      // UTF-8, without a byte-order mark, and with \n after every line
+  std::string encoding;  // the file's, as the vocabulary's "encodings" name it
+};
+
+// `encoding` is any name of the vocabulary's "encodings". If it is empty, the encoding is detected, and a file that
+// leaves it in doubt is refused with E_FORMAT.
+[[nodiscard]] Result<DecodedText> decoded_text(std::string_view bytes, std::string_view encoding = {});
+
+}  // namespace circula::cli::tables

@@ -1,0 +1,73 @@
+#include "cli/tables/refusal.h"
+
+#include <boost/json.hpp>
+#include <map>
+
+#include "cli/display/terms.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/shell/web_files.h"
+#include "cli/tables/vocabulary.h"
+
+namespace circula::cli::tables {
+namespace {
+
+std::string location_text(const Location& where) {
+  const std::string column = excerpt(where.column);
+  if (where.column.empty()) return where.is_entry ? tr("camt entry {}", where.row) : tr("row {}", where.row);
+  if (where.row == 0) return where.is_entry ? tr("element {}", column) : tr("column {}", column);
+  return where.is_entry ? tr("entry {}, element {}", where.row, column)
+                        : tr("row {}, column {}", where.row, column);
+}
+
+// Unlike other errors, a refusal is built in the output language, because its translations are shared with the
+// web UI and are not in the catalogue. It is never stored, and --json selects English.
+std::string refusal_message(std::string_view problem, const Location& where, const std::string& value) {
+  static const auto problems = boost::json::parse(web_file("reconciliation/problems.json").value());
+  const boost::json::object& texts = problems.at(problem).as_object();
+  const bool is_chinese = output_language() == Language::kChinese;
+  std::string text(texts.at(is_chinese ? "zh" : "en").as_string());
+  if (const auto* fix = texts.if_contains(is_chinese ? "command_zh" : "command"))
+    text += (is_chinese ? "" : " ") + std::string(fix->as_string());
+
+  const std::map<std::string, std::string> fields{{"{value}", value},
+                                                  {"{row}", std::to_string(where.row)},
+                                                  {"{column}", excerpt(where.column)},
+                                                  {"{role}", std::string(where.role)}};
+  for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at)) {
+    const std::string name = text.substr(at, text.find('}', at) + 1 - at);
+    text.replace(at, name.size(), fields.at(name));
+    at += fields.at(name).size();
+  }
+
+  return where.row == 0 && where.column.empty() ? text : with_label(location_text(where), text);
+}
+
+}  // namespace
+
+Refusal::Refusal(std::string_view problem, const Location& where, const std::string& value)
+    : std::runtime_error(refusal_message(problem, where, value)) {}
+
+std::string excerpt(std::string_view text) {
+  constexpr std::size_t kCharactersMax = 60;
+  std::size_t characters = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const bool starts_character = (static_cast<unsigned char>(text[at]) & 0xC0U) != 0x80U;
+    if (starts_character && ++characters > kCharactersMax) return quoted_text(text.substr(0, at)) + "…";
+  }
+  return quoted_text(text);
+}
+
+std::string excerpts(const std::vector<std::string>& texts) {
+  constexpr std::size_t kTextsMax = 20;
+  std::string list;
+  for (std::size_t at = 0; at < std::min(texts.size(), kTextsMax); ++at)
+    list += (at == 0 ? "" : ", ") + excerpt(texts[at]);
+  return texts.size() > kTextsMax ? list + ", …" : list;
+}
+
+void check_limit(std::string_view name, std::size_t count, const Location& where) {
+  if (count > limit(name)) throw Refusal(name, where, std::to_string(limit(name)));
+}
+
+}  // namespace circula::cli::tables

@@ -1,0 +1,200 @@
+// Separates a table's data rows from its titles, totals and notes, and selects one account and currency.
+import { looksLikeDate } from "../tables/cell_date.ts";
+import { excerpt, type Location, Refusal } from "../tables/refusal.ts";
+import { type Cell, cellAt, type Row, type Table } from "../tables/table.ts";
+import {
+  allMatches,
+  captures,
+  currencyNamed,
+  denotesCurrency,
+  findWord,
+  matches,
+  normalized,
+  type Role,
+  wordKey,
+} from "../tables/vocabulary.ts";
+import { hasDigit, type Layout, moneyRoles } from "./layout.ts";
+import { meaningOf, type ReadOptions } from "./read_options.ts";
+import { chooseAccount, SkippedRows, type SkipReason } from "./statement.ts";
+
+export interface StatedBalance {
+  readonly row: Row;
+  readonly label: string;
+  readonly value: Cell;
+}
+
+interface Candidate {
+  readonly row: Row;
+  readonly balance: StatedBalance | undefined;
+  readonly account: string;
+  readonly currency: string;
+}
+
+const joined = ({ cells }: Row): string => normalized(cells.map(({ text }) => text).join(" "));
+const isBalanceLabel = (label: string): boolean => label === "opening" || label === "closing";
+
+export class RowSelection {
+  readonly rows: Row[] = [];
+  readonly balances: StatedBalance[] = [];
+  /** From title rows that mention a period. */
+  readonly periodDates: Cell[] = [];
+  /** Every other row below the headings. */
+  readonly skipped = new SkippedRows();
+
+  readonly #layout: Layout;
+  readonly #options: ReadOptions;
+  readonly #candidates: Candidate[] = [];
+  // The latest that a title or a row has named.
+  #account = "";
+  #currency = "";
+  #summaryRow = 0;
+
+  constructor(table: Table, layout: Layout, options: ReadOptions) {
+    this.#layout = layout;
+    this.#options = options;
+    for (const [at, row] of table.rows.entries()) {
+      if (options.skipRows?.includes(row.number)) this.skipped.add("requested", row.number);
+      else if (at >= layout.firstRow) this.#classify(row, table.sheet === "");
+      else if (row !== layout.headings) this.#readTitle(row);
+    }
+    this.#filter();
+  }
+
+  #readTitle(row: Row): void {
+    this.#readLabels(row);
+    if (!matches("period_label", joined(row))) return;
+    for (const text of allMatches("date_in_text", joined(row))) this.periodDates.push({ text });
+  }
+
+  /** Reads "label: value" within a cell, or a label followed by a value. Returns whether it found any. */
+  #readLabels(row: Row): boolean {
+    const where = { row: row.number };
+    const text = joined(row);
+    if (matches("unit_label", text) && matches("scaled_unit", text))
+      throw new Refusal("unit", where, excerpt(text));
+    const { columns: given = {} } = this.#options;
+    const cells = row.cells
+      .filter((cell) => cell.text)
+      .flatMap((cell): Cell[] => {
+        const pairs = allMatches("label_pair", normalized(cell.text));
+        return pairs.length > 1 ? pairs.map((pair) => ({ text: pair })) : [cell];
+      });
+    let found = false;
+    for (const [at, cell] of cells.entries()) {
+      const [name, inline] = captures("labelled", normalized(cell.text));
+      const value = inline ? { text: inline } : cells[at + 1];
+      if (!name || !value) continue;
+      const label = findWord("labels", name).meaning;
+      const role = findWord("headings", name).meaning;
+      if (isBalanceLabel(label) && hasDigit(value)) {
+        const account = this.#layout.has("account") ? "" : this.#account;
+        this.#candidates.push({ row, balance: { row, label, value }, account, currency: this.#currency });
+      } else if (role === "account" && hasDigit(value) && !(role in given)) {
+        this.#account = value.text;
+      } else if (role === "currency" && !this.#layout.has(role) && !(role in given)) {
+        // The next cell can be just another label.
+        if (!inline && !meaningOf(this.#options, "currencies", value.text)) continue;
+        this.#currency = this.#currencyCode(value.text, where);
+      } else {
+        continue;
+      }
+      found = true;
+    }
+    return found;
+  }
+
+  #currencyCode(text: string, where: Location): string {
+    const { currency } = this.#options;
+    const code =
+      meaningOf(this.#options, "currencies", text) || (denotesCurrency(text, currency) && currency);
+    if (!code) throw new Refusal("currency", where, excerpt(text));
+    return code;
+  }
+
+  #figure(row: Row, among: readonly Role[]): Cell | undefined {
+    return among.map((role) => this.#layout.cell(row, role)).find(hasDigit);
+  }
+
+  #hasAmountText(row: Row): boolean {
+    return moneyRoles.some((role) => role !== "balance" && this.#layout.cell(row, role).text);
+  }
+
+  /** Beside an amount, "Closing" alone describes a transaction. */
+  #labelOf(row: Row): string {
+    const cells = row.cells.filter(
+      ({ text }) => !(matches("bare_label", wordKey(text)) && this.#hasAmountText(row)),
+    );
+    return cells.map(({ text }) => findWord("labels", text).meaning).find(Boolean) ?? "";
+  }
+
+  /** Why a row without a date is skipped; undefined if it has to be read as data. */
+  #undatedReason(row: Row, hasReference: boolean): SkipReason | undefined {
+    if (joined(row) === joined(this.#layout.headings)) return "note";
+    // WeChat Pay ends with a second table: a row of headings and a row of totals.
+    if (this.#labelOf(row) === "summary") this.#summaryRow = row.number + 1;
+    if (row.number === this.#summaryRow) return "total";
+    const starts = [normalized(this.#layout.cell(row, "date").text), cellAt(row, 0).text];
+    if (starts.some((text) => matches("data_start", text))) return undefined;
+    if (this.#readLabels(row)) return "note";
+    const labels = hasReference ? row.cells.slice(0, 1) : row.cells;
+    if (labels.some(({ text }) => matches("total", normalized(text)))) return "total";
+    if (hasReference && this.#hasAmountText(row)) return undefined;
+    return this.#figure(row, moneyRoles) ? undefined : "note";
+  }
+
+  #classify(row: Row, isCsv: boolean): void {
+    const layout = this.#layout;
+    const date = layout.cell(row, "date");
+    const hasReference = layout.references.some(({ index }) => hasDigit(cellAt(row, index)));
+    const label = hasReference ? "" : this.#labelOf(row);
+    const value = isBalanceLabel(label) ? this.#figure(row, ["balance", "amount", "credit"]) : undefined;
+    const reason = value || looksLikeDate(date) ? undefined : this.#undatedReason(row, hasReference);
+    if (reason) {
+      this.skipped.add(reason, row.number);
+      return;
+    }
+    const width = layout.headings.cells.length;
+    if (isCsv && width > 0 && row.cells.slice(width).some(({ text }) => text))
+      throw new Refusal("extra_cells", { row: row.number });
+    // A merged cell names the account only in its first row.
+    this.#account = layout.cell(row, "account").text || this.#account;
+    const currency = layout.cell(row, "currency").text;
+    if (currency || (layout.has("currency") && !value && date.text))
+      this.#currency = this.#currencyCode(currency, layout.location(row, "currency"));
+    this.#candidates.push({
+      row,
+      balance: value && { row, label, value },
+      account: this.#account,
+      currency: this.#currency,
+    });
+  }
+
+  #isBooked(row: Row): boolean {
+    const { text } = this.#layout.cell(row, "status");
+    if (!this.#layout.has("status") || (!text && !this.#layout.cell(row, "date").text)) return true;
+    const status = meaningOf(this.#options, "statuses", text);
+    if (!status) throw new Refusal("status", this.#layout.location(row, "status"), excerpt(text));
+    return status === "booked";
+  }
+
+  #filter(): void {
+    const wanted = this.#options.currency;
+    const isForeign = (code: string): boolean => code !== "" && code !== wanted;
+    for (const [role, { unit }] of this.#layout.columns) {
+      if (isForeign(currencyNamed(unit)))
+        throw new Refusal("other_currency", this.#layout.location(this.#layout.headings, role), wanted);
+    }
+    const accounts = this.#candidates
+      .filter((one) => !one.balance && !isForeign(one.currency))
+      .map((one) => one.account);
+    const chosen = chooseAccount(accounts, this.#options.account);
+    for (const { row, balance, account, currency } of this.#candidates) {
+      if (isForeign(currency)) this.skipped.add("currency", row.number);
+      else if (chosen && account && wordKey(account) !== chosen) this.skipped.add("account", row.number);
+      else if (balance) this.balances.push(balance);
+      else if (this.#isBooked(row)) this.rows.push(row);
+      else this.skipped.add("unbooked", row.number);
+    }
+    if (accounts.length === 0 && isForeign(this.#currency)) throw new Refusal("other_currency", {}, wanted);
+  }
+}
