@@ -49,13 +49,18 @@ export function thisNode(signal?: AbortSignal): LedgerNode {
   return { ...anonymousNode(signal), ...(token && { token }) };
 }
 
+/** Loads, by their signals, in which a rule fault hid some tasks or duties. */
+export const incompleteLoads = new WeakSet<AbortSignal>();
+
 /** The answer as JSON; its type is what docs/reference/api.md says about the path. */
 export async function ask<Answer>(path: string, options: Options = {}): Promise<Answer> {
   const response = await send(path, options);
   if (response.status === 204) return undefined as Answer;
-  return response.json().catch(() => {
+  const answer = await response.json().catch(() => {
     throw new ApiProblem(notTheNode(response));
   });
+  if (answer?.incomplete === true && options.signal) incompleteLoads.add(options.signal);
+  return answer;
 }
 
 /** The answer as it came: proofs must be kept to the byte. */

@@ -1,7 +1,7 @@
 // What a page asks for, from the question to the answer or the problem.
 
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
-import { ApiProblem } from "./api.ts";
+import { ApiProblem, incompleteLoads } from "./api.ts";
 import type { ProblemDetails } from "./api_types.ts";
 
 /** Loads, by their signals, that have read a list only in part. */
@@ -23,6 +23,7 @@ async function loadWithPreview<Value>(load: Load<Value>, signal: AbortSignal, sh
   previews.add(preview.signal);
   signal.addEventListener("abort", () => preview.abort());
   const value = await load(preview.signal);
+  if (incompleteLoads.has(preview.signal)) incompleteLoads.add(signal);
   if (signal.aborted || !wasCutShort(preview.signal)) return value;
   show(value);
   return load(signal);
@@ -34,6 +35,8 @@ export interface Loaded<Value> {
   readonly problem?: ProblemDetails | undefined;
   /** Something was too long to be read to its end, so that sums of it are not whole. */
   readonly isCutShort?: boolean;
+  /** A rule fault hid part of a response. */
+  readonly isIncomplete?: boolean;
   /** `value` contains only the first rows. */
   readonly isPreview?: boolean;
   readonly again: () => void;
@@ -66,7 +69,8 @@ export function useLoaded<Value>(
           const value = await (hasPreview
             ? loadWithPreview(load, stop.signal, showPreview)
             : load(stop.signal));
-          if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal) });
+          const isIncomplete = incompleteLoads.delete(stop.signal);
+          if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal), isIncomplete });
         } catch (fault) {
           if (stop.signal.aborted) return;
           if (!(fault instanceof ApiProblem)) throw fault;

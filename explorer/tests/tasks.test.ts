@@ -225,6 +225,11 @@ describePages("tasks", (pages) => {
     await expect.poll(() => page.getByLabel("Bank reference").count(), { timeout: waitMs }).toBe(50);
   });
 
+  test("warns that a rule fault hid some tasks", async () => {
+    const page = await open({}, { ...answers, "/v1/tasks": { ...recorded["/v1/tasks"], incomplete: true } });
+    await page.getByText("Some tasks or duties are missing").waitFor();
+  });
+
   test("reports a task that no longer exists", async () => {
     const page = await open({}, answers, "#/tasks/po-1/pay");
     await page.getByRole("heading", { name: "Task not found" }).waitFor();

@@ -20,6 +20,8 @@ export const words = inBothLanguages(
     completed: "Completed",
     preview: "Only part of this list has loaded so far.",
     cutShort: "A list is too long to load in full, so the rows and totals on this page are incomplete.",
+    incomplete:
+      "Some tasks or duties are missing because of a bug in the ledger's rules. Report this to the node operator.",
     search: "Search",
     searchHint: "Name, certificate, block or ID",
     chooseFile: "Search by data file",
@@ -60,6 +62,7 @@ export const words = inBothLanguages(
     completed: "已完成",
     preview: "目前仅加载了部分列表。",
     cutShort: "列表过长，未能全部加载，本页的明细和合计不完整。",
+    incomplete: "账本规则出现内部错误，部分待办事项或义务未能显示。请告知节点运营方。",
     search: "搜索",
     searchHint: "搜索名称、编号或区块",
     chooseFile: "按数据文件查询",
