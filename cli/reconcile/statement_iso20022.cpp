@@ -16,7 +16,7 @@ using Paths = std::initializer_list<const char*>;
 // The first text that is not empty.
 std::string element_text(Element parent, Paths paths) {
   for (const char* path : paths) {
-    if (tables::Cell cell = tables::text_cell(parent.first_element_by_path(path).child_value(), 0);
+    if (tables::Cell cell = tables::text_cell(tables::text_of(parent.first_element_by_path(path)), 0);
         !cell.text.empty())
       return cell.text;
   }
@@ -105,7 +105,7 @@ class CamtReader {
     const auto invalid = [entry](std::string_view element, std::string_view value) {
       return tables::Refusal("camt_value", {entry, element, {}, true}, tables::excerpt(value));
     };
-    const tables::Cell cell = tables::text_cell(amount.child_value(), 0);
+    const tables::Cell cell = tables::text_cell(tables::text_of(amount), 0);
     if (cell.text.find_first_not_of("+0123456789.") != std::string::npos) throw invalid("Amt", cell.text);
     const std::int64_t minor = amounts_.parse(cell, {entry, "Amt", {}, true});
     if (tables::currency_named(amount.attribute("Ccy").value()).empty())

@@ -19,7 +19,7 @@ struct NumberFormat {
   int scale = 0;      // displayed = stored × 10^scale: 2 for 0%, -3 for #,##0, and -4 for 0!.0,
   int decimals = -1;  // displayed decimal places; -1: as many as the value has
   int width = 0;      // digits to which the whole part is padded with zeros, as by 000000
-  bool is_percent = false;  // `scale` includes it
+  bool is_percent = false;  // a percent sign is displayed; any factor of 100 is part of `scale`
   bool is_date = false;     // or a time
   // The display contradicts the value: it has no digits (;;; or "paid"), or the opposite sign. Never set for zero.
   bool hides_value = false;
@@ -29,8 +29,9 @@ struct Cell {
   std::string text;        // without surrounding spaces and text guards; for a number, the stored value
   bool is_number = false;  // a workbook's numeric cell, whose decimal mark is always '.'
   std::string lines = {};  // the original text, if it has line breaks
-  std::shared_ptr<const NumberFormat> format = {};  // null for text, and for a number in the General format
-  bool is_struck = false;                           // some or all of the text is struck through
+  std::shared_ptr<const NumberFormat> format =
+      {};                  // null if General, and for text that is displayed as it is
+  bool is_struck = false;  // some or all of the text is struck through
   // An error value such as #REF!, also in CSV. A formula without a stored result has the text #N/A.
   bool is_error = false;
 };
@@ -63,14 +64,14 @@ struct Table {
   // Merged ranges, sorted by their first cell, and disjoint. The other cells of a range are empty. A range whose first
   // cell is empty is omitted.
   std::vector<CellRange> merges;
-  std::string encoding;  // set by read_tables() for a text file
+  std::vector<std::string> annotations;  // the texts of page headers and footers, text boxes and comments
+  std::string encoding;                  // set by read_tables() for a text file
 };
 
 // Enforces the size limits over all sheets of a file.
 class TableBudget {
  public:
-  // Skips an empty row.
-  void append(Table& table, Row row);
+  void spend(std::size_t cells, std::size_t bytes);
 
  private:
   std::size_t cells_ = 0;
@@ -78,8 +79,11 @@ class TableBudget {
 };
 
 [[nodiscard]] Cell text_cell(std::string_view text, std::size_t row);
-// A plain decimal of at most 15 significant digits. From 10^15, it has an exponent.
+// A plain decimal of at most 15 significant digits, without the binary residue of sums. From 10^15, it has an exponent.
+// NaN and infinity give an error value.
 [[nodiscard]] Cell number_cell(double value);
+// NaN unless the whole text is a number.
+[[nodiscard]] double parse_double(std::string_view text);
 
 // For a code or a reference: the text, with the leading zeros that a number's format displays.
 [[nodiscard]] std::string padded_text(const Cell& cell);

@@ -45,7 +45,11 @@ void end_csv_cell(void* data, std::size_t size, void* opaque) {
 
 void end_csv_row(int /*terminator*/, void* opaque) {
   csv_step(opaque, [](CsvState& state) {
-    state.budget.append(state.table, std::exchange(state.row, Row{state.row.number + 1, {}}));
+    Row row = std::exchange(state.row, Row{state.row.number + 1, {}});
+    state.budget.spend(row.cells.size(), 0);
+    if (std::ranges::all_of(row.cells, [](const Cell& cell) { return cell.text.empty(); })) return;
+    state.table.rows.push_back(std::move(row));
+    check_limit("rows", state.table.rows.size());
   });
 }
 

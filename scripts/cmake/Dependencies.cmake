@@ -22,11 +22,11 @@ add_library(csv INTERFACE)
 target_include_directories(csv SYSTEM INTERFACE ${CSV_INCLUDE_DIR})
 target_link_libraries(csv INTERFACE ${CSV_LIBRARY})
 
-# Bank statements: regular expressions in linear time, .xlsx and .xls.
+# Tables: regular expressions in linear time, .xlsx, and a strict check of XML.
 find_library(FMT_LIBRARY fmt REQUIRED)
 find_library(RE2_LIBRARY re2 REQUIRED)
 find_library(ZIP_LIBRARY zip REQUIRED)
-find_library(FREEXL_LIBRARY freexl REQUIRED)
+find_library(EXPAT_LIBRARY expat REQUIRED)
 
 # circula feed.
 pkg_check_modules(libpq REQUIRED libpq)

@@ -1,4 +1,5 @@
 // Rows and cells of a CSV file or a worksheet, before they are interpreted.
+import { unixLines } from "./file_text.ts";
 import { checkLimit, type Refusal } from "./refusal.ts";
 import { captures, limits, matches, singleSpaced } from "./vocabulary.ts";
 
@@ -14,7 +15,7 @@ export interface NumberFormat {
   readonly decimals: number;
   /** Digits to which the whole part is padded with zeros, as by `000000`. */
   readonly width: number;
-  /** `scale` includes it. */
+  /** A percent sign is displayed. Any factor of 100 is part of `scale`. */
   readonly isPercent: boolean;
   /** Or a time. */
   readonly isDate: boolean;
@@ -29,7 +30,7 @@ export interface Cell {
   readonly isNumber?: boolean;
   /** The original text, if it has line breaks. */
   readonly lines?: string;
-  /** Absent for text, and for a number in the General format. */
+  /** Absent if General, and for text that is displayed as it is. */
   readonly format?: NumberFormat;
   /** Some or all of the text is struck through. */
   readonly isStruck?: boolean;
@@ -68,6 +69,8 @@ export interface Table {
    * cell is empty is omitted.
    */
   readonly merges?: readonly CellRange[];
+  /** The texts of page headers and footers, text boxes and comments. */
+  readonly annotations?: readonly string[];
   /** Set by `readTables` for a text file. */
   readonly encoding?: string;
 }
@@ -80,30 +83,61 @@ export class TableBudget {
   #cells = 0;
   #characters = 0;
 
-  /** Skips an empty row. */
-  append(rows: Row[], row: Row): void {
-    const characters = row.cells.reduce((sum, { text, lines = text }) => sum + lines.length, 0);
-    this.#cells += row.cells.length;
+  spend(cells: number, characters: number): void {
+    this.#cells += cells;
     this.#characters += characters;
     checkLimit("cells", this.#cells);
+    // Every cell of a workbook can refer to the same long shared string.
     checkLimit("unpacked_bytes", this.#characters);
-    if (characters > 0) checkLimit("rows", rows.push(row));
   }
 }
 
-export function textCell(text: string, row: number): Cell {
-  if (text.length * 3 > limits.cell_bytes)
-    checkLimit("cell_bytes", new TextEncoder().encode(text).length, { row });
-  const trimmed = singleSpaced(text);
+export function textCell(original: string, row: number): Cell {
+  if (original.length * 3 > limits.cell_bytes)
+    checkLimit("cell_bytes", new TextEncoder().encode(original).length, { row });
+  const trimmed = singleSpaced(original);
   const guarded = captures("guarded", trimmed);
-  if (guarded.length > 0) return { text: guarded.join("").trim() };
-  return trimmed && text.includes("\n") ? { text: trimmed, lines: text } : { text: trimmed };
+  const text = guarded.length > 0 ? singleSpaced(guarded.join("")) : trimmed;
+  const hasLines = guarded.length === 0 && text !== "" && /[\r\n]/.test(original);
+  return {
+    text,
+    ...(hasLines && { lines: unixLines(original) }),
+    ...(matches("error_value", text) && { isError: true }),
+  };
 }
 
-/** Spreadsheets keep 15 digits, and their sums leave binary residue far below any minor unit. */
+/**
+ * A plain decimal of at most 15 significant digits, without the binary residue of sums. From 10^15, it has an exponent.
+ * NaN and infinity give an error value.
+ */
 export function numberCell(value: number): Cell {
-  const rounded = Number((Math.abs(value) < 1e9 ? Math.round(value * 1e6) / 1e6 : value).toPrecision(15));
-  return { text: Math.abs(rounded) < 1e15 ? String(rounded) : rounded.toExponential(), isNumber: true };
+  if (!Number.isFinite(value)) return textCell("#NUM!", 0);
+  const magnitude = withoutResidue(Math.abs(value));
+  if (magnitude === 0) return { text: "0", isNumber: true };
+  const { digits, exponent } = fifteenDigits(magnitude);
+  const wholeDigits = exponent < 0 || exponent >= 15 ? 1 : exponent + 1;
+  const padded = "0".repeat(Math.max(0, -exponent)) + digits.padEnd(wholeDigits, "0");
+  const plain = [padded.slice(0, wholeDigits), padded.slice(wholeDigits)].filter(Boolean).join(".");
+  return { text: `${value < 0 ? "-" : ""}${plain}${exponent >= 15 ? `e+${exponent}` : ""}`, isNumber: true };
+}
+
+/** The 15 digits that a spreadsheet displays, without trailing zeros, and the exponent of the first. */
+function fifteenDigits(value: number): { digits: string; exponent: number } {
+  const [significand = "", exponent] = value.toExponential(14).split("e");
+  return { digits: significand.replace(".", "").replace(/0+$/, ""), exponent: Number(exponent) };
+}
+
+/**
+ * 1000000.1 - 1000000 is 0.0999999999767169. Unlike a typed price, such a result has many digits, and lies very close to
+ * an amount. If that amount is 0, the result is a small multiple of a power of two, and therefore fits a float.
+ */
+function withoutResidue(value: number): number {
+  if (value >= 1e9 || fifteenDigits(value).digits.length < 12) return value;
+  const amount = Math.round(value * 1000) / 1000;
+  const residue = Math.abs(value - amount);
+  const isResidue =
+    amount > 0 ? residue < amount * 1e-5 : Math.abs(Math.fround(value) - value) < value * 1e-14;
+  return isResidue && residue < 5e-7 ? amount : value;
 }
 
 /** For a code or a reference: the text, with the leading zeros that a number's format displays. */

@@ -9,7 +9,10 @@ export function readCsv(text: string, separator: string, { hasProse = false } = 
   const rows: Row[] = [];
   const budget = new TableBudget();
   try {
-    for (const row of csvRows(text, separator, hasProse)) budget.append(rows, row);
+    for (const row of csvRows(text, separator, hasProse)) {
+      budget.spend(row.cells.length, 0);
+      if (row.cells.some(({ text }) => text)) checkLimit("rows", rows.push(row));
+    }
   } catch (fault) {
     if (!(fault instanceof Refusal)) throw fault;
     return { sheet: "", rows, fault };

@@ -8,7 +8,14 @@ export type Role = keyof typeof vocabulary.headings;
 export const roles = Object.keys(vocabulary.headings) as Role[];
 export const encodings = Object.keys(vocabulary.encodings);
 export type WordTable =
-  "headings" | "directions" | "statuses" | "currencies" | "labels" | "months" | "encodings";
+  | "headings"
+  | "directions"
+  | "statuses"
+  | "currencies"
+  | "labels"
+  | "months"
+  | "encodings"
+  | "built_in_formats";
 type Pattern = keyof typeof vocabulary.patterns;
 
 interface Word {
@@ -17,7 +24,8 @@ interface Word {
   readonly rank: number;
 }
 
-export const singleSpaced = (text: string): string => text.replaceAll(/[\p{Zs}\t-\r]+/gu, " ").trim();
+export const singleSpaced = (text: string): string =>
+  text.replaceAll(/[\p{Zs}\t-\r]+/gu, " ").replaceAll(/^ | $/g, "");
 
 /** NFKC and upper case, with single spaces. */
 export function normalized(text: string): string {

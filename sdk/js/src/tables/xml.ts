@@ -2,6 +2,7 @@
 // a limit, and expands no entities.
 import { SaxesParser } from "saxes";
 import { checkLimit, Refusal } from "./refusal.ts";
+import { captures, matches } from "./vocabulary.ts";
 
 export interface XmlElement {
   readonly name: string;
@@ -12,7 +13,16 @@ export interface XmlElement {
 
 const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
-/** Returns the root element. */
+/** Exports copy a payer's name into XML without escaping it. This also drops the declaration, whose encoding no longer applies. */
+const repaired = (text: string): string =>
+  text
+    .slice(captures("xml_declaration", text)[0]?.length)
+    .replaceAll(/[^\t\n\r -\uffff]/g, " ")
+    .replaceAll(/<!\[CDATA\[.*?(?:\]\]>|$)|&/gs, (found, at: number, all: string) =>
+      found === "&" && !matches("xml_reference", all.slice(at, at + 12)) ? "&amp;" : found,
+    );
+
+/** Returns the root element. The text must be well-formed, except for bare ampersands and control characters. */
 export function parseXml(text: string): XmlElement {
   let tags = 0;
   for (let at = text.indexOf("<"); at >= 0; at = text.indexOf("<", at + 1)) tags += 1;
@@ -36,7 +46,7 @@ export function parseXml(text: string): XmlElement {
   parser.on("closetag", () => open.pop());
   parser.on("text", addText);
   parser.on("cdata", addText);
-  parser.write(text.trimStart()).close();
+  parser.write(repaired(text)).close();
   if (!root) throw new Refusal("xml");
   return root;
 }

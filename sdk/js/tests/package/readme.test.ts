@@ -96,6 +96,11 @@ describe("the README's code", () => {
     expect(paid.reduce((sum, [, , amount]) => sum + Number(amount), 0)).toBe(4_017_093);
   });
 
+  it("reads a bank statement", async () => {
+    cpSync(join(root, "tests/vectors/reconciliation/may.xlsx"), join(folder, "may.xlsx"));
+    expect(await example("bank")).toMatch(/: \d+ rows\n2026-05-\d\d \d+n\n/);
+  });
+
   it("signs a draft", async () => {
     write("officer.pem", pemOf(new Uint8Array(32).fill(1), "passphrase"));
     const { signatures, ...unsigned } = JSON.parse(vector("draft.json"));

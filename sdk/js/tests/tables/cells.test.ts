@@ -1,0 +1,98 @@
+import { describe, expect, it } from "vitest";
+import { mayHaveLostDigits, numberCell, paddedText, readTables } from "../../src/tables/index.ts";
+import { program } from "../client/rehearsal.ts";
+import { type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
+import { displayed, type Sample, samples } from "./samples.ts";
+import { fixture, record, u16, u32, xls, xlsx } from "./workbooks.ts";
+
+function check(read: (inputs: readonly Input[]) => Outcome[], { name, expected, ...input }: Sample): void {
+  const lines = read([input])[0]?.tables ?? [];
+  // A text file yields one table for each separator.
+  const second = lines.findIndex((line, at) => at > 0 && line === lines[0]);
+  const [refusal = ""] = expected;
+  if (refusal.startsWith("!")) expect(lines[0]?.slice(0, refusal.length)).toBe(refusal);
+  else expect(second < 0 ? lines : lines.slice(0, second)).toEqual(expected);
+}
+
+describe("the SDK", () => {
+  it.each(samples)("reads $name", (sample) => check(readWithSdk, sample));
+
+  it("refuses an .xls workbook by name", () => {
+    expect(() => readTables(fixture("display.xls"))).toThrow("this is an .xls");
+  });
+
+  it("pads a code as its format does", () => {
+    const [table] = readTables(
+      xlsx({ rows: '<row><c s="2"><v>123</v></c><c><v>123</v></c></row>', formats: ["000000"] }),
+    );
+    expect(table?.rows[0]?.cells.map(paddedText)).toEqual(["000123", "123"]);
+  });
+
+  it("recognises codes that a spreadsheet may have rounded", () => {
+    const rounded = ["1.23457E+17", "1,23457E+17", "202605041234567000", numberCell(2 ** 60).text];
+    const intact = ["202605041234567001", "202605041234000", "1E17A"];
+    expect([...rounded, ...intact].filter((text) => mayHaveLostDigits({ text }))).toEqual(rounded);
+  });
+});
+
+const double = (value: number) => Buffer.from(Float64Array.of(value).buffer);
+const wide = (text: string) => Buffer.from(text, "utf16le");
+const sharedString = (column: number) => record(0xfd, u16(0, column, 0), u32(column));
+const formula = (column: number, result: Buffer) => record(0x06, u16(0, column, 0), result);
+const damaged = "the workbook or zip archive is damaged or password-protected";
+
+const xlsSamples: Sample[] = [
+  { name: "display.xls", bytes: fixture("display.xls"), expected: displayed },
+  {
+    name: "shared strings that are empty, phonetic, or continued in another width",
+    bytes: xls(
+      [
+        record(0xfc, u32(3, 3), u16(0), "\0", u16(1), "\x04", u32(2), "aPH", u16(3), "\0b"),
+        record(0x3c, "\x01", wide("万元")),
+      ],
+      [0, 1, 2].map(sharedString),
+    ),
+    expected: ["table S", '1: "" | "a" | "b万元"'],
+  },
+  {
+    name: "packed numbers",
+    bytes: xls([], [record(0xbd, u16(0, 0, 0), u32(-7525 * 4 + 3), u16(0), u32(0x3ff80000), u16(1))]),
+    expected: ["table S", "1: -75.25 | 1.5"],
+  },
+  {
+    name: "the results of formulas, but not the cells of a chart",
+    bytes: xls(
+      [],
+      [
+        formula(0, double(0.5)),
+        formula(1, u16(0, 0, 0, 0xffff)),
+        record(0x207, u16(1), "\0a"),
+        formula(2, u16(2, 0x17, 0, 0xffff)),
+        record(0x809, u16(0x600, 0x20)),
+        record(0x203, u16(0, 0, 0), double(9)),
+        record(0x0a),
+      ],
+    ),
+    expected: ["table S", '1: 0.5 | "a" | "#REF!" error'],
+  },
+  {
+    name: "Excel 95 in a Chinese code page",
+    bytes: xls([record(0x42, u16(936))], [record(0x204, u16(0, 0, 0, 2), "\xd4\xaa")], { isExcel95: true }),
+    expected: ["table S", '1: "元"'],
+  },
+  { name: "a password", bytes: xls([record(0x2f, u16(1))], []), expected: [`! ${damaged}`] },
+  {
+    name: "a cell that ends early",
+    bytes: xls([], [record(0x203, u16(0, 0, 0))]),
+    expected: [`! ${damaged}`],
+  },
+  {
+    name: "a formula without its text",
+    bytes: xls([], [formula(0, u16(0, 0, 0, 0xffff))]),
+    expected: [`! row 1: ${damaged}`],
+  },
+];
+
+describe.skipIf(!program)("the binary (requires CIRCULA_BIN)", () => {
+  it.each([...samples, ...xlsSamples])("reads $name", (sample) => check(readWithBinary, sample));
+});
