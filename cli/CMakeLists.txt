@@ -3,7 +3,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|allocator)\\.cpp$")
 add_library(circula_cli STATIC ${sources})
 target_link_libraries(circula_cli PUBLIC circula_flags circula_node CLI11::CLI11 PkgConfig::utf8proc csv mustache pugixml::pugixml)
-target_link_libraries(circula_cli PRIVATE ${RE2_LIBRARY} ${ZIP_LIBRARY} ${ZLIB_LIBRARY} ${EXPAT_LIBRARY} ${libpq_LINK_LIBRARIES})
+target_link_libraries(circula_cli PRIVATE ${RE2_LIBRARY} ${ZIP_LIBRARY} ${COMPRESSION_LIBRARIES} ${EXPAT_LIBRARY} ${libpq_LINK_LIBRARIES})
 set_source_files_properties(feed/postgres.cpp PROPERTIES INCLUDE_DIRECTORIES "${libpq_INCLUDE_DIRS}")
 # Only what is linked with it needs the pages.
 target_link_libraries(circula_cli INTERFACE circula_web)

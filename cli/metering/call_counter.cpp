@@ -1,37 +1,147 @@
 #include "cli/metering/call_counter.h"
 
 #include <fmt/core.h>
+#include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 
+#include "cli/metering/log_bytes.h"
 #include "cli/metering/log_file.h"
+#include "cli/metering/log_overlaps.h"
+#include "cli/shell/quoted_text.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
 
-Result<void> count_log_line(const std::string& path, const LogLine& line, const CountingRules& rules,
-                            CallCounts& counts) {
-  const auto skip = [&](SkippedLines& lines) {
-    if (lines.count++ == 0) lines.first = fmt::format("{}:{}", path, line.number);
-    return Result<void>();
-  };
-  const auto call = parse_log_line(line.text, rules.layout);
-  if (!call) {
-    if (rules.skips_unreadable || (!line.is_terminated && !rules.is_final)) return skip(counts.unreadable);
-    return error(Code::E_FORMAT, fmt::format("{}:{}: {}; {}", path, line.number, call.error().detail,
-                                             "--skip-unreadable leaves such lines out"));
+class CallCounter {
+ public:
+  explicit CallCounter(const CountingRules& rules) : rules_(rules), keys_(rules.contracts) {}
+
+  Result<void> add_file(const std::string& path) {
+    counts_.logs.push_back({path});
+    files_.emplace_back();
+    is_in_diagnostic_ = false;
+    CIRCULA_TRY(read_log_lines(path, [&](const LogLine& line) { return add_line(line); }));
+    const FileTally& file = files_.back();
+    if (counts_.logs.back().requests == 0 && !file.fault.empty())
+      return error(Code::E_FORMAT,
+                   fmt::format("{} contains no readable request, and a whole file is never skipped; {}", path,
+                               file.fault));
+    if (counts_.logs.back().requests == 0 && file.has_diagnostics && rules_.is_final)
+      return error(Code::E_FORMAT,
+                   fmt::format("{} contains only diagnostic messages; pass access logs only", path));
+    if (!file.has_calls || rules_.allows_overlaps) return {};
+    const auto [same, is_new] = by_checksum_.emplace(file.checksum, path);
+    if (is_new) return {};
+    return error(Code::E_USAGE,
+                 fmt::format("{} and {} contain the same calls; leave one of them out", same->second, path));
   }
-  if (!rules.month.contains(call->time)) return skip(counts.other_months);
-  if (!rules.billable.test(call->status)) return skip(counts.not_billable);
-  const auto found = rules.contracts.find(call->key);
-  if (found == rules.contracts.end())
-    return skip(call->key.empty() ? counts.without_key : counts.unknown_key);
-  ContractCalls& contract = counts.by_contract[found->second];
-  ++contract.calls;
-  contract.lines.update(line.text).update("\n");
-  if (rules.extract != nullptr && found->second == rules.selected_contract)
-    *rules.extract << line.text << '\n';
-  return {};
-}
+
+  Result<CallCounts> finish(std::span<const std::string> paths) {
+    // --contract-key json:NAME finds nothing in a text log, which --skip-unknown would then leave out.
+    for (std::size_t at = 0; at < files_.size(); ++at) {
+      for (const bool is_json : {false, true}) {
+        if (files_[at].lacks_keys[is_json] && !has_keys_[is_json] && has_keys_[!is_json] &&
+            rules_.layout.key.source == ContractKey::Source::kField)
+          return error(Code::E_FORMAT,
+                       fmt::format("--contract-key finds no key in {}, whose format differs from that of the "
+                                   "other logs; choose a source that all of them contain",
+                                   paths[at]));
+      }
+    }
+    counts_.overlaps = overlaps_.finish(paths);
+    return std::move(counts_);
+  }
+
+ private:
+  struct FileTally {
+    std::size_t checksum = 0;
+    std::string fault;  // of its first unreadable line
+    bool has_calls = false, has_diagnostics = false;
+    std::array<bool, 2> lacks_keys = {};  // in billable text lines, and in JSON lines
+  };
+
+  Result<void> note(NotedLines& lines, const LogLine& line, std::string_view key = {}) const {
+    if (lines.count++ == 0)
+      lines = {1, fmt::format("{}:{}", counts_.logs.back().path, line.number), std::string(key)};
+    return {};
+  }
+
+  Result<void> skip_unreadable(const LogLine& line, const std::string& fault) {
+    CIRCULA_TRY(check_no_embedded_file(line.text));
+
+    if (files_.back().fault.empty()) files_.back().fault = fault;
+    if (rules_.skips_unreadable || (!line.is_terminated && !rules_.is_final))
+      return note(counts_.unreadable, line);
+
+    return error(Code::E_FORMAT, fmt::format("{}; {}", fault, "--skip-unreadable leaves such lines out"));
+  }
+
+  Result<void> add_line(const LogLine& line) {
+    if (line.text.find('\r') != std::string_view::npos) {
+      CIRCULA_TRY(check_no_embedded_file(line.text));
+      return error(Code::E_FORMAT,
+                   "the log is not text, or separates lines with CR alone; convert them to LF");
+    }
+    if (line.follows_hole) {
+      CIRCULA_TRY(note(counts_.holes, line));
+    }
+    const auto parsed = parse_log_line(line.text, rules_.layout);
+    // A message can have several lines. One without a digit has no time, and so is not a request.
+    is_in_diagnostic_ =
+        parsed ? !*parsed
+               : is_in_diagnostic_ && line.text.find_first_of("0123456789") == std::string_view::npos;
+    if (is_in_diagnostic_) {
+      files_.back().has_diagnostics = true;
+      return note(counts_.diagnostics, line);
+    }
+    if (!parsed) return skip_unreadable(line, parsed.error().detail);
+    const LoggedCall& call = **parsed;
+    // The second request is never counted: Envoy does not escape headers, so a caller could have written it.
+    if (call.has_second_request) {
+      CIRCULA_TRY(skip_unreadable(line, "the line contains a second request; insert a line break before it"));
+      // A file that has lost all its line breaks is unreadable as a whole.
+      if (counts_.logs.back().requests == 0 && !line.is_terminated) return {};
+    }
+    counts_.logs.back().add(call.time, rules_.month);
+    return add_call(line, call);
+  }
+
+  Result<void> add_call(const LogLine& line, const LoggedCall& call) {
+    const std::size_t hash = std::hash<std::string_view>()(line.text);
+    files_.back().checksum += hash;
+    if (!rules_.month.contains(call.time)) return note(counts_.other_months, line);
+    if (!rules_.billable.test(call.status)) return note(counts_.not_billable, line);
+    if (call.method.empty() && !rules_.methods.empty())
+      return error(Code::E_FORMAT, "the line has no HTTP method, so --method cannot be applied");
+    if (rules_.methods.empty() ? call.method == "OPTIONS"
+                               : std::ranges::count(rules_.methods, call.method) == 0)
+      return note(counts_.other_methods, line);
+    (call.key.empty() ? files_.back().lacks_keys : has_keys_)[call.is_json] = true;
+    const auto [id, differs_in_case] = keys_.find(call.key);
+    if (id.empty()) return note(call.key.empty() ? counts_.without_key : counts_.unknown_key, line, call.key);
+
+    auto found = counts_.by_contract.find(id);
+    if (found == counts_.by_contract.end()) found = counts_.by_contract.try_emplace(std::string(id)).first;
+    ContractCalls& contract = found->second;
+    files_.back().has_calls = true;
+    ++contract.calls;
+    ++contract.by_day.at(static_cast<std::size_t>((call.time - rules_.month.from) / ledger::kSecondsPerDay));
+    contract.lines.update(line.evidence).update("\n");
+    if (rules_.extract != nullptr && id == rules_.selected_contract) *rules_.extract << line.evidence << '\n';
+    overlaps_.add(static_cast<std::uint32_t>(files_.size() - 1), line.number, hash, call);
+    return differs_in_case ? note(counts_.other_case, line) : Result<void>();
+  }
+
+  const CountingRules& rules_;
+  ContractKeys keys_;
+  CallCounts counts_;
+  std::vector<FileTally> files_;
+  std::array<bool, 2> has_keys_ = {};  // like FileTally::lacks_keys, in any file
+  std::map<std::size_t, std::string> by_checksum_;
+  OverlapFinder overlaps_;
+  bool is_in_diagnostic_ = false;
+};
 
 }  // namespace
 
@@ -49,21 +159,24 @@ Result<HttpStatuses> parse_statuses(std::span<const std::string> patterns) {
   return statuses;
 }
 
-Result<CallCounts> count_calls(std::span<const std::string> paths, const CountingRules& rules) {
-  CallCounts counts;
-  std::map<std::size_t, std::string> by_checksum;
-  for (const std::string& path : paths) {
-    std::size_t checksum = 0;
-    const auto count = [&](const LogLine& line) {
-      checksum += std::hash<std::string_view>()(line.text);
-      return count_log_line(path, line, rules, counts);
-    };
-    CIRCULA_TRY(read_log_lines(path, count));
-    if (checksum != 0 && !by_checksum.emplace(checksum, path).second)
-      return error(Code::E_USAGE, fmt::format("{} and {} contain the same calls; leave one of them out",
-                                              by_checksum.at(checksum), path));
+Result<std::vector<std::string>> parse_methods(std::vector<std::string> methods) {
+  constexpr std::string_view kMethods[] = {"GET",   "HEAD",   "POST",    "PUT",
+                                           "PATCH", "DELETE", "OPTIONS", "QUERY"};
+  for (std::string& method : methods) {
+    boost::to_upper(method, std::locale::classic());
+    if (std::ranges::count(kMethods, method) == 0)
+      return error(Code::E_USAGE, fmt::format("--method takes HTTP methods such as GET or POST, not {}",
+                                              quoted_text(method)));
   }
-  return counts;
+  return methods;
+}
+
+Result<CallCounts> count_calls(std::span<const std::string> paths, const CountingRules& rules) {
+  CallCounter counter(rules);
+  for (const std::string& path : paths) {
+    CIRCULA_TRY(counter.add_file(path));
+  }
+  return counter.finish(paths);
 }
 
 }  // namespace circula::cli

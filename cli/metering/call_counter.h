@@ -1,10 +1,14 @@
-// Counts a month's billable calls by contract. Memory depends on the number of contracts, not on the logs.
+// Counts a month's billable calls by contract. Memory depends on the number of contracts and files, not on the
+// number of calls.
 #pragma once
 
+#include <array>
 #include <bitset>
 #include <map>
 #include <ostream>
 
+#include "cli/metering/contract_keys.h"
+#include "cli/metering/log_gaps.h"
 #include "cli/metering/log_line.h"
 #include "crypto/hash.h"
 
@@ -14,15 +18,17 @@ using HttpStatuses = std::bitset<1000>;
 // Codes such as "304", and classes such as "2xx". E_USAGE.
 [[nodiscard]] Result<HttpStatuses> parse_statuses(std::span<const std::string> patterns);
 
-// Contract ids by the key in the log.
-using ContractsByKey = std::map<std::string, std::string, std::less<>>;
+// In upper case. E_USAGE.
+[[nodiscard]] Result<std::vector<std::string>> parse_methods(std::vector<std::string> methods);
 
 struct CountingRules {
   ledger::Period month;
   HttpStatuses billable;
   ContractsByKey contracts = {};
   LogLayout layout = {};
+  std::vector<std::string> methods = {};  // empty for all but OPTIONS
   bool skips_unreadable = false;
+  bool allows_overlaps = false;
   bool is_final = false;  // an incomplete last line is an error only then
   std::string selected_contract = {};
   std::ostream* extract = nullptr;  // receives the selected contract's lines
@@ -30,21 +36,27 @@ struct CountingRules {
 
 struct ContractCalls {
   std::uint64_t calls = 0;
+  std::array<std::uint64_t, 31> by_day = {};
   // Of this contract's lines alone, so that they can be disclosed without those of other customers.
   crypto::Sha256 lines;
 };
 
-struct SkippedLines {
+struct NotedLines {
   std::uint64_t count = 0;
-  std::string first;  // "access.log:17"
+  std::string first;      // "access.log:17"
+  std::string first_key;  // if the line has one
 };
 
 struct CallCounts {
-  std::map<std::string, ContractCalls> by_contract;
-  SkippedLines other_months, not_billable, without_key, unknown_key, unreadable;
+  std::map<std::string, ContractCalls, std::less<>> by_contract;
+  NotedLines other_months, not_billable, other_methods, without_key, unknown_key, unreadable, diagnostics,
+      holes;
+  NotedLines other_case;  // counted, unlike the above
+  std::vector<LogTimes> logs;
+  std::vector<std::string> overlaps;
 };
 
-// E_FILE, E_FORMAT; E_USAGE if two files have the same lines.
+// E_FILE; E_FORMAT, also if the options would leave out a whole file; E_USAGE if two files have the same lines.
 [[nodiscard]] Result<CallCounts> count_calls(std::span<const std::string> paths, const CountingRules& rules);
 
 }  // namespace circula::cli

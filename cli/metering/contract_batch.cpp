@@ -20,8 +20,6 @@ enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
 constexpr std::size_t kStepsPerDryRun = 32;
 constexpr std::size_t kStepsPerEnvelope = 250;
 
-bool is_pending_step(const ContractStep& step) { return !step.refusal && !step.bodies.empty(); }
-
 Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const> steps) {
   CIRCULA_TRY(auto model, draft.decode());
   ledger::proto::Record& record = model.front();

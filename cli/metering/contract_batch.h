@@ -26,6 +26,10 @@ struct ContractStep {
   std::optional<Error> refusal = {};
 };
 
+[[nodiscard]] inline bool is_pending_step(const ContractStep& step) {
+  return !step.refusal && !step.bodies.empty();
+}
+
 struct ContractBatch {
   RecordInput record;  // with a placeholder body
   std::string schema;

@@ -1,7 +1,8 @@
 // The table that assigns a gateway's user names or API keys to contracts.
 #pragma once
 
-#include "cli/metering/call_counter.h"
+#include "cli/metering/contract_keys.h"
+#include "cli/shell/command.h"
 
 namespace circula::cli {
 

@@ -1,58 +1,135 @@
 #include "cli/metering/log_file.h"
 
 #include <fmt/core.h>
-#include <zlib.h>
-#include <memory>
+#include <array>
+#include <boost/json.hpp>
 
+#include "cli/metering/log_bytes.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
 
 std::string_view bare_log_line(std::string_view line) {
+  constexpr std::string_view kSpace = " \t\r\n";
   if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
-  line.remove_prefix(std::min(line.size(), line.find_first_not_of(" \t\r")));
-  return line.substr(0, line.find_last_not_of(" \t\r") + 1);
+  line.remove_prefix(std::min(line.size(), line.find_first_not_of(kSpace)));
+  return line.substr(0, line.find_last_not_of(kSpace) + 1);
 }
 
-Result<std::size_t> read_log_part(gzFile file, std::span<char> into) {
-  const int size = gzread(file, into.data(), static_cast<unsigned>(into.size()));
-  int fault = Z_OK;
-  const char* cause = gzerror(file, &fault);
-  if (fault != Z_OK) return error(Code::E_FILE, fmt::format("cannot read the whole log: {}", cause));
-  return static_cast<std::size_t>(size);
+// Container runtimes split a long line into pieces, between which the other stream can write.
+struct ContainerPiece {
+  std::string text;
+  bool is_stderr = false;
+  bool is_last = true;
+};
+
+// Docker's json-file driver: {"log":"TEXT\n","stream":"stdout","time":"…"}
+std::optional<ContainerPiece> docker_piece(std::string_view line) {
+  if (!line.starts_with(R"({"log":)")) return std::nullopt;
+  boost::json::error_code fault;
+  boost::json::monotonic_resource memory;
+  const boost::json::value parsed = boost::json::parse(line, fault, &memory);
+  if (fault) return std::nullopt;
+  const boost::json::string* text = parsed.at("log").if_string();
+  const boost::json::value* stream = parsed.get_object().if_contains("stream");
+  if (text == nullptr || stream == nullptr) return std::nullopt;
+  return ContainerPiece{std::string(*text), stream->is_string() && stream->get_string() == "stderr",
+                        text->ends_with('\n')};
 }
+
+// Kubernetes (CRI): TIME stdout F TEXT, with P in place of F if the line continues.
+std::optional<ContainerPiece> cri_piece(std::string_view line) {
+  const std::size_t space = line.find(' ');
+  if (space == std::string_view::npos || space < 20 || line[10] != 'T') return std::nullopt;
+  const std::string_view tags = line.substr(space + 1, 8);
+  const bool is_stderr = tags.starts_with("stderr"), is_last = tags.ends_with(" F");
+  if (!(is_stderr || tags.starts_with("stdout")) || !(is_last || tags.ends_with(" P"))) return std::nullopt;
+  return ContainerPiece{std::string(line.substr(std::min(line.size(), space + 10))), is_stderr, is_last};
+}
+
+class LogLineSplitter {
+ public:
+  LogLineSplitter(const std::string& path, const LogLineVisitor& visit) : path_(path), visit_(visit) {}
+
+  Result<void> add(std::string_view chunk) {
+    for (std::size_t hole = chunk.find('\0'); hole != std::string_view::npos; hole = chunk.find('\0')) {
+      CIRCULA_TRY(add_text(chunk.substr(0, hole)));
+      CIRCULA_TRY(end_line({}, true));
+      follows_hole_ = true;
+      chunk.remove_prefix(std::min(chunk.size(), chunk.find_first_not_of('\0', hole)));
+    }
+    return add_text(chunk);
+  }
+
+  Result<void> finish() {
+    CIRCULA_TRY(end_line({}, false));
+    for (const std::string& text : pieces_) {
+      CIRCULA_TRY(pass(text, text, false));
+    }
+    return {};
+  }
+
+ private:
+  Result<void> add_text(std::string_view text) {
+    for (std::size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+      CIRCULA_TRY(end_line(text.substr(0, end), true));
+      ++number_;
+      text.remove_prefix(end + 1);
+    }
+    return append(start_, text);
+  }
+
+  Result<void> append(std::string& line, std::string_view text) const {
+    if (line.append(text).size() <= kLogLineBytesMax) return {};
+    return error(Code::E_FORMAT, fmt::format("line {} of {} exceeds 1 MiB; a log must have one call per line",
+                                             number_, path_));
+  }
+
+  Result<void> end_line(std::string_view end, bool is_terminated) {
+    if (start_.empty()) return unwrap(end, is_terminated);
+    CIRCULA_TRY(append(start_, end));
+    return unwrap(std::exchange(start_, {}), is_terminated);
+  }
+
+  Result<void> unwrap(std::string_view line, bool is_terminated) {
+    if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    const bool is_json = line.starts_with('{');
+    const auto piece = is_json ? docker_piece(line) : cri_piece(line);
+    if (!piece) return pass(line, line, is_terminated);
+    std::string& joined = pieces_[piece->is_stderr ? 1 : 0];
+    if (piece->is_last && joined.empty())
+      return pass(piece->text, is_json ? piece->text : line, is_terminated);
+    CIRCULA_TRY(append(joined, piece->text));
+    if (!piece->is_last) return {};
+    const std::string text = std::exchange(joined, {});
+    return pass(text, text, is_terminated);
+  }
+
+  Result<void> pass(std::string_view text, std::string_view evidence, bool is_terminated) {
+    text = bare_log_line(text);
+    if (text.empty()) return {};
+    const Result<void> visited =
+        visit_({text, bare_log_line(evidence), number_, is_terminated, std::exchange(follows_hole_, false)});
+    if (visited) return {};
+    return error(visited.error().code, fmt::format("{}:{}: {}", path_, number_, visited.error().detail));
+  }
+
+  const std::string& path_;
+  const LogLineVisitor& visit_;
+  std::uint64_t number_ = 1;
+  bool follows_hole_ = false;
+  std::string start_;                  // of a line that continues in the next chunk
+  std::array<std::string, 2> pieces_;  // of a container's unfinished lines, on stdout and stderr
+};
 
 }  // namespace
 
-Result<void> read_log_lines(const std::string& path,
-                            const std::function<Result<void>(const LogLine&)>& visit) {
-  const std::unique_ptr<gzFile_s, decltype(&gzclose)> file(
-      gzopen(path == "-" ? "/dev/stdin" : path.c_str(), "rbe"), &gzclose);
-  if (!file) return error(Code::E_FILE, fmt::format("cannot open {}", path));
-  std::uint64_t number = 0;
-  const auto pass = [&](std::string_view text, bool is_terminated) -> Result<void> {
-    if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-      return error(Code::E_FORMAT, fmt::format("{} is in UTF-16; convert the log to UTF-8", path));
-    const LogLine line{bare_log_line(text), ++number, is_terminated};
-    if (line.text.find('\r') != std::string_view::npos)
-      return error(Code::E_FORMAT, fmt::format("{} separates lines with CR alone; convert them to LF", path));
-    return line.text.empty() ? Result<void>() : visit(line);
-  };
-  std::string buffer(kLogLineBytesMax, '\0');
-  for (std::size_t kept = 0; kept < buffer.size();) {
-    CIRCULA_TRY(const auto added, read_log_part(file.get(), std::span(buffer).subspan(kept)));
-    std::string_view rest(buffer.data(), kept + added);
-    if (added == 0) return pass(rest, false);
-    for (std::size_t end = rest.find('\n'); end != std::string_view::npos; end = rest.find('\n')) {
-      CIRCULA_TRY(pass(rest.substr(0, end), true));
-      rest.remove_prefix(end + 1);
-    }
-    kept = rest.size();
-    std::char_traits<char>::move(buffer.data(), rest.data(), kept);
-  }
-  return error(Code::E_FORMAT, fmt::format("line {} of {} exceeds 1 MiB; a log must have one call per line",
-                                           number + 1, path));
+Result<void> read_log_lines(const std::string& path, const LogLineVisitor& visit) {
+  LogLineSplitter splitter(path, visit);
+  CIRCULA_TRY(read_log_bytes(path, [&](std::string_view chunk) { return splitter.add(chunk); }));
+  return splitter.finish();
 }
 
 }  // namespace circula::cli

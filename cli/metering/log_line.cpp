@@ -1,74 +1,42 @@
 #include "cli/metering/log_line.h"
 
 #include <fmt/core.h>
+#include <re2/re2.h>
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/json.hpp>
-#include <charconv>
 #include <cmath>
+
+#include "cli/metering/log_text.h"
+#include "cli/metering/log_time.h"
+#include "cli/metering/text_log_line.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
 
 using KeySource = ContractKey::Source;
+using ParsedLogLine = Result<std::optional<LoggedCall>>;
+using LogFieldNames = std::span<const std::string_view>;
+// Looks up a JSON field or a variable of --log-format.
+using LogFields = std::function<std::optional<std::string>(std::string_view name)>;
 
-constexpr std::size_t kCombinedTimeLength = std::string_view("01/Mar/2026:08:00:00 +0800").size();
-
-std::optional<std::uint64_t> logged_number(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto [end, fault] = std::from_chars(text.begin(), text.end(), number);
-  return fault == std::errc() && end == text.end() ? std::optional(number) : std::nullopt;
-}
-
-// Removes the text up to the separator, and the separator.
-std::string_view cut_log_text(std::string_view& rest, char separator) {
-  const std::string_view first = rest.substr(0, rest.find(separator));
-  rest.remove_prefix(std::min(rest.size(), first.size() + 1));
-  return first;
-}
-
-std::string_view cut_log_field(std::string_view& rest) {
-  if (!rest.starts_with('"')) return cut_log_text(rest, ' ');
-  std::size_t end = 1;
-  while (end < rest.size() && rest[end] != '"') end += rest[end] == '\\' ? 2U : 1U;
-  const std::string_view field = rest.substr(1, end - 1);
-  rest.remove_prefix(std::min(rest.size(), end + 2));
-  return field;
-}
-
-// Rewrites nginx's local time, and variants of ISO 8601, for parse_time().
-std::string as_rfc_3339(std::string_view text) {
-  constexpr std::string_view kMonths = "JanFebMarAprMayJunJulAugSepOctNovDec";
-  if (text.size() == kCombinedTimeLength && text[2] == '/') {
-    const std::size_t month = kMonths.find(text.substr(3, 3));
-    if (month == std::string_view::npos || month % 3 != 0) return {};
-    return fmt::format("{}-{:02}-{}T{}{}:{}", text.substr(7, 4), month / 3 + 1, text.substr(0, 2),
-                       text.substr(12, 8), text.substr(21, 3), text.substr(24));
-  }
-  const std::size_t zone = text.find_first_not_of("0123456789., ", 19);
-  if (zone == std::string_view::npos) return {};
-  std::string offset(text.substr(zone));
-  if (offset.size() == 5) offset.insert(3, 1, ':');
-  return fmt::format("{}T{}{}", text.substr(0, 10), text.substr(11, 8), offset);
-}
-
-Result<LoggedCall> logged_call(std::string_view time, std::string_view status, std::string_view key) {
-  const auto code = logged_number(status);
-  if (!code || status.size() > 3)
-    return error(Code::E_FORMAT, "no HTTP status was found; name its JSON field with --status-field");
-  LoggedCall call{0, static_cast<unsigned>(*code), std::string(key == "-" ? "" : key)};
-  // Unix time in seconds, milliseconds, microseconds or nanoseconds.
-  const std::string_view whole = time.substr(0, time.find('.'));
-  if (whole.size() >= 10 && whole.size() % 3 == 1 && logged_number(whole)) {
-    call.time = static_cast<ledger::Seconds>(logged_number(whole.substr(0, 10)).value_or(0));
-  } else if (const auto parsed = ledger::parse_time(as_rfc_3339(time))) {
-    call.time = *parsed;
-  } else {
-    return error(Code::E_FORMAT,
-                 "no valid time with a UTC offset was found; name its JSON field with --time-field");
-  }
-  return call;
-}
+// The names in nginx's variables, and in the JSON of APISIX, Caddy, Envoy, Kong and Traefik.
+constexpr std::string_view kLogTimeNames[] = {"time", "timestamp", "@timestamp", "time_iso8601", "time_local",
+                                              "msec", "ts",        "started_at", "start_time",   "StartUTC"};
+constexpr std::string_view kLogStatusNames[] = {"status", "response.status", "status_code", "response_code",
+                                                "DownstreamStatus"};
+constexpr std::string_view kLogUserNames[] = {"remote_user", "user", "user_id", "consumer.username",
+                                              "ClientUsername"};
+constexpr std::string_view kLogTargetNames[] = {
+    "request_uri", "request",      "request.uri", "uri",
+    "path",        "request_line", "RequestPath", "x-envoy-origin-path"};
+constexpr std::string_view kLogMethodNames[] = {
+    "method", "request_method", "request.method", "http_method", "RequestMethod", "request", "request_line"};
+constexpr std::string_view kLogRequestIdNames[] = {"request_id",       "request.id",   "req_id",
+                                                   "requestId",        "x-request-id", "kong_request_id",
+                                                   "apisix_request_id"};
 
 // Like nginx's $arg_NAME, takes the first parameter of that name in any case, without decoding it.
 std::string_view key_in_request(std::string_view request, const ContractKey& key) {
@@ -93,72 +61,168 @@ std::string_view key_in_request(std::string_view request, const ContractKey& key
   return {};
 }
 
-Result<LoggedCall> parse_combined_line(std::string_view line, const ContractKey& key) {
-  // A user name can contain spaces and brackets, but its quotes are escaped.
-  const std::size_t end = line.find("] \"");
-  if (end == std::string_view::npos || end < kCombinedTimeLength + 2 ||
-      line[end - kCombinedTimeLength - 1] != '[')
-    return error(Code::E_FORMAT, "the line is neither in the combined log format nor a JSON object");
-  std::string_view user = line.substr(0, end - kCombinedTimeLength - 2), rest = line.substr(end + 2);
-  cut_log_text(user, ' ');
-  cut_log_text(user, ' ');
-  const std::string_view request = cut_log_field(rest);
-  const std::string_view status = cut_log_field(rest);
+std::string logged_text(std::string_view value) { return std::string(value == "-" ? "" : value); }
+
+// Takes a method, or a whole request line.
+std::string logged_method(std::string_view request) {
+  return logged_text(request.starts_with('/') ? "" : cut_log_text(request, ' '));
+}
+
+Result<unsigned> logged_status(std::string_view text) {
+  constexpr std::size_t kQuotedMax = 8;
+  if (text == "-") return 0U;
+  if (const auto code = logged_number(text); code && text.size() <= 3) return static_cast<unsigned>(*code);
+  return error(Code::E_FORMAT,
+               fmt::format("{} is not an HTTP status; specify the field with --status-field or --log-format",
+                           quoted_text(text.substr(0, kQuotedMax))));
+}
+
+// The error logs of nginx and its derivatives, Envoy, Traefik and Caddy, and the start scripts of images.
+bool is_diagnostic_log_text(std::string_view line) {
+  static const RE2 kMessage(
+      R"re(^(?:\S+ +\| )?(?:\d\S+Z )?(?:)re"
+      R"re((?:[\d/]{10} [\d:]{8}|nginx:) \[[a-z]+\])re"
+      R"re(|\[[-\d]{10} [\d:.]+\]\[\d+\]\[[a-z]+\])re"
+      R"re(|time="[^"]+" level=|\S*\d{4}-\d\d-\d\dT\S+ (?:\x1b\S+m)?(?:DBG|INF|WRN|ERR)\b)re"
+      R"re(|[-/\d]{10}[T ][\d:.]+Z?\t\S*(?i:debug|info|warn|error)\S*\t)re"
+      R"re(|\x1b\[0m$|(?:/docker-entrypoint|\d\d-[-\w]+)\.sh: ))re",
+      RE2::Latin1);
+  return RE2::PartialMatch({line.data(), line.size()}, kMessage);
+}
+
+ParsedLogLine parse_text_line(std::string_view text, const LogLayout& layout) {
+  const auto line = TextLogLine::split(text);
+  if (!line)
+    return error(Code::E_FORMAT, "the line is in no known log format; describe it with --log-format");
+  const ContractKey& key = layout.key;
   std::string_view value;
-  if (key.source == KeySource::kDefault || key.source == KeySource::kUser) value = user;
-  if (key.source == KeySource::kQuery || key.source == KeySource::kPath) value = key_in_request(request, key);
-  if (key.source == KeySource::kExtra) {
-    // The size, the referrer and the user agent come first.
-    for (std::size_t at = 0; at < 3 + key.position; ++at) value = cut_log_field(rest);
-  }
-  return logged_call(line.substr(end - kCombinedTimeLength, kCombinedTimeLength), status, value);
+  if (key.source == KeySource::kDefault || key.source == KeySource::kUser) value = line->user();
+  if (key.source == KeySource::kQuery || key.source == KeySource::kPath)
+    value = key_in_request(line->request, key);
+  if (key.source == KeySource::kExtra) value = line->extra(key.position);
+  CIRCULA_TRY(const auto status, logged_status(line->status));
+  CIRCULA_TRY(const auto time, parse_log_time(line->time, layout.time_zone));
+  return std::optional(LoggedCall{time, status, logged_text(value), logged_method(line->request),
+                                  logged_text(line->request_id()), false, line->has_second_request()});
 }
 
-// Dots in the name lead into nested objects.
-std::string logged_value(const boost::json::object& line, std::string_view name) {
-  const boost::json::object* object = &line;
-  while (object != nullptr && !object->contains(name)) {
-    const boost::json::value* inner = object->if_contains(cut_log_text(name, '.'));
-    object = inner == nullptr ? nullptr : inner->if_object();
-  }
-  if (object == nullptr) return {};
-  const boost::json::value& value = object->at(name);
-  if (value.is_string()) return std::string(value.get_string());
-  if (value.is_double()) return fmt::format("{:.0f}", std::floor(value.get_double()));
-  return value.is_number() ? boost::json::serialize(value) : std::string();
-}
-
-std::string logged_value(const boost::json::object& line, std::string_view chosen,
-                         std::initializer_list<std::string_view> usual) {
-  if (!chosen.empty()) return logged_value(line, chosen);
-  for (const std::string_view name : usual) {
-    if (std::string value = logged_value(line, name); !value.empty()) return value;
+std::string logged_field(const LogFields& fields, LogFieldNames usual, std::string_view chosen = {}) {
+  for (const std::string_view name : chosen.empty() ? usual : LogFieldNames(&chosen, 1)) {
+    if (auto value = fields(name); value && !value->empty()) return *std::move(value);
   }
   return {};
 }
 
-Result<LoggedCall> parse_json_line(std::string_view text, const LogLayout& layout) {
+std::string key_in_fields(const LogFields& fields, const ContractKey& key) {
+  if (key.source == KeySource::kField) return fields(key.name).value_or("");
+  if (key.source == KeySource::kDefault) {
+    if (auto contract = fields("contract")) return *std::move(contract);
+  }
+  if (key.source == KeySource::kDefault || key.source == KeySource::kUser)
+    return logged_field(fields, kLogUserNames);
+  if (key.source != KeySource::kQuery && key.source != KeySource::kPath) return {};
+  std::string target = logged_field(fields, kLogTargetNames);
+  // nginx's $uri lacks the query.
+  if (const auto query = fields("args"); query && target.find_first_of("? ") == std::string::npos)
+    target += (target.empty() ? "/?" : "?") + *query;
+  return std::string(key_in_request(target, key));
+}
+
+// `time` is that of a prefix, if the fields lack one.
+ParsedLogLine call_in_fields(const LogFields& fields, const LogLayout& layout, bool is_json,
+                             std::optional<ledger::Seconds> time = {}) {
+  const std::string status = logged_field(fields, kLogStatusNames, layout.status_field);
+  if (status.empty())
+    return error(Code::E_FORMAT, "the line has no HTTP status; specify its field with --status-field");
+  CIRCULA_TRY(const auto code, logged_status(status));
+  if (const std::string text = logged_field(fields, kLogTimeNames, layout.time_field); !text.empty()) {
+    CIRCULA_TRY(time, parse_log_time(text, layout.time_zone));
+  }
+  if (!time) return error(Code::E_FORMAT, "the line has no time; specify its field with --time-field");
+  return std::optional(LoggedCall{*time, code, logged_text(key_in_fields(fields, layout.key)),
+                                  logged_method(logged_field(fields, kLogMethodNames)),
+                                  logged_text(logged_field(fields, kLogRequestIdNames)), is_json});
+}
+
+// A list, such as a header in Caddy, is joined. A caller that sends two keys thus matches neither.
+std::string logged_json_text(const boost::json::value& value) {
+  if (value.is_string()) return std::string(value.get_string());
+  if (value.is_double()) return fmt::format("{:.0f}", std::floor(value.get_double()));
+  if (value.is_number()) return boost::json::serialize(value);
+  if (!value.is_array()) return {};
+  std::string joined;
+  for (const boost::json::value& item : value.get_array()) {
+    const std::string text = logged_json_text(item);
+    if (text != joined) joined += joined.empty() ? text : "," + text;
+  }
+  return joined;
+}
+
+// Dots in the name lead into nested objects. The names of headers ignore case.
+std::optional<std::string> logged_json_field(const boost::json::object& line, std::string_view name) {
+  for (const boost::json::object* object = &line; object != nullptr;) {
+    if (const boost::json::value* value = object->if_contains(name)) return logged_json_text(*value);
+    if (name.find('.') == std::string_view::npos) break;
+    const std::string_view outer = cut_log_text(name, '.');
+    const boost::json::value* inner = object->if_contains(outer);
+    object = inner == nullptr ? nullptr : inner->if_object();
+    if (object == nullptr || outer != "headers") continue;
+    for (const auto& header : *object) {
+      if (boost::iequals(header.key(), name)) return logged_json_text(header.value());
+    }
+  }
+  return std::nullopt;
+}
+
+// Without escape=json, nginx writes \xHH, which JSON lacks.
+std::string with_json_escapes(std::string_view text) {
+  std::string json;
+  while (!text.empty()) {
+    const auto byte = escaped_log_byte(text, "\\x");
+    const std::string_view piece = text.substr(0, byte ? 4 : text[0] == '\\' ? 2 : 1);
+    if (!byte) {
+      json += piece;
+    } else if ((*byte & 0x80) != 0) {
+      json += *byte;
+    } else {
+      json.append("\\u00").append(piece.substr(2));
+    }
+    text.remove_prefix(piece.size());
+  }
+  return json;
+}
+
+bool is_diagnostic_log_object(const LogFields& fields, const LogLayout& layout) {
+  constexpr std::string_view kMessageNames[] = {"msg", "message"};
+  if (!fields("level") || logged_field(fields, kMessageNames).empty()) return false;
+  // Caddy repeats a failed request, with its status, in the error log.
+  const std::string logger = fields("logger").value_or("");
+  if (logger.starts_with("http.log.error") || logger.starts_with("http.handlers.")) return true;
+  return logged_field(fields, kLogStatusNames, layout.status_field).empty() &&
+         (logger == "admin.api" || logged_field(fields, kLogMethodNames).empty());
+}
+
+ParsedLogLine parse_json_line(std::string_view text, const LogLayout& layout,
+                              std::optional<ledger::Seconds> time = {}) {
   boost::json::parse_options options;
   options.allow_invalid_utf8 = true;  // nginx copies the bytes of headers
   boost::json::error_code fault;
   boost::json::monotonic_resource memory;
-  const boost::json::value parsed = boost::json::parse(text, fault, &memory, options);
-  if (fault) return error(Code::E_FORMAT, "the line is not valid JSON; in nginx, use escape=json");
-  const boost::json::object& line = parsed.get_object();
-  const ContractKey& key = layout.key;
-  std::string value;
-  if (key.source == KeySource::kDefault || key.source == KeySource::kJson)
-    value = logged_value(line, key.name, {"contract"});
-  if (key.source == KeySource::kUser) value = logged_value(line, {}, {"remote_user", "user"});
-  if (key.source == KeySource::kQuery || key.source == KeySource::kPath)
-    value =
-        key_in_request(logged_value(line, {}, {"request_uri", "request", "request.uri", "uri", "path"}), key);
-  return logged_call(
-      logged_value(line, layout.time_field,
-                   {"time", "timestamp", "@timestamp", "time_iso8601", "time_local", "msec", "ts",
-                    "started_at", "start_time"}),
-      logged_value(line, layout.status_field, {"status", "response.status", "status_code", "response_code"}),
-      value);
+  boost::json::value parsed = boost::json::parse(text, fault, &memory, options);
+  if (fault) parsed = boost::json::parse(with_json_escapes(text), fault, &memory, options);
+  if (fault) return error(Code::E_FORMAT, "the line is not one complete JSON object");
+  const LogFields fields = [&](std::string_view name) {
+    return logged_json_field(parsed.get_object(), name);
+  };
+  if (is_diagnostic_log_object(fields, layout)) return std::optional<LoggedCall>();
+  return call_in_fields(fields, layout, true, time);
+}
+
+// Caddy's console format has the time, in UTC unless configured otherwise, before the JSON object.
+ParsedLogLine parse_caddy_console_line(std::string_view prefix, std::string_view json,
+                                       const LogLayout& layout) {
+  CIRCULA_TRY(const auto time, parse_log_time(cut_log_text(prefix, '\t'), layout.time_zone.value_or(0)));
+  return parse_json_line(json, layout, time);
 }
 
 }  // namespace
@@ -169,18 +233,39 @@ Result<ContractKey> parse_contract_key(std::string_view text) {
   if (text == "user") return ContractKey{KeySource::kUser};
   std::string_view name = text;
   const std::string_view source = cut_log_text(name, ':');
+  if (source == "var" && name.starts_with('$')) name.remove_prefix(1);
   const std::size_t position = logged_number(name).value_or(0);
-  if (!name.empty() && (source == "query" || source == "json"))
-    return ContractKey{source == "json" ? KeySource::kJson : KeySource::kQuery, std::string(name)};
+  if (!name.empty() && (source == "query" || source == "json" || source == "var"))
+    return ContractKey{source == "query" ? KeySource::kQuery : KeySource::kField, std::string(name)};
   if (position >= 1 && position <= kPositionMax && (source == "path" || source == "extra"))
     return ContractKey{source == "path" ? KeySource::kPath : KeySource::kExtra, {}, position};
-  return error(Code::E_USAGE, fmt::format("--contract-key must be user, query:NAME, path:N, extra:N or "
-                                          "json:NAME, with N from 1 to 64, not \"{}\"",
-                                          text));
+  return error(Code::E_USAGE,
+               fmt::format("--contract-key must be user, query:NAME, path:N, extra:N, json:NAME "
+                           "or var:NAME, with N from 1 to 64, not \"{}\"",
+                           text));
 }
 
-Result<LoggedCall> parse_log_line(std::string_view line, const LogLayout& layout) {
-  return line.starts_with('{') ? parse_json_line(line, layout) : parse_combined_line(line, layout.key);
+Result<std::optional<LoggedCall>> parse_log_line(std::string_view line, const LogLayout& layout) {
+  if (const auto values = layout.format ? layout.format->match(line) : std::nullopt) {
+    const auto variable = [&](std::string_view name) -> std::optional<std::string> {
+      const auto found = values->find(name);
+      if (found == values->end()) return std::nullopt;
+      return std::string(found->second);
+    };
+    return call_in_fields(variable, layout, false);
+  }
+  if (line.starts_with('{')) return parse_json_line(line, layout);
+  // Syslog, Docker Compose and `kubectl logs --timestamps` put a prefix before a JSON object.
+  const std::size_t quote = line.find('"');
+  const bool has_json = quote != std::string_view::npos && quote != 0 && line[quote - 1] == '{';
+  const std::string_view prefix = has_json ? line.substr(0, quote - 1) : "";
+  if (prefix.find("\thttp.log.access") != std::string_view::npos)
+    return parse_caddy_console_line(prefix, line.substr(prefix.size()), layout);
+  // First, because an error log repeats requests without escaping them.
+  if (is_diagnostic_log_text(line)) return std::optional<LoggedCall>();
+  if (has_json) return parse_json_line(line.substr(prefix.size()), layout);
+  if (layout.format) return error(Code::E_FORMAT, "the line does not match --log-format");
+  return parse_text_line(line, layout);
 }
 
 }  // namespace circula::cli

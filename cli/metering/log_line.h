@@ -1,41 +1,47 @@
-// One line of a gateway's access log: nginx's combined format, or a JSON object.
+// One line of a gateway's access log: a default text format, a JSON object, or the format of --log-format.
 //
 // Callers of the API control parts of each line, so no user name, address or header may make it unreadable.
-// Errors never quote a line, which can contain an API key.
+// Errors never quote a whole line, which can contain an API key.
 #pragma once
 
 #include <string>
 #include <string_view>
 
-#include "cli/shell/command.h"
+#include "cli/metering/log_format.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
 
 // The part of a line that identifies the contract.
 struct ContractKey {
-  enum class Source : std::uint8_t { kDefault, kNone, kUser, kQuery, kPath, kExtra, kJson };
-  Source source = Source::kDefault;  // the user, or the JSON field "contract"
+  enum class Source : std::uint8_t { kDefault, kNone, kUser, kQuery, kPath, kExtra, kField };
+  Source source = Source::kDefault;  // the field "contract" if there is one, else the user
   std::string name = {};
   std::size_t position = 0;  // from 1
 };
 
-// "user", "query:NAME", "path:N", "extra:N" or "json:NAME"; empty for the default. E_USAGE.
+// "user", "query:NAME", "path:N", "extra:N", "json:NAME" or "var:NAME"; empty for the default. E_USAGE.
 [[nodiscard]] Result<ContractKey> parse_contract_key(std::string_view text);
 
 struct LogLayout {
   ContractKey key = {};
-  std::string time_field = {};  // of JSON lines; empty for the usual names
+  std::string time_field = {};  // empty for the usual names
   std::string status_field = {};
+  std::optional<ledger::Seconds> time_zone = {};
+  std::optional<LogFormat> format = {};
 };
 
 struct LoggedCall {
   ledger::Seconds time = 0;
-  unsigned status = 0;  // below 1000
-  std::string key;      // empty if the call has none
+  unsigned status = 0;  // below 1000; 0 if no response was sent
+  // Each is empty if the line has none. The key can still contain escapes.
+  std::string key = {}, method = {}, request_id = {};
+  bool is_json = false;
+  bool has_second_request = false;  // after an interrupted write
 };
 
-// E_FORMAT.
-[[nodiscard]] Result<LoggedCall> parse_log_line(std::string_view line, const LogLayout& layout);
+// No call if the line is a diagnostic message, which containers write to the same log. E_FORMAT.
+[[nodiscard]] Result<std::optional<LoggedCall>> parse_log_line(std::string_view line,
+                                                               const LogLayout& layout);
 
 }  // namespace circula::cli

@@ -13,12 +13,17 @@ std::string MeteredContract::path(std::string_view kind) const {
   return fmt::format("{}/{}/{}", kind, id, milestone);
 }
 
+Result<ledger::Seconds> billing_time(Names& names) {
+  CIRCULA_TRY(const auto clock, names.client().get("/v1/clock"));
+  const std::uint64_t now_ms =
+      text_at(clock, "clock") == "scripted" ? number_at(clock, "ledger_time_ms") : node::wall_ms();
+  return static_cast<ledger::Seconds>(now_ms / 1000);
+}
+
 Result<ledger::Period> billing_month(Names& names, const std::string& text) {
   if (text == "this" || text == "last") {
-    CIRCULA_TRY(const auto clock, names.client().get("/v1/clock"));
-    const std::uint64_t now_ms =
-        text_at(clock, "clock") == "scripted" ? number_at(clock, "ledger_time_ms") : node::wall_ms();
-    const ledger::Period current = ledger::month_around(static_cast<ledger::Seconds>(now_ms / 1000));
+    CIRCULA_TRY(const auto now, billing_time(names));
+    const ledger::Period current = ledger::month_around(now);
     return text == "this" ? current : ledger::month_around(current.from - 1);
   }
   const auto period = ledger::parse_period(text);
@@ -34,8 +39,9 @@ std::optional<MeteredContract> metered_in(const boost::json::object& subject, le
     const boost::json::object& milestone = object_in(item);
     ++n;
     if (text_at(milestone, "trigger") == "usage" && month.contains(signed_at(milestone, "due_s")))
-      return MeteredContract{text_at(subject, "id"), n, text_at(milestone, "status"),
-                             text_at(fields, "seller"), text_at(fields, "buyer")};
+      return MeteredContract{text_at(subject, "id"),       n,
+                             text_at(milestone, "status"), text_at(fields, "seller"),
+                             text_at(fields, "buyer"),     signed_at(fields, "signed_at_s")};
   }
   return std::nullopt;
 }

@@ -11,10 +11,14 @@ struct MeteredContract {
   std::uint32_t milestone = 0;
   std::string status;  // of the milestone, as stored
   std::string seller, buyer;
+  ledger::Seconds signed_at = 0;
 
   // The path of the month's subject of this kind, such as "usage".
   [[nodiscard]] std::string path(std::string_view kind) const;
 };
+
+// The wall clock, unless the ledger's clock is scripted.
+[[nodiscard]] Result<ledger::Seconds> billing_time(Names& names);
 
 // --month: "2026-03", "this" or "last", by ledger time. E_USAGE.
 [[nodiscard]] Result<ledger::Period> billing_month(Names& names, const std::string& text);

@@ -1,10 +1,13 @@
 // `circula usage`: counts the calls in gateway logs, and submits each contract's total.
 #include <fmt/core.h>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <fstream>
 
 #include "cli/metering/contract_batch.h"
 #include "cli/metering/key_table.h"
+#include "cli/metering/log_review.h"
+#include "cli/metering/log_time.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
@@ -40,7 +43,9 @@ Result<ContractsByKey> contracts_by_key(const Arguments& arguments,
   if (!arguments.has("contracts")) return by_key;
   CIRCULA_TRY(const auto bytes, read_text(arguments.text("contracts")));
   CIRCULA_TRY(table, read_key_table(bytes));
-  std::erase_if(table, [&](const auto& row) { return !by_key.contains(row.second); });
+  for (auto& [key, contract] : table) {
+    if (!by_key.contains(contract)) contract.clear();
+  }
   return table;
 }
 
@@ -48,6 +53,14 @@ Result<CountingRules> counting_rules(Names& names, const Arguments& arguments) {
   CountingRules rules;
   rules.is_final = arguments.has("final");
   rules.skips_unreadable = arguments.has("skip-unreadable");
+  rules.allows_overlaps = arguments.has("allow-overlaps");
+  if (arguments.has("time-zone")) {
+    CIRCULA_TRY(rules.layout.time_zone, parse_time_zone(arguments.text("time-zone")));
+  }
+  if (arguments.has("log-format")) {
+    CIRCULA_TRY(rules.layout.format, LogFormat::parse(arguments.text("log-format")));
+  }
+  CIRCULA_TRY(rules.methods, parse_methods(arguments.list("method")));
   rules.layout.time_field = arguments.text("time-field");
   rules.layout.status_field = arguments.text("status-field");
   CIRCULA_TRY(rules.layout.key, parse_contract_key(arguments.text("contract-key")));
@@ -88,31 +101,8 @@ Result<CallCounts> count_and_extract(const Arguments& arguments, CountingRules r
   return counts;
 }
 
-// The wrong log, such as the one rotated in at midnight, must not close a month with a bill of 0.
-Result<void> check_covers_month(const CallCounts& counts, const CountingRules& rules) {
-  if (!rules.is_final || !counts.by_contract.empty() ||
-      counts.other_months.count + counts.unreadable.count == 0)
-    return {};
-  return error(Code::E_FORMAT, fmt::format("the logs contain no billable call for {}; pass that month's "
-                                           "logs, or an empty file if there were no calls",
-                                           ledger::month_key(rules.month.from)));
-}
-
-// A wrong --contract-key must not end a month with too few calls.
-Result<void> check_attributed(const CallCounts& counts, const Arguments& arguments) {
-  const std::uint64_t left_out = counts.unknown_key.count + counts.without_key.count;
-  if (left_out == 0 || arguments.has("skip-unknown") ||
-      !(arguments.has("final") || counts.by_contract.empty()))
-    return {};
-  return error(
-      Code::E_FORMAT,
-      fmt::format("billable calls without a contract: {}, for example at {}; check --contract-key and "
-                  "--contracts, or leave them out with --skip-unknown",
-                  left_out, (counts.unknown_key.count != 0 ? counts.unknown_key : counts.without_key).first));
-}
-
 Result<ContractStep> counting_step(Names& names, const Arguments& arguments, const MeteredContract& contract,
-                                   bool is_seller, ContractCalls counted) {
+                                   bool is_seller, ContractCalls& counted, LogReview& review) {
   const Digest log = counted.lines.finish();
   ContractStep step{contract,
                     tr("Calls: {}", counted.calls),
@@ -132,6 +122,8 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
         Code::E_AMOUNT,
         fmt::format("your previous total was {}; include the rotated logs, or correct it with --allow-lower",
                     before));
+  if (!step.refusal && !was_final && !arguments.has("allow-lower"))
+    review.compare_total(contract.id, counted, before, signed_at(previous, "counted_at_s"));
 
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
   ledger::proto::Usage body;
@@ -148,26 +140,25 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
   return step;
 }
 
-ContractBatch counting_batch(const CountingRules& rules, const CallCounts& counts) {
+ContractBatch counting_batch(const CountingRules& rules, const LogReview& review) {
   const std::string month = ledger::month_key(rules.month.from);
   ContractBatch batch{{ledger::kRecordUsage, 1, {}, {"system", "finance", "cdo", "officer"}}, "usage"};
   batch.record.body["count"].emplace_object();
   batch.facts = {{"month", month}, {"final", rules.is_final}};
-  boost::json::object& skipped = batch.facts["skipped"].emplace_object();
-  const auto report = [&](std::string_view name, const SkippedLines& lines, const std::string& reason) {
-    skipped[name] = lines.count;
-    if (lines.count != 0)
-      batch.summary += tr("Not counted, {}: {} (first at {})\n", reason, lines.count, lines.first);
-  };
-  report("other_months", counts.other_months, tr("in another month"));
-  report("not_billable", counts.not_billable, tr("status not billable"));
-  report("without_key", counts.without_key, tr("no contract key"));
-  report("unknown_key", counts.unknown_key, tr("unknown contract key"));
-  report("unreadable", counts.unreadable, tr("unreadable line"));
+  review.add_facts(batch.facts);
+  batch.summary = review.text();
   batch.summary +=
       rules.is_final ? tr("Final counts for {}:\n", month) : tr("Running totals for {}:\n", month);
   if (rules.is_final) batch.question = tr("Final counts cannot be changed. Submit them?");
   return batch;
+}
+
+// No call is billable before the first of the contracts was signed.
+Result<ledger::Period> billable_period(Names& names, ledger::Period month,
+                                       std::span<const MeteredContract> contracts) {
+  CIRCULA_TRY(const auto now, billing_time(names));
+  const ledger::Seconds signed_first = std::ranges::min(contracts, {}, &MeteredContract::signed_at).signed_at;
+  return ledger::Period{std::max(month.from, signed_first), std::min(month.to, now)};
 }
 
 Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
@@ -182,12 +173,13 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
   CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
-  CIRCULA_TRY(check_attributed(counts, arguments));
-  CIRCULA_TRY(check_covers_month(counts, rules));
+  CIRCULA_TRY(const auto period, billable_period(names, rules.month, contracts));
+  LogReview review(counts, rules, period);
+  CIRCULA_TRY(review.check_attributed(arguments.has("skip-unknown")));
 
   if (arguments.has("extract"))
     shell.terminal().note(tr("Saved the counted lines in {}", arguments.text("extract")));
-  ContractBatch batch = counting_batch(rules, counts);
+  std::vector<ContractStep> steps;
   std::size_t idle = 0;
   for (const MeteredContract& contract : contracts) {
     const bool is_seller = contract.seller == home.settings.oid;
@@ -196,10 +188,15 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
       ++idle;
       if (!arguments.has("idle")) continue;
     }
-    CIRCULA_TRY(auto step,
-                counting_step(names, arguments, contract, is_seller, counts.by_contract[contract.id]));
-    batch.steps.push_back(std::move(step));
+    CIRCULA_TRY(auto step, counting_step(names, arguments, contract, is_seller,
+                                         counts.by_contract[contract.id], review));
+    steps.push_back(std::move(step));
   }
+  if (rules.is_final && std::ranges::any_of(steps, is_pending_step)) {
+    CIRCULA_TRY(review.check_complete(arguments.has("allow-gaps")));
+  }
+  ContractBatch batch = counting_batch(rules, review);
+  batch.steps = std::move(steps);
   batch.facts["idle"] = idle;
   if (idle != 0 && !arguments.has("idle"))
     shell.terminal().note(tr("Funded contracts without calls: {}. Use --idle to count them as 0.", idle));
@@ -207,22 +204,27 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kGatewayLogOptions[] = {
-    {"LOG", "", "Read these logs of the whole month: combined format or JSON Lines, also gzipped",
-     Take::kList, true},
+    {"LOG", "", "Read these access logs of the whole month: text or JSON Lines, also compressed", Take::kList,
+     true},
     {"--month", "MONTH", "Count this month: 2026-03, this or last (default: this; with --final, last)"},
     {"--final", "", "Submit the final counts, which set the bills", Take::kFlag},
     {"--contract-key", "SOURCE",
-     "Find each call's contract in user, query:NAME, path:N, extra:N or json:NAME"},
+     "Find each call's contract in user, query:NAME, path:N, extra:N, json:NAME or var:NAME"},
     {"--contracts", "FILE", "Map keys to contracts with a table that has the columns key and contract"},
     {"--contract", "ID", "Assign every call in the logs to this contract"},
     {"--only", "ID", "Ignore the calls of all other contracts"},
     {"--idle", "", "Count 0 for funded contracts that you sell and that have no calls", Take::kFlag},
     {"--status", "CODE", "Count calls with these HTTP statuses (default: 2xx)", Take::kList},
-    {"--time-field", "NAME", "Read the time from this JSON field"},
-    {"--status-field", "NAME", "Read the HTTP status from this JSON field"},
+    {"--method", "METHOD", "Count calls with these HTTP methods (default: all but OPTIONS)", Take::kList},
+    {"--log-format", "FORMAT", "Read text lines in this format, written like nginx's log_format"},
+    {"--time-zone", "OFFSET", "Read times without a UTC offset in this zone, such as +08:00"},
+    {"--time-field", "NAME", "Read the time from this JSON field or variable"},
+    {"--status-field", "NAME", "Read the HTTP status from this JSON field or variable"},
     {"--skip-unknown", "", "Ignore billable calls that belong to no contract", Take::kFlag},
     {"--skip-unreadable", "", "Ignore lines that cannot be parsed", Take::kFlag},
     {"--allow-lower", "", "Allow a total below your previous one", Take::kFlag},
+    {"--allow-gaps", "", "Confirm that the gaps in the logs had no calls to bill", Take::kFlag},
+    {"--allow-overlaps", "", "Confirm that repeated lines and request ids are separate calls", Take::kFlag},
     {"--extract", "FILE", "Save one contract's counted lines as evidence, and submit nothing"},
     kBatchDryRun,
     kBatchKey,

@@ -32,7 +32,10 @@ find_library(EXPAT_LIBRARY expat REQUIRED)
 pkg_check_modules(libpq REQUIRED libpq)
 
 # Rotated gateway logs.
-find_library(ZLIB_LIBRARY z REQUIRED)
+foreach(name z bz2 lzma zstd)
+  find_library(${name}_LIBRARY ${name} REQUIRED)
+  list(APPEND COMPRESSION_LIBRARIES ${${name}_LIBRARY})
+endforeach()
 
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 add_library(mustache INTERFACE)

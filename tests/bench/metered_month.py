@@ -77,8 +77,8 @@ def main(count):
         market.end_month()
         total = 0
         for who, command in (
-            ("provider", "usage access.log --final"),
-            ("buyer", "usage access.log --final"),
+            ("provider", "usage access.log --final --allow-gaps"),
+            ("buyer", "usage access.log --final --allow-gaps"),
             ("exchange-a", f"bill-run --invoices {market.file('invoices').name}"),
         ):
             began = time.monotonic()

@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Writes a fuzz target's first inputs, mostly from tests/vectors: seeds.py TARGET DIRECTORY."""
 import base64
+import bz2
 import gzip
 import json
+import lzma
 import re
 import sys
 import zipfile
@@ -41,9 +43,13 @@ def logs():
     lines = [
         b'::1 - ct-1 [04/May/2026:10:00:00 +0800] "GET /v1/a?key=k%201 HTTP/1.1" 200 5 "-" "agent\\x22" "k"\n',
         b'{"time":"2026-05-04T10:00:00.5+08:00","status":200,"contract":"ct-1"}\r\n',
+        b'04/May/2026:10:00:00 "GET /v1/a HTTP/1.1" 200 ct-1\n',
+        b'2026-05-04T02:00:00.5Z stdout P [2026-05-04T02:00:00.500Z] "GET /v1/a HTTP/2" 200 - 0 5\n',
+        b'{"log":"::1 - k [04/May/2026:10:00:00 +0800] api \\"GET / HTTP/1.1\\" 200\\n","stream":"stdout"}\n',
         b'{"timestamp":1777860000.25,"status":"404","consumer":{"name":"k"}}',
     ]
-    return [*lines, gzip.compress(b"".join(lines), mtime=0)]
+    log = b"".join(lines)
+    return [*lines, gzip.compress(log, mtime=0), bz2.compress(log), lzma.compress(log), log.decode().encode("utf-16")]
 
 
 def zero_key():
