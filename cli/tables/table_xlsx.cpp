@@ -165,7 +165,7 @@ class XlsxReader {
     auto links = archive_.links(kWorkbookPart);
     for (const auto& [id, link] : links) {
       if (link.type == "sharedStrings" && archive_.has(link.path)) read_strings(link.path);
-      if (link.type == "styles" && archive_.has(link.path)) read_styles(link.path);
+      if (link.type == "styles") read_styles(link.path);
     }
     std::vector<Table> tables;
     for (const pugi::xml_node sheet : workbook.child("sheets").children("sheet")) {

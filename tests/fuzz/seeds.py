@@ -30,7 +30,7 @@ def statements(name):
 
 def workbook_parts():
     with zipfile.ZipFile(VECTORS / "reconciliation/may.xlsx") as book:
-        names = "workbook.xml", "_rels/workbook.xml.rels", "sharedStrings.xml", "worksheets/sheet1.xml"
+        names = "workbook.xml", "_rels/workbook.xml.rels", "sharedStrings.xml", "worksheets/sheet1.xml", "styles.xml"
         return b"\0".join(book.read("xl/" + name) for name in names)
 
 
@@ -67,7 +67,12 @@ SEEDS = {
     "log_fuzz": logs,
     "note_fuzz": lambda: files("*/*policy.txt", "proofs/checkpoint.txt"),
     "proof_file_fuzz": lambda: [kind + file for file in files("proofs/*.json") for kind in (b"\2", b"\3")],
-    "table_fuzz": lambda: [*statements("tables.txt"), *statements("cells.txt"), *files("*/may*"), *catalogues()],
+    "table_fuzz": lambda: [
+        *statements("tables.txt"),
+        *statements("cells.txt"),
+        *files("*/may*", "*/display.*"),
+        *catalogues(),
+    ],
     "xml_fuzz": lambda: [*statements("camt.txt"), workbook_parts()],
 }
 

@@ -13,7 +13,7 @@ std::string zipped(std::string_view parts) {
   zip_source_keep(buffer);
   zip_t* archive = zip_open_from_source(buffer, ZIP_TRUNCATE, nullptr);
   for (const char* name : {"xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/sharedStrings.xml",
-                           "xl/worksheets/sheet1.xml"}) {
+                           "xl/worksheets/sheet1.xml", "xl/styles.xml"}) {
     const std::string_view part = parts.substr(0, parts.find('\0'));
     parts.remove_prefix(std::min(parts.size(), part.size() + 1));
     const auto index =

@@ -4,12 +4,12 @@ import { type Cell, type Row, type Table, TableBudget, textCell } from "./table.
 
 export const separators = [",", ";", "\t", "|"];
 
-/** Every line of `text` ends with \n. With `hasProse`, a correctly quoted cell may look like several rows. */
+/** Every line of `text` ends with \n. With `hasProse`, a cell of a correctly quoted file may look like several rows. */
 export function readCsv(text: string, separator: string, { hasProse = false } = {}): Table {
   const rows: Row[] = [];
   const budget = new TableBudget();
   try {
-    for (const row of csvRows(text, separator, hasProse)) {
+    for (const row of csvRows(text, separator, hasProse && isStrict(text, separator))) {
       budget.spend(row.cells.length, 0);
       if (row.cells.some(({ text }) => text)) checkLimit("rows", rows.push(row));
     }
@@ -20,8 +20,21 @@ export function readCsv(text: string, separator: string, { hasProse = false } = 
   return { sheet: "", rows };
 }
 
-function* csvRows(text: string, separator: string, hasProse: boolean): Generator<Row> {
-  const padding = separator === "\t" ? " *" : "[ \\t]*";
+const paddingFor = (separator: string): string => (separator === "\t" ? " *" : "[ \\t]*");
+
+/** Whether every quotation mark encloses a cell, or is doubled. */
+function isStrict(text: string, separator: string): boolean {
+  const padding = paddingFor(separator);
+  const cell = new RegExp(
+    `(?:${padding}"[^"]*(?:""[^"]*)*"${padding}|[^"${separator}\\n]*)[${separator}\\n]`,
+    "y",
+  );
+  while (cell.lastIndex < text.length) if (!cell.test(text)) return false;
+  return true;
+}
+
+function* csvRows(text: string, separator: string, trustsQuotes: boolean): Generator<Row> {
+  const padding = paddingFor(separator);
   const openingQuote = new RegExp(`${padding}"`, "y");
   const quotedEnd = new RegExp(`""|"${padding}[${separator}\\n]`, "g");
   const plainEnd = new RegExp(`[${separator}\\n]`, "g");
@@ -35,7 +48,7 @@ function* csvRows(text: string, separator: string, hasProse: boolean): Generator
     while (found?.[0] === '""') found = end.exec(text);
     const cell = text.slice(from, found?.index);
     // A stray opening quote swallows the following rows, up to the end of the next quoted cell.
-    const isSuspect = (hasProse ? cell.replaceAll('""', "") : cell).includes('"');
+    const isSuspect = !trustsQuotes && cell.includes('"');
     const laterLines = isSuspect && cell.includes("\n") ? cell.slice(cell.indexOf("\n")) : "";
     if (!found || laterLines.split(separator, 3).length > 2) throw new Refusal("quote", { row });
     checkLimit("columns", cells.push(textCell(isQuoted ? cell.replaceAll('""', '"') : cell, row)), { row });

@@ -23,7 +23,7 @@ export function readXlsx(bytes: Uint8Array): Table[] {
   const cells = new CellReader(isFlagSet(element(workbook, "calcPr"), "fullCalcOnLoad"));
   for (const { type, path } of links.values()) {
     if (type === "sharedStrings" && archive.has(path)) cells.readStrings(archive.xml(path));
-    if (type === "styles" && archive.has(path)) cells.readStyles(archive.xml(path));
+    if (type === "styles") cells.readStyles(archive.xml(path));
   }
   const budget = new TableBudget();
   return elements(element(workbook, "sheets"), "sheet").map((entry, at) => {

@@ -11,6 +11,9 @@ export interface XmlElement {
   text: string;
 }
 
+/** Only the fifth edition of XML 1.0 allows these in names. The binary's parser follows the fourth. */
+const newerNameCharacter = /[^!-~\p{L}]|[\uf900-\u{10ffff}]/u;
+
 const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 /** Exports copy a payer's name into XML without escaping it. This also drops the declaration, whose encoding no longer applies. */
@@ -38,6 +41,7 @@ export function parseXml(text: string): XmlElement {
     throw new Refusal("xml");
   });
   parser.on("opentag", ({ name, attributes }) => {
+    if (newerNameCharacter.test(name + Object.keys(attributes).join(""))) throw new Refusal("xml");
     const element = { name: localName(name), attributes, children: [], text: "" };
     root ??= element;
     open.at(-1)?.children.push(element);

@@ -35,7 +35,8 @@ function vectorsIn(name: string): Input[] {
 const names = readdirSync(new URL("../../../../tests/vectors/reconciliation", import.meta.url));
 const inputs: Input[] = [
   ...names.filter((name) => name.endsWith(".txt")).flatMap(vectorsIn),
-  ...samples.map(({ name, expected, ...input }) => input),
+  // Unlike browsers and the binary, Node lacks the characters of Hong Kong in Big5.
+  ...samples.filter(({ encoding }) => encoding !== "Big5").map(({ name, expected, ...input }) => input),
 ].filter(({ bytes }) => bytes.length > 0 && magicOf(bytes) !== "\xd0\xcf\x11\xe0");
 const isZip = ({ bytes }: Input) => magicOf(bytes) === "PK\x03\x04";
 const isRefusal = (lines: readonly string[] = []) => lines[0]?.startsWith("!") ?? false;
@@ -103,13 +104,21 @@ describe.skipIf(!program).each(seeds)("seed %i (requires CIRCULA_BIN)", (seed) =
   it("agrees on edited workbooks", () =>
     expectAgreement(mutated(workbooks, (random, bytes) => random.workbook(bytes))));
 
+  it("reads or refuses a damaged .xls workbook with the binary", () => {
+    const copies = new Array<Input>(200).fill({ bytes: fixture("display.xls") });
+    const outcomes = readWithBinary(mutated(copies, (random, bytes) => random.bytes(random.bytes(bytes))));
+    expect(new Set(outcomes.map(({ tables }) => isRefusal(tables)))).toEqual(new Set([true, false]));
+  });
+
   // The zip libraries check different fields of an archive's headers, so only one reader may notice the damage.
   it("refuses a damaged archive, or finds the original cells", () => {
+    const cellsIn = (lines: string[] = []) => lines.filter((line) => !line.startsWith("annotation"));
     const originals = readWithSdk(workbooks);
     const mutants = mutated(workbooks, (random, bytes) => random.bytes(bytes));
     for (const read of [readWithSdk, readWithBinary]) {
       for (const [at, { tables }] of read(mutants).entries()) {
-        if (!isRefusal(tables) && isZip(mutants[at] as Input)) expect(tables).toEqual(originals[at]?.tables);
+        if (!isRefusal(tables) && isZip(mutants[at] as Input))
+          expect(cellsIn(tables)).toEqual(cellsIn(originals[at]?.tables));
       }
     }
   });
