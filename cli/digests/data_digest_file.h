@@ -16,4 +16,12 @@ namespace circula::cli {
 [[nodiscard]] ledger::Result<crypto::Digest> make_salted_digest(const std::string& path,
                                                                 const std::string& salt_path);
 
+struct ApiDigest {
+  crypto::Digest digest;
+  std::string salt_path;  // empty unless it is salted
+};
+// Of an API's normalised address. The salt's file is in the working directory and named after the address; it is
+// created if missing.
+[[nodiscard]] ledger::Result<ApiDigest> api_digest(const std::string& address, bool is_salted);
+
 }  // namespace circula::cli

@@ -12,6 +12,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/revenue/revenue_json.h"
 
 namespace circula::cli {
@@ -19,12 +20,17 @@ namespace {
 
 Result<int> make(Shell& shell, const Arguments& arguments) {
   if (auto one = at_most_one(arguments, {"--salted", "--reference"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--endpoint", "--reference"}));
   boost::json::array rows;
   std::string text;
   for (const std::string& path : arguments.list("FILE")) {
     std::string salt_path;
     Result<crypto::Digest> digest = error(Code::E_FILE, "");
-    if (arguments.has("salted")) {
+    if (arguments.has("endpoint")) {
+      CIRCULA_TRY(const auto api, api_digest(path, arguments.has("salted")));
+      digest = api.digest;
+      salt_path = api.salt_path;
+    } else if (arguments.has("salted")) {
       salt_path = path + ".salt";
       if (exists(salt_path)) {
         return error(Code::E_FILE,
@@ -76,10 +82,12 @@ Result<int> evaluate(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kMakeOptions[] = {
-    {"FILE", "", "Files to hash; with --reference, text or file:PATH", Take::kList, true},
+    {"FILE", "", "Files to hash; with --reference, text or file:PATH; with --endpoint, addresses",
+     Take::kList, true},
     {"--salted", "", "Salt the digest to protect personal information, and write the salt to FILE.salt",
      Take::kFlag},
     {"--reference", "", "Hash the value as the --reference and --account options of records do", Take::kFlag},
+    {"--endpoint", "", "Hash the value as the address of an API that is registered as an asset", Take::kFlag},
 };
 constexpr Option kCheckOptions[] = {
     {"FILE", "", "File to check", Take::kValue, true},

@@ -30,6 +30,15 @@ Result<boost::json::array> sources(Making& making) {
   return list;
 }
 
+// `salt_path` is empty for a plain digest.
+boost::json::object content_digest(Making& making, const crypto::Digest& digest,
+                                   const std::string& salt_path) {
+  if (!salt_path.empty())
+    making.shell.terminal().note(
+        tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt_path));
+  return {{"suite", 1}, {"salted", !salt_path.empty()}, {"digest", crypto::to_hex(digest.view())}};
+}
+
 }  // namespace
 
 Result<boost::json::object> digest_data_file(Making& making, const std::string& path, bool salted) {
@@ -37,22 +46,29 @@ Result<boost::json::object> digest_data_file(Making& making, const std::string& 
   CIRCULA_TRY(const auto digest, !salted        ? plain_digest(path)
                                  : exists(salt) ? salted_digest(path, salt)
                                                 : make_salted_digest(path, salt));
-  if (salted)
-    making.shell.terminal().note(
-        tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt));
-  return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest.view())}};
+  return content_digest(making, digest, salted ? salt : "");
 }
 
 Result<void> describe_data(Making& making) {
-  if (!making.arguments.has("title") || !making.arguments.has("content"))
-    return error(Code::E_USAGE, "an asset requires --title and --content, or --from-file with all fields");
-  const std::string path = making.arguments.text("content");
-  const std::string personal = making.arguments.text("personal");
-  CIRCULA_TRY(auto content, digest_data_file(making, path, personal != "none" && personal != "anonymised"));
+  const Arguments& arguments = making.arguments;
+  CIRCULA_TRY(at_most_one(arguments, {"--content", "--endpoint"}));
+  if (!arguments.has("title") || (!arguments.has("content") && !arguments.has("endpoint")))
+    return error(Code::E_USAGE,
+                 "an asset requires --title, and either --content FILE or, for an API, --endpoint URL");
+  const std::string path = arguments.text("content"), personal = arguments.text("personal");
+  const bool is_salted = personal != "none" && personal != "anonymised";
+  if (path.find("://") != std::string::npos && !exists(path))
+    return error(Code::E_USAGE, "--content requires a file; to register an API, use --endpoint URL");
   CIRCULA_TRY(auto from, sources(making));
+  making.body["sources"] = std::move(from);
+  if (arguments.has("endpoint")) {
+    CIRCULA_TRY(const auto api, api_digest(arguments.text("endpoint"), is_salted));
+    making.body["content"] = content_digest(making, api.digest, api.salt_path);
+    return {};
+  }
+  CIRCULA_TRY(auto content, digest_data_file(making, path, is_salted));
   CIRCULA_TRY(const auto size_bytes, file_bytes(path));
   making.body["content"] = std::move(content);
-  making.body["sources"] = std::move(from);
   making.body["size_bytes"] = size_bytes;
   return {};
 }
@@ -142,6 +158,7 @@ constexpr Field kAssetFields[] = {
     {"--title", "TEXT", "Name the asset (at most 200 bytes)", "title", Form::kName, kChecked},
     custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "content",
             Form::kFile, kChecked}),
+    kApiEndpoint,
     {"--summary", "TEXT", "Describe the data (at most 2,000 bytes)", "summary"},
     {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
      Form::kText, "enterprise"},

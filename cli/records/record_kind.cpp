@@ -11,6 +11,8 @@
 #include "cli/records/deal_amount.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/shell.h"
+#include "cli/shell/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
 
@@ -160,6 +162,10 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   CIRCULA_TRY(const auto home, shell.home());
   const Arguments arguments = with_defaults(kind, given, home.settings.oid);
   CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
+  for (const Field& field : kind.fields) {
+    if (field.form == Form::kName)
+      warn_if_flattened(shell.terminal(), field.name, arguments.text(argument_name(field)));
+  }
   // `making.body` points into this object, which must therefore not reallocate when the kind adds a field.
   record.body.reserve(record.body.size() + kind.fields.size() + 2);
   Making making{shell, names, arguments, record, object_below(record.body, kind.operation), given};

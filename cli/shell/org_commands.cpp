@@ -113,6 +113,7 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   if (!node) return node.error();
   member.node = std::move(*node);
   Settings settings;
+  warn_if_flattened(shell.terminal(), "--name", arguments.text("name"));
   settings.name = typed_name(arguments.text("name"));
   settings.oid = member.organisation.oid();
   for (const int kind : member.organisation.kinds()) {

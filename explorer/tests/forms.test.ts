@@ -1,3 +1,5 @@
+import { createHash, createHmac } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { recordTypes } from "circula";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { forms } from "../src/forms/catalogue.ts";
@@ -153,6 +155,31 @@ describe("reading a form", () => {
     expect(record?.fields).toMatchObject({
       from: "2027-12-01T00:00:00+08:00",
       to: "2028-01-01T00:00:00+08:00",
+    });
+  });
+
+  test("an asset has either a file or an API's address", async () => {
+    const vectors: [string, string | null][] = JSON.parse(
+      readFileSync(new URL("../../tests/vectors/api_addresses.json", import.meta.url), "utf8"),
+    );
+    const read = (values: object) =>
+      readForm(formSpec("asset", { by }), { "description.title": "API", ...values });
+    for (const [api_address, normal] of vectors) {
+      const { record, errors } = await read({ api_address });
+      if (!normal) expect(Object.values(errors), api_address).toEqual([expect.stringMatching(/address/)]);
+      else
+        expect(record?.fields, api_address).toMatchObject({
+          description: { content: { digest: createHash("sha256").update(normal).digest("hex") } },
+        });
+    }
+    const api_address = "https://api.example.com";
+    expect((await read({ api_address, "description.content": "ab".repeat(32) })).record).toBeUndefined();
+
+    const salt = "cd".repeat(32);
+    const personal = { "description.personal_information": "personal", salt: new File([salt], "api.salt") };
+    const digest = createHmac("sha256", Buffer.from(salt, "hex")).update(api_address).digest("hex");
+    expect((await read({ api_address, ...personal })).record?.fields).toMatchObject({
+      description: { content: { salted: true, digest } },
     });
   });
 

@@ -13,6 +13,7 @@ import { useLoaded } from "../loaded.ts";
 import { Control } from "./controls/Control.tsx";
 import { currencyOf, selectedObject, statedCurrency } from "./lookup.ts";
 import type { Errors, Input, InputSet, Value, Values } from "./model.ts";
+import { singleLine } from "./read_text.ts";
 import {
   activeInputs,
   alternativesOf,
@@ -184,7 +185,7 @@ function Single({ input, value, siblings, position, context, onChange, remove }:
     ? { label: <span class="visually-hidden">{caption}</span> }
     : {
         label: caption,
-        hint: hintOf(input),
+        hint: isFlattened(input, value) ? `${hintOf(input)} ${words().flattened}` : hintOf(input),
         optional: !(input.required || input.default || input.defaultsToAuthor),
       };
   return (
@@ -274,6 +275,12 @@ function Fieldset({
     </fieldset>
   );
 }
+
+const isFlattened = ({ kind, format }: Input, value: Value) =>
+  (kind === "text" || kind === "name") &&
+  !format &&
+  typeof value === "string" &&
+  singleLine(value) !== value.trim();
 
 const hintOf = (input: Input) => [input.hint, !input.source && formatHint(input)].filter(Boolean).join(" ");
 

@@ -101,8 +101,10 @@ function readTime(text: string, isEnd: boolean): string {
   return timeText(isEnd && !text.includes("T") ? seconds + 86_400n : seconds);
 }
 
+export const singleLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
+
 function readProse(typed: string, limit: Input["limit"] = { most: 2000, unit: "bytes" }): string {
-  const text = typed.replaceAll(/\s+/g, " ").trim();
+  const text = singleLine(typed);
   if (/[\p{Cc}\p{Cs}\p{Bidi_Control}]/u.test(text)) refuse(words().badText);
   const { length } = limit.unit === "bytes" ? new TextEncoder().encode(text) : Array.from(text);
   return length > limit.most ? refuse(words().tooLong) : text;

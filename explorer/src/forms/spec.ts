@@ -58,8 +58,15 @@ export function formSpec(kind: FormKind, options: FormOptions): FormSpec {
     const path = fullPath(prefix, name);
     inputs.set(path, { ...(inputs.get(path) ?? customInput(path, "", changes)), ...changes } as Input);
   }
+  const all = [...inputs.values()];
+  const ordered = all
+    .filter(({ follows }) => !follows)
+    .flatMap((input) => [
+      input,
+      ...all.filter(({ follows }) => follows && fullPath(prefix, follows) === input.path),
+    ]);
   const { by, currency, fixed } = options;
-  return { form, adapter, prefix, by, currency, fixed, inputs: customised([...inputs.values()], options) };
+  return { form, adapter, prefix, by, currency, fixed, inputs: customised(ordered, options) };
 }
 
 function customised(

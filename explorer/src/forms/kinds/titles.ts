@@ -1,6 +1,7 @@
 import type { Answer, JsonObject, Shape } from "circula";
 import { ask } from "../../api.ts";
 import { isPersonal } from "../../ledger/security/protection.ts";
+import { apiDigest, normalApiAddress } from "../api_address.ts";
 import { lookUp } from "../lookup.ts";
 import { wholePpm } from "../numbers.ts";
 import { objects } from "../sources.ts";
@@ -14,13 +15,34 @@ const allRights = ["holding", "use", "operation"];
 const equalShare = (at: number, count: number) =>
   wholePpm / BigInt(count) + (at === 0 ? wholePpm % BigInt(count) : 0n);
 
+/** The data is a file, or an API's address. `at` is the path of the description within the operation. */
+const dataInputs = (at = "") => ({
+  [`${at}content`]: { required: false, prominent: true },
+  "/api_address": {
+    caption: words().apiAddress,
+    hint: words().apiAddressHint,
+    prominent: true,
+    follows: `${at}content`,
+  },
+});
+
+async function completeData(body: Completion, at = ""): Promise<void> {
+  const typed = body.text("/api_address");
+  if (Boolean(typed) === Boolean(body.text(`${at}content`)))
+    body.refuse(`${at}content`, words().fileOrAddress);
+  if (!typed) return body.fill(`${at}size_bytes`, () => body.file(`${at}content`)?.size);
+  const address = normalApiAddress(typed) ?? body.refuse("/api_address", words().badAddress);
+  body.set(`${at}content`, apiDigest(address, body.text("/salt")));
+}
+
 const application: Adapter = {
   inputs: () => ({
+    ...dataInputs(),
     "/salt": saltInput("description.content", (values) =>
       isPersonal(values["description.personal_information"]),
     ),
   }),
-  complete: (body) => body.fill("size_bytes", () => body.file("content")?.size),
+  complete: completeData,
 };
 
 const objection: Adapter = {
@@ -98,7 +120,8 @@ export const titleAdapters: Adapters = {
       body.fill("data", async () => (await body.state<Shape<"TitleState">>("with", "title")).data),
   },
   "certify adopt": {
-    complete: (body) => body.fill("description.size_bytes", () => body.file("description.content")?.size),
+    inputs: () => dataInputs("description."),
+    complete: (body) => completeData(body, "description."),
   },
   "licence grant": {
     complete: (body) =>
