@@ -32,18 +32,16 @@ Result<Refusals> deliver(Importer& importer, const OutboxEntry& entry) {
 
 }  // namespace
 
-Result<void> review_and_sign(Importer& importer, const std::string& heading,
+Result<void> review_and_sign(Importer& importer, const std::string& review,
                              const std::vector<DraftFile*>& drafts) {
   Terminal& terminal = importer.shell.terminal();
   const bool is_read = terminal.has_person() && !terminal.style().yes;
   std::string shown;
-  std::size_t count = 0;
   for (const DraftFile* draft : drafts) {
     CIRCULA_TRY(const auto records, draft->decode());
     if (is_read) shown += Informant(importer.shell, *draft).rows_of(records);
-    count += records.size();
   }
-  shown += tr("{} (records: {})", heading, count);
+  shown += review.substr(0, review.find_last_not_of('\n') + 1);
   if (!terminal.style().yes) {
     CIRCULA_TRY(const bool agreed, terminal.confirm(shown, tr("Sign all these records?")));
     if (!agreed) return declined("not signed");

@@ -7,8 +7,8 @@
 
 namespace circula::cli::importing {
 
-// Shows every record, asks once, and signs all drafts with the home's keys.
-[[nodiscard]] Result<void> review_and_sign(Importer& importer, const std::string& heading,
+// Shows every record and the review, asks once, and signs all drafts with the home's keys.
+[[nodiscard]] Result<void> review_and_sign(Importer& importer, const std::string& review,
                                            const std::vector<DraftFile*>& drafts);
 
 // Waits for finality, and returns the refusals by the position of their records.

@@ -4,6 +4,7 @@
 
 #include "cli/client/key_directory.h"
 #include "cli/import/batch_signing.h"
+#include "cli/import/import_review.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/submit/submission.h"
@@ -107,17 +108,19 @@ Result<int> sign_import_drafts(Shell& shell, const Arguments& arguments) {
     if (received) open.push_back(std::move(*received));
   }
   std::vector<DraftFile*> drafts;
-  std::size_t total = 0, sent = 0;
-  for (ReceivedDraft& received : open) total += drafts.emplace_back(&received.draft)->records.size();
+  std::size_t sent = 0;
+  for (ReceivedDraft& received : open) drafts.push_back(&received.draft);
+  CIRCULA_TRY(const Review review, review_drafts(importer, drafts));
   if (!open.empty()) {
-    CIRCULA_TRY(review_and_sign(importer, tr("Cosign an import"), drafts));
+    CIRCULA_TRY(
+        review_and_sign(importer, review_text(review) + (shell.terminal().style().yes ? "" : text), drafts));
   }
   boost::json::array incomplete;
   for (const ReceivedDraft& received : open) {
     CIRCULA_TRY(const auto missing, received.draft.missing());
     if (missing.empty()) {
       CIRCULA_TRY(submit_received(importer, received));
-      show_progress(shell, tr("Sent"), sent, sent + received.draft.records.size(), total);
+      show_progress(shell, tr("Sent"), sent, sent + received.draft.records.size(), review.records);
       sent += received.draft.records.size();
       continue;
     }
@@ -129,7 +132,7 @@ Result<int> sign_import_drafts(Shell& shell, const Arguments& arguments) {
     for (const PublicKey& key : missing)
       text += tr("  Still to sign: {}\n", informant.signer(received.draft, key));
   }
-  shell.answer("import-signed", {{"sent", sent}, {"drafts", incomplete}},
+  shell.answer("import-signed", {{"sent", sent}, {"drafts", incomplete}, {"review", review_json(review)}},
                text + tr("Records sent: {}\n", sent));
   return 0;
 }

@@ -22,7 +22,19 @@ namespace {
 
 using Assignments = std::map<std::string, std::string>;
 
-// NAME=VALUE, where NAME is a column's name or its heading in a template.
+// By its name, or by any heading under which it is recognised.
+const imports::Column* column_named(const imports::Kind& kind, const std::string& name) {
+  if (const imports::Column* column = kind.find(name)) return column;
+  const std::string key = tables::word_key(name);
+  for (const std::string& wanted : {key, key.substr(0, key.find('('))}) {
+    for (const imports::Column& column : kind.columns) {
+      if (std::ranges::count(column.headings, wanted, &tables::word_key) != 0) return &column;
+    }
+  }
+  return nullptr;
+}
+
+// NAME=VALUE, by the column's name.
 Result<Assignments> assignments(const imports::Kind& kind, const Arguments& arguments,
                                 const std::string& option) {
   Assignments all;
@@ -34,14 +46,16 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
       *previous += "," + text;  // the command line splits lists at commas
       continue;
     }
-    const std::string name = text.substr(0, equals);
-    const auto column = std::ranges::find_if(
-        kind.columns, [&](const auto& one) { return one.name == name || one.en == name || one.zh == name; });
-    if (equals == std::string::npos || column == kind.columns.end()) {
+    if (equals == std::string::npos)
+      return error(Code::E_USAGE,
+                   fmt::format("--{} requires NAME=VALUE, not {}", option, tables::excerpt(text)));
+    const imports::Column* column = column_named(kind, text.substr(0, equals));
+    if (column == nullptr) {
       std::vector<std::string> names;
       for (const imports::Column& one : kind.columns) names.push_back(one.name);
-      return error(Code::E_USAGE, fmt::format("--{} requires NAME=VALUE, not {}; the names are {}", option,
-                                              tables::excerpt(text), fmt::join(names, ", ")));
+      return error(Code::E_USAGE,
+                   fmt::format("unknown column {} in --{}; the names are {}",
+                               tables::excerpt(text.substr(0, equals)), option, fmt::join(names, ", ")));
     }
     previous = &(all[column->name] = text.substr(equals + 1));
   }
@@ -49,15 +63,17 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
 }
 
 Result<RunOptions> run_options(const Arguments& arguments) {
-  RunOptions options{{arguments.text("text-language", "zh"), arguments.list("fix")},
-                     arguments.text("drafts", arguments.text("FILE") + ".drafts"),
-                     arguments.has("check"),
-                     arguments.has("skip-invalid")};
+  RunOptions options{
+      {arguments.text("text-language", "zh"), arguments.list("fix"), arguments.has("exact-numbers")},
+      arguments.text("drafts", arguments.text("FILE") + ".drafts"),
+      arguments.has("check"),
+      arguments.has("skip-invalid")};
   if (options.plan.language != "zh" && options.plan.language != "en")
     return error(Code::E_USAGE, "--text-language must be zh or en");
   for (const std::string& fix : options.plan.fixes) {
-    if (fix != "shorten" && fix != "redact")
-      return error(Code::E_USAGE, "--fix must be shorten, redact or both");
+    if (std::ranges::count(imports::definition().fixes, fix) == 0)
+      return error(Code::E_USAGE, fmt::format("unknown fix \"{}\"; --fix accepts {}", fix,
+                                              fmt::join(imports::definition().fixes, ", ")));
   }
   return options;
 }
@@ -67,6 +83,11 @@ Result<SheetOptions> sheet_options(const imports::Kind& kind, const Arguments& a
   if (!crypto::is_utf8(options.sheet))
     return error(Code::E_USAGE, fmt::format("--{} must be valid UTF-8", "sheet"));
   CIRCULA_TRY(options.headings, assignments(kind, arguments, "column"));
+  // Ignoring an organisation's code also ignores its name, which may come from the same heading.
+  for (const auto& [column, heading] : Assignments(options.headings)) {
+    if (heading.empty() && kind.find(column + "_name") != nullptr)
+      options.headings.emplace(column + "_name", "");
+  }
   CIRCULA_TRY(options.defaults, assignments(kind, arguments, "set"));
   for (auto& [column, value] : options.defaults) {
     if (kind.find(column)->type != "organisation") continue;
@@ -80,7 +101,7 @@ void resolve_aliases(const imports::Kind& kind, Names& names, InputSheet& sheet)
   for (InputRow& row : sheet.rows) {
     for (auto& cell : row.cells) {
       const std::string text = text_at(row.cells, cell.key());
-      if (!text.starts_with('@') || kind.find(cell.key())->type != "organisation") continue;
+      if (!text.starts_with('@') || !kind.find(cell.key())->type.starts_with("organisation")) continue;
       if (const auto oid = names.oid(text)) cell.value() = *oid;
     }
   }
@@ -117,7 +138,9 @@ std::string handover_command(Importer& importer, const imports::Kind& kind, cons
   for (const std::string option : {"sheet", "text-language", "fix"}) {
     for (const std::string& value : arguments.list(option)) words.insert(words.end(), {"--" + option, value});
   }
-  if (arguments.has("skip-invalid")) words.emplace_back("--skip-invalid");
+  for (const std::string flag : {"exact-numbers", "skip-invalid"}) {
+    if (arguments.has(flag)) words.push_back("--" + flag);
+  }
   return importer.shell.terminal().command(words);
 }
 
@@ -155,7 +178,7 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
 }
 
 constexpr Option kImportOptions[] = {
-    {"FILE", "", "CSV, .xlsx, .xls, JSON Lines or DCAT file", Take::kValue, true},
+    {"FILE", "", "CSV, .xlsx, .xls, JSON Lines, DCAT or CKAN file", Take::kValue, true},
     {"--template", "", "Write a CSV template to FILE instead of importing it", Take::kFlag},
     {"--check", "", "Report problems and progress without sending records", Take::kFlag},
     {"--set", "NAME=VALUE", "Use VALUE where the column NAME is empty or absent", Take::kList},
@@ -163,8 +186,12 @@ constexpr Option kImportOptions[] = {
      Take::kList},
     {"--sheet", "NAME", "Import this sheet of a workbook"},
     {"--text-language", "LANG", "Prefer zh (default) or en in multilingual JSON values"},
-    {"--fix", "FIXES", "Fix texts: shorten cuts them to the limit, and redact masks personal data",
+    {"--fix", "FIXES",
+     "Fix cells: shorten cuts texts to the limit, redact masks personal data, and links repairs or leaves "
+     "out invalid links",
      Take::kList},
+    {"--exact-numbers", "",
+     "Confirm that references and codes with only zeros after the 15th digit are not rounded", Take::kFlag},
     {"--skip-invalid", "", "Import the valid rows even if others have problems", Take::kFlag},
     {"--drafts", "DIR", "Save drafts for cosigners in DIR (default: FILE.drafts)"},
 };

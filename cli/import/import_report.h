@@ -5,9 +5,6 @@
 
 namespace circula::cli::importing {
 
-// A text of sdk/import/words.json, in the output language.
-[[nodiscard]] std::string import_word(std::string_view table, std::string_view name);
-
 [[nodiscard]] boost::json::object import_json(const InputSheet& sheet, const RunResult& result);
 
 // `handover` is the command with which another party continues.

@@ -4,7 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/import/batch_signing.h"
-#include "cli/import/import_report.h"
+#include "cli/import/import_words.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
@@ -18,22 +18,25 @@ using Stages = std::map<std::string, std::vector<Batch>>;
 
 class ImportRun {
  public:
-  ImportRun(Importer& importer, const RunOptions& options) : importer_(importer), options_(options) {}
+  ImportRun(Importer& importer, const InputSheet& sheet, const RunOptions& options)
+      : importer_(importer), sheet_(sheet), options_(options) {
+    result_.is_check = options.only_checks;
+  }
 
-  Result<RunResult> run(const imports::Kind& kind, const InputSheet& sheet) {
+  Result<RunResult> run(const imports::Kind& kind) {
     CIRCULA_TRY(const auto organisation,
                 importer_.client.get("/v1/subjects/org/" + importer_.home.settings.oid));
     roles_ = array_at(object_at(organisation, "fields"), "kinds");
     for (bool has_advanced = true; has_advanced;) {
-      CIRCULA_TRY(result_.plan, plan_sheet(importer_, kind, sheet, options_.plan));
+      CIRCULA_TRY(result_.plan, plan_sheet(importer_, kind, sheet_, options_.plan));
       CIRCULA_TRY(auto stages, draft_stages());
       const bool has_problems =
           std::ranges::count(result_.plan.rows, "problem", &imports::RowPlan::status) != 0;
-      if (options_.only_checks || (has_problems && !options_.skips_invalid)) break;
+      if (!options_.only_checks && has_problems && !options_.skips_invalid) break;
       for (auto& [stage, batches] : stages) {
-        CIRCULA_TRY(sign_stage(stage, batches));
+        CIRCULA_TRY(advance_stage(stage, batches));
       }
-      has_advanced = !stages.empty();
+      has_advanced = !options_.only_checks && !stages.empty();
     }
     return std::move(result_);
   }
@@ -79,7 +82,7 @@ class ImportRun {
 
   // False if there is no such draft, or if it has expired or been submitted.
   Result<bool> reuse_draft(const std::string& path, Batch& batch) {
-    if (!exists(path)) return false;
+    if (options_.only_checks || !exists(path)) return false;
     CIRCULA_TRY(const auto text, read_text(path));
     auto saved = read_draft(text);
     if (!saved || saved->records.empty()) return false;
@@ -95,15 +98,36 @@ class ImportRun {
     for (const PublicKey& key : missing) result_.drafts[batch.draft.oid_hints[key]].insert(path);
   }
 
-  Result<void> sign_stage(const std::string& stage, std::vector<Batch>& batches) {
+  // Reviews the stage and, unless this is a check, signs it.
+  Result<void> advance_stage(const std::string& stage, std::vector<Batch>& batches) {
     std::vector<DraftFile*> drafts;
-    std::size_t total = 0, done = 0;
+    std::set<std::size_t> rows;
     for (Batch& batch : batches) {
       CIRCULA_TRY(const bool is_saved, reuse_draft(draft_path(stage, batch), batch));
-      if (!is_saved) total += drafts.emplace_back(&batch.draft)->records.size();
+      if (is_saved) continue;
+      drafts.push_back(&batch.draft);
+      rows.insert(batch.rows.begin(), batch.rows.end());
     }
     if (drafts.empty()) return {};
-    CIRCULA_TRY(review_and_sign(importer_, import_word("stages", stage), drafts));
+    CIRCULA_TRY(Review review, review_drafts(importer_, drafts));
+    review.stage = stage;
+    CIRCULA_TRY(review_rows(review, sheet_, result_.plan, rows));
+    result_.reviews.push_back(review);
+    if (options_.only_checks) return {};
+    CIRCULA_TRY(review_and_sign(importer_, findings() + review_text(review), drafts));
+    return send_stage(stage, batches, review.records);
+  }
+
+  // The final report lists them too, but a person needs them before confirming.
+  [[nodiscard]] std::string findings() const {
+    const Terminal& terminal = importer_.shell.terminal();
+    if (terminal.style().yes) return {};
+    return finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::fixed) +
+           finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::problems);
+  }
+
+  Result<void> send_stage(const std::string& stage, std::vector<Batch>& batches, std::size_t total) {
+    std::size_t done = 0;
     for (Batch& batch : batches) {
       if (batch.draft.signatures.empty()) continue;  // saved earlier
       CIRCULA_TRY(const auto missing, batch.draft.missing());
@@ -123,6 +147,7 @@ class ImportRun {
   }
 
   Importer& importer_;
+  const InputSheet& sheet_;
   const RunOptions& options_;
   boost::json::array roles_;
   std::map<std::pair<std::size_t, std::string>, std::vector<imports::Problem>> attempts_;  // by row and stage
@@ -136,7 +161,7 @@ Result<RunResult> run_import(Importer& importer, const imports::Kind& kind, cons
   if (!options.only_checks) {
     CIRCULA_TRY(resend_interrupted(importer));
   }
-  return ImportRun(importer, options).run(kind, sheet);
+  return ImportRun(importer, sheet, options).run(kind);
 }
 
 }  // namespace circula::cli::importing

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "cli/import/planning.h"
+#include "cli/import/import_review.h"
 
 namespace circula::cli::importing {
 
@@ -20,6 +20,8 @@ struct RunResult {
   std::set<std::size_t> own_rows;                       // whose next step this organisation authors
   std::set<std::size_t> drafted_rows;                   // whose next step awaits cosigners
   std::map<std::string, std::set<std::string>> drafts;  // their files, by cosigner
+  std::vector<Review> reviews;  // of the stages that were signed or, in a check, would be signed next
+  bool is_check = false;
 };
 
 [[nodiscard]] Result<RunResult> run_import(Importer& importer, const imports::Kind& kind,

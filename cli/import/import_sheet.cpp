@@ -35,8 +35,9 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
   ColumnMatches matches;
   for (const imports::Column& column : kind.columns) {
     const auto chosen = options.headings.find(column.name);
-    for (const std::string& name :
-         chosen == options.headings.end() ? column.headings : std::vector{chosen->second}) {
+    for (const std::string& name : chosen == options.headings.end()
+                                       ? imports::column_headings(column, headings)
+                                       : std::vector{chosen->second}) {
       if (const auto found = exact.find(tables::word_key(name)); found != exact.end())
         matches.emplace(column.name, found->second);
     }
@@ -187,6 +188,7 @@ Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,
 std::string template_text(const imports::Kind& kind, bool in_chinese) {
   std::vector<std::string> headings, example;
   for (const imports::Column& column : kind.columns) {
+    if (!column.is_in_template) continue;
     headings.push_back((in_chinese ? column.zh : column.en) + (column.is_required ? "*" : ""));
     example.push_back(in_chinese ? column.example_zh : column.example);
   }

@@ -6,6 +6,7 @@
 #include "cli/display/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
 
 namespace circula::cli::importing {
@@ -45,6 +46,7 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
                            {"language", options.language},
                            {"fixes", boost::json::value_from(options.fixes)},
                            {"facts", true}};
+  if (options.has_exact_numbers) body["exact_numbers"] = true;
   body["rows"] = request_rows(rows);
   // The ledger accepts a title twice, so a lagging node must not report it as absent.
   const Freshness freshness = kind.find("title") != nullptr ? Freshness::kLatest : Freshness::kAny;
@@ -52,14 +54,9 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
               importer.client.post_bytes("/v1/imports/plan", crypto::as_bytes(boost::json::serialize(body)),
                                          freshness));
   plan.now_ms = number_at(answer, "now_ms");
-  const imports::PlanRequest request{kind,
-                                     labels,
-                                     importer.chain_id,
-                                     importer.home.settings.oid,
-                                     plan.now_ms,
-                                     options.language,
-                                     std::ranges::count(options.fixes, "shorten") != 0,
-                                     std::ranges::count(options.fixes, "redact") != 0};
+  const imports::PlanRequest request{
+      kind,        labels,           importer.chain_id, importer.home.settings.oid,
+      plan.now_ms, options.language, options.fixes,     options.has_exact_numbers};
   KnownFacts known = facts_in(answer);
   const std::size_t supplied = known.size();
   const imports::Facts facts = [&known](const std::string& key) { return known[key]; };
@@ -71,22 +68,26 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
                "as the node");
 }
 
-// Both rows of a duplicate are held back, so that the result does not depend on their order.
-void add_sheet_problems(const InputSheet& sheet, SheetPlan& plan) {
-  std::map<std::string, std::size_t> first_with;
-  const auto report = [&](std::size_t row, std::size_t other) {
-    imports::add_problem(plan.rows[row].problems,
-                         {"", "duplicate", plan.rows[row].label, std::to_string(sheet.rows[other].number)});
-  };
+// All duplicates are held back, so that the result does not depend on their order.
+void add_sheet_problems(const InputSheet& sheet, const std::string& language, SheetPlan& plan) {
+  std::map<std::string, std::vector<std::size_t>> rows_with;
   for (std::size_t at = 0; at < plan.rows.size(); ++at) {
+    for (const imports::RowKey& one : plan.rows[at].keys) rows_with[one.key].push_back(at);
+  }
+  for (std::size_t at = 0; at < plan.rows.size(); ++at) {
+    imports::RowPlan& row = plan.rows[at];
     for (const imports::Problem& problem : sheet.rows[at].problems)
-      imports::add_problem(plan.rows[at].problems, problem);
-    for (const std::string& key : plan.rows[at].keys) {
-      const std::size_t first = first_with.emplace(key, at).first->second;
-      if (first == at) continue;
-      report(at, first);
-      report(first, at);
-    }
+      imports::add_problem(row.problems, problem);
+    const auto shared = std::ranges::find_if(row.keys, [&](const imports::RowKey& one) {
+      return rows_with[one.key].front() != rows_with[one.key].back();
+    });
+    if (shared == row.keys.end()) continue;
+    // The first row's spelling gives all of them the same message.
+    const auto* cell = sheet.rows[rows_with[shared->key].front()].cells.if_contains(shared->column);
+    const auto texts =
+        cell == nullptr ? std::vector<std::string>() : imports::cell_texts(*cell, language).texts;
+    imports::add_problem(row.problems,
+                         {shared->column, "duplicate", texts.empty() ? row.label : texts.front()});
   }
 }
 
@@ -109,7 +110,7 @@ Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind, cons
     CIRCULA_TRY(
         plan_next_rows(importer, kind, std::span(sheet.rows).subspan(plan.rows.size()), options, plan));
   }
-  add_sheet_problems(sheet, plan);
+  add_sheet_problems(sheet, options.language, plan);
   return plan;
 }
 

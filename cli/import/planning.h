@@ -19,6 +19,7 @@ struct Importer {
 struct PlanOptions {
   std::string language = "zh";
   std::vector<std::string> fixes = {};
+  bool has_exact_numbers = false;
 };
 
 struct SheetPlan {

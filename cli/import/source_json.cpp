@@ -1,7 +1,8 @@
-// JSON Lines, JSON arrays and DCAT catalogues. Values stay JSON, because the planner interprets them.
+// JSON Lines, JSON arrays, DCAT catalogues and responses of CKAN's API. Values stay JSON, because the planner interprets them.
 #include <fmt/core.h>
 
 #include <boost/json.hpp>
+#include <deque>
 
 #include "cli/import/source_table.h"
 #include "crypto/try.h"
@@ -52,28 +53,74 @@ class JsonRows {
   std::map<std::string, std::size_t> positions_;
 };
 
-bool is_dataset_node(const boost::json::value& node) {
-  const auto* types = node.is_object() ? node.get_object().if_contains("@type") : nullptr;
-  return types != nullptr && std::ranges::any_of(one_or_many(*types), [](const auto& type) {
-           return type.is_string() && local_name(type.get_string()) == "Dataset";
+using Records = std::vector<std::pair<std::size_t, const boost::json::value*>>;  // with their row numbers
+
+const boost::json::value* member_named(const boost::json::value& node, std::string_view name) {
+  if (!node.is_object()) return nullptr;
+  for (const auto& member : node.get_object()) {
+    if (local_name(member.key()) == name) return &member.value();
+  }
+  return nullptr;
+}
+
+bool has_type(const boost::json::value& node, std::string_view name) {
+  const auto* types = member_named(node, "@type");
+  return types != nullptr && std::ranges::any_of(one_or_many(*types), [name](const auto& type) {
+           return type.is_string() && local_name(type.get_string()) == name;
          });
 }
 
-Result<SourceTable> document_rows(const boost::json::value& document) {
-  const boost::json::value* records = &document;
-  bool is_graph = false;
+// A JSON-LD node that only refers to a resource, or states its type.
+bool is_bare_node(const boost::json::value& node) {
+  return member_named(node, "@id") != nullptr &&
+         std::ranges::all_of(node.get_object(), [](const auto& one) { return one.key().starts_with('@'); });
+}
+
+bool is_ckan_response(const boost::json::value& document) {
+  const auto* success = member_named(document, "success");
+  return success != nullptr && success->is_bool() &&
+         (member_named(document, "result") != nullptr || member_named(document, "error") != nullptr);
+}
+
+Result<void> add_ckan_datasets(const boost::json::value& response, Records& records) {
+  const auto* result = member_named(response, "result");
+  if (result == nullptr || response.at("success") != true)
+    return error(Code::E_FORMAT,
+                 "the file contains an error from CKAN instead of datasets; repeat the request");
+  const auto* page = member_named(*result, "results");
+  for (const auto& dataset : one_or_many(page == nullptr ? *result : *page)) {
+    if (dataset.is_string())
+      return error(
+          Code::E_FORMAT,
+          "the file lists only the names of CKAN's datasets; save the response of package_search instead");
+    records.emplace_back(records.size() + 1, &dataset);
+  }
+  return {};
+}
+
+// The recursion is bounded by the JSON parser's depth limit.
+void add_datasets(const boost::json::value& document, Records& records) {
   for (const std::string& key : node::imports::definition().dataset_keys) {
     const auto* found = document.is_object() ? document.get_object().if_contains(key) : nullptr;
     if (found == nullptr || !found->is_structured()) continue;
-    records = found;
-    is_graph = key == "@graph";
-    break;
+    for (const auto& item : one_or_many(*found)) {
+      if (key != "@graph" || has_type(item, "Dataset")) {
+        records.emplace_back(records.size() + 1, &item);
+      } else if (has_type(item, "Catalog")) {
+        add_datasets(item, records);
+      }
+    }
+    return;
   }
+  if (has_type(document, "Catalog")) return;
+  for (const auto& item : one_or_many(document)) records.emplace_back(records.size() + 1, &item);
+}
+
+Result<SourceTable> rows_of_records(const Records& records) {
   JsonRows rows;
-  std::size_t number = 0;
-  for (const auto& record : one_or_many(*records)) {
-    if (is_graph && !is_dataset_node(record)) continue;
-    CIRCULA_TRY(rows.add(++number, record));
+  for (const auto& [number, record] : records) {
+    if (is_bare_node(*record)) continue;
+    CIRCULA_TRY(rows.add(number, *record));
   }
   return std::move(rows.table);
 }
@@ -81,19 +128,28 @@ Result<SourceTable> document_rows(const boost::json::value& document) {
 }  // namespace
 
 Result<SourceTable> read_json_source(std::string_view text) {
+  Records records;
   const auto document = ledger::parse_json(text);
-  if (document) return document_rows(*document);
-  JsonRows rows;
-  for (std::size_t number = 1; !text.empty(); ++number) {
+  if (document && is_ckan_response(*document)) {
+    CIRCULA_TRY(add_ckan_datasets(*document, records));
+  } else if (document) {
+    add_datasets(*document, records);
+  }
+  std::deque<boost::json::value> lines;
+  for (std::size_t number = 1; !document && !text.empty(); ++number) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(line.size() + 1);
     if (line.find_first_not_of(" \t") == std::string_view::npos) continue;
-    const auto record = ledger::parse_json(line);
-    if (!record && rows.table.rows.empty()) return document.error();  // not JSON Lines either
+    auto record = ledger::parse_json(line);
+    if (!record && lines.empty()) return document.error();  // not JSON Lines either
     if (!record) return error(Code::E_FORMAT, fmt::format("line {}: {}", number, record.error().detail));
-    CIRCULA_TRY(rows.add(number, *record));
+    if (is_ckan_response(lines.emplace_back(std::move(*record)))) {
+      CIRCULA_TRY(add_ckan_datasets(lines.back(), records));
+    } else {
+      records.emplace_back(number, &lines.back());
+    }
   }
-  return std::move(rows.table);
+  return rows_of_records(records);
 }
 
 }  // namespace circula::cli::importing

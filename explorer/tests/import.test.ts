@@ -23,7 +23,11 @@ test.each(kinds)("the template for %s maps every column, in both languages", (ki
   for (const language of ["zh", "en"] as const) {
     chooseLanguage(language);
     const [{ headings }] = readSources(kind, strToU8(templateText(kind)));
-    expect([...matchColumns(kind, headings)]).toEqual(columnsOf(kind).map(({ name }, at) => [name, [at]]));
+    expect([...matchColumns(kind, headings)]).toEqual(
+      columnsOf(kind)
+        .filter((column) => !column.not_in_template)
+        .map(({ name }, at) => [name, [at]]),
+    );
   }
 });
 
@@ -92,6 +96,8 @@ test.each([
   ['{\n"dataset":[', "not valid JSON"],
   ['{"id":1}\n{"id"', "Row 2"],
   ["[{},1]", "Row 2"],
+  ['{"success":true,"result":["river-levels"]}', "package_search"],
+  ['{"success":false,"error":{}}', "error from CKAN"],
 ])("rejects an unusable file (%#)", (content, message) => {
   expect(() => read("catalogue", content)).toThrow(message);
 });
@@ -101,6 +107,41 @@ test("tells a quoted description from a stray quotation mark", () => {
     { code: "1", summary: '"Live"\na, b, c' },
   ]);
   expect(() => read("catalogue", 'Code,Name,Summary\n1,"a,b\n2,c,"d"')).toThrow("quotation mark");
+});
+
+const river = {
+  id: "1",
+  name: "river-levels",
+  title: "River levels",
+  notes: "Hourly",
+  resources: [{ format: "CSV" }],
+};
+const search = JSON.stringify({ success: true, result: { count: 1, results: [river] } });
+
+test.each([
+  [JSON.stringify(river), 1],
+  [JSON.stringify({ success: true, result: river }), 1],
+  [search, 1],
+  [`${search}\n${search}`, 2],
+])("reads CKAN's titles, notes and resources (%#)", (content, rows) => {
+  expect(cellsOf("catalogue", content)).toEqual(
+    Array(rows).fill({ code: "1", name: "River levels", summary: "Hourly", format: ["CSV"] }),
+  );
+});
+
+test("skips JSON-LD nodes that only type a value", () => {
+  const nodes = [
+    { "@id": "urn:daily", "@type": "dct:Frequency" },
+    { "@type": "dcat:Dataset", title: "Roads" },
+  ];
+  for (const document of [nodes, { "@graph": [nodes[0], { "@type": "dcat:Catalog", dataset: nodes[1] }] }])
+    expect(cellsOf("catalogue", JSON.stringify(document))).toEqual([{ name: "Roads" }]);
+});
+
+test("takes an organisation from its code, if the file also has its name", () => {
+  expect(cellsOf("deposits", "Member,Member code\nAcme,9135")).toEqual([
+    { member: "9135", member_name: "Acme" },
+  ]);
 });
 
 test("does not guess between data files of the same name", () => {

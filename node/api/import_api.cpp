@@ -70,6 +70,7 @@ boost::json::array import_problems_view(const std::vector<imports::Problem>& pro
     boost::json::object view{
         {"column", one.column}, {"problem", one.problem}, {"value", one.value}, {"detail", one.detail}};
     if (!one.fix.empty()) view["fix"] = one.fix;
+    if (!one.cause.empty()) view["cause"] = one.cause;
     list.push_back(std::move(view));
   }
   return list;
@@ -89,13 +90,22 @@ boost::json::object import_step_view(const imports::Step& step) {
 }
 
 boost::json::object import_row_view(const boost::json::value& number, const imports::RowPlan& plan) {
+  boost::json::array keys, key_columns;
+  for (const imports::RowKey& one : plan.keys) {
+    keys.emplace_back(one.key);
+    key_columns.emplace_back(one.column);
+  }
   boost::json::object view{{"row", number},
                            {"label", plan.label},
-                           {"keys", boost::json::value_from(plan.keys)},
+                           {"keys", std::move(keys)},
+                           {"key_columns", std::move(key_columns)},
                            {"status", plan.status()},
                            {"problems", import_problems_view(plan.problems)},
                            {"fixed", import_problems_view(plan.fixed)}};
   if (!plan.subject.empty()) view["subject"] = plan.subject;
+  if (plan.amount)
+    view["amount"] = {{"currency", plan.amount->currency},
+                      {"amount_minor", std::to_string(plan.amount->minor)}};
   if (!plan.waiting.empty()) view["waiting"] = plan.waiting;
   if (plan.step) view["step"] = import_step_view(*plan.step);
   return view;
@@ -132,9 +142,12 @@ ledger::Result<void> read_import_options(const boost::json::object& body, import
       request.language = value.get_string();
     } else if (name == "fixes" && value.is_array()) {
       for (const auto& fix : value.get_array()) {
-        if (fix != "shorten" && fix != "redact") return invalid_import_member(name);
-        (fix == "shorten" ? request.shortens : request.redacts) = true;
+        if (!fix.is_string() || std::ranges::count(imports::definition().fixes,
+                                                   request.fixes.emplace_back(fix.get_string())) == 0)
+          return invalid_import_member(name);
       }
+    } else if (name == "exact_numbers" && value.is_bool()) {
+      request.has_exact_numbers = value.get_bool();
     } else if (name != "kind" && name != "rows" && !(name == "facts" && value.is_bool())) {
       return invalid_import_member(name);
     }

@@ -12,9 +12,9 @@ std::optional<ledger::ObjectId> find_asset(Row& row, const std::string& owner) {
   const auto* content = row.value("content");
   if (content == nullptr || row.value("ledger_id") != nullptr) return id;
   const auto digest = crypto::from_hex(content->at("digest").as_string());
-  row.plan.keys.push_back(same_content_key(owner, crypto::as_text(*digest)));
+  row.plan.keys.push_back({"content", same_content_key(owner, crypto::as_text(*digest))});
   if (id) return id;
-  const auto renamed = titled_ids(row, row.plan.keys.back());
+  const auto renamed = titled_ids(row, row.plan.keys.back().key);
   return renamed.empty() ? std::nullopt : std::optional(renamed.front());
 }
 

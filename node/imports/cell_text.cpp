@@ -15,6 +15,8 @@
 namespace circula::node::imports {
 namespace {
 
+constexpr std::string_view kMask = "***";
+
 bool is_language(std::string_view tag, std::string_view language) {
   return tag.substr(0, tag.find_first_of("-_")) == language;
 }
@@ -42,16 +44,34 @@ bool is_white_space(char32_t point) {
          (category >= UTF8PROC_CATEGORY_ZS && category <= UTF8PROC_CATEGORY_ZP);
 }
 
-std::string visible_text(std::string_view text) {
-  std::string clean;
+bool is_line_break(char32_t point) {
+  return (point >= '\n' && point <= '\r') || point == U'\u2028' || point == U'\u2029';
+}
+
+struct VisibleText {
+  std::string text;
+  std::set<std::string> changes;
+};
+
+VisibleText visible_text(std::string_view text) {
+  VisibleText clean;
+  std::u32string gap;  // the white space since the last visible character
   char32_t before = 0;
   for (std::size_t at = 0; at < text.size();) {
     const crypto::CodePoint point = crypto::decode_code_point(text, at).value();
     if (is_white_space(point.value)) {
+      gap += point.value;
       before = ' ';
-    } else if (!ledger::is_forbidden_in_text(point.value) && !ledger::is_unseen(point.value, before)) {
-      if (before == ' ' && !clean.empty()) clean += ' ';
-      clean += text.substr(at, point.length);
+    } else if (ledger::is_forbidden_in_text(point.value) || ledger::is_unseen(point.value, before)) {
+      clean.changes.emplace("invisible");
+    } else {
+      if (!gap.empty() && !clean.text.empty()) {
+        clean.text += ' ';
+        if (gap != U" ")
+          clean.changes.emplace(std::ranges::any_of(gap, is_line_break) ? "line_breaks" : "spaces");
+      }
+      gap.clear();
+      clean.text += text.substr(at, point.length);
       before = point.value;
     }
     at += point.length;
@@ -60,21 +80,25 @@ std::string visible_text(std::string_view text) {
 }
 
 // The recursion is bounded by the JSON parser's depth limit.
-void collect_texts(const boost::json::value& cell, std::string_view language, CellTexts& out) {
+void collect_texts(const boost::json::value& cell, std::string_view language, std::string_view preferred,
+                   CellTexts& out) {
   if (const auto* items = cell.if_array()) {
     out.is_array = true;
     if (items->empty()) return;
-    const auto preferred = std::ranges::find_if(
+    const auto wanted = std::ranges::find_if(
         *items, [&](const auto& item) { return is_language(language_tag(item), language); });
-    const std::string_view tag = language_tag(preferred == items->end() ? items->front() : *preferred);
+    const std::string_view tag = language_tag(wanted == items->end() ? items->front() : *wanted);
     for (const auto& item : *items) {
-      if (language_tag(item).empty() || language_tag(item) == tag) collect_texts(item, language, out);
+      if (language_tag(item).empty() || language_tag(item) == tag)
+        collect_texts(item, language, preferred, out);
     }
   } else if (const auto* object = cell.if_object()) {
-    if (const auto* value = principal_member(*object, language)) return collect_texts(*value, language, out);
+    const auto* value = preferred.empty() ? nullptr : object->if_contains(preferred);
+    if (value == nullptr) value = principal_member(*object, language);
+    if (value != nullptr) return collect_texts(*value, language, preferred, out);
     if (!object->empty()) out.is_understood = false;
   } else if (const auto* text = cell.if_string()) {
-    if (!visible_text(*text).empty()) out.texts.emplace_back(*text);
+    if (!visible_text(*text).text.empty()) out.texts.emplace_back(*text);
   } else if (!cell.is_null()) {
     out.texts.push_back(cell.is_double() ? fmt::format("{}", cell.get_double())
                                          : boost::json::serialize(cell));
@@ -94,15 +118,39 @@ std::size_t finding_length(std::string_view text, ledger::PersonalData pattern) 
   return std::string_view(text.begin(), std::ranges::find_if_not(text, belongs)).find_last_not_of(".- ") + 1;
 }
 
+// If the mask at `at` is in the target of a Markdown or HTML link, only the link's label remains.
+void remove_masked_link(std::string& text, std::size_t at) {
+  constexpr auto kNone = std::string::npos;
+  constexpr std::string_view kMailto = "mailto:", kEndTag = "</a>";
+  const std::size_t target = text.rfind("](", at), target_end = text.find(')', target);
+  const std::size_t tag = text.rfind("<a ", at), tag_end = text.find('>', tag);
+  if (const std::size_t label = text.rfind('[', target);
+      target_end != kNone && target_end > at && label != kNone) {
+    text.erase(target, target_end + 1 - target).erase(label, 1);
+  } else if (const std::size_t end = text.find(kEndTag, tag_end); end != kNone && tag_end > at) {
+    text.erase(end, kEndTag.size()).erase(tag, tag_end + 1 - tag);
+  } else if (std::string_view(text).substr(0, at).ends_with(kMailto)) {
+    text.erase(at - kMailto.size(), kMailto.size());
+  }
+}
+
 }  // namespace
 
-CellTexts cell_texts(const boost::json::value& cell, std::string_view language) {
+CellTexts cell_texts(const boost::json::value& cell, std::string_view language, std::string_view preferred) {
   CellTexts out;
-  collect_texts(cell, language, out);
+  collect_texts(cell, language, preferred, out);
   return out;
 }
 
-std::string clean_text(std::string_view text) { return normalised(visible_text(text), UnicodeForm::kNfc); }
+std::string clean_text(std::string_view text) {
+  return normalised(visible_text(text).text, UnicodeForm::kNfc);
+}
+
+std::set<std::string> text_changes(std::string_view text) {
+  VisibleText visible = visible_text(text);
+  if (normalised(visible.text, UnicodeForm::kNfc) != visible.text) visible.changes.emplace("composed");
+  return std::move(visible.changes);
+}
 
 std::vector<std::string> split_items(std::string_view text, std::u32string_view separators) {
   std::vector<std::string> items(1);
@@ -118,13 +166,12 @@ std::vector<std::string> split_items(std::string_view text, std::u32string_view 
     }
     at += point.length;
   }
-  for (std::string& item : items) item = clean_text(item);
-  std::erase(items, "");
+  std::erase_if(items, [](const std::string& item) { return visible_text(item).text.empty(); });
   return items;
 }
 
 std::vector<std::string> zero_padded_variants(std::string_view text) {
-  constexpr std::size_t kDigitsMax = 20;
+  constexpr std::size_t kDigitsMax = 32;
   if (text.empty() || text.find_first_not_of("0123456789") != std::string_view::npos) return {};
   std::vector<std::string> variants;
   const std::string_view digits = text.substr(std::min(text.find_first_not_of('0'), text.size() - 1));
@@ -142,16 +189,18 @@ std::string shortened(std::string_view text, std::size_t bytes_max) {
   return std::string(text.substr(0, end)).append(kEllipsis);
 }
 
-std::string redact(std::string& text) {
+Redaction redact(std::string& text) {
   // Each scan reads the whole text, so a text with more findings than this loses its remainder.
   constexpr int kFindingsMax = 32;
-  std::string first;
+  Redaction done;
   for (int count = 1; const auto found = ledger::find_personal_data(text); ++count) {
     const std::size_t length = finding_length(std::string_view(text).substr(found->offset), found->pattern);
-    if (first.empty()) first = text.substr(found->offset, length);
-    text.replace(found->offset, count < kFindingsMax ? length : std::string::npos, "***");
+    if (done.first.empty()) done.first = text.substr(found->offset, length);
+    done.has_cut = count == kFindingsMax && found->offset + length < text.size();
+    text.replace(found->offset, done.has_cut ? std::string::npos : length, kMask);
+    remove_masked_link(text, found->offset);
   }
-  return first;
+  return done;
 }
 
 }  // namespace circula::node::imports

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
 #include <boost/json.hpp>
 #include <set>
 
@@ -15,8 +17,11 @@
 #include "ledger/values/currency.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/pi_scan.h"
-#include "ledger/values/web_link.h"
+#include "node/imports/api_address.h"
+#include "node/imports/cell_link.h"
 #include "node/imports/cell_text.h"
+#include "node/imports/frequency.h"
+#include "node/imports/lost_digits.h"
 #include "node/runtime/text_form.h"
 
 namespace circula::node::imports {
@@ -33,31 +38,46 @@ struct CellCheck {
   const Column& column;
   RowPlan& plan;
 
-  Value refuse(const std::string& problem, const std::string& value, const std::string& detail = {}) const {
-    add_problem(plan.problems, {column.name, problem, value, detail});
+  Value refuse(const std::string& problem, const std::string& value, const std::string& detail = {},
+               const std::string& cause = {}) const {
+    add_problem(plan.problems, {column.name, problem, value, detail, "", cause});
     return nullptr;
   }
-  // The problem is named after the column's type.
-  [[nodiscard]] Value accept_if(bool is_valid, const std::string& text) const {
-    return is_valid ? Value(text) : refuse(column.type, text);
+  void note(const std::string& change, const std::string& value, const std::string& detail = {}) const {
+    add_problem(plan.fixed, {column.name, change, value, detail});
   }
-  void note_shortened(const std::string& problem, const std::string& value, std::uint64_t limit) const {
-    add_problem(request.shortens ? plan.fixed : plan.problems,
-                {column.name, problem, value, std::to_string(limit), "shorten"});
+  // A change if the request applies its fix, and otherwise a problem.
+  void add_fixable(Problem problem) const {
+    problem.column = column.name;
+    auto& list = request.applies(problem.fix) ? plan.fixed : plan.problems;
+    add_problem(list, std::move(problem));
+  }
+  // Accepts `text` in its normal form. The problem is named after the column's type.
+  [[nodiscard]] Value accept_if(bool is_valid, const std::string& text, const std::string& form) const {
+    if (!is_valid) return refuse(column.type, text);
+    if (form != text) note("normalised", text, form);
+    return Value(form);
+  }
+  void note_too_long(const std::string& text) const {
+    // The UTF-8 of U+4000 to U+9FFF starts with one of these bytes.
+    const bool is_chinese = text.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
+    add_fixable({"", "too_long", text, std::to_string(column.bytes), "shorten",
+                 is_chinese && !request.applies("shorten") ? "too_long_chinese" : ""});
   }
   void remove_personal_data(std::string& text) const {
-    if (const std::string found = redact(text); !found.empty())
-      add_problem(request.redacts ? plan.fixed : plan.problems,
-                  {column.name, "personal_data", found, "", "redact"});
+    const Redaction done = redact(text);
+    if (!done.first.empty()) add_fixable({"", "personal_data", done.first, "", "redact"});
+    if (done.has_cut && request.applies("redact")) note("cut", done.first);
   }
 };
 
 std::string lower_case(const std::string& text) { return boost::to_lower_copy(text, std::locale::classic()); }
 
-// Spreadsheets turn long numbers into 9.13502E+17.
+// Spreadsheets turn long numbers into 9.13502E+17 or 9.13502E17.
 bool is_rounded(const std::string& text) {
-  return text.find_first_not_of("0123456789.,Ee+") == std::string::npos &&
-         lower_case(text).find("e+") != std::string::npos;
+  const std::size_t exponent = text.find_first_of("Ee");
+  return text.find_first_not_of("0123456789.,Ee+") == std::string::npos && exponent != std::string::npos &&
+         (text.find('+') == exponent + 1 || text.find_first_of(".,") == 1);
 }
 
 bool is_hex(const std::string& text, std::size_t bytes) {
@@ -68,9 +88,11 @@ Value read_prose(const CellCheck& cell, const std::string& given) {
   std::string text = given;
   cell.remove_personal_data(text);
   if (text.size() > cell.column.bytes) {
-    cell.note_shortened("too_long", text, cell.column.bytes);
+    cell.note_too_long(text);
     text = shortened(text, cell.column.bytes);
-    redact(text);  // the cut can leave digits that resemble a phone number
+    // The cut can leave digits that resemble a phone number.
+    if (const Redaction done = redact(text); !done.first.empty() && cell.request.applies("shorten"))
+      cell.note("personal_data", done.first);
   }
   return Value(text);
 }
@@ -84,17 +106,18 @@ Value read_identifier(const CellCheck& cell, const std::string& text) {
 }
 
 Value read_reference(const CellCheck& cell, const std::string& text) {
-  if (is_rounded(text)) return cell.refuse("rounded", text);
   const std::string form = one_form(text);
-  return cell.accept_if(!form.empty() && !first_unstable_character(text), form);
+  if (is_rounded(form)) return cell.refuse("rounded", text);
+  return cell.accept_if(!form.empty() && !first_unstable_character(text), text, form);
 }
 
 Value read_choice(const CellCheck& cell, const std::string& text) {
   const Choices& choices = cell.column.choices;
   const auto found = choices.by_word.find(choice_key(text));
-  if (found == choices.by_word.end())
-    return cell.refuse("choice", text, fmt::format("{}", fmt::join(choices.values, ", ")));
-  const std::string& value = choices.values[found->second];
+  const auto match = found == choices.by_word.end() ? nearest_frequency(choices, text) : found->second;
+  if (!match) return cell.refuse("choice", text, fmt::format("{}", fmt::join(choices.values, ", ")));
+  const std::string& value = choices.values[match->position];
+  if (match->is_approximate) cell.note("approximated", text, value);
   const auto number = crypto::u64_from_decimal(value);
   return number ? Value(*number) : Value(value);
 }
@@ -103,7 +126,7 @@ Value read_code(const CellCheck& cell, const std::string& text) {
   const auto labelled = cell.request.labels.find({cell.column.labels, choice_key(text)});
   if (labelled != cell.request.labels.end()) return Value(labelled->second);
   const std::string code = lower_case(text);
-  return ledger::check_purpose(code, {}) ? Value(code) : cell.refuse("code", text);
+  return ledger::check_purpose(code, {}) ? cell.accept_if(true, text, code) : cell.refuse("code", text);
 }
 
 Value read_number(const CellCheck& cell, const std::string& text) {
@@ -131,15 +154,13 @@ Value read_percent(const CellCheck& cell, const std::string& text) {
 Value read_currency(const CellCheck& cell, const std::string& text) {
   const std::string code = one_form(text);
   if (cell.column.choices.by_word.contains(choice_key(text))) return read_choice(cell, text);
-  return cell.accept_if(ledger::currency_decimals(code).has_value(), code);
+  return cell.accept_if(ledger::currency_decimals(code).has_value(), text, code);
 }
 
 Value read_organisation(const CellCheck& cell, const std::string& text) {
-  if (is_rounded(text)) return cell.refuse("rounded", text);
-  std::string oid = one_form(text);
-  if (oid.starts_with("LEI:")) oid.erase(0, ledger::kLeiPrefix.size());
-  if (ledger::is_lei(oid)) oid.insert(0, ledger::kLeiPrefix);
-  return ledger::check_oid(oid) ? Value(oid) : cell.refuse("organisation", text);
+  const std::string oid = organisation_in(text);
+  if (!oid.empty()) return Value(oid);
+  return cell.refuse(is_rounded(text) || may_be_rounded(text) ? "rounded" : "organisation", text);
 }
 
 Value read_hex(const CellCheck& cell, const std::string& text) {
@@ -154,32 +175,48 @@ Value read_digest(const CellCheck& cell, const std::string& text) {
   const bool is_salted = hex.starts_with("salted:");
   if (is_salted || hex.starts_with("sha256:")) hex.erase(0, hex.find(':') + 1);
   if (!is_hex(hex, crypto::Digest::kSize)) {
-    if (cell.column.type == "digest" || text.starts_with("file:")) return cell.refuse("digest", text);
-    hex = crypto::to_hex(crypto::sha256(text).view());
+    if (text.starts_with("file:")) return cell.refuse("digest", text, "", "no_file");
+    const auto hashed = cell.column.type == "digest" ? normal_api_address(text) : text;
+    // The value is withheld, because the address may contain a password.
+    if (!hashed && text.find("://") != std::string::npos) return cell.refuse("digest", "", "", "address");
+    if (!hashed) return cell.refuse("digest", text);
+    if (cell.column.type == "digest") cell.note("address", text, *hashed);
+    hex = crypto::to_hex(crypto::sha256(*hashed).view());
   }
   return boost::json::object{{"suite", 1}, {"salted", is_salted}, {"digest", hex}};
 }
 
 Value read_region(const CellCheck& cell, const std::string& text) {
   const std::string code = one_form(text);
-  return cell.accept_if(ledger::check_region(cell.rules, code, {}).has_value(), code);
+  return cell.accept_if(ledger::check_region(cell.rules, code, {}).has_value(), text, code);
 }
 
 Value read_industry(const CellCheck& cell, const std::string& text) {
   const std::string code = one_form(text);
-  return cell.accept_if(ledger::check_industry(cell.rules, code, {}).has_value(), code);
+  const bool is_valid = ledger::check_industry(cell.rules, code, {}).has_value();
+  // 0131 is a kind of farming, but 131 is a kind of manufacturing.
+  if (is_valid && code.size() < 4 && code.front() >= '1' && code.front() <= '9')
+    cell.note("no_section", code);
+  return cell.accept_if(is_valid, text, code);
 }
 
 Value read_link(const CellCheck& cell, const std::string& text) {
-  std::string link;
-  // Browsers display links with their non-ASCII characters decoded.
-  for (const char c : text) {
-    const unsigned byte = static_cast<unsigned char>(c);
-    link += byte < 0x80 ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  const bool allows_http = cell.column.type == "page";
+  const std::string link = ascii_link(text);
+  const auto fault = link_fault(link, allows_http);
+  if (!fault) {
+    if (link != text) cell.note("encoded", text, link);
+    return Value(link);
   }
-  std::string secure = link;
-  if (cell.column.type == "page" && link.starts_with("http://")) secure.insert(link.find(':'), 1, 's');
-  return ledger::check_web_link(secure, {}) ? Value(link) : cell.refuse("link", text);
+  if (!cell.request.applies("links")) {
+    cell.add_fixable({"", "link", text, fault->detail, "links", fault->cause});
+    return nullptr;
+  }
+  const std::string repaired = repaired_link(link, allows_http);
+  const bool is_repaired = !link_fault(repaired, allows_http);
+  cell.add_fixable(
+      {"", "link", text, is_repaired ? repaired : "", "links", is_repaired ? "" : "link_omitted"});
+  return is_repaired ? Value(repaired) : Value();
 }
 
 Value read_date(const CellCheck& cell, const std::string& text) {
@@ -189,6 +226,17 @@ Value read_date(const CellCheck& cell, const std::string& text) {
 
 // For values whose validity depends on other cells or on the ledger.
 Value read_verbatim(const CellCheck&, const std::string& text) { return Value(text); }
+
+// Only a text that the ledger stores or hashes can change. The others are interpreted.
+std::string cleaned(const CellCheck& cell, const std::string& text) {
+  static const std::set<std::string_view> kept{"text",     "list", "identifier", "reference",
+                                               "document", "link", "page"};
+  std::string clean = clean_text(text);
+  if (clean != text && kept.contains(cell.column.type)) {
+    for (const std::string& change : text_changes(text)) cell.note(change, text);
+  }
+  return clean;
+}
 
 struct CellType {
   Value (*read)(const CellCheck&, const std::string&);
@@ -237,14 +285,19 @@ Value read_list(const CellCheck& cell, const CellType& type, CellTexts given) {
   std::vector<std::string> items;
   std::set<std::string> seen;
   for (const std::string& text : given.texts) {
-    const Value item = type.read(cell, clean_text(text));
-    if (item.is_string() && seen.emplace(item.get_string()).second) items.emplace_back(item.get_string());
+    const Value item = type.read(cell, cleaned(cell, text));
+    if (!item.is_string()) continue;
+    if (seen.emplace(item.get_string()).second) {
+      items.emplace_back(item.get_string());
+    } else if (cell.column.type == "list") {
+      cell.note("repeated", std::string(item.get_string()));
+    }
   }
   if (const std::uint64_t most = cell.column.most; most != 0 && items.size() > most) {
     // Dropping an input or a purpose would change the terms.
     if (cell.column.type != "list")
       return cell.refuse("too_many", std::to_string(items.size()), std::to_string(most));
-    cell.note_shortened("too_many", std::to_string(items.size()), most);
+    cell.add_fixable({"", "too_many", std::to_string(items.size()), std::to_string(most), "shorten"});
     items.resize(most);
   }
   sort_for_ledger(cell.column, items);
@@ -256,20 +309,44 @@ Value read_list(const CellCheck& cell, const CellType& type, CellTexts given) {
 Value cell_value(const PlanRequest& request, std::uint32_t rules, const Column& column, const Value& cell,
                  RowPlan& plan) {
   const CellCheck check{request, rules, column, plan};
-  CellTexts given = cell_texts(cell, request.language);
+  // Row::member() compares the names, which the ledger never receives.
+  if (column.type == "organisation_name") return nullptr;
+  CellTexts given = cell_texts(cell, request.language, column.type == "organisation" ? "identifier" : "");
   if (!given.is_understood) return check.refuse("structure", boost::json::serialize(cell));
   if (given.texts.empty()) return nullptr;
   const CellType& type = cell_type(column);
   const bool is_list = !type.separators.empty();
+  // Each of a dataset's distributions can repeat a value.
+  if (std::set<std::string> seen; !is_list)
+    std::erase_if(given.texts, [&](const std::string& one) { return !seen.insert(one).second; });
   // A dataset can have several themes and links, of which the ledger stores one.
-  if (!is_list && (type.read == &read_code || type.read == &read_link)) given.texts.resize(1);
-  given.texts.erase(std::unique(given.texts.begin(), given.texts.end()), given.texts.end());
+  if (!is_list && given.texts.size() > 1 && (type.read == &read_code || type.read == &read_link)) {
+    check.note("first_value", given.texts.front());
+    given.texts.resize(1);
+  }
   const std::string text = fmt::format("{}", fmt::join(given.texts, "; "));
-  // Prose can still be shortened to its column's limit.
-  if (text.size() > kCellBytesMax && column.type != "text")
-    return check.refuse("too_long", text, std::to_string(kCellBytesMax));
+  if (text.size() > kCellBytesMax) {
+    // Prose can still be shortened to its column's limit.
+    if (column.type != "text") return check.refuse("too_long", text, std::to_string(kCellBytesMax));
+    check.note_too_long(text);
+  }
   if (is_list) return read_list(check, type, std::move(given));
-  return type.read(check, clean_text(shortened(text, kCellBytesMax)));
+  return type.read(check, cleaned(check, shortened(text, kCellBytesMax)));
+}
+
+std::string organisation_in(std::string_view text) {
+  const auto as_code = [](std::string oid) {
+    if (oid.starts_with("LEI:")) oid.erase(0, ledger::kLeiPrefix.size());
+    if (ledger::is_lei(oid)) oid.insert(0, ledger::kLeiPrefix);
+    return ledger::check_oid(oid) ? oid : std::string();
+  };
+  if (std::string whole = as_code(one_form(text)); !whole.empty()) return whole;
+  std::vector<std::string> words;
+  boost::split(words, text, !boost::is_alnum(std::locale::classic()));
+  std::set<std::string> codes;
+  for (const std::string& word : words) codes.insert(as_code(one_form(word)));
+  codes.erase("");
+  return codes.size() == 1 ? *codes.begin() : "";
 }
 
 std::optional<std::int64_t> scaled_decimal(std::string_view text, unsigned decimals) {
@@ -289,12 +366,13 @@ std::optional<std::int64_t> scaled_decimal(std::string_view text, unsigned decim
 }
 
 void add_problem(std::vector<Problem>& problems, Problem problem) {
-  constexpr std::size_t kExcerptBytes = 60;
+  constexpr std::size_t kExcerptBytes = 60, kDetailBytes = 1'000;
   const auto is_same = [&](const Problem& one) {
     return one.column == problem.column && one.problem == problem.problem;
   };
   if (std::ranges::any_of(problems, is_same)) return;
   problem.value = shortened(problem.value, kExcerptBytes);
+  problem.detail = shortened(problem.detail, kDetailBytes);
   problems.push_back(std::move(problem));
 }
 

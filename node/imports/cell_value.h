@@ -6,10 +6,13 @@
 namespace circula::node::imports {
 
 // Returns the value as ledger/format/json_view.h reads it, or null if the cell is empty or invalid. Problems and
-// applied fixes are added to `plan`.
+// changes to the text are added to `plan`.
 [[nodiscard]] boost::json::value cell_value(const PlanRequest& request, std::uint32_t rules,
                                             const Column& column, const boost::json::value& cell,
                                             RowPlan& plan);
+
+// The organisation code in a text, which may also contain a name. Empty unless there is exactly one.
+[[nodiscard]] std::string organisation_in(std::string_view text);
 
 // Multiplies a plain decimal by 10^decimals. Fails if the result is fractional or exceeds the largest amount.
 [[nodiscard]] std::optional<std::int64_t> scaled_decimal(std::string_view text, unsigned decimals);

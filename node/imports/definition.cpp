@@ -16,18 +16,40 @@ Value member(const boost::json::value& object, std::string_view name) {
   return found == nullptr ? Value() : boost::json::value_to<Value>(*found);
 }
 
-Choices read_choices(const boost::json::value& table) {
+Choices read_choices(const boost::json::value& all, const std::string& name) {
   Choices choices;
-  for (const auto& [value, words] : table.as_object()) {
-    choices.by_word.emplace(choice_key(value), choices.values.size());
-    for (const auto& word : words.as_array())
-      choices.by_word.emplace(choice_key(word.as_string()), choices.values.size());
+  for (const auto& [value, words] : all.at("choices").at(name).as_object()) {
+    choices.by_word.emplace(choice_key(value), Choices::Match{choices.values.size(), false});
+    for (const std::string& word : boost::json::value_to<Texts>(words)) {
+      const bool is_approximate = word.starts_with('~');
+      choices.by_word.emplace(choice_key(word.substr(is_approximate ? 1 : 0)),
+                              Choices::Match{choices.values.size(), is_approximate});
+    }
     choices.values.emplace_back(value);
+  }
+  if (const auto* scale = all.at("scales").as_object().if_contains(name)) {
+    for (const auto& [value, period] : scale->as_object())
+      choices.scale.emplace_back(choices.by_word.at(choice_key(value)).position, period.as_string());
   }
   return choices;
 }
 
-Column read_column(const boost::json::value& json, const boost::json::value& choices) {
+// A frequency's own words also name its period, so that a coarser scale can approximate them.
+std::map<std::string, std::string> read_periods(const boost::json::value& all) {
+  std::map<std::string, std::string> periods;
+  for (const auto& [period, words] : all.at("periods").as_object()) {
+    for (const auto& word : words.as_array()) periods.emplace(choice_key(word.as_string()), period);
+  }
+  const Choices frequencies = read_choices(all, "frequency");
+  for (const auto& [position, period] : frequencies.scale) {
+    for (const auto& [word, match] : frequencies.by_word) {
+      if (match.position == position) periods.emplace(word, period);
+    }
+  }
+  return periods;
+}
+
+Column read_column(const boost::json::value& json, const boost::json::value& all) {
   Column column;
   column.name = member(json, "name");
   column.en = member(json, "en");
@@ -41,12 +63,18 @@ Column read_column(const boost::json::value& json, const boost::json::value& cho
   column.example = member(json, "example");
   column.example_zh = member(json, json.as_object().contains("example_zh") ? "example_zh" : "example");
   column.headings = member<Texts>(json, "headings");
-  column.headings.insert(column.headings.begin(), {column.name, column.en, column.zh});
+  column.headings.insert(column.headings.begin(), {column.en, column.zh});
+  // Beside "Member code", the heading "Member" has names.
+  column.headings.insert(column.type == "organisation" ? column.headings.end() : column.headings.begin(),
+                         column.name);
+  column.ckan_headings = member<Texts>(json, "ckan_headings");
+  column.if_missing = member(json, "if_missing");
   if (const std::string name = member(json, "choices"); !name.empty())
-    column.choices = read_choices(choices.at(name));
+    column.choices = read_choices(all, name);
   column.bytes = member<std::size_t>(json, "bytes");
   column.most = member<std::uint64_t>(json, "most");
   column.is_required = member<bool>(json, "required");
+  column.is_in_template = !member<bool>(json, "not_in_template");
   return column;
 }
 
@@ -58,16 +86,27 @@ Definition read_definition() {
                  limit("request_bytes"),
                  limit("title_rows"),
                  member<Texts>(json, "dataset_keys"),
+                 member<Texts>(json, "fixes"),
+                 read_periods(json),
                  {}};
   for (const auto& [name, kind] : json.at("kinds").as_object()) {
     all.kinds.push_back({name, {}});
     for (const auto& column : kind.at("columns").as_array())
-      all.kinds.back().columns.push_back(read_column(column, json.at("choices")));
+      all.kinds.back().columns.push_back(read_column(column, json));
   }
   return all;
 }
 
 }  // namespace
+
+std::vector<std::string> column_headings(const Column& column,
+                                         const std::vector<std::string>& file_headings) {
+  const bool is_ckan =
+      std::ranges::count(file_headings, "name") != 0 && std::ranges::count(file_headings, "title") != 0;
+  Texts headings = is_ckan ? column.ckan_headings : Texts();
+  headings.insert(headings.end(), column.headings.begin(), column.headings.end());
+  return headings;
+}
 
 const Column* Kind::find(std::string_view column) const {
   const auto found = std::ranges::find(columns, column, &Column::name);

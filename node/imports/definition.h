@@ -12,8 +12,15 @@
 namespace circula::node::imports {
 
 struct Choices {
-  std::vector<std::string> values;             // in the ledger's order
-  std::map<std::string, std::size_t> by_word;  // by choice_key()
+  struct Match {
+    std::size_t position;  // in `values`
+    bool is_approximate;
+  };
+
+  std::vector<std::string> values;       // in the ledger's order
+  std::map<std::string, Match> by_word;  // by choice_key()
+  // Of frequencies: the positions of values and their periods, from the shortest to the empty one.
+  std::vector<std::pair<std::size_t, std::string>> scale;
 };
 
 struct Column {
@@ -23,12 +30,19 @@ struct Column {
   std::string otherwise;    // the default for a new object
   std::string labels;       // the list of sdk/documents/words.json that names its codes
   std::string example, example_zh;
-  std::vector<std::string> headings;  // by precedence, starting with `name`, `en` and `zh`
+  std::string if_missing;             // the cause that explains an empty cell, if it has its own
+  std::vector<std::string> headings;  // by precedence, including `name`, `en` and `zh`
+  std::vector<std::string> ckan_headings;
   Choices choices;
   std::size_t bytes = 0;     // limit of a text, or of each item
   std::uint64_t most = 0;    // limit of a number, or of the number of items
   bool is_required = false;  // for a new object
+  bool is_in_template = true;
 };
+
+// The column's headings by precedence, in a file with these headings.
+[[nodiscard]] std::vector<std::string> column_headings(const Column& column,
+                                                       const std::vector<std::string>& file_headings);
 
 struct Kind {
   std::string name;
@@ -39,7 +53,8 @@ struct Kind {
 
 struct Definition {
   std::size_t rows = 0, request_rows = 0, request_bytes = 0, title_rows = 0;
-  std::vector<std::string> dataset_keys;
+  std::vector<std::string> dataset_keys, fixes;
+  std::map<std::string, std::string> periods;  // ISO 8601 durations, by the choice_key() of their words
   std::vector<Kind> kinds;
 
   [[nodiscard]] const Kind* find(std::string_view kind) const;

@@ -6,12 +6,16 @@
 #include "ledger/money/settlement_banks.h"
 #include "ledger/values/calendar.h"
 #include "node/imports/cell_text.h"
-#include "node/imports/row.h"
+#include "node/imports/lost_digits.h"
 
 namespace circula::node::imports {
 namespace {
 
 constexpr RecordVersion kFundsInRecord{18};
+
+bool is_same_deposit(const std::optional<proto::DepositState>& deposit, const proto::FundsIn& wanted) {
+  return deposit && deposit->oid() == wanted.oid() && deposit->amount_minor() == wanted.amount_minor();
+}
 
 void compare_deposit(Row& row, const proto::FundsIn& wanted, const std::string& subject) {
   // Under rules 1, a deposit has no subject to compare, and its reference names the bank's account.
@@ -20,7 +24,7 @@ void compare_deposit(Row& row, const proto::FundsIn& wanted, const std::string& 
       subject.starts_with("deposit/") ? row.read<proto::DepositState>(subject) : std::nullopt;
   if (deposit) row.plan.subject = "deposit/" + ledger::shown_key(subject);
   if (!row.plan.problems.empty()) return;
-  if (!deposit || deposit->oid() != wanted.oid() || deposit->amount_minor() != wanted.amount_minor())
+  if (!is_same_deposit(deposit, wanted))
     row.report("reference", "reference_used", row.plan.label, ledger::shown_key(subject));
 }
 
@@ -31,12 +35,31 @@ proto::FundsIn deposit_in(Row& row) {
   body.set_exchange(row.exchange_of(body.oid()));
   row.require("amount");
   const auto amount = row.amount("amount", body.currency());
-  if (amount == 0) row.report("amount", "amount", row.text("amount"), body.currency());
+  if (amount == 0) row.report({"amount", "amount", row.text("amount"), body.currency(), "", "zero_amount"});
   body.set_amount_minor(amount.value_or(0));
   if (body.value_date_s() > row.now_s())
     row.report("value_date", "future", ledger::day_key(body.value_date_s()), ledger::day_key(row.now_s()));
   *body.mutable_bank_reference() = text_digest(row.text("reference"));
   return body;
+}
+
+using TransferKey = std::function<ledger::SubjectKey(const std::string& reference)>;
+
+void check_new_reference(Row& row, const proto::FundsIn& wanted, const TransferKey& key_of) {
+  const std::vector<std::string> variants = zero_padded_variants(row.plan.label);
+  for (const std::string& variant : variants) {
+    if (row.facts(key_of(variant))) row.report("reference", "zeros", row.plan.label, variant);
+  }
+  // The same file can contain both spellings.
+  if (!variants.empty() && variants.front().size() < row.plan.label.size())
+    row.plan.keys.push_back({"reference", key_of(variants.front())});
+  check_digits(row, "reference", [&](const std::string& reference) {
+    const auto taken = row.read<proto::UniqueState>(key_of(reference));
+    if (!taken) return false;
+    // Under rules 1, there is no deposit to compare, so the user decides.
+    if (!taken->subject().starts_with("deposit/")) return !row.request.has_exact_numbers;
+    return is_same_deposit(row.read<proto::DepositState>(taken->subject()), wanted);
+  });
 }
 
 }  // namespace
@@ -53,14 +76,14 @@ void plan_deposit(Row& row) {
   if (!newest || ledger::bank_at(appointments, venue, newest->bank(), row.now_s()) != bank)
     return row.report("exchange", "not_bank", venue.exchange, venue.currency);
 
-  const ledger::SubjectKey key = ledger::transfer_key(appointments, venue, bank, body.bank_reference());
-  row.plan.keys.push_back(key);
+  const TransferKey key_of = [&](const std::string& reference) {
+    return ledger::transfer_key(appointments, venue, bank, text_digest(reference));
+  };
+  const ledger::SubjectKey key = key_of(row.plan.label);
+  row.plan.keys.push_back({"reference", key});
   if (const auto taken = row.read<proto::UniqueState>(key))
     return compare_deposit(row, body, taken->subject());
-  for (const std::string& variant : zero_padded_variants(row.plan.label)) {
-    if (row.facts(ledger::transfer_key(appointments, venue, bank, text_digest(variant))))
-      row.report("reference", "zeros", row.plan.label, variant);
-  }
+  check_new_reference(row, body, key_of);
   row.send("deposit", bank, kFundsInRecord, body).usages = {"finance"};
 }
 

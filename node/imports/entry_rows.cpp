@@ -3,7 +3,7 @@
 #include "ledger/sharing/share.pb.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
-#include "node/imports/row.h"
+#include "node/imports/lost_digits.h"
 
 namespace circula::node::imports {
 namespace {
@@ -14,7 +14,7 @@ constexpr RecordVersion kShareRecord{31};
 void fit_entry(Row& row, proto::CatalogueContent& content) {
   const auto is_too_large = [&] { return content.ByteSizeLong() > ledger::kCatalogueContentBytesMax; };
   if (!is_too_large()) return;
-  add_problem(row.request.shortens ? row.plan.fixed : row.plan.problems,
+  add_problem(row.request.applies("shorten") ? row.plan.fixed : row.plan.problems,
               {"", "too_large", "", std::to_string(ledger::kCatalogueContentBytesMax), "shorten"});
   for (auto* list : {content.mutable_keywords(), content.mutable_data_items()}) {
     while (is_too_large() && !list->empty()) list->RemoveLast();
@@ -46,13 +46,16 @@ const proto::CatalogueContent& newest_content(const proto::CatalogueState& state
   return state.has_proposed() ? state.proposed() : state.content();
 }
 
-void check_leading_zeros(Row& row, const std::string& owner, const proto::CatalogueContent& content) {
-  for (const std::string& variant : zero_padded_variants(content.code())) {
+void check_new_code(Row& row, const std::string& owner, const proto::CatalogueContent& content) {
+  const auto is_imported_as = [&](const std::string& code) {
     const auto other =
-        row.read<proto::CatalogueState>(ledger::catalogue_key(ledger::catalogue_entry_id(owner, variant)));
-    if (other && newest_content(*other).name() == content.name())
-      row.report("code", "zeros", content.code(), variant);
+        row.read<proto::CatalogueState>(ledger::catalogue_key(ledger::catalogue_entry_id(owner, code)));
+    return other && newest_content(*other).name() == content.name();
+  };
+  for (const std::string& variant : zero_padded_variants(content.code())) {
+    if (is_imported_as(variant)) row.report("code", "zeros", content.code(), variant);
   }
+  check_digits(row, "code", is_imported_as);
 }
 
 void plan_publication(Row& row, const ledger::ObjectId& id, const proto::CatalogueState& state) {
@@ -72,7 +75,7 @@ void plan_entry(Row& row) {
   const std::string code = row.text("code");
   row.plan.label = row.text("name", code);
   const ledger::ObjectId id = ledger::catalogue_entry_id(owner, code);
-  if (!owner.empty() && !code.empty()) row.plan.keys.push_back(ledger::catalogue_key(id));
+  if (!owner.empty() && !code.empty()) row.plan.keys.push_back({"code", ledger::catalogue_key(id)});
   const auto state = row.read<proto::CatalogueState>(ledger::catalogue_key(id));
   const proto::CatalogueContent newest = state ? newest_content(*state) : proto::CatalogueContent();
 
@@ -92,7 +95,7 @@ void plan_entry(Row& row) {
       return;
     }
   } else {
-    check_leading_zeros(row, owner, wanted);
+    check_new_code(row, owner, wanted);
   }
   row.send(state ? "change" : "enter", owner, kShareRecord, body);
 }

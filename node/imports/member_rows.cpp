@@ -12,7 +12,7 @@ void check_first_key(Row& row, const proto::OrgRegister& admission) {
   const auto key = crypto::PublicKey::from(crypto::as_bytes(admission.first_key()));
   const auto proof = crypto::Signature::from(crypto::as_bytes(admission.possession()));
   const auto statement = ledger::possession_statement(row.request.chain_id, admission.oid());
-  row.plan.keys.push_back(ledger::key_key(key));
+  row.plan.keys.push_back({"first_key", ledger::key_key(key)});
   const crypto::VerifyJob job{key, statement, proof};
   if (!crypto::verify_batch({&job, 1}).front()) row.report("possession", "possession", "", admission.oid());
 }
@@ -32,7 +32,7 @@ void plan_member(Row& row) {
   const std::string oid = row.text("oid");
   const std::string exchange = row.member("exchange", row.request.caller, proto::ORG_KIND_EXCHANGE);
   row.plan.label = row.text("name", oid);
-  if (!oid.empty()) row.plan.keys.push_back(ledger::org_key(oid));
+  if (!oid.empty()) row.plan.keys.push_back({"oid", ledger::org_key(oid)});
   const auto state = oid.empty() ? std::nullopt : row.read<proto::OrgState>(ledger::org_key(oid));
   if (!state) return plan_admission(row, exchange);
 

@@ -1,5 +1,7 @@
 #include "node/imports/plan.h"
 
+#include <algorithm>
+
 #include "crypto/hash.h"
 #include "ledger/values/calendar.h"
 #include "node/imports/row.h"
@@ -29,6 +31,8 @@ std::uint64_t records_created_at_ms(std::uint64_t now_ms) {
       ledger::start_of_day(ledger::day_of(static_cast<ledger::Seconds>(now_ms / 1000)));
   return ledger::ledger_ms(std::max<ledger::Seconds>(start, 0));
 }
+
+bool PlanRequest::applies(std::string_view fix) const { return std::ranges::count(fixes, fix) != 0; }
 
 std::string_view RowPlan::status() const {
   if (!problems.empty()) return "problem";

@@ -30,21 +30,26 @@ struct PlanRequest {
   std::string caller;
   std::uint64_t now_ms = 0;
   std::string language;  // preferred in multilingual values
-  bool shortens = false;
-  bool redacts = false;
+  std::vector<std::string> fixes = {};
+  bool has_exact_numbers = false;  // the user has confirmed that no spreadsheet rounded the identifiers
   // By titled key. Finding one can take 1,000 reads, and every row can have the same title.
   mutable std::map<std::string, std::string> registration_nonces = {};
+  // Bounds the search for the originals of rounded identifiers.
+  mutable std::size_t spare_reads = 20'000;
+
+  [[nodiscard]] bool applies(std::string_view fix) const;
 };
 
 // The records of one day have the same times, so that concurrent imports produce the same record ids.
 [[nodiscard]] std::uint64_t records_created_at_ms(std::uint64_t now_ms);
 inline constexpr std::uint64_t kImportLifetimeMs = 8ULL * 24 * 3'600'000;
 
-// `problem` and `stage` are keys of sdk/import/words.json.
+// A fault in a row, or a change to its text. `problem`, `cause` and a step's `stage` are keys of sdk/import/words.json.
 struct Problem {
   std::string column, problem;
   std::string value = {}, detail = {};
-  std::string fix = {};  // the automatic remedy, if there is one
+  std::string fix = {};    // the automatic remedy, if there is one
+  std::string cause = {};  // if set, it explains the problem more precisely
 };
 
 struct Step {
@@ -58,10 +63,21 @@ struct Step {
   std::string nonce;  // the idempotency key of a registration
 };
 
+// Rows that share a key describe the same object.
+struct RowKey {
+  std::string column, key;
+};
+
+struct RowAmount {
+  std::int64_t minor;
+  std::string currency;
+};
+
 struct RowPlan {
   std::string label;
-  std::vector<std::string> keys;  // rows that share one describe the same object
-  std::string subject;            // if the object exists
+  std::vector<RowKey> keys;
+  std::string subject;              // if the object exists
+  std::optional<RowAmount> amount;  // the deposit or price in the row
   std::vector<Problem> problems, fixed;
   std::string waiting;  // why an unfinished row has no step
   std::optional<Step> step;

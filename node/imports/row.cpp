@@ -1,12 +1,16 @@
 #include "node/imports/row.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/erase.hpp>
+#include <locale>
 
 #include "crypto/hash.h"
 #include "ledger/format/genesis.pb.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/currency.h"
+#include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
+#include "node/runtime/text_form.h"
 
 namespace circula::node::imports {
 namespace {
@@ -17,10 +21,21 @@ bool is_cleared_when_empty(const Column& column) {
          (column.type == "text" || column.type == "list" || column.type == "link" || column.type == "page");
 }
 
+constexpr std::size_t kNameBytesMax = 1'000;
+
+// Without the organisation's code, and without differences of case, width and punctuation.
+std::string name_form(std::string_view text, const std::string& oid) {
+  std::string form = one_form(text);
+  boost::erase_first(form, one_form(oid));
+  boost::erase_first(form, oid.substr(oid.find(':') + 1));
+  std::erase_if(form, [](char c) { return std::ispunct(c, std::locale::classic()); });
+  return form;
+}
+
 }  // namespace
 
 Row::Row(const PlanRequest& its_request, const Facts& its_facts, const boost::json::object& cells)
-    : request(its_request), facts(its_facts) {
+    : request(its_request), facts(its_facts), cells_(cells) {
   if (const auto voters = read<proto::Configuration>(ledger::config_key("voters")))
     rules_ = std::max(rules_, voters->rules().number());
   for (const Column& column : request.kind.columns) {
@@ -51,7 +66,7 @@ bool Row::has_problem(std::string_view column) const {
 
 bool Row::require(const std::string& column) {
   if (value(column) != nullptr) return true;
-  if (!has_problem(column)) report(column, "missing");
+  if (!has_problem(column)) report({column, "missing", "", "", "", request.kind.find(column)->if_missing});
   return false;
 }
 
@@ -60,6 +75,7 @@ std::optional<std::int64_t> Row::amount(const std::string& column, const std::st
   const auto decimals = ledger::currency_decimals(currency);
   const auto minor = decimals ? scaled_decimal(text(column), *decimals) : std::nullopt;
   if (!minor) report(column, "amount", text(column), currency);
+  if (minor) plan.amount = {*minor, currency};
   return minor;
 }
 
@@ -71,8 +87,25 @@ std::string Row::member(const std::string& column, const std::string& otherwise,
     report(column, "not_member", oid);
   } else if (role != proto::ORG_KIND_UNSPECIFIED && std::ranges::count(state->kinds(), role) == 0) {
     report(column, "role", oid);
+  } else {
+    compare_names(column, oid, state->profile().name());
   }
   return has_problem(column) ? std::string() : oid;
+}
+
+// A name can be in its own column, or beside the code.
+void Row::compare_names(const std::string& column, const std::string& oid, const std::string& name) {
+  for (const std::string& source : {column, column + "_name"}) {
+    const auto* cell = cells_.if_contains(source);
+    if (cell == nullptr) continue;
+    for (const std::string& text : cell_texts(*cell, request.language).texts) {
+      const std::string given = clean_text(shortened(text, kNameBytesMax)), code = organisation_in(given);
+      if (!code.empty() && code != oid) return report(column, "two_codes", given, oid);
+      const std::string form = name_form(given, oid);
+      if (!form.empty() && form != name_form(name, oid))
+        return note({source, "other_name", given, name + ", " + oid});
+    }
+  }
 }
 
 std::string Row::owner() {
@@ -125,14 +158,18 @@ void Row::check_unchanged(const google::protobuf::Message& before, const google:
 
 void Row::report(const std::string& column, const std::string& problem, const std::string& given,
                  const std::string& detail) {
-  add_problem(plan.problems, {column, problem, given, detail});
+  report({column, problem, given, detail});
 }
+
+void Row::report(Problem problem) { add_problem(plan.problems, std::move(problem)); }
+
+void Row::note(Problem change) { add_problem(plan.fixed, std::move(change)); }
 
 void Row::identify(ledger::ObjectKind kind, const ledger::ObjectId& id) {
   const auto kinds = ledger::object_kinds();
   plan.subject = std::string(std::ranges::find(kinds, kind, &ledger::ObjectKindRow::kind)->name) + "/" +
                  ledger::object_text(kind, id);
-  plan.keys.push_back(plan.subject);
+  plan.keys.push_back({plan.keys.empty() ? "ledger_id" : plan.keys.front().column, plan.subject});
 }
 
 Step& Row::send(std::string stage, std::string party, RecordVersion record,

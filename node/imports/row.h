@@ -45,7 +45,8 @@ class Row {
   bool require(const std::string& column);
   // In minor units.
   [[nodiscard]] std::optional<std::int64_t> amount(const std::string& column, const std::string& currency);
-  // Reports an organisation that is not a member or lacks the role, and then returns an empty text.
+  // Reports an organisation that is not a member or lacks the role, and then returns an empty text. The code
+  // decides: a name that differs from the member's is only noted.
   [[nodiscard]] std::string member(const std::string& column, const std::string& otherwise,
                                    proto::OrgKind role = proto::ORG_KIND_UNSPECIFIED);
   // The column `owner`, which defaults to the caller unless that is an institution.
@@ -61,6 +62,9 @@ class Row {
 
   void report(const std::string& column, const std::string& problem, const std::string& given = {},
               const std::string& detail = {});
+  void report(Problem problem);
+  // Tells the user how a cell was read.
+  void note(Problem change);
   void identify(ledger::ObjectKind kind, const ledger::ObjectId& id);
   void wait(std::string reason) { plan.waiting = std::move(reason); }
   Step& send(std::string stage, std::string party, RecordVersion record,
@@ -72,7 +76,9 @@ class Row {
 
  private:
   [[nodiscard]] bool has_problem(std::string_view column) const;
+  void compare_names(const std::string& column, const std::string& oid, const std::string& name);
 
+  const boost::json::object& cells_;
   std::uint32_t rules_ = 1;
   boost::json::object values_;
 };

@@ -16,11 +16,19 @@ std::int64_t certificate_end(Row& row) {
       row.read<proto::TitleTerms>(ledger::config_key("title_terms")).value_or(ledger::default_title_terms());
   const std::int64_t latest =
       ledger::start_of_day(ledger::day_of(row.now_s())) + terms.title_days_max() * ledger::kSecondsPerDay;
-  const auto* given = row.value("valid_to");
-  if (given == nullptr) return latest;
-  const std::int64_t end = given->as_int64();
-  if (end <= row.now_s() || end > latest)
-    row.report("valid_to", "term", ledger::day_key(end), ledger::day_key(latest));
+  // `last_day` includes its day, and `valid_to` excludes it.
+  const bool is_inclusive = row.value("last_day") != nullptr;
+  const std::string column = is_inclusive ? "last_day" : "valid_to";
+  if (row.value(column) == nullptr) return latest;
+  const std::int64_t day = row.value(column)->as_int64(), shift = is_inclusive ? ledger::kSecondsPerDay : 0;
+  const std::int64_t end = day + shift;
+  if (end <= row.now_s() || end > latest) {
+    row.report(column, "term", ledger::day_key(day), ledger::day_key(latest - shift));
+  } else if (!is_inclusive) {
+    row.note({column, "exclusive", ledger::day_key(end), ledger::day_key(end - ledger::kSecondsPerDay)});
+  } else if (const auto* expiry = row.value("valid_to"); expiry != nullptr && expiry->as_int64() != end) {
+    row.report("valid_to", "two_dates", ledger::day_key(expiry->as_int64()), ledger::day_key(day));
+  }
   return end;
 }
 
@@ -62,8 +70,8 @@ std::optional<ledger::ObjectId> find_title(Row& row, ledger::ObjectKind kind, co
   }
   if (!row.require("title")) return std::nullopt;
   row.plan.keys.push_back(
-      titled_key(kind == ledger::ObjectKind::kAsset ? "asset" : "product", owner, row.plan.label));
-  const auto ids = titled_ids(row, row.plan.keys.back());
+      {"title", titled_key(kind == ledger::ObjectKind::kAsset ? "asset" : "product", owner, row.plan.label)});
+  const auto ids = titled_ids(row, row.plan.keys.back().key);
   if (ids.size() > 1)
     row.report("title", "ambiguous", row.plan.label,
                ledger::object_text(kind, ids[0]) + ", " + ledger::object_text(kind, ids[1]));
@@ -74,8 +82,9 @@ void plan_registration(Row& row, const std::string& owner, RecordVersion record,
                        const google::protobuf::Message& body) {
   certificate_end(row);
   if (!row.plan.problems.empty()) return;
-  std::string& nonce = row.request.registration_nonces[row.plan.keys.front()];
-  if (nonce.empty()) nonce = registration_nonce(row, owner, row.plan.keys.front());
+  const std::string& titled = row.plan.keys.front().key;
+  std::string& nonce = row.request.registration_nonces[titled];
+  if (nonce.empty()) nonce = registration_nonce(row, owner, titled);
   row.send("register", owner, record, body).nonce = nonce;
 }
 

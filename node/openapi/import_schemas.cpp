@@ -4,13 +4,13 @@
 namespace circula::node::openapi {
 
 Schemas import_schemas() {
-  const Schema fix = word_of({"shorten", "redact"});
+  const Schema fix = word_of({"shorten", "redact", "links"});
   const Schema cells{{"type", "object"}, {"additionalProperties", true}};
   return {
       {"ImportRows", object("Rows of a table, with their cells by column name",
                             {has("kind", word_of({"catalogue", "members", "assets", "products", "deposits"})),
                              may_have("language", word_of({"en", "zh"})), may_have("fixes", list_of(fix)),
-                             may_have("facts", flag()),
+                             may_have("exact_numbers", flag()), may_have("facts", flag()),
                              has("rows", list_of(object({has("row", number()), has("cells", cells)})))})},
       {"ImportPlan",
        object("The plan of each row and, on request, the state from which it was computed",
@@ -19,11 +19,13 @@ Schemas import_schemas() {
                may_have("facts", list_of(object({has("key", text()), may_have("value", base64url())})))})},
       {"ImportRow",
        object({has("row", number()), has("label", text()), has("keys", list_of(text())),
+               may_have("key_columns", list_of(text())),
                has("status", word_of({"done", "ready", "waiting", "problem"})), may_have("subject", text()),
+               may_have("amount", object({has("currency", text()), has("amount_minor", decimal())})),
                may_have("waiting", text()), has("problems", list_of(named("ImportProblem"))),
                has("fixed", list_of(named("ImportProblem"))), may_have("step", named("ImportStep"))})},
       {"ImportProblem", object({has("column", text()), has("problem", text()), has("value", text()),
-                                has("detail", text()), may_have("fix", fix)})},
+                                has("detail", text()), may_have("fix", fix), may_have("cause", text())})},
       {"ImportStep",
        object("A row's next record",
               {has("stage", text()), has("party", text()), has("role", text()),

@@ -25,6 +25,14 @@ def problems(result):
     return {(row["row"], one["column"], one["problem"]) for row in result["rows"] for one in row["problems"]}
 
 
+def changes(result):
+    return {(row["row"], one["column"], one["problem"]) for row in result["rows"] for one in row["fixed"]}
+
+
+def totals(amounts):
+    return [f"{one['amount']} {one['currency']}" for one in amounts]
+
+
 def next_steps(result):
     return [row["next"] for row in result["rows"]]
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """`circula import` against a real node, with each party in its own home."""
+import hmac
 import json
 import os
 import shutil
@@ -8,7 +9,7 @@ import unittest
 from pathlib import Path
 
 from api_client import Client, KeyFile
-from import_chain import AT_EXCHANGE, OF_PROVIDER, REJECTED, ImportChain, digest, next_steps, problems
+from import_chain import AT_EXCHANGE, OF_PROVIDER, REJECTED, ImportChain, changes, digest, next_steps, problems, totals
 from one_node import eventually
 from workbook import write_workbook
 
@@ -36,13 +37,14 @@ class Products(ImportChain):
         self.assertEqual(run("--check")["counts"]["ready"], 2)
         first = run()
         self.assertEqual((first["sent"], next_steps(first)), (2, ["notice"] * 2))
+        self.assertEqual(totals(first["reviews"][0]["prices"]), ["1200.50 CNY"])
         self.assertIn((3, "owner", "missing"), problems(self.load("registrar", "products", file, expected=REJECTED)))
         self.assertEqual(self.load("registrar", "products", file, *OF_PROVIDER)["sent"], 4)
         (draft,) = run()["drafts"]
         saved = Path(draft).read_bytes()
         self.assertEqual((run()["drafts"], Path(draft).read_bytes()), ([draft], saved))
         process, shown, answer = self.at_prompt("exchange-a", "sign", draft)
-        self.assertRegex(shown, r"(?s)Speeds.*1,200\.50.*Jams")
+        self.assertRegex(shown, r"(?s)Speeds.*1,200\.50.*Jams.*Total of the prices: 1,200\.50 CNY")
         answer("y")
         self.assertIn("Records sent: 2", process.communicate()[0])
         self.assertEqual(self.load("exchange-a", "sign", draft)["sent"], 0)
@@ -56,7 +58,9 @@ class Products(ImportChain):
         self.assertEqual((again["sent"], again["counts"]["done"]), (0, 2))
         rows[1][3], rows[0][1] = 99, "Hourly"
         save()
-        self.assertEqual(next_steps(run("--check")), ["describe", "price"])
+        check = run("--check")
+        self.assertEqual(next_steps(check), ["describe", "price"])
+        self.assertEqual([totals(review["prices"]) for review in check["reviews"]], [["0.00 CNY"], ["99.00 CNY"]])
         self.assertEqual(self.cosigned(file), 2)
         self.assertEqual(self.fields(f"listing/{listing}")["price_minor"], "9900")
 
@@ -112,7 +116,7 @@ class Products(ImportChain):
         )
         fixable = {(3, "title", "too_long"), (3, "description", "too_long"), (4, "description", "personal_data")}
         others = {(5, "description", "missing"), (5, "inputs", "input"), (5, "price", "amount")}
-        others |= {(6, "", "duplicate"), (7, "", "duplicate"), (8, "currency", "no_bank")}
+        others |= {(6, "title", "duplicate"), (7, "title", "duplicate"), (8, "currency", "no_bank")}
         words = "products", file, *AT_EXCHANGE
         result = self.load("provider", *words, expected=REJECTED)
         self.assertEqual((result["sent"], problems(result)), (0, fixable | others))
@@ -190,6 +194,57 @@ class NeverTwice(ImportChain):
             self.load("bank", kind, self.table([[column], ["0017"]]), *more)
             saved = self.load("bank", kind, self.table([[column], ["17"], ["170"]]), *more, expected=REJECTED)
             self.assertEqual(problems(saved), {(2, column, "zeros")})
+        both = self.load("bank", "deposits", self.table([["reference"], ["0018"], ["18"]]), *deposit, expected=REJECTED)
+        self.assertEqual(problems(both), {(2, "reference", "duplicate"), (3, "reference", "duplicate")})
+
+    def test_digits_lost_in_a_spreadsheet(self):
+        def run(reference, *more, amount=5, **options):
+            file = self.table([["Reference", "Member", "Amount", "Date"], [reference, "@buyer", amount, "2026-05-29"]])
+            return self.load("bank", "deposits", file, *AT_EXCHANGE, *more, **options)
+
+        def cause(*words):
+            return run(*words, expected=REJECTED)["rows"][0]["problems"][0]["cause"]
+
+        run("202603091234567891")
+        for rounded in "202603091234567000", "202603091234568000":
+            self.assertEqual([cause(rounded), cause(rounded, "--exact-numbers")], ["maybe_rounded", "respelled"])
+        self.assertEqual(cause("202,603,091,234,567,891.00"), "respelled")
+
+        self.assertEqual(run("20260310123456700000", "--exact-numbers")["sent"], 1)
+        self.assertEqual(run("20260310123456700000")["counts"]["done"], 1)
+        self.assertEqual([cause("20260310123456712345"), cause("20260310123456698765")], ["respelled"] * 2)
+        self.assertEqual(run("20260310123456712345", amount=6)["sent"], 1)
+
+        self.load("bank", "catalogue", self.table([["Code", "Name"], ["3070133502000000", "Ports"]]), "--exact-numbers")
+        restored = self.table([["Code", "Name"], ["3070133502000001", "Ports"], ["3070133502000002", "Rail"]])
+        self.assertEqual(
+            problems(self.load("bank", "catalogue", restored, expected=REJECTED)), {(2, "code", "rounded")}
+        )
+
+    def test_api_is_registered_once_by_its_address(self):
+        address = "https://api.example.com/v1/roads"
+        words = "--title", "Roads API", "--endpoint", "HTTPS://API.example.com:443/v1/roads/"
+        asset = "asset/" + self.command("provider", "submit", "asset", *words)["id"]
+        self.assertEqual(self.fields(asset)["description"]["content"]["digest"], digest(address))
+        file = self.table([["Title", "URL"], ["Roads", address], ["Ports API", "https://api.example.com/v2/{port}"]])
+        result = self.load("provider", "assets", file, "--column", "content=URL")
+        self.assertEqual((result["sent"], result["rows"][0]["subject"]), (1, asset))
+
+        words = (
+            "--title",
+            "Drivers",
+            "--class",
+            "personal",
+            "--personal",
+            "personal",
+            "--endpoint",
+            address + "/drivers",
+        )
+        self.command("provider", "draft", "asset", *words, "--persons", 100, "-o", "drivers.json")
+        (salted,) = self.command("provider", "digest", "make", "--endpoint", "--salted", words[-1])["digests"]
+        salt = bytes.fromhex((self.directory / salted["salt"]).read_text())
+        self.assertEqual(salted["digest"], hmac.new(salt, words[-1].encode(), "sha256").hexdigest())
+        self.assertIn(salted["digest"], (self.directory / "drivers.json").read_text())
 
     def test_refused_record_can_be_repeated_on_the_same_day(self):
         file = self.asset_table(["Permits"])
@@ -291,6 +346,49 @@ class MembersAndDeposits(ImportChain):
             {(3, "reference", "reference_used"), (6, "amount", "amount"), (6, "value_date", "future")},
         )
 
+    def test_review_shows_the_total_and_the_rows_left_out(self):
+        rows = [["Reference", "Member", "Amount", "Date"], ["R1", "@merchant", "6000", "2026-05-29"]]
+        self.load("bank", "deposits", self.table(rows), *AT_EXCHANGE)
+        rows += [
+            [f"R{n}", "@merchant", "1,000.25", date] for n, date in enumerate(["2026-05-29"] * 2 + ["2027-01-01"], 2)
+        ]
+        words = "deposits", self.table(rows), *AT_EXCHANGE, "--skip-invalid"
+        (review,) = self.load("bank", *words, "--check", expected=REJECTED)["reviews"]
+        self.assertEqual((review["records"], totals(review["deposits"])), (2, ["2000.50 CNY"]))
+        self.assertEqual(
+            {status: one["rows"] for status, one in review["left_out"].items()}, {"done": [2], "problem": [5]}
+        )
+        self.assertIn(
+            "Record deposits (records: 2)\n"
+            "  Total of the deposits: 2,000.50 CNY\n"
+            "  Left out (Up to date): row 2 (6,000.00 CNY)\n"
+            "  Left out (With problems): row 5 (1,000.25 CNY)\n",
+            self.load("bank", *words, expected=REJECTED, as_json=False),
+        )
+
+    def test_code_decides_over_name(self):
+        buyer, other = self.settings("buyer")["oid"], self.settings("merchant")["oid"]
+        name = self.fields(f"org/{buyer}")["profile"]["name"]
+        rows = [
+            [name.upper(), buyer],
+            ["Somebody", buyer],
+            ["", f"Somebody ({buyer})"],
+            ["", f"{name} ({buyer})"],
+            [other, buyer],
+        ]
+        file = self.table([["Reference", "Member", "Member code"], *([f"N{n}", *row] for n, row in enumerate(rows))])
+        common = "--set", "amount=5,value_date=2026-05-29"
+        result = self.load("bank", "deposits", file, *AT_EXCHANGE, *common, expected=REJECTED)
+        self.assertEqual(changes(result), {(3, "member_name", "other_name"), (4, "member", "other_name")})
+        self.assertEqual(problems(result), {(6, "member", "two_codes")})
+
+    def test_last_valid_day_is_included(self):
+        for column, end in ("last_day", "2028-01-01"), ("valid_to", "2027-12-31"):
+            words = "assets", self.asset_table([column]), "--set", f"{column}=2027-12-31"
+            self.load("provider", *words)
+            result = self.load("registrar", *words, *OF_PROVIDER)
+            self.assertEqual(self.fields(result["rows"][0]["subject"])["valid_to"][:10], end)
+
     def plan(self, member, body):
         client = Client(self.port, KeyFile(self.home(member) / "keys/officer.pem"))
         return json.loads(client.ask("POST", "/v1/imports/plan", json.dumps(body), "application/json").body)
@@ -346,6 +444,31 @@ class Catalogue(ImportChain):
         result = self.load("buyer", "catalogue", self.table([["Code", "Summary"], ["1", ""]]))
         content = self.fields(result["rows"][0]["subject"])["content"]
         self.assertEqual((content["name"], content.get("summary", ""), content["format"]), ("N", "", "CSV"))
+
+    def test_changes_to_text_are_shown_before_signing(self):
+        file = self.table([["Code", "Name", "Summary"], *([f"K{n}", "Roads", "a\n\n- b"] for n in range(3))])
+        process, shown, answer = self.at_prompt("merchant", "catalogue", file)
+        answer("y")
+        self.assertRegex(shown, 'rows 2.*, column "Summary": Line breaks were replaced')
+        self.assertIn("Line breaks were replaced", process.communicate()[0])
+        self.assertIn((2, "summary", "line_breaks"), changes(self.load("merchant", "catalogue", file)))
+        enter = "submit", "catalogue", "enter", "--name", " Roads ", "--code"
+        self.assertIn("in --summary were", self.command("merchant", *enter, "S1", "--summary", "a\nb", as_json=False))
+        self.assertNotIn("replaced", self.command("merchant", *enter, "S2", "--summary", "a b\n", as_json=False))
+
+    def test_remedies_work_as_printed(self):
+        link = "https://gateway.registry.example.org/services/api/v2/timetables/stations/{id}"
+        file = self.table([["Title", "url"], ["Stations", link], ["Lines", link]])
+
+        def refusal(*more):
+            return self.load("vendor-b", "catalogue", file, *more, expected=REJECTED, as_json=False)
+
+        self.assertRegex(refusal(), r'rows 2-3, column "url" \(landing_page\): .* contains the character "\{"')
+        self.assertIn("--column code=Title", refusal())
+        self.assertEqual(refusal("--column", "code=url").count("identifies more than one row"), 1)
+        self.load("vendor-b", "catalogue", file, "--column", "code=Title,url=", "--check")
+        result = self.load("vendor-b", "catalogue", file, "--column", "code=Title", "--fix", "links")
+        self.assertEqual(self.fields(result["rows"][0]["subject"])["content"]["landing_page"], link[:-4] + "%7Bid%7D")
 
     def test_oversized_entry_can_be_shortened(self):
         items = ";".join(f"{n}{'x' * 100}" for n in range(70))

@@ -32,9 +32,12 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await press("Check rows");
     await sees("looks like an email address");
     expect(await page.getByRole("table", { name: "Problems" }).locator("tbody tr").allTextContents()).toEqual(
-      [/^3Summary.*Remove it/, /^4Name.*300 bytes/, /^5Updates.*daily/, /^6.*row 7/, /^7.*row 6/].map(
-        (text) => expect.stringMatching(text),
-      ),
+      [
+        /^3Summary.*Remove it/,
+        /^4Name.*300 bytes/,
+        /^5Updates.*daily/,
+        /^6–7Ours"D" identifies more than one row/,
+      ].map((text) => expect.stringMatching(text)),
     );
     await page.getByText("Mask contact details").click();
     await shows("Ready to sign", "1");
@@ -43,6 +46,8 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     expect(await page.locator(".confirmation").count()).toBe(0);
     await page.getByText("Skip the rows").click();
     await page.locator(".record-summary", { hasText: "<b>Roads</b>" }).waitFor();
+    await page.locator(".facts div", { hasText: "Left out (With problems)Rows 5–7" }).waitFor();
+    await sees('"li@example.com" and any other personal data were replaced');
     expect(await barriers(page)).toEqual([]);
     await sign("Enter in the catalogue");
     await shows("Up to date", "2");
@@ -163,11 +168,12 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await provider.shows("Waiting", "2");
     const exchange = await importer("exchange-a", "products");
     await exchange.choose(await provider.download(/^list-/));
-    await exchange.sees("1,234.50");
+    await exchange.page.locator(".facts div", { hasText: /Total of the prices.*1,234\.50/ }).waitFor();
     await exchange.sign("List products");
     await exchange.sees("These drafts have been submitted");
 
     await provider.check(products("99"));
+    await provider.page.locator(".facts div", { hasText: /Total of the prices.*99\.00.CNY/ }).waitFor();
     await provider.sign("Change prices");
     run("exchange-a", `import sign ${await provider.download(/^price-/)} -y`);
     expect(upToDate("provider", "products products.csv")).toBe(2);
@@ -291,5 +297,17 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await sign("Record deposits");
     await shows("Up to date", "2");
     expect(upToDate("bank", "deposits deposits.csv")).toBe(2);
+  });
+
+  test("a reference that may be rounded needs a confirmation", async () => {
+    const { page, check, sign, shows, sees } = await importer("bank", "deposits", { keys: ["finance"] });
+    const row = `202605291234567000,75,2026-05-29,Somebody,${oid("buyer")},${oid("exchange-a")}`;
+    await check(write("long.csv", "Reference,Amount,Date,Member,Member code,Exchange", row));
+    await sees("may have rounded it");
+    await sees("The code decides");
+    await page.getByText("they are not rounded").click();
+    await page.locator(".facts div", { hasText: /Total of the deposits.*75\.00/ }).waitFor();
+    await sign("Record deposits");
+    await shows("Up to date", "1");
   });
 });

@@ -35,7 +35,9 @@ TEST(ImportSheet, templates_map_every_column) {
   for (const imports::Kind& kind : imports::definition().kinds) {
     for (const bool in_chinese : {false, true}) {
       const auto sheet = read_sheet(kind, template_text(kind, in_chinese), {}).value();
-      EXPECT_EQ(sheet.headings.size(), kind.columns.size()) << kind.name;
+      EXPECT_EQ(std::ssize(sheet.headings),
+                std::ranges::count(kind.columns, true, &imports::Column::is_in_template))
+          << kind.name;
       EXPECT_TRUE(sheet.ignored.empty()) << kind.name;
       EXPECT_TRUE(sheet.rows.at(0).problems.empty()) << kind.name;
     }
@@ -45,8 +47,12 @@ TEST(ImportSheet, templates_map_every_column) {
 TEST(ImportSheet, each_heading_belongs_to_one_column) {
   for (const imports::Kind& kind : imports::definition().kinds) {
     for (const imports::Column& column : kind.columns) {
-      for (const std::string& heading : column.headings)
-        EXPECT_EQ(read_sheet(kind, heading + "\nx", {}).value().headings.size(), 1U) << heading;
+      for (const std::string& heading : column.headings) {
+        // A heading such as "Member" can have codes or names.
+        const bool is_shared = kind.find(heading + "_name") != nullptr;
+        EXPECT_EQ(read_sheet(kind, heading + "\nx", {}).value().headings.size(), is_shared ? 2U : 1U)
+            << heading;
+      }
     }
   }
 }
@@ -69,7 +75,7 @@ TEST(ImportSheet, oversized_cells_are_bounded_before_they_are_read) {
   const std::string spaces(128 << 10, ' ');
   EXPECT_EQ(value_of("purposes", "research" + spaces.substr(8)), R"(["research"])");
   EXPECT_EQ(value_of("purposes", "research" + spaces), "too_long");
-  EXPECT_EQ(value_of("title", "Roads" + spaces + "unread"), R"("Roads…")");
+  EXPECT_EQ(value_of("title", "Roads" + spaces + "unread"), "too_long");
   std::string marks = "a";
   while (marks.size() < 500'000) marks += "\u0301\u0316";
   EXPECT_EQ(value_of("title", marks), "too_long");
@@ -128,7 +134,7 @@ TEST(ImportSheet, fixes_keep_the_rest_of_a_text) {
   EXPECT_EQ(imports::shortened("道路车速", 11), "道路…");
   EXPECT_EQ(imports::shortened("道路车速", 12), "道路车速");
   std::string text = "证件11010519491231002X，电话138-0013-8000，a.b@example.org. 2026";
-  EXPECT_EQ(imports::redact(text), "11010519491231002X");
+  EXPECT_EQ(imports::redact(text).first, "11010519491231002X");
   EXPECT_EQ(text, "证件***，电话***，***. 2026");
 }
 

@@ -22,7 +22,7 @@ export function Cosign({ drafts }: { drafts: readonly Draft[] }) {
           {refused && <Banner tone="warning">{words().outdated}</Banner>}
           {refused && <Refusal {...refused} state={() => undefined} />}
           {!refused && stages.length === 0 && <Banner tone="info">{words().submitted}</Banner>}
-          {review}
+          {review()}
         </>
       )}
     </StageCycle>

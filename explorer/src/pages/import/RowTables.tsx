@@ -26,6 +26,13 @@ const numberColumn = (): Column<{ row: number }> => ({
   csv: ({ row }) => String(row),
 });
 
+/** "2–5, 9" */
+export function rowRanges(numbers: readonly number[]): string {
+  const firsts = numbers.filter((number, at) => numbers[at - 1] !== number - 1);
+  const lasts = numbers.filter((number, at) => numbers[at + 1] !== number + 1);
+  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(", ");
+}
+
 interface ProblemProps {
   readonly rows: readonly PlannedRow[];
   readonly list: "problems" | "fixed";
@@ -35,21 +42,30 @@ interface ProblemProps {
 export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const say = words();
   const translate = useLoaded(loadTranslator, [language()]).value;
-  const found = rows.flatMap((row) => row[list].map((problem) => ({ ...problem, row: row.row })));
-  if (found.length === 0) return null;
-  const message = ({ problem, value, detail, fix }: RowProblem) => {
-    if (list === "fixed" && fix) return `${say.applied[fix]} ${excerpt(value)}`;
+  const message = ({ problem, cause = problem, value, detail }: RowProblem) => {
     const shown = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
-    const cause = problem === "refused" && translate ? translate(detail) : detail;
-    const text = importWord("problems", problem).replace(/\{value\}|\{detail\}/g, (name) =>
-      name === "{value}" ? shown : cause,
+    const reason = problem === "refused" && translate ? translate(detail) : detail;
+    const text = importWord(list === "fixed" ? "changes" : "problems", cause).replace(
+      /\{value\}|\{detail\}/g,
+      (name) => (name === "{value}" ? shown : reason),
     );
-    return problem in say.remedies ? `${text} ${wordFor(say.remedies, problem)}` : text;
+    return list === "problems" && cause in say.remedies ? `${text} ${wordFor(say.remedies, cause)}` : text;
   };
+  // Rows with the same message share a line.
+  const lines = new Map<string, { numbers: number[]; column: string; text: string }>();
+  for (const row of rows) {
+    for (const problem of row[list]) {
+      const line = { numbers: [row.row], column: problem.column, text: message(problem) };
+      const key = `${line.column} ${line.text}`;
+      if (!lines.get(key)?.numbers.push(row.row)) lines.set(key, line);
+    }
+  }
+  const found = [...lines.values()];
+  if (found.length === 0) return null;
   const columns: Column<(typeof found)[number]>[] = [
-    numberColumn(),
+    textColumn(say.row, ({ numbers }) => rowRanges(numbers)),
     textColumn(say.column, ({ column }) => headingOf(column)),
-    textColumn(say.details, message),
+    textColumn(say.details, ({ text }) => text),
   ];
   return <Table caption={say[list]} file={`import-${list}`} rows={found} pageSize={10} columns={columns} />;
 }

@@ -19,6 +19,7 @@ import { ProblemTable, StatusTable } from "./RowTables.tsx";
 import { handoverText, type InputRow } from "./rows.ts";
 import { type Check, StageCycle } from "./StageCycle.tsx";
 import { isOvertaken } from "./stages.ts";
+import type { StageRows } from "./Totals.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -31,14 +32,24 @@ interface Props {
   readonly onBack: () => void;
 }
 
-const allFixes = ["shorten", "redact"] as const;
+const allFixes = ["shorten", "redact", "links"] as const;
 
 export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
   const say = words();
-  const [chosen, setChosen] = useState({ shorten: false, redact: false, skip: false });
+  const [chosen, setChosen] = useState({
+    shorten: false,
+    redact: false,
+    links: false,
+    exact: false,
+    skip: false,
+  });
   const fixes = allFixes.filter((fix) => chosen[fix]);
   const plan = async (job: Check) => {
-    const { rows, times } = await planRows({ kind, language, fixes }, input, job);
+    const { rows, times } = await planRows(
+      { kind, language, fixes, ...(chosen.exact && { exact_numbers: true }) },
+      input,
+      job,
+    );
     return {
       rows,
       stages: await draftStages(
@@ -64,7 +75,7 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
     </Option>
   );
   return (
-    <StageCycle check={check} settings={fixes.join()}>
+    <StageCycle check={check} settings={[...fixes, chosen.exact].join()}>
       {({ rows }, { review, again, handedOver }) => {
         const statusOf = (row: PlannedRow) => {
           if (row.problems.length > 0) return "problem";
@@ -79,6 +90,20 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
         const offered = allFixes.filter(
           (fix) => chosen[fix] || rows.some(({ problems }) => problems.some((one) => one.fix === fix)),
         );
+        const offersExact =
+          chosen.exact ||
+          rows.some(({ problems }) => problems.some(({ cause }) => cause === "maybe_rounded"));
+        const rowsOf = (stage: string): StageRows => {
+          const groups = new Map<string, PlannedRow[]>();
+          for (const row of rows) {
+            const status = statusOf(row);
+            const group = status === "ready" && row.step?.stage !== stage ? "other_stage" : status;
+            if (!groups.get(group)?.push(row)) groups.set(group, [row]);
+          }
+          const included = groups.get("ready") ?? [];
+          groups.delete("ready");
+          return { included, omitted: groups };
+        };
         const handOver = () =>
           downloadText(`${kind}.jsonl`, "application/jsonl", handoverText(kind, valid, who.oid));
         return (
@@ -93,15 +118,16 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
               ))}
             </Figures>
             <ProblemTable rows={rows} list="problems" headingOf={headingOf} />
-            {(hasProblems || offered.length > 0) && (
+            {(hasProblems || offered.length > 0 || offersExact) && (
               <Section>
                 {hasProblems && !chosen.skip && <p>{say.correct}</p>}
                 {offered.map(option)}
+                {offersExact && option("exact")}
                 {hasProblems && valid.length > 0 && option("skip")}
               </Section>
             )}
             <ProblemTable rows={rows} list="fixed" headingOf={headingOf} />
-            {(!hasProblems || chosen.skip) && review}
+            {(!hasProblems || chosen.skip) && review(rowsOf)}
             {valid.some((row) => row.step && !isOwn(row, who)) && (
               <Banner
                 tone="pending"

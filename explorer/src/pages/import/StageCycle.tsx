@@ -22,6 +22,7 @@ import type { Job } from "./plan.ts";
 import { StageReview } from "./StageReview.tsx";
 import { sendStage } from "./sending.ts";
 import { isOvertaken, type Stage } from "./stages.ts";
+import type { StageRows } from "./Totals.tsx";
 import { words } from "./words.ts";
 
 export interface Check extends Job {
@@ -36,7 +37,11 @@ interface Props<Checked> {
   /** `review` renders the next stage, if there is one. */
   readonly children: (
     checked: Checked,
-    controls: { review: ComponentChildren; again: () => void; handedOver: ReadonlySet<string> },
+    controls: {
+      review: (rowsOf?: (stage: string) => StageRows) => ComponentChildren;
+      again: () => void;
+      handedOver: ReadonlySet<string>;
+    },
   ) => ComponentChildren;
 }
 
@@ -94,9 +99,17 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
       drafts: stage.drafts.filter((draft) => bodiesOf(draft).some((body) => !handedOver.has(body))),
     }))
     .find(({ drafts }) => drafts.length > 0);
-  const review = current && next && (
-    <StageReview stage={next} context={current.context} onConfirm={() => again(next)} />
-  );
+  const review = (rowsOf?: (stage: string) => StageRows) =>
+    current &&
+    next && (
+      <StageReview
+        key={`${version} ${next.name}`}
+        stage={next}
+        rows={rowsOf?.(next.name)}
+        context={current.context}
+        onConfirm={() => again(next)}
+      />
+    );
   const awaited = unfinished.filter(
     ({ name }) => !current || current.checked.stages.some((stage) => stage.name === name),
   );

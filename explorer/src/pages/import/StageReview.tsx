@@ -1,27 +1,28 @@
-import { amountText, type LedgerRecord, missingSigners, recordSentence, toHex } from "circula";
+import { type LedgerRecord, missingSigners, recordSentence, toHex } from "circula";
 import { count } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Facts } from "../../components/Facts.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { Loading } from "../../components/Loading.tsx";
+import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
 import type { SigningContext } from "../../draft/context.ts";
 import { useProvenState } from "../../draft/prove_names.ts";
 import { useSigningKeys } from "../../draft/Review.tsx";
-import { bodyOf } from "../../draft/requests.ts";
 import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
-import { words as reviewWords } from "../../draft/review/words.ts";
 import { words as draftWords } from "../../draft/words.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { language } from "../../language.ts";
+import { useLoaded } from "../../loaded.ts";
 import { importWord } from "./definition.ts";
 import type { Stage } from "./stages.ts";
+import { type StageRows, signedAmounts, Totals } from "./Totals.tsx";
 import { words } from "./words.ts";
 
 interface Props {
   readonly stage: Stage;
+  readonly rows: StageRows | undefined;
   readonly context: SigningContext;
   readonly onConfirm: () => void;
 }
@@ -29,7 +30,7 @@ interface Props {
 const pageSize = 5;
 
 /** One confirmation for all records of a stage. They are shown as decoded from the bytes to be signed. */
-export function StageReview({ stage: { name, drafts }, context, onConfirm }: Props) {
+export function StageReview({ stage: { name, drafts }, rows, context, onConfirm }: Props) {
   const say = words();
   const { actions, cannotSign, unlock, unlockToSign } = draftWords();
   const unlocked = useSigningKeys().map(({ key }) => key);
@@ -41,9 +42,10 @@ export function StageReview({ stage: { name, drafts }, context, onConfirm }: Pro
   const action =
     awaited.length === 0 ? actions.signAndSubmit : awaited.length < missing.length && actions.sign;
   const canUnlock = context.canSign && awaited.some((key) => oids.get(key) === context.oid);
-  const totals = depositTotals(records);
+  const totals = useLoaded((signal) => signedAmounts(records, signal), []);
   const [first] = drafts;
-  if (!first || !state) return <Loading />;
+  if (totals.problem) return <Problem problem={totals.problem} />;
+  if (!first || !state || !totals.value) return <Loading />;
   const signers = (
     <Signers
       draft={{ ...first, records, oids }}
@@ -70,7 +72,7 @@ export function StageReview({ stage: { name, drafts }, context, onConfirm }: Pro
         ]}
       />
       <Section title={say.toSign(count(records.length))}>
-        {totals && <Facts rows={[[reviewWords().total, <strong>{totals}</strong>]]} />}
+        <Totals signed={totals.value} rows={rows} />
         {action ? (
           <>
             <p class="quiet">
@@ -102,13 +104,4 @@ export function StageReview({ stage: { name, drafts }, context, onConfirm }: Pro
 function OneRecord({ record }: { record: LedgerRecord }) {
   const state = useProvenState([record]);
   return state ? <Records records={[record]} state={state} /> : <>…</>;
-}
-
-function depositTotals(records: readonly LedgerRecord[]): string {
-  const totals = new Map<string, bigint>();
-  for (const { currency = "", amount_minor = 0 } of records.flatMap(
-    (record) => bodyOf({ record }, "FundsIn") ?? [],
-  ))
-    totals.set(currency, (totals.get(currency) ?? 0n) + BigInt(amount_minor));
-  return Array.from(totals, ([currency, total]) => amountText(total, currency)).join(" + ");
 }

@@ -14,6 +14,8 @@ export interface ImportColumn extends Bilingual {
   readonly required?: boolean;
   readonly default?: string;
   readonly headings: readonly string[];
+  readonly ckan_headings?: readonly string[];
+  readonly not_in_template?: boolean;
   readonly example: string;
   readonly example_zh?: string;
 }
@@ -26,6 +28,18 @@ export const kinds = Object.keys(definition.kinds) as Kind[];
 export const kindLabel = (kind: Kind) => definition.kinds[kind][language()];
 export const columnsOf = (kind: Kind): readonly ImportColumn[] => definition.kinds[kind].columns;
 export const columnNamed = (kind: Kind, name: string) => columnsOf(kind).find((one) => one.name === name);
+
+/** The column's headings by precedence, in a file with these headings. */
+export function headingsOf(column: ImportColumn, fileHeadings: readonly string[]): string[] {
+  const { name, en, zh, headings, ckan_headings = [] } = column;
+  const isCkan = fileHeadings.includes("name") && fileHeadings.includes("title");
+  // Beside "Member code", the heading "Member" has names.
+  const usual = column.type === "organisation" ? [en, zh, ...headings, name] : [name, en, zh, ...headings];
+  return [...(isCkan ? ckan_headings : []), ...usual];
+}
+
+/** The message is in the page's language. */
+export class UnusableFile extends Error {}
 
 /** A newer node can report a name that has no text here. */
 export function importWord(table: keyof typeof texts, name: string): string {
@@ -41,7 +55,7 @@ export const rowProblem = (
 ): RowProblem => ({ column, problem, value, detail });
 
 export function templateText(kind: Kind): string {
-  const columns = columnsOf(kind);
+  const columns = columnsOf(kind).filter((column) => !column.not_in_template);
   return csvText([
     columns.map((column) => column[language()] + (column.required ? "*" : "")),
     columns.map(({ example, example_zh = example }) => (language() === "zh" ? example_zh : example)),

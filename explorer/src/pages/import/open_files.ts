@@ -2,8 +2,8 @@
 import { type Draft, isDraft } from "circula";
 import { limits } from "circula/tables";
 import { mergeFiles } from "../../draft/files.ts";
-import type { Kind } from "./definition.ts";
-import { readSources, type Source, UnusableFile } from "./source.ts";
+import { type Kind, UnusableFile } from "./definition.ts";
+import { readSources, type Source } from "./source.ts";
 import { words } from "./words.ts";
 
 export interface Opened {

@@ -2,9 +2,9 @@
 import { ask, type Shape } from "circula";
 import { thisNode } from "../../api.ts";
 import { columnNamed, limits, type RowProblem, rowProblem } from "./definition.ts";
-import { type InputRow, jsonBytes } from "./rows.ts";
+import { type InputRow, jsonBytes, scalarCell } from "./rows.ts";
 
-export type PlanOptions = Pick<Shape<"ImportRows">, "kind" | "language" | "fixes">;
+export type PlanOptions = Pick<Shape<"ImportRows">, "kind" | "language" | "fixes" | "exact_numbers">;
 export type PlannedRow = Shape<"ImportRow"> & InputRow;
 
 export interface Plan {
@@ -73,16 +73,23 @@ function addProblem({ problems }: PlannedRow, added: RowProblem): void {
     problems.push(added);
 }
 
-/** Both rows are held back, so that the result does not depend on their order. */
+/** All duplicates are held back, so that the result does not depend on their order. */
 function reportDuplicates(rows: readonly PlannedRow[]): void {
   const firstWith = new Map<string, PlannedRow>();
+  const shared = new Set<string>();
   for (const row of rows) {
     for (const key of row.keys) {
-      const first = firstWith.get(key) ?? row;
-      firstWith.set(key, first);
-      if (first === row) continue;
-      addProblem(row, rowProblem("", "duplicate", row.label, String(first.row)));
-      addProblem(first, rowProblem("", "duplicate", first.label, String(row.row)));
+      if (!firstWith.has(key)) firstWith.set(key, row);
+      if (firstWith.get(key) !== row) shared.add(key);
     }
+  }
+  for (const row of rows) {
+    const at = row.keys.findIndex((key) => shared.has(key));
+    if (at < 0) continue;
+    // A node of release 0.3.0 does not name the columns.
+    const column = row.key_columns?.[at] ?? "";
+    // The first row's spelling gives all of them the same message.
+    const value = scalarCell(firstWith.get(row.keys[at] ?? "")?.cells[column]).text;
+    addProblem(row, rowProblem(column, "duplicate", value || row.label));
   }
 }

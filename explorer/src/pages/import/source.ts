@@ -1,5 +1,5 @@
 // The headings and rows of a file, before they are assigned to columns.
-import { isJsonObject, type Json, LedgerError, parseJson } from "circula";
+import type { Json } from "circula";
 import {
   type Cell,
   decodedText,
@@ -10,12 +10,12 @@ import {
   readXlsx,
   separators,
   type Table,
-  limits as tableLimits,
   wordKey,
 } from "circula/tables";
 import { count } from "../../amount.ts";
 import { language } from "../../language.ts";
-import { columnsOf, datasetKeys, type Kind, limits } from "./definition.ts";
+import { columnsOf, headingsOf, type Kind, limits, UnusableFile } from "./definition.ts";
+import { jsonSource } from "./source_json.ts";
 import { words } from "./words.ts";
 
 export interface SourceRow {
@@ -31,9 +31,6 @@ export interface Source {
   readonly has1904Dates?: boolean | undefined;
 }
 
-/** The message is in the page's language. */
-export class UnusableFile extends Error {}
-
 /** For each column that the file supplies, the positions of its best-matching headings. */
 export function matchColumns(kind: Kind, headings: readonly string[]): Map<string, number[]> {
   const keys = headings.map(wordKey);
@@ -41,12 +38,12 @@ export function matchColumns(kind: Kind, headings: readonly string[]): Map<strin
   const positions = (wanted: string) =>
     (keys.includes(wanted) ? keys : withoutNotes).flatMap((key, at) => (key === wanted ? at : []));
   const matches = new Map<string, number[]>();
-  for (const { name, en, zh, headings: usual } of columnsOf(kind)) {
-    const found = [name, en, zh, ...usual]
+  for (const column of columnsOf(kind)) {
+    const found = headingsOf(column, headings)
       .map(wordKey)
       .map(positions)
       .find((list) => list.length > 0);
-    if (found) matches.set(name, found);
+    if (found) matches.set(column.name, found);
   }
   return matches;
 }
@@ -123,65 +120,4 @@ function rowsBelow({ table, position, headings }: HeadingRow): Source {
       hasExtraCells: !sheet && textsOf(row).length > headings.length,
     }));
   return { sheet, headings, rows, has1904Dates };
-}
-
-/** "title" for "dct:title". */
-const localName = (key: string) => key.replace(/^.*[:#]/s, "");
-const oneOrMany = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : [value ?? null]);
-const isDataset = (node: Json) =>
-  isJsonObject(node) &&
-  oneOrMany(node["@type"]).some((type) => typeof type === "string" && localName(type) === "Dataset");
-
-function parsed(text: string): Json | LedgerError {
-  try {
-    return parseJson(text);
-  } catch (fault) {
-    if (fault instanceof LedgerError) return fault;
-    throw fault;
-  }
-}
-
-/** A blank line of JSON Lines is undefined, so that positions are line numbers. */
-function jsonRecords(text: string): (Json | undefined)[] {
-  const document = parsed(text);
-  if (document instanceof LedgerError)
-    return text.split("\n").map((line, at) => {
-      const record = line.trim() ? parsed(line) : undefined;
-      if (!(record instanceof LedgerError)) return record;
-      throw new UnusableFile(at === 0 ? words().invalidJson(document.detail) : words().invalidRow(at + 1));
-    });
-  if (!isJsonObject(document)) return oneOrMany(document);
-  const key = datasetKeys.find((name) => document[name] && typeof document[name] === "object");
-  return key ? oneOrMany(document[key]).filter((node) => key !== "@graph" || isDataset(node)) : [document];
-}
-
-/** The members of a nested object also get headings, such as "publisher.name". */
-function jsonSource(kind: Kind, text: string): Source {
-  const headings: string[] = [];
-  const position = (heading: string) => {
-    if (!headings.includes(heading) && headings.push(heading) > tableLimits.columns)
-      throw new UnusableFile(words().tooManyKeys(tableLimits.columns));
-    return headings.indexOf(heading);
-  };
-  const rows = jsonRecords(text).flatMap((record, at) => {
-    if (record === undefined) return [];
-    if (!isJsonObject(record)) throw new UnusableFile(words().invalidRow(at + 1));
-    // An exported catalogue also contains listed products.
-    if (kind === "catalogue" && "@type" in record && Object.keys(record).map(localName).includes("listing"))
-      return [];
-    const cells: Json[] = [];
-    for (const [key, value = null] of Object.entries(record)) {
-      cells[position(localName(key))] = value;
-      for (const [innerKey, inner = null] of oneOrMany(value)
-        .filter(isJsonObject)
-        .flatMap((item) => Object.entries(item))) {
-        const index = position(`${localName(key)}.${localName(innerKey)}`);
-        const list = cells[index];
-        if (Array.isArray(list)) list.push(inner);
-        else cells[index] = [inner];
-      }
-    }
-    return { number: at + 1, cells };
-  });
-  return { headings, rows };
 }

@@ -9,7 +9,7 @@ export const words = inBothLanguages(
     chooseFile: "Choose file",
     drop: "Choose a file, or drop it on this page",
     dropHint:
-      "CSV, .xlsx, JSON Lines or DCAT data.json. To cosign another party's import, choose its draft files.",
+      "CSV, .xlsx, JSON Lines, DCAT data.json or CKAN. To cosign another party's import, choose its draft files.",
 
     cannotImport: "This file cannot be imported",
     unsupported: "The format is not supported. Choose a CSV, .xlsx, JSON Lines or data.json file.",
@@ -24,6 +24,9 @@ export const words = inBothLanguages(
       `The rows have more than ${limit} different keys. Remove the unused ones.`,
     invalidJson: (cause: string) => `The file is not valid JSON (${cause}). Correct it, or export it again.`,
     invalidRow: (row: number) => `Row ${row} is not a valid JSON object. Correct or remove it.`,
+    ckanError: "The file contains an error from CKAN instead of datasets. Repeat the request.",
+    ckanNames:
+      "The file lists only the names of CKAN's datasets. Save the response of package_search instead.",
 
     rowCount: (rows: string) => `Rows: ${rows}`,
     sheet: "Sheet",
@@ -55,22 +58,23 @@ export const words = inBothLanguages(
       sending: "Sending records",
     },
     problems: "Problems",
-    fixed: "Automatic changes",
+    fixed: "Changes and notes",
     row: "Row",
     details: "Details",
     remedies: {
       missing: "Fill in the cell, or set a default under Edit columns.",
+      no_code: "Fill in the cell, or choose the column of names for Code under Edit columns.",
+      no_content: "Fill in the cell, or choose its column under Edit columns.",
+      no_file: "Use a unique file name, and add that file under Edit columns.",
       digest: "Alternatively, write file:NAME with a unique name, and add that file under Edit columns.",
     },
     correct: "Nothing is sent while rows have problems. Correct the file and choose it again.",
     options: {
       shorten: "Shorten texts and lists to their limits",
       redact: "Mask contact details and other personal data",
+      links: "Repair links, and leave out those that cannot be repaired",
+      exact: "I have compared the numbers that end in zeros with their source, and they are not rounded",
       skip: "Skip the rows with problems",
-    },
-    applied: {
-      shorten: "Shortened:",
-      redact: "Masked:",
     },
     rows: "Rows, as reported by the node",
     name: "Name",
@@ -86,6 +90,11 @@ export const words = inBothLanguages(
 
     record: "Record",
     toSign: (records: string) => `Records to sign: ${records}`,
+    depositTotal: "Total of the deposits",
+    priceTotal: "Total of the prices",
+    leftOut: (status: string) => `Left out (${status})`,
+    rowsWith: (rows: string, total: string) =>
+      `${/\D/.test(rows) ? "Rows" : "Row"} ${rows}${total && ` (${total})`}`,
     coversAll: "Your signature covers every record in the list, on all its pages.",
     noKey: "None of the required keys is unlocked",
     useApp:
@@ -109,7 +118,8 @@ export const words = inBothLanguages(
     template: "下载模板",
     chooseFile: "选择文件",
     drop: "选择文件，或将文件拖到本页",
-    dropHint: "支持 CSV、.xlsx、JSON Lines 和 DCAT data.json。如需会签其他机构的导入，请选择其草稿文件。",
+    dropHint:
+      "支持 CSV、.xlsx、JSON Lines、DCAT data.json 和 CKAN。如需会签其他机构的导入，请选择其草稿文件。",
 
     cannotImport: "无法导入此文件",
     unsupported: "不支持此格式。请选择 CSV、.xlsx、JSON Lines 或 data.json 文件。",
@@ -123,6 +133,8 @@ export const words = inBothLanguages(
     tooManyKeys: (limit) => `数据包含超过 ${limit} 个不同的键，请删除不用的键。`,
     invalidJson: (cause) => `文件不是有效的 JSON（${cause}），请更正或重新导出。`,
     invalidRow: (row) => `第 ${row} 行不是有效的 JSON 对象，请更正或删除。`,
+    ckanError: "文件内容是 CKAN 返回的错误，而不是数据集。请重新请求。",
+    ckanNames: "文件只列出了 CKAN 数据集的名称。请改为保存 package_search 的响应。",
 
     rowCount: (rows) => `共 ${rows} 行`,
     sheet: "工作表",
@@ -153,22 +165,23 @@ export const words = inBothLanguages(
       sending: "正在提交记录",
     },
     problems: "问题",
-    fixed: "自动修改",
+    fixed: "修改与说明",
     row: "行号",
     details: "详情",
     remedies: {
       missing: "请填写单元格，或在“修改列设置”中设置默认值。",
+      no_code: "请填写单元格，或在“修改列设置”中将名称列指定为目录代码。",
+      no_content: "请填写单元格，或在“修改列设置”中选择对应的列。",
+      no_file: "请使用不重复的文件名，并在“修改列设置”中添加该文件。",
       digest: "也可写成 file:文件名（不得重名），并在“修改列设置”中添加该文件。",
     },
     correct: "存在问题行时不会提交。请更正文件后重新选择。",
     options: {
       shorten: "将过长的文本和列表截短至上限",
       redact: "遮盖联系方式等个人信息",
+      links: "修复链接，并略去无法修复的链接",
+      exact: "已与原始数据核对，以 0 结尾的编号未被舍入",
       skip: "跳过有问题的行",
-    },
-    applied: {
-      shorten: "已截短：",
-      redact: "已遮盖：",
     },
     rows: "各行状态（由节点报告）",
     name: "名称",
@@ -183,6 +196,10 @@ export const words = inBothLanguages(
 
     record: "记录",
     toSign: (records) => `待签署记录：${records} 条`,
+    depositTotal: "入金合计",
+    priceTotal: "价格合计",
+    leftOut: (status) => `未包含（${status}）`,
+    rowsWith: (rows, total) => `第 ${rows} 行${total && `（${total}）`}`,
     coversAll: "您的签名涵盖列表各页的全部记录。",
     noKey: "所需密钥均未解锁",
     useApp: "节点提供的页面不接收密钥。请在 Circula 安装包中的 circula.html 里导入此文件。",
