@@ -31,12 +31,14 @@ enum class Biff : std::uint16_t {
   kSst = 0x0FC,
   kLabelSst = 0x0FD,
   kTxO = 0x1B6,
+  kRecalcId = 0x1C1,
   kNumber = 0x203,
   kLabel = 0x204,
   kBoolErr = 0x205,
   kString = 0x207,
   kRow = 0x208,
   kRk = 0x27E,
+  kOldFormula = 0x406,
   kFormat = 0x41E,
   kBof = 0x809,
 };
@@ -189,6 +191,9 @@ class BiffReader {
       case Biff::kDate1904:
         has_1904_dates_ = in_.read(2) != 0;
         break;
+      case Biff::kRecalcId:
+        is_calculated_ = true;
+        break;
       case Biff::kFont:
         in_.skip(2);
         styles_.add_font((in_.read(2) & 8U) != 0);
@@ -258,6 +263,9 @@ class BiffReader {
     const Position at = position();
     const std::uint64_t result = in_.read_64();
     if (text_formula_) throw Refusal("workbook", {text_formula_->row});
+    // Libraries that cannot calculate store 0 or an empty text.
+    if (!is_calculated_ && (result == 0 || result == 0xFFFF'0000'0000'0003))
+      return sheet.set(at.row, at.column, text_cell("#N/A", at.row));
     if (result >> 48U != 0xFFFF) return set_number(sheet, at, std::bit_cast<double>(result));
     // 0: the text follows in a String record; 1: Boolean; 2: error; 3: empty text.
     const std::uint64_t kind = result & 0xFFU;
@@ -294,6 +302,7 @@ class BiffReader {
         return set_constant(sheet, at, value, in_.read(1) != 0);
       }
       case Biff::kFormula:
+      case Biff::kOldFormula:
         return read_formula(sheet);
       case Biff::kString:
         if (text_formula_) set_text(sheet, *text_formula_, string(2));
@@ -346,6 +355,7 @@ class BiffReader {
   bool has_unicode_ = false;  // Excel 95 uses a code page instead
   std::string code_page_ = "CP1252";
   bool has_1904_dates_ = false;
+  bool is_calculated_ = false;  // by a spreadsheet, which records the version of its engine
   std::vector<SheetEntry> sheets_;
   std::vector<RichText> strings_;
   CellStyles styles_;

@@ -3,7 +3,7 @@ import { mayHaveLostDigits, numberCell, paddedText, readTables } from "../../src
 import { program } from "../client/rehearsal.ts";
 import { type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
 import { displayed, type Sample, samples } from "./samples.ts";
-import { fixture, record, u16, u32, xls, xlsx } from "./workbooks.ts";
+import { fixture, record, u16, u32, xls, xlsx, zipped } from "./workbooks.ts";
 
 function check(read: (inputs: readonly Input[]) => Outcome[], { name, expected, ...input }: Sample): void {
   const lines = read([input])[0]?.tables ?? [];
@@ -14,8 +14,25 @@ function check(read: (inputs: readonly Input[]) => Outcome[], { name, expected, 
   else expect(second < 0 ? lines : lines.slice(0, second)).toEqual(expected);
 }
 
+const oversized: Sample[] = [
+  {
+    name: "too many formats",
+    bytes: xlsx({ rows: "", formats: new Array(10_001).fill("0") }),
+    expected: ["! the workbook exceeds the limit of 10000 number formats"],
+  },
+  {
+    name: "too many sheets",
+    bytes: zipped({
+      "xl/workbook.xml": `<workbook><sheets>${'<sheet id="a"/>'.repeat(1001)}</sheets></workbook>`,
+      "xl/_rels/workbook.xml.rels": '<Relationships><Relationship Id="a" Target="s.xml"/></Relationships>',
+      "xl/s.xml": "<worksheet/>",
+    }),
+    expected: ["! the workbook exceeds the limit of 1000 sheets"],
+  },
+];
+
 describe("the SDK", () => {
-  it.each(samples)("reads $name", (sample) => check(readWithSdk, sample));
+  it.each([...samples, ...oversized])("reads $name", (sample) => check(readWithSdk, sample));
 
   it("refuses an .xls workbook by name", () => {
     expect(() => readTables(fixture("display.xls"))).toThrow("this is an .xls");
@@ -39,6 +56,7 @@ const double = (value: number) => Buffer.from(Float64Array.of(value).buffer);
 const wide = (text: string) => Buffer.from(text, "utf16le");
 const sharedString = (column: number) => record(0xfd, u16(0, column, 0), u32(column));
 const formula = (column: number, result: Buffer) => record(0x06, u16(0, column, 0), result);
+const blankFormulas = [formula(0, u16(3, 0, 0, 0xffff)), formula(1, double(0))];
 const damaged = "the workbook or zip archive is damaged or password-protected";
 
 const xlsSamples: Sample[] = [
@@ -76,6 +94,16 @@ const xlsSamples: Sample[] = [
     expected: ["table S", '1: 0.5 | "a" | "#REF!" error'],
   },
   {
+    name: "formulas that no spreadsheet has calculated",
+    bytes: xls([], blankFormulas),
+    expected: ["table S", '1: "#N/A" error | "#N/A" error'],
+  },
+  {
+    name: "formulas that give nothing",
+    bytes: xls([record(0x1c1)], blankFormulas),
+    expected: ["table S", '1: "" | 0'],
+  },
+  {
     name: "Excel 95 in a Chinese code page",
     bytes: xls([record(0x42, u16(936))], [record(0x204, u16(0, 0, 0, 2), "\xd4\xaa")], { isExcel95: true }),
     expected: ["table S", '1: "元"'],
@@ -94,5 +122,7 @@ const xlsSamples: Sample[] = [
 ];
 
 describe.skipIf(!program)("the binary (requires CIRCULA_BIN)", () => {
-  it.each([...samples, ...xlsSamples])("reads $name", (sample) => check(readWithBinary, sample));
+  it.each([...samples, ...oversized, ...xlsSamples])("reads $name", (sample) =>
+    check(readWithBinary, sample),
+  );
 });
