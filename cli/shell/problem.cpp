@@ -7,6 +7,7 @@
 #include "cli/shell/external_key.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "cli/shell/remedy.h"
 
 namespace circula::cli {
 namespace {
@@ -34,13 +35,11 @@ std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
     return "Check the host name, or set SSL_CERT_FILE to your certificate authority's certificate.";
   if (row.code == ledger::Code::E_KEY_FILE && error.field == kExternalSignerField)
     return "Check the signer, its device and the PIN, then run the command again.";
-  // Before the founding no chain can be meant.
-  if (row.code == ledger::Code::E_NOT_FOUND && command.starts_with("genesis")) return "Check the spelling.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")
     return "Correct the file, or get a new copy from its source.";
   if (row.code == ledger::Code::E_TRUST)
     return fmt::format("If the voters have changed, run `circula policy renew`. {}", row.remedy);
-  if (row.code != ledger::Code::E_USAGE || command.empty()) return std::string(row.remedy);
+  if (row.code != ledger::Code::E_USAGE || command.empty()) return fitting_remedy(error, command);
   return fmt::format("See `circula {} --help`.", command);
 }
 
@@ -91,7 +90,8 @@ std::string problem_text(const ledger::Error& error, std::string_view command, c
   } else if (!error.field.empty()) {
     text += tr("  Field: {}\n", error.field);
   }
-  text += problem_row(translated(remedy(row, error, command)), terminal);
+  if (const std::string advice = remedy(row, error, command); !advice.empty())
+    text += problem_row(translated(advice), terminal);
   text += tr("  Details: {}\n", terminal.command({"explain", std::string(row.name)}));
   return text;
 }
@@ -103,7 +103,8 @@ boost::json::object problem_json(const ledger::Error& error, std::string_view co
   out["title"] = outcome_title(row, language);
   out["status"] = row.http_status;
   out["detail"] = error.detail;
-  out["remedy"] = remedy(row, error, command);
+  const std::string advice = remedy(row, error, command);
+  out["remedy"] = advice.empty() ? fix_in_detail(error.detail) : advice;
   out["code"] = std::string(row.name);
   out["retryable"] = row.retryable;
   boost::json::array fields;

@@ -1,0 +1,17 @@
+// Chooses the advice under an error. The outcome table has one remedy for each code, but a code has many causes.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "ledger/values/outcome.h"
+
+namespace circula::cli {
+
+// The fix in a detail of the form "fault; fix", as a sentence. Empty if the detail has none.
+[[nodiscard]] std::string fix_in_detail(std::string_view detail);
+
+// The English advice for an error of the command at this path. Empty if the detail already contains the fix.
+[[nodiscard]] std::string fitting_remedy(const ledger::Error& error, std::string_view command);
+
+}  // namespace circula::cli
