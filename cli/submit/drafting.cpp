@@ -11,6 +11,8 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
+#include "cli/shell/remedy.h"
+#include "cli/submit/approver.h"
 #include "cli/submit/inbox.h"
 #include "cli/submit/mandate_choice.h"
 #include "cli/summaries/shown_draft.h"
@@ -21,6 +23,7 @@
 #include "ledger/format/json_view.h"
 #include "ledger/format/new_message.h"
 #include "ledger/members/clock.pb.h"
+#include "ledger/values/organisation_code.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
@@ -189,6 +192,29 @@ bool drop_early_signers(const boost::json::object& dry, KeyDirectory& directory,
   return dropped != 0;
 }
 
+Bytes record_with_signers(proto::Record record, const std::set<PublicKey>& signers) {
+  for (const PublicKey& key : signers) record.add_signers(bytes_text(key));
+  return ledger::serialise_canonical(record);
+}
+
+std::string refused_draft_advice(Shell& shell, const Error& refusal, const std::string& path) {
+  const std::string remedy = fitting_remedy(refusal, "draft");
+  return (remedy.empty() ? ""
+                         : "  " + advice_rows(translated(remedy), {2, 4, shell.terminal().width()}) + "\n") +
+         tr("  Next: create a corrected draft. If the cause is temporary, check this one again: {}\n",
+            shell.next_command({"draft", "show", path}));
+}
+
+std::string signing_advice(Shell& shell, const DraftFile& file, std::size_t signers,
+                           const std::string& path) {
+  auto client = NodeClient::make(shell);
+  const bool suits_inbox = signers > 1 && file.records.size() == 1 &&
+                           file.records.front().size() <= ledger::kApprovalDraftBytesMax && client &&
+                           check_has_inbox(*client);
+  return tr("  Next: {}\n",
+            suits_inbox ? shell.next_command({"approval", "ask", path}) : shell.next_command({"sign", path}));
+}
+
 }  // namespace
 
 Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home, KeyDirectory& directory,
@@ -196,12 +222,12 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
   bool added = false;
   for (const boost::json::value& item : array_at(dry, "requirements")) {
     const boost::json::object& requirement = object_in(item);
-    if (flag_at(requirement, "met")) continue;
     const std::string oid = text_at(requirement, "oid");
+    // "a regulator of region 31" is no organisation; see approver.h.
+    if (flag_at(requirement, "met") || !ledger::check_oid(oid)) continue;
     const auto usages = texts(array_at(requirement, "usages"));
     const auto keys = candidates(home, directory, oid, usages);
     if (!keys) {
-      // "a regulator of region 31" names nobody: the author chooses with --signer.
       shell.terminal().note(tr("A signature is required from {} ({}). Choose the signer with --signer.", oid,
                                keys.error().detail));
       continue;
@@ -246,12 +272,11 @@ Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, 
 
 std::string forecast_text(const boost::json::object& dry_run, const Telling& telling, std::size_t width) {
   if (dry_run.empty()) return {};
-  const std::string code = text_at(dry_run, "code");
-  if (code == "E_OK") return tr("  Dry run: the record would succeed.\n");
-  const std::string field = text_at(dry_run, "field");
-  const std::string sentence = tr("Dry run: the record would be refused: {} {}", code,
-                                  with_names(text_at(dry_run, "detail"), telling)) +
-                               (field.empty() ? "" : " (" + field + ")");
+  const auto refusal = predicted_refusal(dry_run);
+  if (!refusal) return tr("  Dry run: the record would succeed.\n");
+  const std::string sentence = tr("Dry run: the record would be refused: {} {}", ledger::name(refusal->code),
+                                  with_names(refusal->detail, telling)) +
+                               (refusal->field.empty() ? "" : " (" + refusal->field + ")");
   return "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
 }
 
@@ -265,8 +290,10 @@ Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string
     shell.terminal().note(tr("{} {} replaces a signed draft. All signers must sign again.",
                              shell.terminal().attention(), path));
   CIRCULA_TRY(auto required, drafted.draft.required());
-  std::string text =
-      intro.text + path + "\n" + tr("  Draft saved. Submit it after every signer has signed.\n");
+  const auto refusal = predicted_refusal(drafted.dry_run);
+  std::string text = intro.text + path + "\n" +
+                     (refusal ? tr("  Draft saved, but it cannot succeed now.\n")
+                              : tr("  Draft saved. Submit it after every signer has signed.\n"));
   boost::json::array signers;
   for (const PublicKey& key : required) {
     text += tr("  Required signer: {}\n", informant.signer(drafted.draft, key));
@@ -276,12 +303,8 @@ Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string
                             {"oid", hint == drafted.draft.oid_hints.end() ? std::string{} : hint->second}});
   }
   text += forecast_text(drafted.dry_run, informant.telling(), shell.terminal().width());
-  auto client = NodeClient::make(shell);
-  const bool suits_inbox = required.size() > 1 && file.records.size() == 1 &&
-                           file.records.front().size() <= ledger::kApprovalDraftBytesMax && client &&
-                           check_has_inbox(*client);
-  text += tr("  Next: {}\n", suits_inbox ? shell.next_command({"approval", "ask", path})
-                                         : shell.next_command({"sign", path}));
+  text += refusal ? refused_draft_advice(shell, *refusal, path)
+                  : signing_advice(shell, file, required.size(), path);
   boost::json::object answer = std::move(intro.more);
   answer["draft"] = path;
   answer["record"] = crypto::to_hex(drafted.draft.record_ids().front().view());
@@ -340,11 +363,18 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
   drafted.draft.chain_id = time.chain_id;
   const std::set<PublicKey> named = signers;
   std::set<std::string> known_policies;
+  const ApproverSearch search{names, directory, home.settings.oid,
+                              [&](const PublicKey& key) { return key == author || signers.contains(key); },
+                              [&](const PublicKey& key) {
+                                std::set<PublicKey> more = signers;
+                                more.insert(key);
+                                DraftFile trial = drafted.draft;
+                                trial.records = {record_with_signers(record, more)};
+                                return dry_run(client, trial);
+                              }};
   for (int round = 0; round < kRoundsMax; ++round) {
     signers.erase(author);
-    record.clear_signers();
-    for (const PublicKey& key : signers) record.add_signers(bytes_text(key));
-    drafted.draft.records = {ledger::serialise_canonical(record)};
+    drafted.draft.records = {record_with_signers(record, signers)};
     if (!options.dry_run) break;
     CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
     drafted.dry_run = std::move(dry);
@@ -357,7 +387,10 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     }
     const bool dropped = drop_early_signers(drafted.dry_run, directory, named, known_policies, signers);
     CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, shell));
-    if (!added && !dropped) break;
+    if (added || dropped) continue;
+    const auto approver = options.adds_approver ? find_approver(drafted.dry_run, search) : std::nullopt;
+    if (!approver) break;
+    signers.insert(*approver);
   }
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
   drafted.draft.oid_hints[author] = home.settings.oid;

@@ -34,6 +34,7 @@ struct DraftingOptions {
   std::uint64_t lifetime_ms = 0;     // 0: by the clock of the chain
   std::vector<std::string> expects;  // "SUBJECT=VERSION", as `circula show` takes the subject
   bool dry_run = true;
+  bool adds_approver = false;  // see approver.h
 };
 
 struct Drafted {

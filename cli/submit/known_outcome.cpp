@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "cli/client/subject_path.h"
+#include "cli/submit/approver.h"
 #include "cli/submit/drafting.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
@@ -18,18 +19,11 @@ namespace {
 constexpr std::uint32_t kPayout = 29;
 constexpr std::uint64_t kDayMs = 24ULL * 3'600'000;
 
-std::optional<Code> code_of(const boost::json::object& dry_run) {
-  return ledger::code_from_number(static_cast<std::uint16_t>(number_at(dry_run, "outcome")));
-}
-
 // Also when the ledger has the record already, or its time is what matters.
-bool may_still_succeed(const boost::json::object& dry_run) {
-  const auto code = code_of(dry_run);
-  if (dry_run.empty() || !code || *code == Code::E_OK || *code == Code::E_REPLAY || *code == Code::E_EARLY ||
-      *code == Code::E_EXPIRED)
-    return true;
+bool may_still_succeed(Code code) {
+  if (code == Code::E_REPLAY || code == Code::E_EARLY || code == Code::E_EXPIRED) return true;
   // What a rule decides stands in the log, although the same may be right another day.
-  const ledger::OutcomeRow& row = ledger::outcome_row(*code);
+  const ledger::OutcomeRow& row = ledger::outcome_row(code);
   return row.retryable && row.stage != ledger::Stage::kExecution;
 }
 
@@ -85,18 +79,17 @@ Result<std::optional<boost::json::object>> find_same_payout(NodeClient& client,
 }  // namespace
 
 Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
-  boost::json::object forecast;
+  std::optional<Error> refusal;
   for (const Freshness freshness : {Freshness::kAny, Freshness::kLatest}) {
-    auto dry = dry_run(client, draft, freshness);
-    if (!dry || may_still_succeed(*dry)) return {};
-    forecast = std::move(*dry);
+    const auto dry = dry_run(client, draft, freshness);
+    refusal = dry ? predicted_refusal(*dry) : std::nullopt;
+    if (!refusal || may_still_succeed(refusal->code)) return {};
   }
-  const std::string why = text_at(forecast, "detail");
-  return error(*code_of(forecast),
+  return error(refusal->code,
                fmt::format("nothing was sent, because the ledger would refuse the record: {}; use --anyway "
                            "to submit it regardless",
-                           why.empty() ? text_at(forecast, "code") : why),
-               text_at(forecast, "field"));
+                           refusal->detail.empty() ? ledger::name(refusal->code) : refusal->detail),
+               refusal->field);
 }
 
 Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {

@@ -52,6 +52,7 @@ set_property(TEST e2e.rule_faults PROPERTY ENVIRONMENT
 
 circula_story(upgrade_older processes python3 upgrade.py 900 older)
 circula_story(genesis_switches processes python3 genesis_switches.py 120)
+circula_story(approvers processes python3 approvers.py 300)
 circula_story(first_steps processes python3 first_steps.py 300)
 circula_story(imports processes python3 imports.py 600)
 circula_story(excluded_nodes processes python3 excluded_nodes.py 600)
