@@ -92,6 +92,15 @@ Result<ledger::SubjectKey> subject_key(Names& names, const std::string& path) {
   return path.substr(0, begin) + crypto::to_hex(object->id.view()) + path.substr(begin + first.size());
 }
 
+Error explain_absence(Error problem, const std::string& path) {
+  if (problem.code == Code::E_NOT_FOUND && (path.starts_with("account/") || path.starts_with("income/")))
+    problem.detail = fmt::format(
+        "{} has no postings, so its balance is 0; if you expected some, check the organisation and the "
+        "currency",
+        path);
+  return problem;
+}
+
 Result<std::string> point_query(const Arguments& arguments) {
   std::string query;
   for (const std::string option : {"from", "to"}) {
@@ -101,7 +110,7 @@ Result<std::string> point_query(const Arguments& arguments) {
     query += "&" + option + "=" + percent_encoded(*point);
   }
   if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
-    return error(Code::E_USAGE, "--as-of cannot be combined with --from or --to");
+    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
   }
   if (arguments.has("as-of")) {
     auto point = as_of_option(arguments);
@@ -115,7 +124,7 @@ Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
   if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
     return one.error();
   if (arguments.has("from") != arguments.has("to"))
-    return error(Code::E_USAGE, "a period requires both --from and --to");
+    return error(Code::E_USAGE, "a period requires both --from and --through");
   const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
              before = time_option(arguments, "before");
   const auto height = arguments.number("height");

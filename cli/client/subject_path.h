@@ -26,4 +26,7 @@ namespace circula::cli {
 // For a query's value: everything but letters, digits and -._~ as %XX.
 [[nodiscard]] std::string percent_encoded(std::string_view text);
 
+// An account has no subject until its first posting. Rewords E_NOT_FOUND for such a path, and keeps other errors.
+[[nodiscard]] Error explain_absence(Error problem, const std::string& path);
+
 }  // namespace circula::cli

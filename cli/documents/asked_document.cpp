@@ -59,7 +59,8 @@ class Proofs {
   // What somebody has asked for by its id. E_NOT_FOUND: a slip in an id would make a page about nothing.
   [[nodiscard]] Result<void> add_existing(const std::string& path, const ledger::BundleQuestion& question) {
     if (auto added = add(path, question); !added) return added;
-    return is_there_ ? Result<void>{} : error(Code::E_NOT_FOUND, fmt::format("{} does not exist", path));
+    if (is_there_) return {};
+    return explain_absence(error(Code::E_NOT_FOUND, fmt::format("{} does not exist", path)), path);
   }
   // Only those that a certificate has given.
   [[nodiscard]] Result<void> add_rights(const std::string& object, const ledger::BundleQuestion& question) {
@@ -94,7 +95,7 @@ bool wants_document(Shell& shell, const Arguments& arguments) {
 
 Result<int> history_document(Shell& shell, NodeClient& client, Names& names, const std::string& path,
                              const Arguments& arguments) {
-  for (const char* part : {"from", "to"}) {
+  for (const char* part : {"from", "through", "to"}) {
     if (arguments.has(part))
       return error(Code::E_USAGE,
                    fmt::format("a document cannot use --{}; use --as-of for the history up to a date", part));

@@ -14,8 +14,10 @@
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/title_restriction.h"
+#include "cli/shell/end_option.h"
 #include "cli/shell/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/message_view.h"
 
 namespace circula::cli {
@@ -135,7 +137,8 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
 
 }  // namespace
 
-Result<int> history(Shell& shell, const Arguments& arguments) {
+Result<int> history(Shell& shell, const Arguments& typed) {
+  CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "--to"));
   auto home = shell.home();
   if (!home) return home.error();
   auto client = NodeClient::make(shell);
@@ -148,7 +151,8 @@ Result<int> history(Shell& shell, const Arguments& arguments) {
   if (!policy) return policy.error();
   const HistoryReader reader{shell, *client, names, arguments, *policy};
   auto events = reader.events(*path);
-  if (!events) return events.error();
+  if (!events) return explain_absence(events.error(), *path);
+  note_last_day(shell, typed, "--to");
   const Result<void> checked = events->checked;
   const bool is_title = path->starts_with("right/") && !arguments.has("from") && !arguments.has("to");
   const auto answered =

@@ -20,6 +20,7 @@
 #include "cli/reports/market_figures.h"
 #include "cli/reports/statement_command.h"
 #include "cli/shell/command.h"
+#include "cli/shell/end_option.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
@@ -98,7 +99,8 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
     if (is_document) return state_document(shell, reading.client, names, path);
     object = reading.client.get("/v1/subjects/" + path);
-    if (object && is_about_rights(path)) {
+    if (!object) return explain_absence(object.error(), path);
+    if (is_about_rights(path)) {
       CIRCULA_TRY(auto found, certificate_of(reading.client, names, path, arguments, std::nullopt));
       certificate = std::move(found);
     }
@@ -173,11 +175,13 @@ Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arg
       bundle, policy ? ledger::verify_answer(bundle, *policy, subject, question).result() : Result<void>{}};
 }
 
-Result<int> proof(Shell& shell, const Arguments& arguments) {
+Result<int> proof(Shell& shell, const Arguments& typed) {
+  CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "--to"));
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(auto policy, policy_if_named(shell));
   CIRCULA_TRY(auto fetched, fetch_proof(reading, names, arguments, policy));
+  note_last_day(shell, typed, "--to");
   // One that does not hold is written as well: it shows what the node answered.
   const std::string file = arguments.text("output");
   if (file.empty()) {
@@ -229,14 +233,16 @@ constexpr Option kHistoryOptions[] = {
     {"--right", "RIGHT", "Show the chain of title of right H, U or O of an asset or product"},
     {"--as-of", "POINT", "Show the history as of this date, time or block height"},
     {"--from", "POINT", "Show events posted from this point on"},
-    {"--to", "POINT", "Show events posted before this point"},
+    {kThrough, "DAY", "Show events posted up to and including this day"},
+    {"--to", "POINT", "Alternative to --through that excludes its day or block"},
 };
 constexpr Option kProofOptions[] = {
     {"ID", "", "Any id that `circula show` accepts; a record id produces a receipt", Take::kValue, true},
     {"--right", "RIGHT", "Prove right H, U or O of an asset or product"},
     {"--history", "", "Prove the complete history", Take::kFlag},
-    {"--from", "TIME", "Prove the events posted from this time; requires --to"},
-    {"--to", "TIME", "End the period at this time"},
+    {"--from", "TIME", "Prove the events posted from this time; requires --through"},
+    {kThrough, "DAY", "Last day of the period"},
+    {"--to", "TIME", "Alternative to --through that excludes its day"},
     {"--before", "TIME", "Prove the last event before this time"},
     {"--height", "N", "Prove the last event up to this block"},
     {"-o,--output", "FILE", "Write the proof to FILE (default: standard output)"},
@@ -253,7 +259,7 @@ constexpr Option kStatementOptions[] = {
     {"--quarter", "QUARTER", "Report a quarter: 2023-Q2, last or this"},
     {"--year", "YEAR", "Report a year: 2023, last or this"},
     {"--from", "DAY", "Start the period at this day, month or time"},
-    {"--to", "DAY", "End the period on this day, inclusive (default: today)"},
+    {"--through,--to", "DAY", "End the period on this day, inclusive (default: today)"},
     {"--currency", "CCY", "Report one currency, such as CNY (default: all)"},
     {"--format", "FORMAT",
      "Write text, csv, camt053 (accounts only), hledger or html (default: from the extension of -o FILE)"},

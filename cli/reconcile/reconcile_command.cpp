@@ -160,7 +160,7 @@ constexpr Option kReconcileOptions[] = {
     {"--currency", "CCY", "Compare this currency (default: CNY)"},
     {"--month", "MONTH", "Compare this month: 2026-05, last or this (default: the file's period)"},
     {"--from", "DATE", "Compare from this day"},
-    {"--to", "DATE", "Compare up to and including this day"},
+    {"--through,--to", "DATE", "Compare up to and including this day"},
     {"--account", "NUMBER", "Select one of several bank accounts in the file"},
     {"--sheet", "NAME", "Select one of several worksheets"},
     {"--column", "NAME=HEADING",

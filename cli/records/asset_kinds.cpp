@@ -142,7 +142,7 @@ Result<void> move_shares(Making& making) {
 }
 
 Result<void> give_up_shares(Making& making) {
-  for (const char* option : {"contract", "price-minor"}) {
+  for (const char* option : {"contract", "price", "price-minor"}) {
     if (making.arguments.has(option))
       return error(Code::E_USAGE,
                    "a surrender cannot have a contract or a price; use `circula draft transfer`");
@@ -187,8 +187,7 @@ constexpr Field kAssetFields[] = {
 constexpr Field kNoticeFields[] = {kAsset};
 constexpr Field kIssueFields[] = {
     kAsset,
-    {"--valid-to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
-     "valid_to", Form::kTime, kNeeded},
+    {"--valid-to", "DATE", "Last day of validity", "valid_to", Form::kTime, kNeeded},
     {"--holders", "@ORG=PPM", "Holders of all three rights; the shares must total 1000000 ppm", "",
      Form::kTexts},
     {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},
@@ -240,7 +239,7 @@ constexpr Field kTransferFields[] = {
     kPart,
     kGiver,
     {"--contract", "CT", "Contract that the transfer fulfils", "contract", Form::kAnyObject},
-    {"--price-minor", "N", "Price in minor units", "price_minor", Form::kNumber},
+    {"--price-minor", "N", "Price of the share", "price_minor", Form::kNumber},
     custom({"--currency", "CCY", "Currency of the price (default: CNY)", "currency"}),
 };
 
@@ -257,7 +256,7 @@ constexpr RecordKind kCertificateKinds[] = {
     {"certify notice", "Give public notice of an application", 8, "notice", kOfficerFirst, kNoticeFields,
      "as-7k2m4q --home D/homes/registrar"},
     {"certify issue", "Issue a certificate and register the holders", 8, "issue", kOfficerFirst, kIssueFields,
-     "as-7k2m4q --valid-to 2030-01-01 --holders @provider=1000000", &open_tables},
+     "as-7k2m4q --through 2029-12-31 --holders @provider=1000000", &open_tables},
     {"certify refuse", "Refuse an application", 8, "refuse", kOfficerFirst, kRefuseFields,
      "as-7k2m4q --reason source --note \"no proof of collection\""},
     {"certify revoke", "Revoke a certificate", 8, "revoke", kOfficerFirst, kRevokeFields,

@@ -15,8 +15,8 @@ inline constexpr Field kAttestDocument = {
     "/document",  Form::kFile, kNeeded};
 inline constexpr Field kAttestFrom = {"--from", "TIME", "Start of validity, not in the future (default: now)",
                                       "/from", Form::kTime};
-inline constexpr Field kAttestTo = {
-    "--to", "TIME", "End of validity, exclusive (default: the latest allowed)", "/to", Form::kTime};
+inline constexpr Field kAttestTo = {"--to", "TIME", "Last day of validity (default: the latest allowed)",
+                                    "/to", Form::kTime};
 inline constexpr Field kAttestNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "/note"};
 
 // Supplies the default of kAttestedVersion.

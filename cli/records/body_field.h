@@ -54,7 +54,7 @@ struct Field {
   Form form = Form::kText;
   std::string_view otherwise = {};  // what counts as typed when it was not given; of a list with commas
   bool custom = false;       // the kind's function fills the field; `fills` and `form` describe it for forms
-  bool allows_zero = false;  // an amount that can be typed as 0.00
+  bool allows_zero = false;  // a required amount that can be 0
 };
 
 constexpr Field custom(Field field) {

@@ -8,14 +8,14 @@ constexpr Field kClearedCurrency = {"--currency", "CCY",       "Currency (defaul
                                     "currency",   Form::kText, "CNY"};
 constexpr Field kClearedCurrencyFields[] = {kClearedCurrency};
 constexpr Field kClearingJoinFields[] = {
-    or_zero({"--limit-minor", "N", "Maximum that other exchanges may owe yours, in minor units",
-             "limit_minor", Form::kNumber, kNeeded}),
+    or_zero({"--limit-minor", "N", "Maximum that other exchanges may owe yours", "limit_minor", Form::kNumber,
+             kNeeded}),
     kClearedCurrency,
 };
 constexpr Field kClearingMoveFields[] = {
     {"--from", "@ORG", "Exchange to debit", "from", Form::kOrganisation, kNeeded},
     {"--to", "@ORG", "Exchange to credit", "to", Form::kOrganisation, kNeeded},
-    {"--amount-minor", "N", "Amount in minor units", "amount_minor", Form::kNumber, kNeeded},
+    {"--amount-minor", "N", "Amount of money", "amount_minor", Form::kNumber, kNeeded},
     kClearedCurrency,
 };
 constexpr Field kClearingReportFields[] = {
@@ -24,8 +24,8 @@ constexpr Field kClearingReportFields[] = {
     {"--to", "@ORG", "Receiving exchange, if several of your payments match", "to", Form::kOrganisation},
     {"--reference", "TEXT", "Bank reference, as text or file:PATH; the ledger stores only its digest",
      "bank_reference", Form::kReference, kNeeded},
-    {"--amount-minor", "N", "Amount transferred, which must match the payment, in minor units",
-     "amount_minor", Form::kNumber},
+    {"--amount-minor", "N", "Amount transferred, which must match the payment", "amount_minor",
+     Form::kNumber},
 };
 
 constexpr RecordKind kClearingKinds[] = {

@@ -1,6 +1,7 @@
 // Records 3 POLICY and 4 DELEGATE.
 #include <boost/json.hpp>
 
+#include "cli/records/deal_amount.h"
 #include "cli/records/policy_rules.h"
 #include "cli/records/record_kind.h"
 #include "crypto/try.h"
@@ -9,8 +10,11 @@ namespace circula::cli {
 namespace {
 
 Result<void> put_policy_rules(Making& making) {
+  const ThresholdReader read_threshold = [&making](const std::string& text) {
+    return amount_in_currency(making.names, making.arguments.text("currency"), text);
+  };
   CIRCULA_TRY(making.body["approval_rules"],
-              parse_policy_rules(making.arguments.list("rule"), making.arguments.text("currency")));
+              parse_policy_rules(making.arguments.list("rule"), read_threshold));
   return {};
 }
 
@@ -34,9 +38,9 @@ constexpr Field kMandateGrantFields[] = {
     {"AGENT", "", "Agent, who must also sign", "agent", Form::kOrganisation, kNeeded},
     {"--types", "TYPES", "Records that the agent may sign: order, contract, delivery, acceptance, usage",
      "record_types", Form::kEnums, kNeeded},
-    {"--each-minor", "N", "Limit per deal in minor units", "deal_limit_minor", Form::kNumber, kNeeded},
-    {"--total-minor", "N", "Limit for all deals in minor units", "total_limit_minor", Form::kNumber, kNeeded},
-    {"--to", "TIME", "End of the mandate, exclusive", "to", Form::kTime, kNeeded},
+    {"--each-minor", "N", "Limit per deal", "deal_limit_minor", Form::kNumber, kNeeded},
+    {"--total-minor", "N", "Limit for all deals", "total_limit_minor", Form::kNumber, kNeeded},
+    {"--to", "TIME", "Last day of the mandate", "to", Form::kTime, kNeeded},
     {"--currency", "CCY", "Currency of the deals (default: CNY)", "currency", Form::kText, "CNY"},
     custom({"--products", "IDS", "Restrict the mandate to these products, at most 32 (default: any product)",
             "products", Form::kTexts}),
@@ -60,7 +64,7 @@ constexpr RecordKind kControlKinds[] = {
      {},
      "--key cdo"},
     {"delegate grant", "Grant a mandate to an agent (principal and agent)", 4, "grant", kOfficerFirst,
-     kMandateGrantFields, "@broker --types order --each 50000.00 --total 120000.00 --to 2027-01-01",
+     kMandateGrantFields, "@broker --types order --each 50000.00 --total 120000.00 --through 2026-12-31",
      &put_mandate_products, "The agent then adds --on-behalf to its commands."},
     {"delegate revoke", "Revoke a mandate (principal or agent)", 4, "revoke", kCdoFirst, kMandateRevokeFields,
      "md-8q3v6n"},

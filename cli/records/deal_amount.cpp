@@ -2,28 +2,84 @@
 
 #include <fmt/core.h>
 #include <boost/json.hpp>
+#include <utility>
 
+#include "cli/client/proven_answer.h"
+#include "cli/client/subject_path.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/language.h"
+#include "cli/summaries/name_proofs.h"
+#include "crypto/try.h"
+#include "ledger/values/currency.h"
 
 namespace circula::cli {
+namespace {
+
+Result<std::optional<unsigned>> decimals_of_added_currency(Names& names, const std::string& currency) {
+  if (ledger::currency_decimals(currency)) return std::nullopt;
+  const auto codes = names.fields("config/codes");
+  if (!codes && codes.error().code == Code::E_NOT_FOUND) return std::nullopt;
+  CIRCULA_TRY(codes);
+  for (const boost::json::value& added : array_at(*codes, "currencies")) {
+    if (text_at(object_in(added), "code") == currency)
+      return std::optional(static_cast<unsigned>(number_at(object_in(added), "decimals")));
+  }
+  return std::nullopt;
+}
+
+bool determines_minor_units(const std::string& text, const std::string& currency) {
+  const auto point = text.find('.');
+  return text.ends_with(" " + currency) ||
+         (point != std::string::npos && text.size() - point - 1 == ledger::currency_decimals(currency));
+}
+
+Result<void> verify_deal_currency(Names& names, const std::string& deal, const std::string& currency,
+                                  const std::string& text) {
+  CIRCULA_TRY(const auto policy, policy_if_named(names.client().shell()));
+  if (!policy) return {};
+  CIRCULA_TRY(const auto kind, subject_kind(deal));
+  CIRCULA_TRY(const auto subject, subject_key(names, kind + "/" + deal));
+  const SubjectState state = NameProofs(policy, &names.client()).state(subject);
+  if (!state.unverified && text_at(state.fields, "currency") == currency) return {};
+  return error(Code::E_USAGE,
+               fmt::format("the node did not prove that {} is in {}; if it is, write the amount as \"{} {}\"",
+                           short_id(deal), currency, text, currency));
+}
+
+}  // namespace
+
+Result<std::uint64_t> amount_in_currency(Names& names, const std::string& currency, const std::string& text,
+                                         bool allows_zero) {
+  CIRCULA_TRY(const auto added_decimals, decimals_of_added_currency(names, currency));
+  CIRCULA_TRY(const auto minor, parse_amount(text, currency, allows_zero, added_decimals));
+  if (minor != 0 && added_decimals > 0U && text.find('.') == std::string::npos)
+    return error(Code::E_USAGE,
+                 fmt::format("releases up to 0.3.0 read \"{}\" as minor units of {}; add a decimal point and "
+                             "{} decimal places",
+                             text, currency, *added_decimals));
+  return static_cast<std::uint64_t>(minor);
+}
+
+Result<std::string> currency_of_deal(Names& names, const std::string& deal) {
+  CIRCULA_TRY(const auto kind, subject_kind(deal));
+  CIRCULA_TRY(const auto fields, names.fields(kind + "/" + deal));
+  return text_at(fields, "currency");
+}
 
 Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, const std::string& text,
                                      bool allows_zero) {
-  const auto kind = subject_kind(deal);
-  if (!kind) return kind.error();
-  const auto fields = names.fields(*kind + "/" + deal);
-  if (!fields) return fields.error();
-  const std::string currency = text_at(*fields, "currency");
-  if (allows_zero && text == "0") return std::uint64_t{0};
-  if (text.find_first_of(". ") == std::string::npos) {
-    return error(
-        Code::E_USAGE,
-        fmt::format("the amount \"{}\" is ambiguous; add the currency (\"{} {}\") or all decimal places",
-                    text, text, currency));
+  CIRCULA_TRY(const auto currency, currency_of_deal(names, deal));
+  CIRCULA_TRY(const auto minor, amount_in_currency(names, currency, text, allows_zero));
+  if (minor != 0 && !determines_minor_units(text, currency)) {
+    CIRCULA_TRY(verify_deal_currency(names, deal, currency, text));
   }
-  const auto minor = parse_amount(text, currency, allows_zero);
-  if (!minor) return minor.error();
-  return static_cast<std::uint64_t>(*minor);
+  return minor;
+}
+
+std::string minor_amount_text(std::uint64_t minor, const Result<std::string>& currency) {
+  return currency && std::in_range<std::int64_t>(minor)
+             ? amount_text(static_cast<std::int64_t>(minor), *currency)
+             : tr("{} minor units", minor);
 }
 
 }  // namespace circula::cli

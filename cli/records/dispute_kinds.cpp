@@ -10,8 +10,8 @@ constexpr Field kDisputedContract = {"CONTRACT",    "",     "Contract id (ct-…
 constexpr Field kDisputedMilestone = {"--milestone", "N",           "Milestone number (default: 1)",
                                       "milestone",   Form::kNumber, "1"};
 constexpr Field kDisputedPrice =
-    or_zero({"--price-minor", "N", "Price that the buyer should pay for the milestone, in minor units",
-             "price_minor", Form::kNumber, kNeeded});
+    or_zero({"--price-minor", "N", "Price that the buyer should pay for the milestone", "price_minor",
+             Form::kNumber, kNeeded});
 constexpr Field kDisputeEvidence = {
     "--evidence", "FILE",      "Evidence; only its digest is recorded, so send the file to the forum",
     "evidence",   Form::kFile, kNeeded};
@@ -49,7 +49,7 @@ constexpr Field kDisputeRuleFields[] = {
 constexpr Field kDisputeWaiveFields[] = {
     {"DEBTOR", "", "Organisation that owes you money", "debtor", Form::kOrganisation, kNeeded},
     {"--exchange", "@ORG", "Exchange at which the debt arose", "exchange", Form::kOrganisation, kNeeded},
-    {"--amount-minor", "N", "Amount in minor units", "amount_minor", Form::kNumber, kNeeded},
+    {"--amount-minor", "N", "Amount of money", "amount_minor", Form::kNumber, kNeeded},
     {"--currency", "CCY", "Currency (default: CNY)", "currency", Form::kText, "CNY"},
 };
 

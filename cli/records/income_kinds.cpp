@@ -21,8 +21,7 @@ Result<void> default_to_bill(Making& making) {
     return bill.error();
   if (!bill)
     return error(Code::E_USAGE,
-                 "the amount is missing, and the milestone has no bill; use --amount 12000.00, or "
-                 "--amount-minor in minor units");
+                 "the amount is missing, and the milestone has no bill; use --amount 12000.00");
   making.body["amount_minor"] = number_at(*bill, "amount_minor");
   return {};
 }
@@ -32,7 +31,7 @@ constexpr Field kAgreementFields[] = {
 constexpr Field kSettleFields[] = {
     {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kAnyObject, kNeeded},
     {"--amount-minor", "N",
-     "Amount in minor units, up to the milestone's amount (default: its bill, if it has one)", "amount_minor",
+     "Amount to settle, up to the milestone's amount (default: its bill, if it has one)", "amount_minor",
      Form::kNumber, kChecked},
     {"--accepted-at", "TIME", "Time of acceptance, which dates the revenue event (reported deals only)",
      "accepted_at", Form::kTime},
@@ -41,14 +40,14 @@ constexpr Field kSettleFields[] = {
 };
 constexpr Field kRefundFields[] = {
     {"EVENT", "", "Revenue event id (ev-…)", "event", Form::kAnyObject, kNeeded},
-    {"--amount-minor", "N", "Amount in minor units", "amount_minor", Form::kNumber, kNeeded},
+    {"--amount-minor", "N", "Amount of money", "amount_minor", Form::kNumber, kNeeded},
     {"--reason", "REASON", "Reason for the refund: agreed (default), ruling, recall or duplicate", "reason",
      Form::kText, "agreed"},
 };
 constexpr Field kCloseFields[] = {
     {"AGREEMENT", "", "Revenue agreement id (ag-…)", "agreement", Form::kAnyObject, kNeeded},
     {"--from", "DATE", "First day of the period", "from", Form::kTime, kNeeded},
-    {"--to", "DATE", "First day after the period", "to", Form::kTime, kNeeded},
+    {"--to", "DATE", "Last day of the period", "to", Form::kTime, kNeeded},
 };
 
 constexpr RecordKind kIncomeKinds[] = {
@@ -68,7 +67,7 @@ constexpr RecordKind kIncomeKinds[] = {
     {"refund", "Refund all or part of a revenue event", 24, "", kFinanceFirst, kRefundFields,
      "ev-9p3v7c --amount 250.00 --reason agreed"},
     {"close", "Close a period and settle its guarantees", 28, "", kCdoFirst, kCloseFields,
-     "ag-2n6t5w --from 2023-05-01 --to 2023-06-01"},
+     "ag-2n6t5w --from 2023-05-01 --through 2023-05-31"},
 };
 
 }  // namespace

@@ -34,8 +34,8 @@ constexpr Field kGrantFields[] = {
      "Permitted purposes, as codes such as research,traffic-planning. A code has 1 to 32 characters from "
      "a-z0-9._-",
      "terms.purposes", Form::kCodes, kNeeded},
-    {"--to", "TIME", "End of the licence, exclusive; no later than the end of the title", "terms.to",
-     Form::kTime, kNeeded},
+    {"--to", "TIME", "Last day of the licence, no later than that of the title", "terms.to", Form::kTime,
+     kNeeded},
     {"--from", "TIME", "Start of the licence (default: now)", "terms.from", Form::kTime},
     {"--territory", "CODES", "Permitted regions, as GB/T 2260 codes (default: the whole country)",
      "terms.territory", Form::kCodes},
@@ -63,7 +63,8 @@ constexpr Field kTakeBackFields[] = {
 constexpr RecordKind kLicenceKinds[] = {
     {"licence grant", "Grant a licence or sublicence without a sale", 12, "grant", kOfficerFirst,
      kGrantFields,
-     "as-7k2m4q --licensee @vendor-b --acts derive --purposes research --to 2028-06-30 --royalty-ppm 50000",
+     "as-7k2m4q --licensee @vendor-b --acts derive --purposes research --through 2028-06-30 --royalty-ppm "
+     "50000",
      &name_lent},
     {"licence revoke", "Revoke a licence and all its sublicences", 12, "revoke", kOfficerFirst,
      kTakeBackFields, "gr-3f8s1v --reason \"unlicensed use\""},

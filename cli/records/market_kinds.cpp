@@ -271,7 +271,7 @@ constexpr Field kOfferFields[] = {
     {"--agreement", "AG", "Share the income under this revenue agreement", "agreement", Form::kObject,
      kNeeded},
     {"--offer", "FILE", "Offer document; the ledger stores only its digest", "offer", Form::kFile, kNeeded},
-    {"--price-minor", "N", "Unit price in minor units (default: free)", "price_minor", Form::kNumber},
+    {"--price-minor", "N", "Unit price (default: free)", "price_minor", Form::kNumber},
     {"--tariff", "FILE",
      "Charge per call, with the monthly tiers in this CSV file or workbook (columns: up_to, price). Requires "
      "rules 3"},
@@ -286,7 +286,7 @@ constexpr Field kOfferFields[] = {
      "a-z0-9._- (default: any purpose)",
      "purposes", Form::kCodes},
     {"--from", "TIME", "Accept orders from TIME (default: now)", "from", Form::kTime},
-    {"--to", "TIME", "Stop accepting orders at TIME (default: never)", "to", Form::kTime},
+    {"--to", "TIME", "Last day for orders (default: no limit)", "to", Form::kTime},
     derived("model"),
 };
 constexpr auto kListFields = [] {
@@ -298,14 +298,14 @@ constexpr auto kListFields = [] {
 constexpr Field kReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
 constexpr Field kPriceFields[] = {
     kListing,
-    {"--price-minor", "N", "New unit price in minor units; existing orders keep their price", "price_minor",
-     Form::kNumber, kNeeded},
+    {"--price-minor", "N", "New unit price; existing orders keep their price", "price_minor", Form::kNumber,
+     kNeeded},
 };
 constexpr Field kListingFields[] = {kListing};
 constexpr Field kListingReasonFields[] = {kListing, kReason};
 constexpr Field kPlaceFields[] = {
     kListing,
-    {"--open-until", "TIME", "Deadline for accepting the order and signing the contract", "open_until",
+    {"--open-until", "TIME", "Last day for accepting the order and signing the contract", "open_until",
      Form::kTime, kNeeded},
     {"--quantity", "N", "Number of units (default: 1)", "quantity", Form::kNumber, "1"},
     {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},
@@ -316,8 +316,7 @@ constexpr Field kPlaceFields[] = {
     {"--territory", "CODE", "Region of use, as a GB/T 2260 code", "territory"},
     {"--price-version", "N", "Require this version of the price (default: the current one)", "price_version",
      Form::kNumber},
-    {"--total-minor", "N", "Expected total in minor units (default: price times quantity)", "total_minor",
-     Form::kNumber},
+    {"--total-minor", "N", "Expected total (default: price times quantity)", "total_minor", Form::kNumber},
 };
 constexpr Field kOrder = {"ORDER", "", "Purchase order id (or-…)", "order", Form::kObject, kNeeded};
 constexpr Field kOrderFields[] = {kOrder};
@@ -359,7 +358,7 @@ constexpr RecordKind kMarketKinds[] = {
 
 constexpr RecordKind kOrderKinds[] = {
     {"order place", "Place a purchase order (buyer)", 16, "place", kCdoOrFinance, kPlaceFields,
-     "ls-6w4y8k --purpose traffic-planning --open-until 2023-06-01", &put_price},
+     "ls-6w4y8k --purpose traffic-planning --through 2023-05-31", &put_price},
     {"order accept", "Accept a purchase order (seller)", 16, "accept", kCdoOrFinance, kOrderFields,
      "or-5t7r3n"},
     {"order reject", "Reject a purchase order (seller)", 16, "reject", kCdoOrFinance, kOrderReasonFields,

@@ -89,8 +89,7 @@ constexpr Field kMemberFields[] = {kMember};
 constexpr Field kKeyAddFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--not-before", "TIME", "Start of validity", "not_before_s", Form::kSeconds},
-    {"--not-after", "TIME", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
-     "not_after_s", Form::kSeconds},
+    {"--not-after", "TIME", "Last day of validity", "not_after_s", Form::kSeconds},
     derived("public_key"),
     derived("possession"),
     derived("usage"),
@@ -98,7 +97,8 @@ constexpr Field kKeyAddFields[] = {
 constexpr Field kRotateFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--replaces", "HEX", "Public key to replace", "replaces", Form::kText, kNeeded},
-    {"--overlap-until", "TIME", "Keep the old key valid until TIME", "overlap_until_s", Form::kSeconds},
+    {"--overlap-until", "TIME", "Last day on which the old key remains valid", "overlap_until_s",
+     Form::kSeconds},
     derived("public_key"),
     derived("possession"),
 };
@@ -130,9 +130,9 @@ constexpr RecordKind kMemberKinds[] = {
     {"org exit", "End a membership, with the exchange's consent", 1, "exit", kOfficerFirst, kMemberFields,
      "@broker"},
     {"key add", "Register a key from this home", 2, "add", kOfficerFirst, kKeyAddFields,
-     "finance2 --not-after 2026-01-01", &add_key},
+     "finance2 --through 2025-12-31", &add_key},
     {"key rotate", "Replace a key", 2, "rotate", kOfficerFirst, kRotateFields,
-     "officer2 --replaces HEX --overlap-until 2023-07-01", &replace_key},
+     "officer2 --replaces HEX --through 2023-06-30", &replace_key},
     {"key revoke", "Revoke a key", 2, "revoke", kOfficerFirst, kKeyRevokeFields,
      "HEX --reason \"laptop lost\" --compromised-since 2023-05-01T08:00:00+08:00"},
     {"key recover", "Replace a lost officer key (exchange and approvers)", 2, "recover", kOfficerFirst,

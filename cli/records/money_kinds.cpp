@@ -3,9 +3,9 @@
 #include <boost/json.hpp>
 
 #include "cli/digests/typed_reference.h"
+#include "cli/records/deal_amount.h"
 #include "cli/records/payout_accounts.h"
 #include "cli/records/record_kind.h"
-#include "cli/shell/amount.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/feature.h"
@@ -64,7 +64,7 @@ Result<void> correct_deposit(Making& making) {
   making.body["amount_minor"] = signed_at(deposit, "amount_minor");
   if (arguments.has("amount")) {
     CIRCULA_TRY(making.body["amount_minor"],
-                parse_amount(arguments.text("amount"), text_at(deposit, "currency")));
+                amount_in_currency(making.names, text_at(deposit, "currency"), arguments.text("amount")));
   }
   const auto* fund = deposit.if_contains("guarantee_fund");
   const bool was_for_fund = fund != nullptr && *fund == boost::json::value(true);
@@ -73,8 +73,7 @@ Result<void> correct_deposit(Making& making) {
   return {};
 }
 
-constexpr Field kAmount = {"--amount-minor", "N",           "Amount in minor units",
-                           "amount_minor",   Form::kNumber, kNeeded};
+constexpr Field kAmount = {"--amount-minor", "N", "Amount of money", "amount_minor", Form::kNumber, kNeeded};
 constexpr Field kExchange = custom(
     {"--exchange", "@ORG", "Exchange that keeps the account (default: the one that admitted the member)",
      "exchange", Form::kOrganisation});
@@ -102,10 +101,10 @@ constexpr Field kFundsFields[] = {
 constexpr Field kHoldFields[] = {
     kHeldContract,
     {"--expires", "TIME",
-     "Expiry of the hold, no earlier than the delivery deadline plus the acceptance period plus 5 days",
+     "Last day of the hold, no earlier than the delivery deadline plus the acceptance period plus 5 days",
      "expires", Form::kTime, kNeeded},
     kHeldMilestone,
-    {"--amount-minor", "N", "Amount in minor units (default: the milestone's amount)", "amount_minor",
+    {"--amount-minor", "N", "Amount to reserve (default: the milestone's amount)", "amount_minor",
      Form::kNumber},
 };
 constexpr Field kReleaseFields[] = {kHeldContract, kHeldMilestone};
@@ -189,7 +188,7 @@ constexpr RecordKind kMoneyKinds[] = {
      "Reverses the incorrect credit. If the recipient has spent part of it, the bank covers that part and "
      "the recipient owes it to the bank. Requires rules 2."},
     {"hold place", "Reserve the money for a milestone (buyer)", 19, "place", kFinanceFirst, kHoldFields,
-     "ct-4h8d2x --milestone 1 --expires 2023-07-15", &hold_all},
+     "ct-4h8d2x --milestone 1 --through 2023-07-15", &hold_all},
     {"hold release", "Release a hold (seller, or buyer before delivery)", 19, "release", kFinanceFirst,
      kReleaseFields, "ct-4h8d2x --milestone 1"},
     {"payout order", "Request a payout to a bank account", 29, "order", kFinanceFirst, kPayoutFields,

@@ -28,7 +28,7 @@ constexpr Field kOperationCurrency = derived("currency", Form::kText, "CNY");
 
 constexpr Field kOperationAuthoriseFields[] = {
     {"OPERATOR", "", "Operator, who must also sign", "operator", Form::kOrganisation, kNeeded},
-    {"--to", "TIME", "End of the operation, exclusive; usually at most five years ahead", "to", Form::kTime,
+    {"--to", "TIME", "Last day of the operation, usually at most five years ahead", "to", Form::kTime,
      kNeeded},
     {"--purposes", "CODES",
      "Purposes of paid sales; public-governance and public-interest are always allowed", "purposes",
@@ -53,17 +53,14 @@ constexpr Field kPriceCapFields[] = {
 constexpr Field kRevenueCapFields[] = {
     kOperationId,
     {"--year", "YEAR", "Calendar year of the operation", "year", Form::kNumber, kNeeded},
-    {"--cost-minor", "N", "Permitted operating cost, in minor units", "costs.cost_minor", Form::kNumber,
-     kNeeded},
-    or_zero({"--subsidies-minor", "N", "Government subsidies, in minor units", "costs.subsidies_minor",
-             Form::kNumber}),
+    {"--cost-minor", "N", "Permitted operating cost", "costs.cost_minor", Form::kNumber, kNeeded},
+    {"--subsidies-minor", "N", "Government subsidies", "costs.subsidies_minor", Form::kNumber},
     {"--yield-ppm", "N", "Yield of ten-year government bonds: 17400 is 1.74%", "costs.bond_yield_ppm",
      Form::kNumber, kNeeded},
     {"--margin-ppm", "N", "Profit margin above that yield: 60000 is 6%, the usual maximum",
      "costs.margin_ppm", Form::kNumber, kNeeded},
-    or_zero({"--tax-minor", "N", "Permitted taxes, in minor units", "costs.tax_minor", Form::kNumber}),
-    or_zero({"--deduction-minor", "N", "Excess income of the previous cycle, in minor units",
-             "costs.deduction_minor", Form::kNumber}),
+    {"--tax-minor", "N", "Permitted taxes", "costs.tax_minor", Form::kNumber},
+    {"--deduction-minor", "N", "Excess income of the previous cycle", "costs.deduction_minor", Form::kNumber},
     kOperationCurrency,
 };
 constexpr Field kOperationEndFields[] = {
@@ -80,7 +77,7 @@ constexpr Field kYearReportFields[] = {
 constexpr RecordKind kOperationKinds[] = {
     {"operation authorise", "Appoint an operator of public data (department and operator)", 32, "authorise",
      kOfficerFirst, kOperationAuthoriseFields,
-     "@merchant --to 2030-12-31 --purposes credit --document agreement.pdf"},
+     "@merchant --through 2030-12-31 --purposes credit --document agreement.pdf"},
     {"operation add", "Add a public resource (department and operator)", 32, "add", kCdoFirst,
      kOperationAddFields, "op-4h8d2r as-7k2m4q", nullptr,
      "From then on, no public title to the data can be transferred, sold, pledged or licensed outside an "

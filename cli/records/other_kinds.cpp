@@ -1,6 +1,7 @@
 // Any record, from a body that somebody has written as JSON.
 #include <boost/json.hpp>
 
+#include "cli/records/body_file.h"
 #include "cli/records/record_kind.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -22,7 +23,7 @@ Result<void> take_body(Making& making) {
   making.record.version = static_cast<std::uint32_t>(version);
   making.record.author_usages = arguments.list("author-usage");
   making.body = std::move(body);
-  return {};
+  return convert_amounts_and_ends(making.record, making.names);
 }
 
 constexpr Field kRecordFields[] = {

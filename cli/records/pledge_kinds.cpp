@@ -22,7 +22,7 @@ constexpr Field kPledgeOpenFields[] = {
     {"--right", "RIGHT", "Right to hold (H), use (U) or operate (O)", "right", Form::kRight, kNeeded},
     {"--ppm", "N", "Share in parts per million: 250000 is 25%", "ppm", Form::kNumber, kNeeded},
     {"--lender", "@ORG", "Lender, who must also sign", "lender", Form::kOrganisation, kNeeded},
-    {"--secures-minor", "N", "Secured debt, in minor units", "secured_minor", Form::kNumber, kNeeded},
+    {"--secures-minor", "N", "Secured debt", "secured_minor", Form::kNumber, kNeeded},
     {"--currency", "CCY", "Currency (default: CNY)", "currency", Form::kText, "CNY"},
     {"--due", "DATE", "Last day for repayment; the title must remain in force beyond it", "maturity",
      Form::kTime, kNeeded},

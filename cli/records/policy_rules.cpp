@@ -6,7 +6,6 @@
 #include <boost/json.hpp>
 #include <sstream>
 
-#include "cli/shell/amount.h"
 #include "cli/shell/command.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
@@ -27,7 +26,8 @@ Result<std::uint32_t> policy_record_type(const std::string& typed) {
                                   ledger::nearest_name_hint(typed, known));
 }
 
-Result<boost::json::object> parse_policy_rule(const std::string& text, const std::string& currency) {
+Result<boost::json::object> parse_policy_rule(const std::string& text,
+                                              const ThresholdReader& read_threshold) {
   static const RE2 form(R"(([\w-]+)(?::(\d[^:]*))?(?::grade([1-5]))?:((?:(?:officer|cdo|finance)(?:,|$))+))");
   std::string type, amount, grade, usages;
   if (!RE2::FullMatch(text, form, &type, &amount, &grade, &usages))
@@ -37,7 +37,7 @@ Result<boost::json::object> parse_policy_rule(const std::string& text, const std
   boost::json::object rule;
   CIRCULA_TRY(rule["record_type"], policy_record_type(type));
   if (amount.find_first_not_of("0.") != std::string::npos) {
-    CIRCULA_TRY(rule["min_amount_minor"], parse_amount(amount, currency));
+    CIRCULA_TRY(rule["min_amount_minor"], read_threshold(amount));
   }
   if (!grade.empty()) rule["min_grade"] = grade.front() - '0';
   std::istringstream list(usages);
@@ -49,7 +49,7 @@ Result<boost::json::object> parse_policy_rule(const std::string& text, const std
 }  // namespace
 
 Result<boost::json::array> parse_policy_rules(const std::vector<std::string>& pieces,
-                                              const std::string& currency) {
+                                              const ThresholdReader& read_threshold) {
   static const RE2 start(R"(^\D[^:]*:)");
   std::vector<std::string> texts;
   for (const std::string& piece : pieces) {
@@ -61,7 +61,7 @@ Result<boost::json::array> parse_policy_rules(const std::vector<std::string>& pi
   }
   boost::json::array rules;
   for (const std::string& text : texts) {
-    CIRCULA_TRY(auto rule, parse_policy_rule(text, currency));
+    CIRCULA_TRY(auto rule, parse_policy_rule(text, read_threshold));
     rules.push_back(std::move(rule));
   }
   return rules;

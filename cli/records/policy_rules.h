@@ -2,6 +2,8 @@
 #pragma once
 
 #include <boost/json/array.hpp>
+#include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -9,8 +11,11 @@
 
 namespace circula::cli {
 
+// Returns the minor units of an AMOUNT.
+using ThresholdReader = std::function<ledger::Result<std::uint64_t>(const std::string&)>;
+
 // `pieces` are the values of --rule, which the option parser has split at every comma. E_USAGE.
 [[nodiscard]] ledger::Result<boost::json::array> parse_policy_rules(const std::vector<std::string>& pieces,
-                                                                    const std::string& currency);
+                                                                    const ThresholdReader& read_threshold);
 
 }  // namespace circula::cli

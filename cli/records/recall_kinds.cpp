@@ -57,7 +57,7 @@ constexpr Field kSeizeFields[] = {
     {"--to", "@ORG", "Custodian, which also signs", "to", Form::kOrganisation, kNeeded},
     {"--right", "RIGHT", "Seize shares of this right: H, U or O", "right", Form::kRight},
     {"--ppm", "N", "Share in parts per million (default: all unpledged shares)", "ppm", Form::kNumber},
-    {"--amount-minor", "N", "Seize this amount, in minor units", "amount_minor", Form::kNumber},
+    {"--amount-minor", "N", "Seize this amount", "amount_minor", Form::kNumber},
     {"--exchange", "@ORG", "Exchange of the account (default: the owner's)", "exchange", Form::kOrganisation},
     {"--currency", "CCY", "Currency of the account (default: CNY)", "currency"},
     kWrittenOrder,

@@ -70,14 +70,15 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
   return options;
 }
 
-Result<Drafted> draft_of(Shell& shell, const RecordKind& kind, const Arguments& arguments,
-                         NodeClient& client) {
+Result<Drafted> draft_of(Shell& shell, const RecordKind& kind, const Arguments& arguments, NodeClient& client,
+                         bool adds_approver) {
   CIRCULA_TRY(const auto home, shell.home());
   Names names(client, home);
   CIRCULA_TRY(const auto input, make_record(shell, names, kind, arguments));
   auto options = drafting_options(arguments);
   CIRCULA_TRY(const auto lifetime, parse_duration_ms(arguments.text("expires-in")));
   options.lifetime_ms = lifetime;
+  options.adds_approver = adds_approver;
   return draft_record(shell, client, names, input, options);
 }
 
@@ -93,9 +94,9 @@ std::map<std::string, std::string> typed_texts(const RecordKind& kind, const Arg
 }
 
 Result<int> begin_draft(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
-  CIRCULA_TRY(check_amounts(kind, arguments));
+  CIRCULA_TRY(check_spellings(kind, arguments));
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client));
+  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client, /*adds_approver=*/true));
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(const auto records, drafted.draft.decode());
   Names names(client, home);
@@ -111,10 +112,10 @@ Result<int> begin_draft(Shell& shell, const RecordKind& kind, const Arguments& a
 }
 
 Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
-  CIRCULA_TRY(check_amounts(kind, arguments));
+  CIRCULA_TRY(check_spellings(kind, arguments));
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client));
+  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client, /*adds_approver=*/false));
   CIRCULA_TRY(auto options, submit_options(arguments));
   options.typed = typed_texts(kind, arguments);
   Names names(client, home);
@@ -232,9 +233,11 @@ const Command kSubmit{
 
 std::string kind_details(const KindGroup& group, const RecordKind& kind) {
   std::string details(kind.details);
-  if (!group.feature) return details;
-  return details + (details.empty() ? "" : "\n") +
-         fmt::format("Requires rules {}.", first_rules(*group.feature));
+  const auto add = [&details](const std::string& line) { details += (details.empty() ? "" : "\n") + line; };
+  if (std::ranges::any_of(options_of(kind), [](const Option& one) { return one.value == "AMOUNT"; }))
+    add("An AMOUNT is in yuan, or the major unit of another currency: 6000 means 6,000.00 CNY.");
+  if (group.feature) add(fmt::format("Requires rules {}.", first_rules(*group.feature)));
+  return details;
 }
 
 // Rows whose texts and options live as long as the program.
@@ -247,6 +250,11 @@ struct MadeCommands {
   // The kind's own options, then those that all kinds have.
   std::span<const Option> keep(const RecordKind& kind, std::span<const Option> more) {
     std::vector<Option>& all = options.emplace_back(options_of(kind));
+    for (const Field& field : kind.fields) {
+      const auto preferred = std::ranges::find(all, preferred_spelling(field), &Option::name);
+      if (preferred != all.end() && field.otherwise == kNeeded)
+        preferred->help = keep(fmt::format("{} (this option or the next is required)", field.help));
+    }
     all.insert(all.end(), std::begin(kDraftingOptions), std::end(kDraftingOptions));
     all.insert(all.end(), more.begin(), more.end());
     return all;

@@ -8,9 +8,11 @@
 #include <boost/json.hpp>
 #include <sstream>
 
+#include "cli/display/document_text.h"
+#include "cli/records/body_file.h"
 #include "cli/records/deal_amount.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/local_file.h"
+#include "cli/shell/end_option.h"
+#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/try.h"
@@ -61,34 +63,62 @@ const Field* whole_body(const RecordKind& kind, const Arguments& arguments) {
   return file == kind.fields.end() || !arguments.has(argument_name(*file)) ? nullptr : &*file;
 }
 
-// An amount in minor units, --price-minor, can be typed as people write it, too: --price 12000.00.
 constexpr std::string_view kMinorSuffix = "-minor";
 bool is_amount(const Field& field) {
   return field.name.starts_with("--") && field.name.ends_with(kMinorSuffix);
 }
-std::string_view readable_name(const Field& field) {
-  return field.name.substr(0, field.name.size() - kMinorSuffix.size());
+
+bool is_end(const Field& field) {
+  std::string_view name = field.fills.substr(field.fills.find_last_of("./") + 1);
+  if (name.ends_with("_s")) name.remove_suffix(2);
+  return (field.form == Form::kTime || field.form == Form::kSeconds) && is_exclusive_end(name);
 }
 
-// "--amount 9000000.00" in place of --amount-minor.
+// Without --currency, a kind's amounts are in the currency of the deal that its first argument names.
+bool has_currency_option(const RecordKind& kind) {
+  return std::ranges::find(kind.fields, "--currency", &Field::name) != kind.fields.end();
+}
+Result<std::string> deal_argument(const RecordKind& kind, Names& names, const Arguments& arguments) {
+  return names.object(arguments.text(argument_name(kind.fields.front())));
+}
+
 Result<std::uint64_t> amount_value(const Field& field, const RecordKind& kind, Names& names,
                                    const Arguments& arguments) {
-  const std::string text = arguments.text(readable_name(field).substr(2));
-  const bool has_currency = std::ranges::find(kind.fields, "--currency", &Field::name) != kind.fields.end();
-  if (has_currency) {
-    CIRCULA_TRY(const auto minor, parse_amount(text, arguments.text("currency", "CNY"), field.allows_zero));
-    return static_cast<std::uint64_t>(minor);
-  }
-  CIRCULA_TRY(const auto deal, names.object(arguments.text(argument_name(kind.fields.front()))));
-  return amount_of_deal(names, deal, text, field.allows_zero);
+  const std::string text = arguments.text(preferred_spelling(field).substr(2));
+  const bool allows_zero = field.allows_zero || !is_required(field);
+  if (has_currency_option(kind))
+    return amount_in_currency(names, arguments.text("currency", "CNY"), text, allows_zero);
+  CIRCULA_TRY(const auto deal, deal_argument(kind, names, arguments));
+  return amount_of_deal(names, deal, text, allows_zero);
 }
 
 Result<void> fill_amounts(const RecordKind& kind, Names& names, const Arguments& arguments,
                           boost::json::object& body) {
   for (const Field& field : kind.fields) {
-    if (!is_amount(field) || !arguments.has(readable_name(field).substr(2))) continue;
+    if (!is_amount(field) || field.fills.empty() || !arguments.has(preferred_spelling(field).substr(2)))
+      continue;
     CIRCULA_TRY(const auto value, amount_value(field, kind, names, arguments));
     put(body, body_path(kind, field.fills), value);
+  }
+  return {};
+}
+
+Result<std::string> currency_of_amounts(const RecordKind& kind, Names& names, const Arguments& arguments) {
+  if (has_currency_option(kind)) return arguments.text("currency", "CNY");
+  CIRCULA_TRY(const auto deal, deal_argument(kind, names, arguments));
+  return currency_of_deal(names, deal);
+}
+
+// Not every record has a signing summary, and --quiet hides it.
+Result<void> note_released_spellings(Shell& shell, Names& names, const RecordKind& kind,
+                                     const Arguments& typed) {
+  for (const Field& field : kind.fields) {
+    if (is_end(field)) note_last_day(shell, typed, field.name);
+    if (!is_amount(field) || !typed.has(argument_name(field)) || shell.json()) continue;
+    CIRCULA_TRY(const auto minor, typed.number(argument_name(field)));
+    note_spelling(shell, tr("{} {} is {}. For an amount in yuan or another major unit, use {}.", field.name,
+                            minor, minor_amount_text(minor, currency_of_amounts(kind, names, typed)),
+                            preferred_spelling(field)));
   }
   return {};
 }
@@ -119,33 +149,36 @@ std::span<const KindGroup> record_kinds() {
   return kGroups;
 }
 
+std::string_view preferred_spelling(const Field& field) {
+  if (is_amount(field)) return field.name.substr(0, field.name.size() - kMinorSuffix.size());
+  return is_end(field) ? kThrough : std::string_view();
+}
+
 std::vector<Option> options_of(const RecordKind& kind) {
   std::vector<Option> options;
   for (const Field& field : kind.fields) {
-    if (field.name.empty()) continue;
-    Option option = option_of(field);
     if (is_amount(field)) {
-      options.push_back({readable_name(field), "AMOUNT",
-                         option.required
-                             ? "Decimal amount, such as 12000.00 (this option or the next is required)"
-                             : "Decimal amount, such as 12000.00 (alternative to the next option)"});
-      option.required = false;  // either will do
+      options.push_back({preferred_spelling(field), "AMOUNT", field.help});
+      options.push_back(
+          {field.name, field.value, "Alternative to the previous option, in minor units (fen)"});
+    } else if (is_end(field)) {
+      options.push_back({kThrough, "DAY", field.help});
+      options.push_back({field.name, field.value, "Alternative to --through that excludes its day"});
+    } else if (!field.name.empty()) {
+      options.push_back(option_of(field));
     }
-    options.push_back(option);
   }
   return options;
 }
 
-Result<void> check_amounts(const RecordKind& kind, const Arguments& arguments) {
+Result<void> check_spellings(const RecordKind& kind, const Arguments& arguments) {
   for (const Field& field : kind.fields) {
-    if (!is_amount(field)) continue;
-    const std::string_view readable = readable_name(field);
-    CIRCULA_TRY(at_most_one(arguments, {readable, field.name}));
-    if (field.otherwise != kNeeded || arguments.has(argument_name(field)) ||
-        arguments.has(readable.substr(2)))
-      continue;
-    return error(Code::E_USAGE, fmt::format("the amount is missing; use {} 12000.00, or {} in minor units",
-                                            readable, field.name));
+    const std::string_view preferred = preferred_spelling(field);
+    if (preferred.empty()) continue;
+    CIRCULA_TRY(at_most_one(arguments, {preferred, field.name}));
+    if (field.otherwise == kNeeded && !arguments.has(argument_name(field)) &&
+        !arguments.has(preferred.substr(2)))
+      return error(Code::E_USAGE, fmt::format("{} is required", preferred));
   }
   return {};
 }
@@ -157,10 +190,14 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
     CIRCULA_TRY(auto body, body_from_file(given.text(argument_name(*file)), names));
     if (kind.version_for != nullptr) record.version = kind.version_for(body);
     record.body = std::move(body);
+    CIRCULA_TRY(convert_amounts_and_ends(record, names));
     return record;
   }
   CIRCULA_TRY(const auto home, shell.home());
-  const Arguments arguments = with_defaults(kind, given, home.settings.oid);
+  Arguments arguments = with_defaults(kind, given, home.settings.oid);
+  if (const auto end = std::ranges::find_if(kind.fields, is_end); end != kind.fields.end()) {
+    CIRCULA_TRY(arguments, with_exclusive_end(arguments, end->name));
+  }
   CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
   for (const Field& field : kind.fields) {
     if (field.form == Form::kName)
@@ -169,8 +206,10 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   // `making.body` points into this object, which must therefore not reallocate when the kind adds a field.
   record.body.reserve(record.body.size() + kind.fields.size() + 2);
   Making making{shell, names, arguments, record, object_below(record.body, kind.operation), given};
-  if (kind.complete == nullptr) return record;
-  CIRCULA_TRY(kind.complete(making));
+  if (kind.complete != nullptr) {
+    CIRCULA_TRY(kind.complete(making));
+  }
+  CIRCULA_TRY(note_released_spellings(shell, names, kind, given));
   return record;
 }
 
@@ -191,14 +230,6 @@ const FieldDescriptor* find_field(const RecordKind& kind, std::string_view fills
     message = field == nullptr ? nullptr : field->message_type();
   }
   return field;
-}
-
-Result<boost::json::object> body_from_file(const std::string& path, Names& names) {
-  CIRCULA_TRY(auto value, read_json(path));
-  if (!value.is_object())
-    return error(Code::E_FORMAT, fmt::format("{}: the record body must be a JSON object", path));
-  CIRCULA_TRY(names.resolve_aliases(value));
-  return std::move(value.get_object());
 }
 
 }  // namespace circula::cli

@@ -98,10 +98,13 @@ struct KindGroup {
 [[nodiscard]] KindGroup other_kinds();
 [[nodiscard]] std::span<const KindGroup> record_kinds();
 
-// Of a row --price-minor also the option --price, for an amount as people write it.
+// A row with a released spelling that is easy to misread also has a preferred one, which its help describes: --price
+// for --price-minor, and --through for an exclusive end such as --to. Empty for other rows.
+[[nodiscard]] std::string_view preferred_spelling(const Field& field);
+// Includes both spellings. The parser requires neither, so check_spellings() does.
 [[nodiscard]] std::vector<Option> options_of(const RecordKind& kind);
-// E_USAGE unless each amount was typed in one of both ways, if it is needed or typed at all.
-[[nodiscard]] Result<void> check_amounts(const RecordKind& kind, const Arguments& arguments);
+// E_USAGE if a row was given in both spellings, or a required row in neither.
+[[nodiscard]] Result<void> check_spellings(const RecordKind& kind, const Arguments& arguments);
 [[nodiscard]] Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& kind,
                                               const Arguments& arguments);
 
@@ -110,7 +113,5 @@ struct KindGroup {
 // The field of the record's body that a row fills; a time may lack the unit in its name. Null: there is none.
 [[nodiscard]] const google::protobuf::FieldDescriptor* find_field(const RecordKind& kind,
                                                                   std::string_view fills);
-// A body out of a JSON file, with @names replaced.
-[[nodiscard]] Result<boost::json::object> body_from_file(const std::string& path, Names& names);
 
 }  // namespace circula::cli

@@ -53,7 +53,7 @@ constexpr Field kShareRequestFields[] = {
      Form::kText, kNeeded},
     {"--modes", "MODES", "Delivery modes, from those that the entry lists", "terms.modes", Form::kEnums,
      kNeeded},
-    {"--to", "TIME", "End of use, exclusive", "terms.to", Form::kTime, kNeeded},
+    {"--to", "TIME", "Last day of use", "terms.to", Form::kTime, kNeeded},
     {"--retention-days", "N", "Days after the end within which you will erase the data",
      "terms.retention_days", Form::kNumber},
 };
@@ -63,7 +63,7 @@ constexpr Field kShareGrantFields[] = {
      Form::kCodes},
     {"--modes", "MODES", "Grant only these delivery modes (default: as requested)", "terms.modes",
      Form::kEnums},
-    {"--to", "TIME", "End of use, exclusive (default: as requested)", "terms.to", Form::kTime},
+    {"--to", "TIME", "Last day of use (default: as requested)", "terms.to", Form::kTime},
     {"--retention-days", "N", "Require erasure within this many days after the end (default: as requested)",
      "terms.retention_days", Form::kNumber},
 };
@@ -110,8 +110,8 @@ constexpr RecordKind kShareKinds[] = {
     {"catalogue return", "Reject a revision of a catalogue entry (regulator)", 31, "return", kOfficerFirst,
      kCatalogueReturnFields, "en-5t9w2c --reason \"no data items\""},
     {"share request", "Request another department's data", 31, "request", kCdoFirst, kShareRequestFields,
-     "en-5t9w2c --purposes benefits --basis duty.pdf --scenario \"Eligibility checks\" --modes api --to "
-     "2027-01-01"},
+     "en-5t9w2c --purposes benefits --basis duty.pdf --scenario \"Eligibility checks\" --modes api --through "
+     "2026-12-31"},
     {"share ask", "Request missing documents (provider)", 31, "ask", kCdoFirst, kShareAskFields,
      "sh-8d4n6r --reason \"security plan\""},
     {"share complete", "Submit the missing documents (receiver)", 31, "complete", kCdoFirst,

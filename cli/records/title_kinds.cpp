@@ -149,10 +149,8 @@ constexpr Field kChangeFields[] = {
     {kClaimedStandards.name, kClaimedStandards.value, kClaimedStandards.help, "", Form::kCodes},
     derived("description"),
 };
-constexpr Field kRenewFields[] = {
-    kTitle,
-    {"--to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31", "to",
-     Form::kTime, kNeeded}};
+constexpr Field kRenewFields[] = {kTitle,
+                                  {"--to", "DATE", "Last day of validity", "to", Form::kTime, kNeeded}};
 constexpr Field kDeregisterFields[] = {kTitle, kWhy};
 constexpr Field kWithdrawFields[] = {kRequest};
 constexpr Field kAcceptFields[] = {kTitle};
@@ -175,8 +173,7 @@ constexpr Field kGroupFields[] = {
 constexpr Field kAdoptFields[] = {
     {"--applicant", "@ORG", "Owner of the external certificate", "applicant", Form::kOrganisation, kNeeded},
     {"--national-no", "NUMBER", "National registration number", "national_no", Form::kText, kNeeded},
-    {"--valid-to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
-     "valid_to", Form::kTime, kNeeded},
+    {"--valid-to", "DATE", "Last day of validity", "valid_to", Form::kTime, kNeeded},
     {"--extract", "FILE", "Extract from the external register; the ledger stores only its digest", "extract",
      Form::kFile, kNeeded},
     {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},
@@ -244,7 +241,7 @@ constexpr RecordKind kTitleKinds[] = {
     {"title change", "Request a change to an asset's description", 7, "change", kCdoFirst, kChangeFields,
      "as-7k2m4q --title \"Bus positions\"", &describe_anew},
     {"title renew", "Request renewal in a title's last six months", 7, "renew", kCdoFirst, kRenewFields,
-     "as-7k2m4q --to 2036-06-30"},
+     "as-7k2m4q --through 2036-06-30"},
     {"title deregister", "Request deregistration of a title (all holders)", 7, "deregister", kCdoFirst,
      kDeregisterFields, "as-7k2m4q --reason \"data deleted\""},
     {"title withdraw", "Withdraw a pending request", 7, "withdraw", kCdoFirst, kWithdrawFields, "tr-5w1x8c"},
@@ -265,7 +262,7 @@ constexpr RecordKind kRegistrarKinds[] = {
      kGroupFields, "as-7k2m4q --with as-2m9q4d", &list_with},
     {"certify adopt", "Import an external certificate (registrar or exchange)", kCertifyV2, "adopt",
      kOfficerFirst, kAdoptFields,
-     "--applicant @provider --national-no SJ3512026070042 --valid-to 2030-06-30 --extract register.pdf "
+     "--applicant @provider --national-no SJ3512026070042 --through 2030-06-30 --extract register.pdf "
      "--title Roads "
      "--content roads.csv --holding @provider=1000000",
      &adopt},

@@ -5,6 +5,8 @@
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
+#include "cli/shell/end_option.h"
+#include "cli/shell/end_text.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
@@ -14,43 +16,67 @@
 namespace circula::cli {
 namespace {
 
-Error no_milestone(const std::string& text) {
-  return error(
-      Code::E_USAGE,
-      fmt::format("--milestone must have the form AMOUNT@DATE, such as 6000.00@2023-06-01, not \"{}\"",
-                  text));
+struct TypedMilestone {
+  std::uint64_t amount_minor = 0;
+  ledger::Seconds due_s = 0;
+};
+
+Error no_milestone(std::string_view option, const std::string& text) {
+  return error(Code::E_USAGE,
+               fmt::format("--{} must have the form AMOUNT@DAY, such as 6000.00@2023-05-31, not "
+                           "\"{}\"; a comma separates milestones, so omit it from amounts",
+                           option, text));
 }
 
-// A whole number counts minor units; a point or a currency makes it an amount as people write it.
-Result<std::uint64_t> milestone_amount(Making& making, const std::string& deal, const std::string& text) {
-  const std::string typed = text.substr(0, text.find('@'));
-  if (typed.find_first_of(". ") != std::string::npos) return amount_of_deal(making.names, deal, typed, true);
-  const auto minor = crypto::u64_from_decimal(typed);
-  if (!minor) return no_milestone(text);
-  if (*minor != 0)
-    making.shell.terminal().complain(
-        tr("{} --milestone {} is in minor units, such as fen. For major units, add the decimal places or the "
-           "currency.\n",
-           making.shell.terminal().attention(), text));
-  return *minor;
+Result<TypedMilestone> read_instalment(Making& making, const std::string& deal, const std::string& text) {
+  const auto at = text.find('@');
+  const auto due = at == std::string::npos ? std::nullopt : end_after(text.substr(at + 1));
+  if (!due) return no_milestone("instalment", text);
+  CIRCULA_TRY(const auto minor, amount_of_deal(making.names, deal, text.substr(0, at), true));
+  return TypedMilestone{minor, *due};
 }
 
-// "--milestone 6000.00@2023-06-01", or 600000 minor units, in their order; and their sum as `total_minor`.
+// The released spelling: a whole number counts minor units, and the day is excluded.
+Result<TypedMilestone> read_milestone(Making& making, const std::string& deal, const std::string& text) {
+  const auto at = text.find('@');
+  const auto due = ledger::parse_time(at == std::string::npos ? "" : text.substr(at + 1));
+  const std::string amount = text.substr(0, at);
+  const auto whole = crypto::u64_from_decimal(amount);
+  if (!due || (!whole && amount.find_first_of(". ") == std::string::npos))
+    return no_milestone("milestone", text);
+  CIRCULA_TRY(const auto minor, whole ? *whole : amount_of_deal(making.names, deal, amount, true));
+  const bool is_in_minor_units = whole && minor != 0;
+  if (is_in_minor_units || !making.shell.json()) {
+    Terminal& terminal = making.shell.terminal();
+    terminal.complain(
+        tr("{} --milestone {} is {}, for delivery by {}. With --instalment, a whole number is in "
+           "yuan or another major unit, and the day is included.\n",
+           terminal.attention(), text, minor_amount_text(minor, currency_of_deal(making.names, deal)),
+           last_valid_text(*due)));
+  }
+  return TypedMilestone{minor, *due};
+}
+
+// The milestones in their order, and their sum as `total_minor`.
 Result<void> put_schedule(Making& making, const std::string& deal) {
-  if (making.arguments.has("milestone") == making.arguments.has("monthly"))
+  const Arguments& arguments = making.arguments;
+  CIRCULA_TRY(at_most_one(arguments, {"--instalment", "--milestone", "--monthly"}));
+  if (arguments.has("monthly")) return put_monthly_schedule(making, deal);
+  const bool is_released = arguments.has("milestone");
+  const std::vector<std::string> texts = arguments.list(is_released ? "milestone" : "instalment");
+  if (texts.empty())
     return error(Code::E_USAGE,
-                 "specify either --milestone AMOUNT@DATE or, for a deal with a tariff, --monthly MONTHS");
-  if (making.arguments.has("monthly")) return put_monthly_schedule(making, deal);
+                 "specify either --instalment AMOUNT@DAY or, for a deal with a tariff, --monthly MONTHS");
   boost::json::array milestones;
   std::uint64_t total = 0;
-  for (const std::string& text : making.arguments.list("milestone")) {
-    const auto at = text.find('@');
-    const std::string due = at == std::string::npos ? std::string{} : text.substr(at + 1);
-    if (!ledger::parse_time(due)) return no_milestone(text);
-    CIRCULA_TRY(const auto amount, milestone_amount(making, deal, text));
-    if (__builtin_add_overflow(total, amount, &total)) return no_milestone(text);
-    milestones.push_back(boost::json::object{
-        {"n", milestones.size() + 1}, {"amount_minor", amount}, {"trigger", "delivery"}, {"due", due}});
+  for (const std::string& text : texts) {
+    CIRCULA_TRY(const auto typed, (is_released ? read_milestone : read_instalment)(making, deal, text));
+    if (__builtin_add_overflow(total, typed.amount_minor, &total))
+      return error(Code::E_USAGE, "the total of the milestones is too large");
+    milestones.push_back(boost::json::object{{"n", milestones.size() + 1},
+                                             {"amount_minor", typed.amount_minor},
+                                             {"trigger", "delivery"},
+                                             {"due", ledger::format_time(typed.due_s)}});
   }
   making.body["milestones"] = std::move(milestones);
   making.body["total_minor"] = total;
@@ -82,11 +108,14 @@ Result<void> say_what_was_delivered(Making& making) {
 }
 
 constexpr Field kContract = {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kObject, kNeeded};
-constexpr Field kSchedule =
-    custom({"--milestone", "AMOUNT@DATE",
-            "Amount (6000.00, or 600000 in minor units) and exclusive delivery deadline; "
-            "repeat for each milestone, in order",
-            "milestones", Form::kTexts, kChecked});
+constexpr Field kInstalment = {"--instalment", "AMOUNT@DAY",
+                               "Amount of a milestone in yuan or another major unit, and last day for its "
+                               "delivery; repeat for each milestone, in order",
+                               "", Form::kTexts};
+constexpr Field kSchedule = custom({"--milestone", "AMOUNT@DATE",
+                                    "Amount and exclusive delivery deadline of each milestone. In this "
+                                    "option a whole number is in minor units (fen), so prefer --instalment",
+                                    "milestones", Form::kTexts, kChecked});
 constexpr Field kMonthly = {
     "--monthly", "MONTHS",
     "Meter these months instead, with the delivery mode api: 2026-03 or 2026-03..2026-05 shares the total "
@@ -103,7 +132,8 @@ constexpr Field kSignFields[] = {
     {"ORDER", "", "Id of an accepted purchase order (or-…)", "order", Form::kObject, kNeeded},
     {"--acts", "ACTS", "Permitted acts: view, query, download, process, train, derive, redistribute, operate",
      "licence.acts", Form::kEnums, kNeeded},
-    {"--to", "TIME", "End of the licence, exclusive", "licence.to", Form::kTime, kNeeded},
+    {"--to", "TIME", "Last day of the licence", "licence.to", Form::kTime, kNeeded},
+    kInstalment,
     kSchedule,
     kMonthly,
     {"--acceptance-days", "N", "Treat a delivery as accepted after N days (1 to 90)", "acceptance_days",
@@ -129,7 +159,7 @@ constexpr Field kSignFields[] = {
     derived("total_minor"),
     derived("licence.exclusivity", Form::kText, "none"),
 };
-constexpr Field kAmendFields[] = {kContract, kSchedule, kMonthly, derived("total_minor")};
+constexpr Field kAmendFields[] = {kContract, kInstalment, kSchedule, kMonthly, derived("total_minor")};
 constexpr Field kTerminateFields[] = {kContract};
 constexpr Field kStartFields[] = {
     kTheContract,
@@ -168,18 +198,19 @@ constexpr RecordKind kTradeKinds[] = {
      "Compute the digest of the contract document with `circula digest make`. Example of FILE:\n"
      R"({"report": {"seller": "@provider", "buyer": "@buyer", "product": "as-…",
   "signed_at": "2023-05-01T08:00:00+08:00",
-  "currency": "CNY", "total_minor": "1000000",
-  "milestones": [{"n": 1, "amount_minor": "1000000", "trigger": "delivery"}],
+  "currency": "CNY", "total": "10000.00",
+  "milestones": [{"n": 1, "amount": "10000.00", "trigger": "delivery"}],
   "agreement": "ag-…", "follows_versions": true,
   "text": {"suite": 1, "digest": "…"}}})"},
     {"contract sign", "Sign a contract (seller, buyer and exchange)", 17, "sign", kCdoFirst, kSignFields,
-     "or-5t7r3n --acts process,derive --to 2024-06-01 --milestone 6000.00@2023-06-01 "
-     "--milestone 4000.00@2023-07-01 --acceptance-days 5 --forum @arbitrator --text contract.pdf",
+     "or-5t7r3n --acts process,derive --through 2024-05-31 --instalment 6000.00@2023-05-31 "
+     "--instalment 4000.00@2023-06-30 --acceptance-days 5 --forum @arbitrator --text contract.pdf",
      &put_terms,
      "Turns an accepted purchase order into a contract. One party runs `circula draft contract sign …`, then "
      "each party signs the draft in its own home."},
     {"contract amend", "Change the milestones (seller, buyer and exchange)", 17, "amend", kCdoFirst,
-     kAmendFields, "ct-4h8d2x --milestone 6000.00@2023-06-01 --milestone 4000.00@2023-09-01", &amend_schedule,
+     kAmendFields, "ct-4h8d2x --instalment 6000.00@2023-05-31 --instalment 4000.00@2023-08-31",
+     &amend_schedule,
      "List every milestone again. A milestone that has a hold, a delivery or a settlement must stay "
      "unchanged."},
     {"contract terminate", "End undelivered milestones by consent or for breach", 17, "terminate", kCdoFirst,

@@ -87,7 +87,7 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
 constexpr Option kTaxOptions[] = {
     {"--quarter", "QUARTER", "Report a quarter: 2023-Q2, last or this"},
     {"--from", "DAY", "Start the period at this day, month or time"},
-    {"--to", "DAY", "End the period on this day, inclusive (default: today)"},
+    {"--through,--to", "DAY", "End the period on this day, inclusive (default: today)"},
     {"--exchange", "@ORG", "Report this exchange's sellers (default: your organisation)"},
     {"-o,--output", "FILE", "Also write the report to FILE as CSV"},
 };

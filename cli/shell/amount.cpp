@@ -13,8 +13,6 @@ using ledger::Code;
 using ledger::error;
 
 constexpr std::size_t kGroup = 3;  // digits between two commas
-constexpr std::uint64_t kExampleUnits = 1'250'000;
-constexpr std::uint64_t kUnitsShown = 1'000'000'000'000;  // less is an example of its own
 
 bool is_digits(std::string_view text) {
   return !text.empty() && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
@@ -26,7 +24,8 @@ std::string without_commas(std::string_view text) {
   for (bool first = true;; first = false) {
     const auto comma = text.find(',');
     const std::string_view group = text.substr(0, comma);
-    if (!is_digits(group) || (first ? group.size() > kGroup : group.size() != kGroup)) return {};
+    if (!is_digits(group) || (first ? group.size() > kGroup || group.front() == '0' : group.size() != kGroup))
+      return {};
     digits += group;
     if (comma == std::string_view::npos) return digits;
     text.remove_prefix(comma + 1);
@@ -41,15 +40,20 @@ std::string_view shortest(std::string_view digits) {
 
 }  // namespace
 
-ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_view currency,
-                                          bool allows_zero) {
-  const unsigned decimals = ledger::currency_decimals(currency).value_or(0);
-  const auto refuse = [&](const std::string& why, std::uint64_t example_units = kExampleUnits) {
-    auto example_minor = static_cast<std::int64_t>(example_units);
-    for (unsigned digit = 0; digit < decimals; ++digit) example_minor *= 10;
-    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}; write it as {} or {}", text, why,
-                                            ledger::format_amount(example_minor, currency),
-                                            amount_text(example_minor, currency)));
+ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_view currency, bool allows_zero,
+                                          std::optional<unsigned> added_decimals) {
+  const auto known_decimals = added_decimals ? added_decimals : ledger::currency_decimals(currency);
+  if (!known_decimals)
+    return error(Code::E_CURRENCY,
+                 fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
+  const unsigned decimals = *known_decimals;
+  const auto refuse = [&](const std::string& why) {
+    const std::string zeros = decimals == 0 ? "" : "." + std::string(decimals, '0');
+    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}; write it like 12500 or {}", text, why,
+                                            fmt::format("12,500{} {}", zeros, currency)));
+  };
+  const auto refuse_size = [&](std::string_view why) {
+    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}", text, why));
   };
   std::string_view number = text;
   if (const auto space = number.find(' '); space != std::string_view::npos) {
@@ -64,18 +68,14 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   std::string digits = has_commas ? without_commas(whole) : std::string(whole);
   if (!is_digits(digits) || (point != std::string_view::npos && !is_digits(part)))
     return refuse("not a number");
-  if (point != std::string_view::npos && part.size() != decimals)
-    return refuse(fmt::format("{} requires {} decimal places", currency, decimals));
-  // In some countries "1,234" is a little more than one.
-  if (has_commas && point == std::string_view::npos && decimals > 0) {
-    const auto units = crypto::u64_from_decimal(shortest(digits));
-    return refuse("the comma is ambiguous", units && *units < kUnitsShown ? *units : kExampleUnits);
-  }
-  digits += point == std::string_view::npos ? std::string(decimals, '0') : std::string(part);
-  if (allows_zero && shortest(digits).empty()) return std::int64_t{0};
+  if (part.size() > decimals) return refuse(fmt::format("{} has {} decimal places", currency, decimals));
+  if (decimals >= kGroup && point == std::string_view::npos && std::ranges::count(whole, ',') == 1)
+    return refuse("the comma could be a decimal point");
+  digits += std::string(part) + std::string(decimals - part.size(), '0');
+  if (shortest(digits).empty())
+    return allows_zero ? ledger::Result<std::int64_t>(0) : refuse_size("it must be greater than 0");
   const auto minor = crypto::u64_from_decimal(shortest(digits));
-  if (!minor) return refuse(shortest(digits).empty() ? "it must be greater than 0" : "too large");
-  if (*minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse("too large");
+  if (!minor || *minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse_size("too large");
   return static_cast<std::int64_t>(*minor);
 }
 

@@ -6,6 +6,7 @@ import { forms } from "../src/forms/catalogue.ts";
 import type { Input } from "../src/forms/model.ts";
 import { readAmount, readPercent } from "../src/forms/numbers.ts";
 import { readForm } from "../src/forms/read_form.ts";
+import { readValues } from "../src/forms/read_values.ts";
 import { formSpec } from "../src/forms/spec.ts";
 import { chooseLanguage } from "../src/language.ts";
 import { optionLabel } from "../src/ledger/labels/labels.ts";
@@ -96,6 +97,20 @@ describe("the catalogue", () => {
     expect(new Set(titles).size).toBe(kinds.length);
   });
 
+  test("takes every amount in major units, and every end as its last day", () => {
+    const visible = (input: Input): Input[] =>
+      input.hidden ? [] : [input, ...input.members.flatMap(visible)];
+    const inputs = kinds.flatMap((kind) => formSpec(kind, { by }).inputs.flatMap(visible));
+    const isEnd = /(^|[._])(to|until|after|expires|due)_s$/;
+    const misread = inputs.filter((input) =>
+      input.kind === "time"
+        ? // The period that data covers has no effect, and is stored as entered.
+          isEnd.test(input.path) && !input.exclusive && !input.path.endsWith("span_to_s")
+        : input.path.endsWith("_minor") && input.kind !== "amount",
+    );
+    expect(misread.map(({ path }) => path)).toEqual([]);
+  });
+
   test("has a grouped form for every record body except those of the inbox", () => {
     const bodies = new Set([...forms.values()].map(({ body }) => body));
     expect(recordTypes.filter(({ body }) => !bodies.has(body)).map(({ name }) => name)).toEqual(["APPROVAL"]);
@@ -181,6 +196,16 @@ describe("reading a form", () => {
     expect((await read({ api_address, ...personal })).record?.fields).toMatchObject({
       description: { content: { salted: true, digest } },
     });
+  });
+
+  test("a parameter that holds money is entered in yuan", async () => {
+    const proposed = async (parameter: string) => {
+      const spec = formSpec("Resolution.propose", { by });
+      const { parsed } = await readValues(spec, { "propose.parameter": { parameter, after: "6000" } });
+      return parsed["propose.parameter"];
+    };
+    expect(await proposed("two_finance_above_minor")).toMatchObject({ after: 600_000n });
+    expect(await proposed("title_days_max")).toMatchObject({ after: 6000n });
   });
 
   test("applies the length limit of the kind", async () => {

@@ -1,3 +1,4 @@
+import { currencyDecimals } from "circula";
 import { Plus, X } from "lucide-preact";
 import { type ComponentChildren, Fragment } from "preact";
 import { useRef, useState } from "preact/hooks";
@@ -180,7 +181,8 @@ function Single({ input, value, siblings, position, context, onChange, remove }:
       </fieldset>
     );
   }
-  const unit = kind === "ppm" ? "%" : (kind === "amount" || kind === "unit_price") && context.currency;
+  const unit =
+    kind === "ppm" ? "%" : (kind === "amount" || kind === "unit_price") && unitOf(context.currency);
   const notes = input.repeated
     ? { label: <span class="visually-hidden">{caption}</span> }
     : {
@@ -281,6 +283,12 @@ const isFlattened = ({ kind, format }: Input, value: Value) =>
   !format &&
   typeof value === "string" &&
   singleLine(value) !== value.trim();
+
+/** The decimal places of a currency that the members have added are not known here. */
+const unitOf = (currency = "") =>
+  currency.length !== 3 || Object.hasOwn(currencyDecimals, currency)
+    ? currency
+    : words().minorUnits(currency);
 
 const hintOf = (input: Input) => [input.hint, !input.source && formatHint(input)].filter(Boolean).join(" ");
 

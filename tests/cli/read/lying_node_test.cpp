@@ -98,6 +98,36 @@ TEST_F(LyingNode, market_works_although_a_block_precedes_every_request) {
   EXPECT_NE(market.out.find(R"("bank_minor":"700")"), std::string::npos) << market.out;
 }
 
+TEST_F(LyingNode, cannot_move_the_decimal_point_of_a_whole_amount) {
+  const auto sale =
+      chain.put_on_sale("provider", "Index", 500, ledger::testing::all_to(chain.oid("provider")));
+  backend.finalise();
+  const std::string listing = ledger::object_text(ledger::ObjectKind::kListing, sale.listing);
+  const auto draft = [&] {
+    return ask({"draft", "listing", "price", listing, "--price", "6000", "-o", scratch_ / "price.json"});
+  };
+  EXPECT_NE(draft().out.find("6,000.00 CNY"), std::string::npos);
+  alter("/v1/subjects/listing/",
+        [](boost::json::object& answer) { answer["fields"].as_object()["currency"] = "BHD"; });
+  const CommandRun refused = draft();
+  EXPECT_EQ(refused.exit, 2);
+  EXPECT_NE(refused.err.find("the node did not prove"), std::string::npos) << refused.err;
+}
+
+TEST_F(LyingNode, history_includes_the_day_of_through_and_excludes_that_of_to) {
+  rename("buyer", 2);
+  const auto today = static_cast<ledger::Seconds>(chain.time_ms() / 1000);
+  const auto history = [&](const std::string& option) {
+    return ask({"history", chain.oid("buyer"), option, ledger::day_key(today)});
+  };
+  EXPECT_NE(history("--through").out.find("buyer 2"), std::string::npos);
+  const CommandRun before = history("--to");
+  EXPECT_EQ(before.out.find("buyer 2"), std::string::npos) << before.out;
+  EXPECT_NE(before.err.find("the last day covered is " + ledger::day_key(today - ledger::kSecondsPerDay)),
+            std::string::npos)
+      << before.err;
+}
+
 TEST_F(LyingNode, reports_advise_an_upgrade_when_the_node_lacks_their_routes) {
   alter_ = [](const std::string& path, Response& response) {
     if (path.starts_with("/v1/reports/"))

@@ -205,13 +205,31 @@ TEST_F(Paying, that_the_ledger_would_refuse_is_not_sent) {
 
 TEST_F(Paying, takes_an_amount_in_one_way) {
   const auto problem = [&](const std::string& amount) { return as("buyer", order(amount)).err; };
-  EXPECT_NE(problem("--currency CNY").find("the amount is missing; use --amount 12000.00"),
-            std::string::npos);
+  EXPECT_NE(problem("--currency CNY").find("--amount is required"), std::string::npos);
   EXPECT_NE(problem("--amount 1.00 --amount-minor 100").find("either --amount or --amount-minor"),
             std::string::npos);
-  EXPECT_NE(problem("--amount 1.5").find("CNY requires 2 decimal places"), std::string::npos);
+  EXPECT_NE(problem("--amount 1.505").find("CNY has 2 decimal places"), std::string::npos);
   EXPECT_EQ(as("buyer", order("--amount-minor 100")).exit, 0);
   EXPECT_EQ(chain_.available("buyer"), 89'999'900);
+}
+
+TEST_F(Paying, a_draft_that_would_be_refused_is_not_offered_for_signing) {
+  const std::string draft =
+      "draft payout order --exchange @exchange --account 7 -o " + std::string(scratch_ / "p.json");
+  EXPECT_NE(as("buyer", draft + " --amount 900000").out.find("Next: circula sign"), std::string::npos);
+  const CommandRun refused = as("buyer", draft + " --amount 900001");
+  EXPECT_EQ(refused.exit, 0);
+  EXPECT_NE(refused.out.find("Reduce the amount"), std::string::npos) << refused.out;
+  EXPECT_EQ(refused.out.find("circula sign"), std::string::npos) << refused.out;
+}
+
+TEST_F(Paying, an_account_without_postings_does_not_blame_the_chain) {
+  for (const std::string command : {"show", "history"}) {
+    const CommandRun empty = as("buyer", command + " account/avail/@buyer@exchange/USD");
+    EXPECT_EQ(empty.exit, 3) << empty.out;
+    EXPECT_NE(empty.err.find("has no postings, so its balance is 0"), std::string::npos) << empty.err;
+    EXPECT_EQ(empty.err.find("chain"), std::string::npos) << empty.err;
+  }
 }
 
 // Subjects are named as `circula show` takes them, and the record has their keys.

@@ -7,6 +7,7 @@
 
 #include "cli/records/record_kind.h"
 #include "cli/shell/catalogue.h"
+#include "cli/shell/end_option.h"
 #include "cli/shell/language.h"
 #include "tests/ledger/kept_text.h"
 #include "tests/paths.h"
@@ -40,7 +41,12 @@ boost::json::object exported_field(const RecordKind& kind, const Field& field, c
   }
   if (field.name.empty()) return row;
   row["option"] = field.name;
-  row["help"] = bilingual(field.help);
+  boost::json::object help = bilingual(field.help);
+  if (preferred_spelling(field) == kThrough) {  // a form's plain date keeps the meaning of `option`
+    help["en"].as_string() += "; exclusive, so give the following day";
+    help["zh"].as_string() += "；不含所填日期，请填写其次日";
+  }
+  row["help"] = std::move(help);
   return row;
 }
 

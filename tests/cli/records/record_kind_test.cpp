@@ -179,9 +179,7 @@ TEST(BodyField, makes_an_option_that_must_be_given_or_not) {
   EXPECT_TRUE(option_of({"--x", "N", "", "order", Form::kNumber, kNeeded}).required);
   EXPECT_FALSE(option_of({"--x", "N", "", "order", Form::kNumber, "1"}).required);
   const CommandRun without = run({"submit", "refund", "ev-1"});
-  EXPECT_NE(without.err.find("the amount is missing; use --amount 12000.00, or --amount-minor"),
-            std::string::npos)
-      << without.err;
+  EXPECT_NE(without.err.find("--amount is required"), std::string::npos) << without.err;
 }
 
 // A typing error in a row would be found only by whoever uses the option.

@@ -22,6 +22,10 @@ TEST(Amount, countsExactlyAsItIsTyped) {
       {"9000000.00", "CNY", 900'000'000},
       {"9,000,000.00", "CNY", 900'000'000},
       {"9,000,000.00 CNY", "CNY", 900'000'000},
+      {"6,000", "CNY", 600'000},
+      {"1.5", "CNY", 150},
+      {"6000", "JPY", 6000},
+      {"6000", "BHD", 6'000'000},
       {"0.01", "CNY", 1},
       {"007.50", "CNY", 750},
       {"1,234", "JPY", 1234},
@@ -34,30 +38,28 @@ TEST(Amount, countsExactlyAsItIsTyped) {
   }
 }
 
-TEST(Amount, isRefusedWhenItCanBeReadInTwoWays) {
+TEST(Amount, isRefusedWithAnExampleWhenItIsMalformed) {
   const std::pair<const char*, const char*> refused[] = {
-      {"1.234", "CNY"},    {"1,5", "CNY"},
-      {"1.5", "CNY"},      {"12,34.00", "CNY"},
-      {"", "CNY"},         {"-5.00", "CNY"},
-      {"0.00", "CNY"},     {"5 USD", "CNY"},
-      {"5.", "CNY"},       {".50", "CNY"},
-      {"1.000.00", "CNY"}, {"1e6", "CNY"},
-      {"1.00", "JPY"},     {"92233720368547758.08", "CNY"},
-      {",123.00", "CNY"},
+      {"1.234", "CNY"}, {"1,5", "CNY"},   {"0,500", "CNY"},   {"12,34.00", "CNY"}, {"", "CNY"},
+      {"-5.00", "CNY"}, {"5 USD", "CNY"}, {"5.", "CNY"},      {".50", "CNY"},      {"1.000.00", "CNY"},
+      {"1e6", "CNY"},   {"1.00", "JPY"},  {",123.00", "CNY"}, {"1,234", "BHD"},    {"6万", "CNY"},
   };
   for (const auto& [text, currency] : refused) {
     const auto amount = parse_amount(text, currency);
     ASSERT_FALSE(amount) << text;
     EXPECT_EQ(amount.error().code, ledger::Code::E_USAGE);
-    EXPECT_NE(amount.error().detail.find(
-                  amount_text(currency == std::string_view("JPY") ? 1'250'000 : 125'000'000, currency)),
-              std::string::npos)
+    EXPECT_TRUE(amount.error().detail.ends_with(amount_text(*parse_amount("12500", currency), currency)))
         << amount.error().detail;
   }
-  const auto either = parse_amount("1,234", "CNY");
-  ASSERT_FALSE(either);
-  EXPECT_TRUE(either.error().detail.ends_with("write it as 1234.00 or 1,234.00 CNY"))
-      << either.error().detail;
+}
+
+TEST(Amount, mustBeInRangeAndInAKnownCurrency) {
+  EXPECT_EQ(parse_amount("0.00", "CNY").error().detail,
+            R"(invalid amount "0.00": it must be greater than 0)");
+  EXPECT_EQ(parse_amount("0", "CNY", true).value(), 0);
+  EXPECT_TRUE(parse_amount("92233720368547758.08", "CNY").error().detail.ends_with("too large"));
+  EXPECT_EQ(parse_amount("6000", "RMB").error().code, ledger::Code::E_CURRENCY);
+  EXPECT_EQ(parse_amount("6000.5", "XTS", false, 2).value(), 600'050);
 }
 
 }  // namespace

@@ -1,6 +1,19 @@
-import { decode, fromBase64, Invite, type JsonObject, Member, type Shape, toView } from "circula";
+import {
+  decode,
+  fieldsOf,
+  fromBase64,
+  Invite,
+  type JsonObject,
+  Member,
+  ParameterChange,
+  type Shape,
+  toView,
+} from "circula";
 import { isoDay } from "../../time.ts";
+import { inputOf } from "../inputs.ts";
 import { lookUp } from "../lookup.ts";
+import type { Input, Values } from "../model.ts";
+import { textOf } from "../values.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, computed } from "./completion.ts";
 
@@ -56,10 +69,24 @@ const replacedValues: Readonly<Record<string, (change: JsonObject) => Promise<ob
   },
 };
 
+/** The values of a parameter that holds money are entered as amounts, and all others as numbers. */
+function parameterInputs(): Input[] {
+  const isMoney = ({ parameter }: Values) => textOf(parameter).endsWith("_minor");
+  return fieldsOf(ParameterChange).flatMap((field): Input[] => {
+    const input = inputOf("Resolution.propose.parameter", field);
+    if (input.kind !== "number") return [input];
+    return [
+      { ...input, when: (values) => !isMoney(values) },
+      { ...input, kind: "amount", allowsZero: true, when: isMoney },
+    ];
+  });
+}
+
 export const governanceAdapters: Adapters = {
   "node add": invitedNode,
   "node replace": invitedNode,
   "Resolution.propose": {
+    inputs: () => ({ parameter: { members: parameterInputs() } }),
     async complete(body) {
       for (const [topic, replaced] of Object.entries(replacedValues))
         for (const change of body.rows(topic)) body.set(topic, { ...(await replaced(change)), ...change });

@@ -71,9 +71,13 @@ function within(path: string, read: () => Json): Json {
 function readValue(field: FormField, value: Json, context: FormContext): Json {
   const { kind } = field;
   if (field.kind === "group" && isJsonObject(value)) return readGroup(fieldsOf(field.type), value, context);
+  if (field.kind === "time" && field.exclusive && isJsonObject(value)) return endAfter(value.through);
   const isMoney = kind === "amount" || kind === "unit_price";
   if (isMoney && typeof value === "number")
-    throw new LedgerError("E_USAGE", `${value} is ambiguous; use decimal text, or a bigint of minor units`);
+    throw new LedgerError(
+      "E_USAGE",
+      `${value} is a number; use text for major units, or a bigint for minor units`,
+    );
   if (typeof value !== "string") return value;
   if (field.kind === "choice" && !field.choices.includes(value))
     throw new LedgerError("E_USAGE", `unknown value "${value}"; choose from ${field.choices.join(", ")}`);
@@ -85,6 +89,12 @@ function readValue(field: FormField, value: Json, context: FormContext): Json {
   if (!isMoney) return value;
   if (!context.currency) throw new LedgerError("E_USAGE", "the amount requires a currency");
   return (kind === "amount" ? parseAmount : parseUnitPrice)(value, context.currency);
+}
+
+function endAfter(lastDay: Json | undefined): bigint {
+  if (typeof lastDay !== "string" || lastDay.includes("T"))
+    throw new LedgerError("E_USAGE", 'expected the last day, such as { through: "2030-12-31" }');
+  return parseTime(lastDay) + 86_400n;
 }
 
 /** Groups sort by their first field, and object ids without their prefix. */

@@ -28,7 +28,7 @@ export function amountText(minor: bigint, currency: string): string {
   return `${[grouped, ...part].join(".")} ${currency}`;
 }
 
-/** Minor units of what somebody typed: "9000000.00", "9,000,000.00" or "9,000,000.00 CNY"; whole units may stand alone. */
+/** Minor units of an amount in major units: "6000", "6000.5", "6,000.50" or "6,000.50 CNY". */
 export function parseAmount(text: string, currency: string): bigint {
   const decimals = decimalsOf(currency) ?? 0;
   const refuse = (why: string) => {
@@ -38,13 +38,12 @@ export function parseAmount(text: string, currency: string): bigint {
   };
   const [number = "", ...unit] = text.split(" ");
   if (unit.length > 0 && unit.join(" ") !== currency) throw refuse(`is no amount in ${currency}`);
-  const [, whole = "", part] = /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(number) ?? [];
+  const [, whole = "", part = ""] = /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(number) ?? [];
   if (whole === "") throw refuse("is no amount");
-  if (part !== undefined && part.length !== decimals)
-    throw refuse(`has not the ${decimals} decimals of ${currency}`);
-  // In some countries "1,234" is a little more than one.
-  if (whole.includes(",") && part === undefined && decimals > 0) throw refuse("can be read in two ways");
-  const minor = BigInt(whole.replaceAll(",", "") + (part ?? "0".repeat(decimals)));
+  if (part.length > decimals) throw refuse(`has more than the ${decimals} decimal places of ${currency}`);
+  const mayBeFraction = decimals >= 3 ? /^\d+,\d+$/ : /^0\d*,\d+$/;
+  if (decimals > 0 && mayBeFraction.test(number)) throw refuse("may have a decimal comma");
+  const minor = BigInt(whole.replaceAll(",", "") + part.padEnd(decimals, "0"));
   if (minor === 0n) throw refuse("is nothing");
   if (minor > largest) throw refuse("is too much");
   return minor;

@@ -138,7 +138,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       })),
     };
     const inherited = { "description.grade": "2" };
-    const milestone = "--milestone 5.00@2030-01-01";
+    const milestone = "--instalment 5.00@2029-12-31";
     const schedule = {
       milestones: [{ n: "1", amount_minor: "5.00", trigger: "delivery", due_s: "2030-01-01" }],
       total_minor: "5.00",
@@ -320,6 +320,11 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     const words = ["draft", ...kind.split(" ")];
     for (const field of form.fields) {
       if (!field.option || field.path in values || (options === "required" && !field.required)) continue;
+      if (field.kind === "time" && field.exclusive && options === "all") {
+        values[field.path] = { through: "2030-12-31" };
+        words.push("--through", "2030-12-31");
+        continue;
+      }
       const [value, typed] = sample(field);
       values[field.path] = value;
       if (!field.option.startsWith("--")) words.push(...[value].flat().map(String));

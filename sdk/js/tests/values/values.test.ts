@@ -25,13 +25,26 @@ describe("amounts", () => {
         expect(parseAmount(plainAmount(minor, currency), currency)).toBe(minor);
       }
     }
-    expect(parseAmount("250", "CNY")).toBe(25_000n);
   });
 
   it.each([
-    ["1,234", "can be read in two ways"],
+    ["6000", "CNY", 600_000n],
+    ["6,000", "CNY", 600_000n],
+    ["6000.5", "CNY", 600_050n],
+    ["6,000", "JPY", 6000n],
+    ["6000", "BHD", 6_000_000n],
+  ])("read %s %s in major units", (text, currency, minor) => {
+    expect(parseAmount(text, currency)).toBe(minor);
+  });
+
+  it("refuse a comma that could mark three decimal places", () => {
+    expect(() => parseAmount("1,234", "BHD")).toThrow("may have a decimal comma");
+  });
+
+  it.each([
+    ["0,500", "may have a decimal comma"],
     ["1,23.00", "is no amount"],
-    ["1.5", "has not the 2 decimals"],
+    ["6.000", "has more than the 2 decimal places"],
     ["-1.00", "is no amount"],
     ["1e3", "is no amount"],
     ["0.00", "is nothing"],
