@@ -6,8 +6,11 @@
 #include <csignal>
 #include <cstdlib>
 #include <iostream>
+#include <span>
 #include <string>
+#include <vector>
 
+#include "cli/shell/passwords.h"
 #include "cli/shell/program.h"
 #include "crypto/ed25519.h"
 #include "ledger/values/rule_fault.h"
@@ -38,6 +41,13 @@ std::size_t terminal_columns() {
   return columns;
 }
 
+// Other users can read a process's arguments, so the originals are left without passwords.
+std::vector<std::string> take_arguments(std::span<char*> arguments) {
+  std::vector<std::string> words(arguments.begin(), arguments.end());
+  for (char* argument : arguments) std::ranges::copy(circula::cli::with_passwords_masked(argument), argument);
+  return words;
+}
+
 // For tests, which would otherwise overlook a contained fault.
 void abort_on_rule_fault(std::string_view activity, std::string_view cause) {
   std::cerr << "CIRCULA_ABORT_ON_RULE_FAULT: " << activity << ": " << cause << '\n';
@@ -47,6 +57,7 @@ void abort_on_rule_fault(std::string_view activity, std::string_view cause) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  const std::vector<std::string> words = take_arguments({argv + std::min(argc, 1), argv + argc});
   keep_standard_streams();
   std::signal(SIGPIPE, SIG_IGN);
   if (auto ready = circula::crypto::init(); !ready) {
@@ -67,5 +78,5 @@ int main(int argc, char** argv) {
   };
   if (environment("CIRCULA_ABORT_ON_RULE_FAULT") == "1")
     circula::ledger::set_fault_listener(abort_on_rule_fault);
-  return circula::cli::run_program({argv + std::min(argc, 1), argv + argc}, streams, environment);
+  return circula::cli::run_program(words, streams, environment);
 }

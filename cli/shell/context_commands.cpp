@@ -5,6 +5,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/passwords.h"
 #include "cli/shell/shell.h"
 
 namespace circula::cli {
@@ -12,11 +13,17 @@ namespace {
 
 boost::json::object settings_json(const Home& home) {
   const Settings& settings = home.settings;
-  return {{"context", home.context},     {"home", home.directory},
-          {"name", settings.name},       {"oid", settings.oid},
-          {"url", settings.url},         {"chain_id", settings.chain_id},
-          {"origin", settings.origin},   {"clock", settings.clock},
-          {"profile", settings.profile}, {"policy", home.resolve(settings.policy)}};
+  const std::string url = with_passwords_masked(settings.url);
+  return {{"context", home.context},
+          {"home", home.directory},
+          {"name", settings.name},
+          {"oid", settings.oid},
+          {"url", url},
+          {"chain_id", settings.chain_id},
+          {"origin", settings.origin},
+          {"clock", settings.clock},
+          {"profile", settings.profile},
+          {"policy", home.resolve(settings.policy)}};
 }
 
 Result<int> show(Shell& shell, const Arguments&) {

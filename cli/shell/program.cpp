@@ -10,6 +10,7 @@
 #include "cli/shell/help.h"
 #include "cli/shell/language.h"
 #include "cli/shell/language_choice.h"
+#include "cli/shell/passwords.h"
 #include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
@@ -87,8 +88,12 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
   if (!json && !lang.empty() && !lang.starts_with("en") && !lang.starts_with("zh"))
     terminal.complain(
         fmt::format("warning: --lang must be en or zh, not {}; using English\n", quoted_text(lang)));
+  const auto redacted = [&words](Error problem) {
+    problem.detail = without_passwords(std::move(problem.detail), words);
+    return problem;
+  };
   auto invocation = parse_command_line(words);
-  if (!invocation) return report(invocation.error(), command, json, language.preferred, terminal);
+  if (!invocation) return report(redacted(invocation.error()), command, json, language.preferred, terminal);
   const Arguments& arguments = invocation->arguments;
   Shell shell(terminal, environment, arguments);
   auto style = style_of(arguments, streams, environment);
@@ -106,7 +111,7 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
   auto done = run_within_memory(*invocation->command, shell, arguments);
   // What was found before an error is kept: the steps of a verification say why it failed.
   auto finished = terminal.finish();
-  if (!done) return report(done.error(), command, shell.json(), shell.language(), terminal);
+  if (!done) return report(redacted(done.error()), command, shell.json(), shell.language(), terminal);
   if (!finished) return report(finished.error(), command, shell.json(), shell.language(), terminal);
   return *done;
 }

@@ -6,6 +6,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/language_choice.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/passwords.h"
 #include "crypto/private_file.h"
 #include "ledger/proof/trust_policy.h"
 
@@ -71,10 +72,19 @@ Result<Home> Shell::home() {
 }
 
 Result<std::string> Shell::url() {
-  if (const std::string given = setting("url", "CIRCULA_URL"); !given.empty()) return given;
+  // Later errors would quote the URL, or a part of it.
+  const auto without_credentials = [](const std::string& url) -> Result<std::string> {
+    if (url.find('@') == std::string::npos && with_passwords_masked(url) == url) return url;
+    return error(
+        Code::E_USAGE,
+        "a node's URL cannot contain a user name or password, because you sign in with your key; use "
+        "the form http://HOST:PORT");
+  };
+  if (const std::string given = setting("url", "CIRCULA_URL"); !given.empty())
+    return without_credentials(given);
   auto opened = home();
   if (!opened) return opened.error();
-  if (!opened->settings.url.empty()) return opened->settings.url;
+  if (!opened->settings.url.empty()) return without_credentials(opened->settings.url);
   if (!opened->settings.oid.empty()) {
     return error(Code::E_USAGE,
                  fmt::format("this home has no node; a founder runs `{}`, and other members run `{}`",
