@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/families.h"
+#include "node/api/effect_proofs.h"
 #include "node/api/fields.h"
 #include "node/api/parameters.h"
 #include "node/api/views.h"
@@ -46,11 +47,30 @@ std::string_view feed_scope(const Caller& caller) {
   return caller.oid().empty() ? "none" : "own";
 }
 
+json::array hash_texts(const crypto::HashPath& path) {
+  json::array texts;
+  for (const Digest& hash : path) texts.emplace_back(hex_text(hash.view()));
+  return texts;
+}
+
+ledger::Result<json::object> prove_block(const ledger::LogIndex& index, std::uint64_t height,
+                                         const FinalCheckpoint& checkpoint) {
+  CIRCULA_TRY(const auto block, index.block(height));
+  if (!block) return error(Code::E_UNAVAILABLE, fmt::format("this node has not executed block {}", height));
+  const std::uint64_t at = block->size_after() - 1;
+  CIRCULA_TRY(const auto entry, index.entry(at));
+  if (!entry) return error(Code::E_STORAGE_CORRUPT, fmt::format("index/ lacks entry {}", at));
+  const auto path = crypto::prove_inclusion(*index.log_hashes(), at, checkpoint.size);
+  if (!path) return error(Code::E_UNAVAILABLE, path.error().detail);
+  return json::object{{"bytes", base64url_text(crypto::as_bytes(entry->entry()))},
+                      {"inclusion", hash_texts(*path)}};
+}
+
 // The proof for the entries [first, end), without the entries.
 ledger::Result<json::object> prove_page(const ledger::LogIndex& index, std::uint64_t first, std::uint64_t end,
                                         const FinalCheckpoint& checkpoint) {
   const auto hashes = index.log_hashes();
-  json::array frontier, consistency;
+  json::array frontier;
   for (unsigned level = 64; level-- > 0;) {
     if ((first >> level & 1) == 0) continue;
     const auto root = hashes->subtree(level, (first >> level) - 1);
@@ -59,17 +79,15 @@ ledger::Result<json::object> prove_page(const ledger::LogIndex& index, std::uint
   }
   const auto path = crypto::prove_consistency(*hashes, end, checkpoint.size);
   if (!path) return error(Code::E_UNAVAILABLE, path.error().detail);
-  for (const Digest& hash : *path) consistency.emplace_back(hex_text(hash.view()));
-  return json::object{{"frontier", std::move(frontier)},
-                      {"checkpoint", checkpoint.note},
-                      {"consistency", std::move(consistency)}};
+  return json::object{
+      {"frontier", std::move(frontier)}, {"checkpoint", checkpoint.note}, {"consistency", hash_texts(*path)}};
 }
 
 // Collects the changes of consecutive entries. Each is serialised at once, so that the page's size is known.
 class ChangesPage {
  public:
   ChangesPage(const Backend& backend, const Caller& caller, const ChangesQuery& query)
-      : backend_(backend), caller_(caller), query_(query), end_(query.first) {}
+      : backend_(backend), caller_(caller), query_(query), end_(query.first), effect_proofs_(backend) {}
 
   [[nodiscard]] bool is_full() const {
     return count_ >= query_.limit || effects_ >= kChangesExaminedMax || changes_.size() >= kChangesBytesMax;
@@ -97,6 +115,8 @@ class ChangesPage {
     if (!caller_.oid().empty()) page["reader"] = caller_.oid();
     if (!entries_.empty()) {
       CIRCULA_TRY(auto proof, prove_page(backend_.index(), query_.first, end_, checkpoint));
+      CIRCULA_TRY(auto block, prove_block(backend_.index(), height_.value_or(0), checkpoint));
+      proof["block"] = std::move(block);
       proof["entries"] = std::move(entries_);
       page["proof"] = std::move(proof);
     }
@@ -132,13 +152,18 @@ class ChangesPage {
     change["source"] = record ? "record" : index == 0 ? "genesis" : "due";
     if (record) change["record"] = hex_text(record->record_id.view());
     effects_ += values.size();
+    std::vector<bool> is_included(values.size());
     for (std::size_t n = 0; n < values.size(); ++n) {
       const auto& effect = entry.effects(static_cast<int>(n));
       if (!includes(effect.subject())) continue;
+      is_included[n] = true;
       CIRCULA_TRY(put_change(change, effect, values[n]));
       if (count_++ > 0) changes_ += ',';
       changes_ += json::serialize(change);
     }
+    if (!query_.with_proof || std::ranges::count(is_included, true) == 0) return {};
+    CIRCULA_TRY(auto effects, effect_proofs_.of(entry, is_included));
+    entries_.back().get_object()["effects"] = std::move(effects);
     return {};
   }
 
@@ -165,6 +190,7 @@ class ChangesPage {
   const Caller& caller_;
   const ChangesQuery& query_;
   std::uint64_t end_;
+  EffectProofs effect_proofs_;
   std::uint64_t count_ = 0;    // changes in the page
   std::uint64_t effects_ = 0;  // examined
   std::optional<std::uint64_t> height_;

@@ -1,4 +1,4 @@
-// GET /v1/changes. tests/e2e/feed.py verifies its proofs, and compares it with a ledger that has every kind of subject.
+// GET /v1/changes. tests/e2e/feed*.py verify its proofs, and compare it with a ledger that has every kind of subject.
 #include <thread>
 
 #include "crypto/encoding.h"
@@ -81,6 +81,19 @@ TEST_F(ChangeFeed, contains_exactly_the_subjects_that_the_caller_can_fetch) {
     EXPECT_EQ(changes(reader), readable) << reader;
   }
   EXPECT_TRUE(values_of("contract", "status", "merchant").empty());
+}
+
+TEST_F(ChangeFeed, proof_discloses_only_the_effects_of_the_changes) {
+  for (const std::string reader : {"", "buyer", "regulator"}) {
+    const json::object page = get("/v1/changes?limit=10000&proof=1", reader).json();
+    std::size_t disclosed = 0;
+    for (const json::value& entry : page.at("proof").at("entries").as_array()) {
+      if (!entry.as_object().contains("effects")) continue;
+      for (const json::value& effect : entry.at("effects").as_array())
+        disclosed += effect.as_object().count("bytes");
+    }
+    EXPECT_EQ(disclosed, page.at("changes").as_array().size()) << reader;
+  }
 }
 
 TEST_F(ChangeFeed, names_the_reader_and_its_scope) {
