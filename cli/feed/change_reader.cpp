@@ -22,7 +22,8 @@ Result<boost::json::value> fetch_changes(NodeClient& client, const std::string& 
   boost::system::error_code failed;
   auto response =
       boost::json::parse(*text, failed, boost::json::make_shared_resource<boost::json::monotonic_resource>());
-  if (failed || !object_in(response).contains("changes")) return malformed_feed_page();
+  const boost::json::value* changes = object_in(response).if_contains("changes");
+  if (failed || changes == nullptr || !changes->is_array()) return malformed_feed_page();
   return response;
 }
 
@@ -73,6 +74,38 @@ Result<crypto::CompactRange> log_before_page(const boost::json::object& proof, c
   return std::move(*log);
 }
 
+Result<ledger::BlockEntry> last_block_of_page(const FeedPage& page, const crypto::Checkpoint& checkpoint) {
+  const boost::json::object& proof = object_at(page.proof(), "block");
+  CIRCULA_TRY(const auto path, proof_hashes(proof, "inclusion"));
+  const auto bytes = crypto::from_base64url(text_at(proof, "bytes"));
+  if (!bytes) return malformed_feed_page();
+  const auto entry = ledger::decode_entry(*bytes);
+  const auto* block = entry ? std::get_if<ledger::BlockEntry>(&*entry) : nullptr;
+  if (block == nullptr) return malformed_feed_page();
+  const std::uint64_t index = block->first + block->entries;
+  if (block->first >= page.cursor.log_size || index + 1 < page.cursor.log_size ||
+      !crypto::verify_inclusion(crypto::leaf_hash(*bytes), index, checkpoint.size, path, checkpoint.root))
+    return malformed_feed_page();
+  return *block;
+}
+
+// An entry's time is that of the next block entry, which can follow the page. A 0.3.0 node does not send that one.
+Result<void> verify_feed_times(const FeedPage& page, const crypto::Checkpoint& checkpoint) {
+  std::optional<std::uint64_t> time_ms;
+  if (page.proof().contains("block")) {
+    CIRCULA_TRY(const auto block, last_block_of_page(page, checkpoint));
+    time_ms = block.time_ms;
+  }
+  for (std::size_t position = page.entries.size(); position-- > 0;) {
+    const FeedEntry& entry = page.entries[position];
+    if (const auto* block = std::get_if<ledger::BlockEntry>(&entry.entry)) time_ms = block->time_ms;
+    if (time_ms && entry.time_ms != *time_ms)
+      return error(Code::E_PROOF,
+                   fmt::format("the node sent a false time for entry {}", page.first + position));
+  }
+  return {};
+}
+
 // Advances the page's cursor over its entries.
 Result<void> verify_feed_entries(FeedPage& page, const boost::json::object& proof,
                                  const crypto::Policy& policy) {
@@ -82,9 +115,7 @@ Result<void> verify_feed_entries(FeedPage& page, const boost::json::object& proo
     if (!bytes) return malformed_feed_page();
     const auto entry = ledger::decode_entry(*bytes);
     if (!entry) return malformed_feed_page();
-    page.time_ms = number_at(object_in(item), "time_ms");
-    if (const auto* record = std::get_if<ledger::RecordEntry>(&*entry))
-      page.records.push_back({log.size(), page.time_ms, *record});
+    page.entries.push_back({*entry, number_at(object_in(item), "time_ms")});
     log.append(crypto::leaf_hash(*bytes));
   }
   page.cursor.checkpoint = text_at(proof, "checkpoint");
@@ -100,7 +131,7 @@ Result<void> verify_feed_entries(FeedPage& page, const boost::json::object& proo
         fmt::format("the entries from {} onwards are not those of the node's checkpoint", page.first));
   page.cursor.log_size = log.size();
   page.cursor.root = crypto::to_hex(log.root().view());
-  return {};
+  return verify_feed_times(page, checkpoint);
 }
 
 Result<void> check_change_order(const FeedPage& page) {
@@ -130,11 +161,22 @@ FeedCursor FeedCursor::from_json(const boost::json::object& stored) {
           text_at(stored, "reader"),     text_at(stored, "scope"), text_at(stored, "checkpoint")};
 }
 
+Result<boost::json::value> fetch_feed_page(NodeClient& client, std::uint64_t first,
+                                           std::chrono::milliseconds wait, bool with_proof) {
+  std::string target =
+      fmt::format("/v1/changes?limit=10000&proof={}&wait_ms={}", with_proof ? 1 : 0, wait.count());
+  if (first > 0) target += fmt::format("&after={}", first - 1);
+  return fetch_changes_signed_in(client, target);
+}
+
+Error lagging_node(std::uint64_t log_size, std::uint64_t required) {
+  return error(Code::E_UNAVAILABLE,
+               fmt::format("the node has only {} final entries, but the feed is at {}", log_size, required));
+}
+
 Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy, const FeedCursor& cursor,
                                 std::chrono::milliseconds wait) {
-  std::string target = fmt::format("/v1/changes?limit=10000&proof=1&wait_ms={}", wait.count());
-  if (cursor.log_size > 0) target += fmt::format("&after={}", cursor.log_size - 1);
-  CIRCULA_TRY(auto fetched, fetch_changes_signed_in(client, target));
+  CIRCULA_TRY(auto fetched, fetch_feed_page(client, cursor.log_size, wait, true));
   FeedPage page{std::move(fetched), cursor.log_size, cursor};
   const boost::json::object& response = object_in(page.response);
   page.cursor.chain_id = text_at(response, "chain_id");
@@ -142,10 +184,9 @@ Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy
   page.cursor.scope = text_at(response, "scope");
   CIRCULA_TRY(check_same_feed(cursor, page.cursor));
   if (const std::uint64_t size = number_at(response, "log_size"); size < cursor.log_size)
-    return error(Code::E_UNAVAILABLE, fmt::format("the node has only {} final entries, but the feed is at {}",
-                                                  size, cursor.log_size));
+    return lagging_node(size, cursor.log_size);
   if (response.contains("proof")) {
-    CIRCULA_TRY(verify_feed_entries(page, object_at(response, "proof"), policy));
+    CIRCULA_TRY(verify_feed_entries(page, page.proof(), policy));
   }
   CIRCULA_TRY(check_change_order(page));
   return page;

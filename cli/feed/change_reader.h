@@ -24,26 +24,32 @@ struct FeedCursor {
   [[nodiscard]] static FeedCursor from_json(const boost::json::object& stored);
 };
 
-struct FeedRecord {
-  std::uint64_t index = 0;
+struct FeedEntry {
+  ledger::Entry entry;
   std::uint64_t time_ms = 0;
-  ledger::RecordEntry entry;
 };
 
 struct FeedPage {
   boost::json::value response;
   std::uint64_t first = 0;  // log index
   FeedCursor cursor = {};   // after the page
-  std::vector<FeedRecord> records = {};
-  std::uint64_t time_ms = 0;  // of its last entry
+  std::vector<FeedEntry> entries = {};
+  std::vector<std::string> warnings = {};  // in English
 
   [[nodiscard]] bool is_empty() const { return first == cursor.log_size; }
   [[nodiscard]] bool has_more() const { return flag_at(object_in(response), "more"); }
   [[nodiscard]] const boost::json::array& changes() const { return array_at(object_in(response), "changes"); }
+  [[nodiscard]] const boost::json::object& proof() const { return object_at(object_in(response), "proof"); }
+  [[nodiscard]] bool reads_everything() const { return cursor.scope == "all"; }
 };
 
-// Signs in when necessary. E_PROOF, E_TRUST and E_CHAIN if the page fails verification; E_STATE if the reader's access
-// differs from the cursor's.
+// Unverified, but an object with an array "changes". `first` is a log index.
+[[nodiscard]] Result<boost::json::value> fetch_feed_page(NodeClient& client, std::uint64_t first,
+                                                         std::chrono::milliseconds wait, bool with_proof);
+[[nodiscard]] Error lagging_node(std::uint64_t log_size, std::uint64_t required);
+
+// Signs in when necessary. E_PROOF, E_TRUST and E_CHAIN if the entries fail verification; E_STATE if the reader's
+// access differs from the cursor's.
 [[nodiscard]] Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy,
                                               const FeedCursor& cursor, std::chrono::milliseconds wait);
 

@@ -3,9 +3,12 @@
 
 #include <boost/json.hpp>
 #include <future>
+#include <set>
 #include <thread>
 
 #include "cli/feed/feed_sink.h"
+#include "cli/feed/postgres.h"
+#include "cli/feed/value_checker.h"
 #include "cli/shell/language.h"
 #include "crypto/try.h"
 
@@ -18,8 +21,8 @@ constexpr std::chrono::seconds kFeedRetryMin{1}, kFeedRetryMax{16};
 
 class FeedRun {
  public:
-  FeedRun(NodeClient& client, const crypto::Policy& policy, FeedSink& sink, bool once)
-      : client_(client), terminal_(client.shell().terminal()), policy_(policy), sink_(sink), once_(once) {}
+  FeedRun(FeedNodes& nodes, Terminal& terminal, const crypto::Policy& policy, FeedSink& sink, bool once)
+      : nodes_(nodes), terminal_(terminal), policy_(policy), sink_(sink), once_(once) {}
 
   // Outages are retried only after the first page, so that a wrong address fails at once.
   Result<void> run() {
@@ -40,21 +43,24 @@ class FeedRun {
  private:
   // While the feed is behind, the next page is read during the write of this one.
   std::future<Result<FeedPage>> read(const FeedCursor& cursor, bool is_behind) {
-    return std::async(is_behind ? std::launch::async : std::launch::deferred, read_feed_page,
-                      std::ref(client_), std::cref(policy_), cursor,
-                      is_behind ? std::chrono::milliseconds() : kFeedPoll);
+    return std::async(is_behind ? std::launch::async : std::launch::deferred, &FeedNodes::read, &nodes_,
+                      std::cref(policy_), cursor, is_behind ? std::chrono::milliseconds() : kFeedPoll);
   }
 
   Result<void> follow() {
     CIRCULA_TRY(const auto start, sink_.open());
+    ValueChecker values;
     bool is_following = false;
     for (auto next = read(start, true); !terminal_.reader_is_gone();) {
       CIRCULA_TRY(const auto page, next.get());
       has_started_ = true;
       next = read(page.cursor, page.has_more());
-      CIRCULA_TRY(write(page));
-      if (page.has_more()) continue;
-      CIRCULA_TRY(sink_.caught_up(client_));
+      CIRCULA_TRY(write(page, values));
+      if (page.has_more()) {
+        retry_ = kFeedRetryMin;
+        continue;
+      }
+      CIRCULA_TRY(sink_.caught_up(nodes_));
       if (once_) break;
       retry_ = kFeedRetryMin;
       if (!std::exchange(is_following, true))
@@ -63,8 +69,13 @@ class FeedRun {
     return {};
   }
 
-  Result<void> write(const FeedPage& page) {
+  Result<void> write(const FeedPage& page, ValueChecker& values) {
+    for (const std::string& warning : page.warnings) {
+      if (warned_.insert(warning).second) terminal_.complain(tr("warning: {}\n", translated(warning)));
+    }
     if (!page.is_empty()) {
+      CIRCULA_TRY(const auto stored, sink_.begin(values.missing_subjects(page)));
+      CIRCULA_TRY(values.check(page, stored));
       CIRCULA_TRY(sink_.write(page));
     }
     changes_ += page.changes().size();
@@ -78,12 +89,13 @@ class FeedRun {
     return {};
   }
 
-  NodeClient& client_;
+  FeedNodes& nodes_;
   Terminal& terminal_;
   const crypto::Policy& policy_;
   FeedSink& sink_;
   bool once_;
   bool has_started_ = false;
+  std::set<std::string> warned_;
   std::chrono::seconds retry_ = kFeedRetryMin;
   std::chrono::steady_clock::time_point reported_ = std::chrono::steady_clock::now();
   std::uint64_t changes_ = 0;
@@ -93,7 +105,13 @@ class FeedRun {
 Result<std::unique_ptr<FeedSink>> chosen_feed_sink(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(at_most_one(arguments, {"--to", "--format"}));
   CIRCULA_TRY(at_most_one(arguments, {"--to", "--cursor", "--after"}));
-  if (!arguments.text("to").empty()) return postgres_sink(arguments.text("to"));
+  if (const std::string url = arguments.text("to"); !url.empty()) {
+    if (has_postgres_password(url))
+      shell.terminal().complain(
+          tr("warning: --to contains a password, which your shell's history can reveal; "
+             "put it in ~/.pgpass or PGPASSWORD\n"));
+    return postgres_sink(url);
+  }
   if (arguments.text("format") != "jsonl")
     return error(Code::E_USAGE, "specify --to postgresql://USER@HOST/DATABASE or --format jsonl");
   if (arguments.has("output"))
@@ -105,10 +123,9 @@ Result<std::unique_ptr<FeedSink>> chosen_feed_sink(Shell& shell, const Arguments
 
 Result<int> run_feed(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto sink, chosen_feed_sink(shell, arguments));
-  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto nodes, FeedNodes::connect(shell));
   CIRCULA_TRY(const auto policy, shell.trust_policy());
-  CIRCULA_TRY(client.open_session());
-  FeedRun feed(client, policy, *sink, arguments.has("once"));
+  FeedRun feed(nodes, shell.terminal(), policy, *sink, arguments.has("once"));
   CIRCULA_TRY(feed.run());
   if (arguments.has("to"))
     shell.answer("feed",
@@ -129,7 +146,9 @@ const Command kFeedCommands[] = {
     {"feed", "Copy the ledger's changes into PostgreSQL or a pipe", kFeedOptions, &run_feed,
      "--to postgresql://analyst@db.example/market",
      "The feed contains everything that your organisation may read. You can stop it at any time: the "
-     "database stores its position. Put the database's password in ~/.pgpass or PGPASSWORD."},
+     "database stores its position. Put the database's password in ~/.pgpass or PGPASSWORD. "
+     "Changes are checked against the log's proofs and, if the context or --url names several nodes, against "
+     "a second node."},
 };
 
 }  // namespace

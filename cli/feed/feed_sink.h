@@ -2,9 +2,10 @@
 // continues from there.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <memory>
 
-#include "cli/feed/change_reader.h"
+#include "cli/feed/feed_nodes.h"
 
 namespace circula::cli {
 
@@ -13,9 +14,14 @@ class FeedSink {
   virtual ~FeedSink() = default;
 
   [[nodiscard]] virtual Result<FeedCursor> open() = 0;
+  // Precedes each write(). Maps those `subjects` that the sink can look up to their last "version" (0 if there is
+  // none) and "value".
+  [[nodiscard]] virtual Result<boost::json::object> begin(const boost::json::array& /*subjects*/) {
+    return boost::json::object();
+  }
   [[nodiscard]] virtual Result<void> write(const FeedPage& page) = 0;
   // Called whenever the feed has reached the end of the log.
-  [[nodiscard]] virtual Result<void> caught_up(NodeClient& /*client*/) { return {}; }
+  [[nodiscard]] virtual Result<void> caught_up(FeedNodes& /*nodes*/) { return {}; }
 };
 
 // Commits each page and its cursor in one transaction.

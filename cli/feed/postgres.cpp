@@ -4,8 +4,9 @@
 #include <libpq-fe.h>
 
 #include <algorithm>
-#include <array>
+#include <sstream>
 
+#include "cli/shell/passwords.h"
 #include "crypto/try.h"
 #include "ledger/values/text.h"
 
@@ -13,20 +14,69 @@ namespace circula::cli {
 namespace {
 
 using PostgresResult = std::unique_ptr<PGresult, decltype(&PQclear)>;
+using PostgresOptions = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
 
-// Classes of SQLSTATE: connection, deadlock, resources, and operator intervention.
-constexpr std::array<std::string_view, 4> kTransientSqlStates{"08", "40", "53", "57"};
+constexpr std::string_view kTransientSqlStates[] = {
+    "08",     // connection failure
+    "25006",  // read-only transaction: a standby, or a primary during a switchover
+    "40",     // deadlock or serialisation failure
+    "53",     // insufficient resources
+    "55006",  // object in use
+    "55P03",  // lock timeout
+    "57",     // shutdown or statement timeout
+    "58030",  // I/O error
+};
+
+// libpq reports each host of a list on a line of its own, and indents advice.
+std::string postgres_message(const std::string& report) {
+  std::istringstream lines(report);
+  std::string message;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.empty() || line.starts_with('\t')) continue;
+    if (const auto gap = line.find(":  "); gap != std::string::npos)
+      line.erase(gap + 1, 1);  // after "FATAL:"
+    message += (message.empty() ? "" : "; ") + line;
+  }
+  return "PostgreSQL: " + ledger::shown_text(message);
+}
 
 Error postgres_error(PGconn* connection, const PGresult* result = nullptr) {
   const char* state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
   const bool is_transient = state == nullptr || PQstatus(connection) != CONNECTION_OK ||
-                            std::ranges::count(kTransientSqlStates, std::string_view(state).substr(0, 2)) > 0;
+                            std::ranges::any_of(kTransientSqlStates, [state](std::string_view prefix) {
+                              return std::string_view(state).starts_with(prefix);
+                            });
   const char* primary = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
-  std::string message = primary != nullptr ? primary : PQerrorMessage(connection);
-  if (const auto gap = message.find(":  "); gap != std::string::npos)
-    message.erase(gap + 1, 1);  // after "FATAL:"
   return error(is_transient ? Code::E_CONNECT : Code::E_CONFIG,
-               "PostgreSQL: " + ledger::shown_text(message.substr(0, message.find('\n'))), "database");
+               postgres_message(primary != nullptr ? primary : PQerrorMessage(connection)), "database");
+}
+
+// Null for a malformed URL. libpq's own message would quote it.
+PostgresOptions postgres_options(const std::string& url) {
+  return {PQconninfoParse(url.c_str(), nullptr), PQconninfoFree};
+}
+
+// An unescaped delimiter moves a password, or part of it, into a setting that libpq sends and prints.
+bool has_stray_password(const PQconninfoOption* options) {
+  for (const PQconninfoOption* option = options; option->keyword != nullptr; ++option) {
+    if (option->val == nullptr || option->dispchar[0] == '*') continue;
+    const std::string_view name = option->keyword, value = option->val;
+    if (name == "port" && value.find_first_not_of("0123456789, ") != std::string_view::npos) return true;
+    if (name == "host" && !value.starts_with('/') && value.find('@', 1) != std::string_view::npos)
+      return true;
+    if (with_passwords_masked(value) != value) return true;
+  }
+  return false;
+}
+
+// In postgresql://user:123/abc@host, libpq reads the password as a port and a database. Such a URL can also be valid,
+// as in postgresql://host:5432/db?user=me@example.
+bool may_misread_password(std::string_view url) {
+  const std::size_t scheme = url.find("://"), at = url.rfind('@');
+  if (scheme == std::string_view::npos || at == std::string_view::npos) return false;
+  const std::string_view user = url.substr(0, at).substr(std::min(at, scheme + 3));
+  return user.find(':') != std::string_view::npos &&
+         (user.find_first_of("/@") != std::string_view::npos || with_passwords_masked(user) != user);
 }
 
 Result<std::string> first_value(PGconn* connection, PGresult* owned) {
@@ -39,25 +89,35 @@ Result<std::string> first_value(PGconn* connection, PGresult* owned) {
 
 }  // namespace
 
+bool has_postgres_password(const std::string& url) {
+  const PostgresOptions options = postgres_options(url);
+  for (const auto* option = options.get(); option != nullptr && option->keyword != nullptr; ++option) {
+    if (option->keyword == std::string_view("password")) return option->val != nullptr && *option->val != 0;
+  }
+  return false;
+}
+
 Postgres::Postgres(pg_conn* connection) : connection_(connection, PQfinish) {}
 
 Result<Postgres> Postgres::connect(const std::string& url) {
-  // libpq's own message would quote the URL, which can contain a password.
-  const std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)> parsed(
-      PQconninfoParse(url.c_str(), nullptr), PQconninfoFree);
-  if (!parsed) return error(Code::E_USAGE, "--to requires a URL such as postgresql://USER@HOST/DATABASE");
+  if (const auto options = postgres_options(url); !options || has_stray_password(options.get()))
+    return error(Code::E_USAGE,
+                 "--to requires a URL such as postgresql://USER@HOST:PORT/DATABASE. Percent-encode special "
+                 "characters, and put the password in ~/.pgpass or PGPASSWORD");
   // The URL overrides the settings before it. The timeouts detect a server that has vanished.
-  const char* const names[] = {"application_name",
-                               "connect_timeout",
-                               "keepalives_idle",
-                               "tcp_user_timeout",
-                               "dbname",
-                               "client_encoding",
-                               nullptr};
-  const char* const values[] = {"circula-feed", "30", "30", "120000", url.c_str(), "UTF8", nullptr};
+  const char* const names[] = {
+      "application_name",     "connect_timeout", "keepalives_idle", "tcp_user_timeout",
+      "target_session_attrs", "dbname",          "client_encoding", nullptr};
+  const char* const values[] = {"circula-feed", "30",        "30",   "120000",
+                                "read-write",   url.c_str(), "UTF8", nullptr};
   Postgres database(PQconnectdbParams(names, values, 1));
-  if (PQstatus(database.connection_.get()) != CONNECTION_OK)
-    return postgres_error(database.connection_.get());
+  if (PQstatus(database.connection_.get()) != CONNECTION_OK) {
+    if (!may_misread_password(url)) return postgres_error(database.connection_.get());
+    return error(Code::E_CONNECT,
+                 "cannot connect, and PostgreSQL's message could reveal a password. In --to, write @ as %40 "
+                 "except before the host, and / in a password as %2F",
+                 "database");
+  }
   PQsetNoticeProcessor(
       database.connection_.get(), [](void*, const char*) {}, nullptr);
   return database;

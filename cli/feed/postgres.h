@@ -1,6 +1,7 @@
 // A connection to PostgreSQL, through libpq. Data travels only as parameters or COPY rows, never as SQL.
 //
-// Errors have the field "database". They are E_CONNECT if a retry can succeed, and E_CONFIG otherwise.
+// Errors have the field "database". They are E_CONNECT if a retry can succeed, and E_CONFIG otherwise. They never
+// contain a password.
 // Thread rule: one thread.
 #pragma once
 
@@ -29,5 +30,7 @@ class Postgres {
 
   std::unique_ptr<pg_conn, void (*)(pg_conn*)> connection_;
 };
+
+[[nodiscard]] bool has_postgres_password(const std::string& url);
 
 }  // namespace circula::cli

@@ -61,16 +61,17 @@ class CopyRow {
   std::string& rows_;
 };
 
-void add_record_row(SqlTables& tables, const FeedRecord& record) {
-  const ledger::RecordType* type =
-      ledger::rule_book().find_record_type(record.entry.type, record.entry.type_version);
-  const auto code = ledger::code_from_number(record.entry.outcome);
+void add_record_row(SqlTables& tables, std::uint64_t index, const FeedEntry& entry) {
+  const auto* record = std::get_if<ledger::RecordEntry>(&entry.entry);
+  if (record == nullptr) return;
+  const ledger::RecordType* type = ledger::rule_book().find_record_type(record->type, record->type_version);
+  const auto code = ledger::code_from_number(record->outcome);
   CopyRow(tables["records"].text)
-      .text(std::to_string(record.index))
-      .text(ledger::format_time_ms(record.time_ms))
-      .text(crypto::to_hex(record.entry.record_id.view()))
-      .text(type != nullptr ? std::string(type->name) : std::to_string(record.entry.type))
-      .text(code ? std::string(ledger::name(*code)) : std::to_string(record.entry.outcome));
+      .text(std::to_string(index))
+      .text(ledger::format_time_ms(entry.time_ms))
+      .text(crypto::to_hex(record->record_id.view()))
+      .text(type != nullptr ? std::string(type->name) : std::to_string(record->type))
+      .text(code ? std::string(ledger::name(*code)) : std::to_string(record->outcome));
 }
 
 // "as-…/H" and "<oid>/CNY".
@@ -175,7 +176,8 @@ SqlTables sql_rows(const FeedPage& page) {
   };
   std::map<std::string, Latest> subjects;  // in the order of the primary key
   SqlTables tables;
-  for (const FeedRecord& record : page.records) add_record_row(tables, record);
+  std::uint64_t index = page.first;
+  for (const FeedEntry& entry : page.entries) add_record_row(tables, index++, entry);
   for (const boost::json::value& item : page.changes()) {
     const boost::json::object& change = object_in(item);
     add_history_rows(tables, change);

@@ -9,38 +9,13 @@ import signal
 import subprocess
 import time
 
-from feed_totals import compare_state, compare_totals, voter_port
-from one_node import PATIENCE, circula, eventually, is_ready
+from feed_tools import await_message, await_title, feed, following, register
+from feed_totals import compare_state, compare_totals, voter_port, voter_url
+from one_node import circula, eventually, is_ready
 from postgres import postgres
 from whole_market import empty_market
 
 TITLES = ["x'); DROP TABLE circula.titles; --", "\\N", "\\.", '$1 "a\\u0000" \\', "厦门公交 🚌"]
-
-
-@contextlib.contextmanager
-def following(market, database):
-    command = [circula, "feed", "--home", market.net / "homes/regulator", "--to", database.url]
-    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True, env={}) as feed:
-        try:
-            yield feed
-            assert feed.poll() is None, feed.stderr.read()
-        finally:
-            feed.kill()
-
-
-def await_message(feed, text):
-    signal.alarm(PATIENCE)
-    assert any(text in line for line in feed.stderr), f"the feed ended with {feed.wait()} before: {text}"
-    signal.alarm(0)
-
-
-def register(market, title):
-    return market.submit("provider", "asset", "--title", title, "--content", market.file(title))
-
-
-def await_title(database, asset, title):
-    query = f"SELECT name FROM titles WHERE id = '{asset}'"
-    eventually(f"the database has {title}", lambda: database.rows(query) == [{"name": title}])
 
 
 def kill_at_random_while_trading(market, database):
@@ -48,7 +23,7 @@ def kill_at_random_while_trading(market, database):
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
         trading = pool.submit(market.fill)
         while not trading.done():
-            with following(market, database):
+            with following(market, database.url):
                 time.sleep(dice.uniform(0, 0.6))
         trading.result()
 
@@ -77,22 +52,22 @@ def restarted_voter(market):
 
 
 def kill_each_process(market, server, database, cleanup):
-    with contextlib.ExitStack() as blocked, following(market, database) as feed:
-        await_message(feed, "Up to date")
+    with contextlib.ExitStack() as blocked, following(market, database.url) as process:
+        await_message(process, "Up to date")
         asset = blocked.enter_context(inside_a_transaction(market, database, "Feed killed"))
     assert not database.rows("SELECT entry FROM changes, feed WHERE entry >= log_size")
-    with following(market, database) as feed:
+    with following(market, database.url) as process:
         await_title(database, asset, "Feed killed")
 
         with inside_a_transaction(market, database, "Database killed") as asset:
             server.crash()
-        await_message(feed, "warning: PostgreSQL")
+        await_message(process, "warning: PostgreSQL")
         server.start()
         await_title(database, asset, "Database killed")
-        await_message(feed, "Up to date")
+        await_message(process, "Up to date")
 
         os.kill(int((market.net / "1/node.pid").read_text().split()[0]), signal.SIGKILL)
-        await_message(feed, "retrying")
+        await_message(process, "retrying")
         cleanup.enter_context(restarted_voter(market))
         for title in TITLES:
             await_title(database, register(market, title), title)
@@ -121,8 +96,13 @@ def read_jsonl(market, database):
     assert later == lines("--after", changes[-1]["index"])
 
 
+def read_as_each_member(market):
+    """No check mistakes partial access for an omission."""
+    for home in sorted((market.net / "homes").iterdir()):
+        assert '"subject"' in feed(market, "--format", "jsonl", "--url", voter_url(market), who=home.name)
+
+
 def main():
-    signal.signal(signal.SIGALRM, signal.default_int_handler)
     with postgres() as server, empty_market() as market, contextlib.ExitStack() as cleanup:
         database = server.database("market")
         kill_at_random_while_trading(market, database)
@@ -132,6 +112,7 @@ def main():
         compare_totals(market, database)
         compare_with_one_load(market, database, server.database("fresh"))
         read_jsonl(market, database)
+        read_as_each_member(market)
 
 
 main()

@@ -1,52 +1,13 @@
 #!/usr/bin/env python3
 """`circula feed` with a dishonest node, a newcomer's mistakes, and data from an earlier release."""
-import contextlib
-import http.server
-import json
 import shutil
 import subprocess
-import threading
 
 import upgrade
-from feed_totals import regulator_client
+from feed_tools import altering, feed
 from one_node import PATIENCE, circula, run
 from postgres import postgres
 from whole_market import empty_market
-
-
-def feed(market, *words, who="regulator", expected=0):
-    return run("feed", "--once", "--home", market.net / "homes" / who, *words, expected=expected)
-
-
-@contextlib.contextmanager
-def altering(market, alter):
-    """A dishonest node: it accepts any login, and relays the voter's pages of changes through `alter`."""
-    node = regulator_client(market)
-
-    class Proxy(http.server.BaseHTTPRequestHandler):
-        def do_GET(self):
-            page = node.json(self.path)
-            if self.path == "/v1/session/challenge":
-                page["origin"] = "http://" + self.headers["Host"]
-            if self.path.startswith("/v1/changes"):
-                alter(page)
-            self.respond(200, page)
-
-        def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            self.respond(201, {"token": "any"})
-
-        def respond(self, status, page):
-            body = json.dumps(page).encode()
-            self.send_response_only(status)
-            self.send_header("Content-Length", len(body))
-            self.end_headers()
-            self.wfile.write(body)
-
-    with http.server.HTTPServer(("127.0.0.1", 0), Proxy) as proxy:
-        threading.Thread(target=proxy.serve_forever, args=[0.01], daemon=True).start()
-        yield f"http://127.0.0.1:{proxy.server_port}"
-        proxy.shutdown()
 
 
 def drop_cosignature(page):

@@ -8,8 +8,12 @@ def voter_port(market):
     return json.loads((market.net / "cluster.json").read_text())["nodes"][0]["http_port"]
 
 
-def regulator_client(market):
-    return Client(voter_port(market), KeyFile(market.net / "homes/regulator/keys/officer.pem"))
+def voter_url(market):
+    return f"http://127.0.0.1:{voter_port(market)}"
+
+
+def voter_client(market, who="regulator"):
+    return Client(voter_port(market), KeyFile(market.net / "homes" / who / "keys/officer.pem"))
 
 
 def all_pages(client, target, name):
@@ -44,7 +48,7 @@ def compare_statements(market, database):
         "SELECT payee || '/' || currency, json_agg(amount_minor::text ORDER BY entry, line) FROM income GROUP BY 1"
     )
     expected = {}
-    for income in all_pages(regulator_client(market), "/v1/state?prefix=income/", "subjects"):
+    for income in all_pages(voter_client(market), "/v1/state?prefix=income/", "subjects"):
         payee, currency = income["id"].split("/")
         statement = market.run("regulator", "statement", "--org", payee, "--currency", currency)
         expected[income["id"]] = [line["amount_minor"] for line in statement["lines"]]
@@ -52,7 +56,7 @@ def compare_statements(market, database):
 
 
 def compare_state(market, database):
-    client = regulator_client(market)
+    client = voter_client(market)
     paths = client.json("/v1/openapi.json")["paths"]
     for kind in {path.split("/")[3] for path in paths if path.startswith("/v1/subjects/")} - {"replay"}:
         subjects = all_pages(client, f"/v1/state?prefix={kind}/&view=1", "subjects")
@@ -65,7 +69,7 @@ def compare_state(market, database):
 
 
 def compare_holders_and_duties(market, database):
-    client = regulator_client(market)
+    client = voter_client(market)
     holders = database.pairs(
         "SELECT title || '/' || right_kind, json_object_agg(holder, ppm) FROM holders WHERE held_to IS NULL GROUP BY 1"
     )
