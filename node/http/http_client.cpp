@@ -16,6 +16,7 @@
 #include "crypto/hash.h"
 #include "node/http/http_message.h"
 #include "node/http/http_stream.h"
+#include "node/http/redacted_url.h"
 #include "node/runtime/coroutine.h"
 
 namespace circula::node {
@@ -38,8 +39,8 @@ struct Address {
 
 ledger::Result<Address> parse_url(std::string_view url) {
   const auto bad = [&] {
-    return ledger::error(Code::E_USAGE, fmt::format("\"{}\" is not of the form http://HOST:PORT", url),
-                         "url");
+    return ledger::error(Code::E_USAGE,
+                         fmt::format("\"{}\" is not of the form http://HOST:PORT", redacted_url(url)), "url");
   };
   Address address;
   std::string_view rest = url;

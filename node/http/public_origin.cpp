@@ -6,6 +6,7 @@
 
 #include "crypto/encoding.h"
 #include "node/http/http_message.h"
+#include "node/http/redacted_url.h"
 
 namespace circula::node {
 namespace {
@@ -29,8 +30,9 @@ ledger::Result<PublicOrigin> PublicOrigin::parse(std::string_view text) {
   const auto port =
       crypto::u64_from_decimal(is_origin && url->has_port() ? std::string_view(url->port()) : kUsualPort);
   if (!is_origin || !port || *port == 0 || *port > UINT16_MAX)
-    return ledger::error(ledger::Code::E_CONFIG,
-                         fmt::format("\"{}\" is not of the form https://HOST or https://HOST:PORT", text));
+    return ledger::error(
+        ledger::Code::E_CONFIG,
+        fmt::format("\"{}\" is not of the form https://HOST or https://HOST:PORT", redacted_url(text)));
   PublicOrigin origin;
   origin.host_ = std::string(url->encoded_host());
   origin.port_ = std::to_string(*port);

@@ -6,6 +6,7 @@
 
 #include "crypto/try.h"
 #include "node/http/http_client.h"
+#include "node/http/redacted_url.h"
 
 namespace circula::node {
 
@@ -33,8 +34,11 @@ ledger::Result<WitnessConfig> parse_witness(std::string_view key, const std::str
   const bool is_path =
       std::ranges::all_of(witness.prefix, [](char c) { return c > ' ' && c <= '~' && c != '?' && c != '#'; });
   if (!is_path || !HttpClient::make({.url = witness.server}))
-    return ledger::error(ledger::Code::E_CONFIG,
-                         fmt::format("invalid witness URL \"{}\"; expected https://HOST[:PORT][/PATH]", url));
+    return ledger::error(
+        ledger::Code::E_CONFIG,
+        fmt::format(
+            "invalid witness URL \"{}\"; expected https://HOST[:PORT][/PATH], without credentials or a query",
+            redacted_url(url)));
   return witness;
 }
 

@@ -1,5 +1,5 @@
 import { LedgerError } from "../values/problem.ts";
-import { ask, askText, type LedgerNode } from "./node.ts";
+import { ask, askText, type LedgerNode, refuseCredentials } from "./node.ts";
 
 export interface ConnectOptions extends Pick<LedgerNode, "signal" | "fetchOptions"> {
   /** For each node. The default is 5 seconds. */
@@ -14,6 +14,7 @@ export async function connect(
   urls: string | readonly string[],
   { timeoutMs = 5000, ...options }: ConnectOptions = {},
 ): Promise<LedgerNode> {
+  refuseCredentials(String(urls));
   const candidates = (typeof urls === "string" ? urls.split(",") : urls).map((url) => url.trim());
   const invalid = candidates.find((url) => !/^https?:\/\//i.test(url) || !URL.canParse(url));
   if (invalid !== undefined || candidates.length === 0)

@@ -59,12 +59,19 @@ export async function askText(node: LedgerNode, path: string, question: Question
   return reached(node, () => boundedText(response));
 }
 
+/** fetch() does not send credentials from a URL, and other errors would quote them. */
+export function refuseCredentials(url: string): void {
+  if (/\/\/[^/]*@/.test(url) || (url.includes("@") && !(/^https?:/i.test(url) && URL.canParse(url))))
+    throw new LedgerError("E_USAGE", "the node's URL contains a user name or password; remove it", "url");
+}
+
 /** Returns a 2xx response with its body unread. Any other response becomes the `cause` of the error thrown. */
 export async function request(
   node: LedgerNode,
   path: string,
   { method, body }: Question = {},
 ): Promise<Response> {
+  refuseCredentials(node.url);
   if (/,\s*https?:/i.test(node.url))
     throw new LedgerError("E_USAGE", `"${node.url}" lists several nodes; choose one with connect()`, "url");
   const isBytes = body instanceof Uint8Array;

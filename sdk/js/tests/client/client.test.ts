@@ -84,6 +84,15 @@ describe("a question to a node", () => {
   });
 });
 
+it.each(["https://user:s3cret@127.0.0.1:1", "https://user:s3cret/,x@127.0.0.1:1", "user:s3cret@127.0.0.1:1"])(
+  "refuses the credentials in %s without quoting them",
+  async (url) => {
+    const refusal = { code: "E_USAGE", detail: "the node's URL contains a user name or password; remove it" };
+    await expect(connect(url)).rejects.toMatchObject(refusal);
+    await expect(ask({ url }, "/v1/status")).rejects.toMatchObject(refusal);
+  },
+);
+
 describe("connect()", () => {
   const notReady = says({ code: "E_UNAVAILABLE", detail: "catching up" }, 503);
 
