@@ -96,7 +96,7 @@ std::unique_ptr<WitnessService> start_witnesses(const NodeConfig& config, const 
     const auto note = ledger::strip_note(api::current_policy(daemon), checkpoint.note);
     return note ? *note : std::string();
   };
-  return std::make_unique<WitnessService>(config.witnesses,
+  return std::make_unique<WitnessService>(config.witnesses, std::chrono::seconds(config.witness_interval_s),
                                           WitnessService::Log{daemon.index(), daemon.log_key(), final_note},
                                           config.data_dir / "witnessed.json");
 }

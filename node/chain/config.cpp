@@ -61,6 +61,9 @@ constexpr ConfigKey kKeys[] = {
      "leader, as the runbook describes."},
     {"witnesses", "list", "",
      "Up to 8 outside witnesses that cosign final checkpoints, as tables with the keys `key` and `url`."},
+    {"witnessing.interval_seconds", "integer", "1",
+     "Minimum seconds between rounds of submissions to the witnesses, from 1 to 86,400. Raise it to stay "
+     "within a witness's daily allowance."},
     {"storage.reserve_bytes", "integer", "268435456",
      "Free disk space, in bytes, below which the node becomes read-only. Must not exceed "
      "storage.resume_bytes."},
@@ -122,6 +125,7 @@ class ConfigReader {
     read_peers();
     read_ignored_voters();
     read_witnesses();
+    read_witness_interval();
     config_.reserve_bytes = count_of("storage.reserve_bytes", config_.reserve_bytes);
     config_.resume_bytes = count_of("storage.resume_bytes", config_.resume_bytes);
     if (config_.resume_bytes < config_.reserve_bytes)
@@ -284,6 +288,14 @@ class ConfigReader {
         return fault(fmt::format("the witness {} is listed twice", other.key.name), field);
     }
     config_.witnesses.push_back(std::move(*witness));
+  }
+
+  void read_witness_interval() {
+    constexpr std::string_view kKey = "witnessing.interval_seconds";
+    const std::uint64_t seconds = count_of(kKey, config_.witness_interval_s);
+    if (seconds < 1 || seconds > 86'400)
+      return fault(fmt::format("the interval must be 1 to 86,400 seconds, not {}", seconds), kKey);
+    config_.witness_interval_s = seconds;
   }
 
   void read_hosts() {

@@ -46,6 +46,7 @@ struct NodeConfig {
   std::vector<PeerConfig> peers;
   std::set<std::uint16_t> ignored_voters;
   std::vector<WitnessConfig> witnesses;
+  std::uint64_t witness_interval_s = 1;
   std::uint64_t snapshot_blocks_min = 1'000;
   std::uint64_t scrub_bytes_per_second = 1024ULL * 1024;
   std::uint64_t reserve_bytes = 256ULL * 1024 * 1024;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "node/http/retry_after.h"
 
 namespace circula::node {
 namespace {
@@ -39,6 +40,24 @@ WitnessResponse read_conflict(std::string_view body, std::uint64_t old_size, boo
           .size = *size};
 }
 
+std::string rejection_reason(std::uint16_t status) {
+  switch (status) {
+    case 403:
+    case 404:
+      return fmt::format(
+          "the witness returned HTTP {}; check its URL, and send its operator the output of `circula node "
+          "log-key`",
+          status);
+    case 429:
+      return "the witness returned HTTP 429; raise witnessing.interval_seconds to stay within its allowance";
+    case 500:
+      return "the witness returned HTTP 500; it may be failing, or hold another log key for this origin. "
+             "Send its operator the output of `circula node log-key`";
+    default:
+      return fmt::format("the witness returned HTTP {}", status);
+  }
+}
+
 }  // namespace
 
 std::string AddCheckpoint::body() const {
@@ -48,7 +67,7 @@ std::string AddCheckpoint::body() const {
 }
 
 WitnessResponse AddCheckpoint::interpret(const ledger::Result<HttpReply>& reply,
-                                         const crypto::VerifierKey& witness) const {
+                                         const crypto::VerifierKey& witness, std::int64_t now_s) const {
   if (!reply) {
     const bool is_oversized = reply.error().code == ledger::Code::E_SIZE;
     return {is_oversized ? WitnessResult::kInvalid : WitnessResult::kUnreachable, reply.error().detail};
@@ -60,15 +79,13 @@ WitnessResponse AddCheckpoint::interpret(const ledger::Result<HttpReply>& reply,
       return read_conflict(reply->body, old_size, old_size > 0 && consistency.empty());
     case 422:
       return different_history(old_size);
-    case 403:
-    case 404:
-      return {WitnessResult::kRefused, fmt::format("the witness returned HTTP {}; check its URL, and send "
-                                                   "its operator the output of `circula node log-key`",
-                                                   reply->status)};
     default:
-      return {reply->status == 429 || reply->status >= 500 ? WitnessResult::kUnreachable
-                                                           : WitnessResult::kRefused,
-              fmt::format("the witness returned HTTP {}", reply->status)};
+      return {.result = reply->status == 429 || reply->status >= 500 ? WitnessResult::kUnreachable
+                                                                     : WitnessResult::kRefused,
+              .reason = rejection_reason(reply->status),
+              .retry_after_s = reply->headers.contains("retry-after")
+                                   ? retry_after_seconds(reply->headers.at("retry-after"), now_s)
+                                   : 0};
   }
 }
 

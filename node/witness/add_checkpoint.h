@@ -27,6 +27,7 @@ struct WitnessResponse {
   std::string reason = {};                 // of a failure
   crypto::NoteSignature cosignature = {};  // with kCosigned; verified
   std::uint64_t size = 0;                  // with kConflict: of the witness's latest checkpoint
+  std::uint64_t retry_after_s = 0;         // of a failure: the delay that the witness requested
 };
 
 struct AddCheckpoint {
@@ -36,7 +37,7 @@ struct AddCheckpoint {
 
   [[nodiscard]] std::string body() const;
   [[nodiscard]] WitnessResponse interpret(const ledger::Result<HttpReply>& reply,
-                                          const crypto::VerifierKey& witness) const;
+                                          const crypto::VerifierKey& witness, std::int64_t now_s) const;
 };
 
 }  // namespace circula::node

@@ -13,7 +13,8 @@
 namespace circula::node {
 namespace {
 
-constexpr std::uint64_t kWitnessRoundMs = 1'000;
+constexpr std::uint64_t kWitnessIdleRoundMs = 1'000;  // after a round that had nothing to submit
+constexpr std::uint64_t kWitnessSaveMs = 1'000;
 constexpr std::chrono::milliseconds kWitnessTick{50};
 constexpr std::chrono::milliseconds kWitnessTimeout{5'000};  // to connect, and again to respond
 constexpr std::size_t kWitnessResponseBytesMax = std::size_t{64} * 1024;
@@ -29,9 +30,11 @@ std::uint64_t round_jitter_ms() {
 
 }  // namespace
 
-WitnessService::WitnessService(const std::vector<WitnessConfig>& witnesses, Log log,
-                               std::filesystem::path file)
-    : log_(std::move(log)), file_(std::move(file)) {
+WitnessService::WitnessService(const std::vector<WitnessConfig>& witnesses, std::chrono::seconds interval,
+                               Log log, std::filesystem::path file)
+    : interval_ms_(static_cast<std::uint64_t>(interval.count()) * 1000),
+      log_(std::move(log)),
+      file_(std::move(file)) {
   for (const WitnessConfig& config : witnesses) add_witness(config);
   const auto tick = [this] {
     if (!is_running_) return;
@@ -71,20 +74,24 @@ void WitnessService::start_round_if_due() {
   const auto is_awaited = [](const Witness& witness) {
     return witness.is_busy && witness.last_result != WitnessResult::kUnreachable;
   };
-  if (mono_ms() < next_round_ms_ || std::ranges::any_of(witnesses_, is_awaited)) return;
+  if (std::ranges::any_of(witnesses_, is_awaited)) return;
+  if (mono_ms() >= next_save_ms_) save();
+  if (mono_ms() < next_round_ms_) return;
   const auto note = crypto::Note::parse(log_.final_note());
   if (!note) return;
   const auto checkpoint = crypto::Checkpoint::parse(note->text);
   if (!checkpoint) return;
   if (!is_loaded_) load(checkpoint->size);
-  next_round_ms_ = mono_ms() + kWitnessRoundMs + round_jitter_ms();
+  std::uint64_t pause_ms = kWitnessIdleRoundMs;
   for (std::size_t number = 0; number < witnesses_.size(); ++number) {
     const Witness& witness = witnesses_[number];
     const bool is_current =
         witness.last_result == WitnessResult::kCosigned && witness.old_size == checkpoint->size;
-    if (!witness.is_busy && !is_current) submit({number, *checkpoint, *note});
+    if (witness.is_busy || is_current || mono_ms() < witness.backoff.until_ms()) continue;
+    submit({number, *checkpoint, *note});
+    pause_ms = interval_ms_;
   }
-  save();
+  next_round_ms_ = mono_ms() + pause_ms + round_jitter_ms();
 }
 
 void WitnessService::submit(const Submission& submission) {
@@ -102,8 +109,9 @@ void WitnessService::submit(const Submission& submission) {
   witness.is_busy = true;
   std::thread([this, submission, request = std::move(request), client = witness.client, path = witness.path,
                key = keys_[submission.witness], worker = worker_] {
+    const auto reply = client->post(path, "text/plain; charset=utf-8", request.body());
     const WitnessResponse response =
-        request.interpret(client->post(path, "text/plain; charset=utf-8", request.body()), key);
+        request.interpret(reply, key, static_cast<std::int64_t>(wall_ms() / 1000));
     worker->post([this, submission, response] { on_response(submission, response); });
   }).detach();
 }
@@ -116,28 +124,31 @@ void WitnessService::on_response(Submission submission, const WitnessResponse& r
     witness.old_size = response.size;
     if (++submission.attempt <= kWitnessAttemptsMax) return submit(submission);
   }
-  if (response.result == WitnessResult::kCosigned) {
-    witness.old_size = size;
-    notes_.add(size, submission.final_note, submission.witness, response.cosignature);
-    witness.cosigned_size.Set(static_cast<double>(size));
-    is_saved_ = false;
-  }
-  report(submission.witness, response);
+  if (response.result != WitnessResult::kCosigned)
+    return report(submission.witness, response, witness.backoff.fail(mono_ms(), response.retry_after_s));
+  witness.old_size = size;
+  witness.backoff = {};
+  notes_.add(size, submission.final_note, submission.witness, response.cosignature);
+  witness.cosigned_size.Set(static_cast<double>(size));
+  is_saved_ = false;
+  report(submission.witness, response, 0);
 }
 
-void WitnessService::report(std::size_t number, const WitnessResponse& response) {
+void WitnessService::report(std::size_t number, const WitnessResponse& response, std::uint64_t delay_s) {
   Witness& witness = witnesses_[number];
   const auto result = static_cast<std::size_t>(response.result);
   const bool has_cosigned = response.result == WitnessResult::kCosigned;
   witness.up.Set(has_cosigned ? 1 : 0);
   witness.results[result]->Increment();
-  if (std::exchange(witness.last_result, response.result) == response.result) return;
+  if (std::exchange(witness.last_result, response.result) == response.result && response.retry_after_s == 0)
+    return;
   if (has_cosigned) return log_event(LogLevel::kInfo, "witness_up", {{"witness", keys_[number].name}});
   log_event(response.result == WitnessResult::kInconsistent ? LogLevel::kError : LogLevel::kWarn,
             "witness_failed",
             {{"witness", keys_[number].name},
              {"result", kWitnessResultNames.at(result)},
-             {"reason", response.reason}});
+             {"reason", response.reason},
+             {"backoff_s", delay_s}});
 }
 
 void WitnessService::wait_for(std::uint64_t size, WitnessQuorum quorum, std::chrono::milliseconds timeout,
@@ -173,14 +184,22 @@ void WitnessService::release_waiters() {
 
 ledger::Error WitnessService::timeout_error(const Waiter& waiter) const {
   std::vector<std::string> sizes;
+  std::vector<std::uint64_t> due_ms;
   for (std::size_t number = 0; number < keys_.size(); ++number) {
-    if (waiter.quorum.among.test(number))
-      sizes.push_back(fmt::format("{}: {}", keys_[number].name, cosigned_by(number)));
+    if (!waiter.quorum.among.test(number)) continue;
+    sizes.push_back(fmt::format("{}: {}", keys_[number].name, cosigned_by(number)));
+    due_ms.push_back(std::max(next_round_ms_, witnesses_[number].backoff.until_ms()));
   }
-  return ledger::error(
-      ledger::Code::E_UNAVAILABLE,
-      fmt::format("the proof requires {} of the witnesses to cosign log size {}, but they are behind ({})",
-                  waiter.quorum.threshold, waiter.size, fmt::join(sizes, ", ")));
+  std::ranges::sort(due_ms);
+  const std::uint64_t now_ms = mono_ms();
+  const std::uint64_t wait_s = (std::max(due_ms.at(waiter.quorum.threshold - 1), now_ms) - now_ms) / 1000 + 1;
+  ledger::Error behind =
+      ledger::error(ledger::Code::E_UNAVAILABLE,
+                    fmt::format("the proof requires {} of the witnesses to cosign log size {}, but they are "
+                                "behind ({}); retry in {} s",
+                                waiter.quorum.threshold, waiter.size, fmt::join(sizes, ", "), wait_s));
+  behind.retry_after_s = static_cast<std::uint32_t>(wait_s);
+  return behind;
 }
 
 std::uint64_t WitnessService::cosigned_by(std::size_t witness) const {
@@ -199,6 +218,7 @@ void WitnessService::load(std::uint64_t log_size) {
 
 void WitnessService::save() {
   if (is_saved_) return;
+  next_save_ms_ = mono_ms() + kWitnessSaveMs;
   const auto written =
       ledger::write_file_durably(ledger::system_disk(), file_.string(), crypto::as_bytes(notes_.serialise()));
   is_saved_ = written.has_value();

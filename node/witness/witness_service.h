@@ -1,11 +1,12 @@
 // Submits final checkpoints to outside witnesses, and provides their cosignatures to the API. Consensus never waits for it.
 //
 // Cosignatures combine only on the same checkpoint, so submission proceeds in rounds. A round offers one checkpoint to
-// every witness, and waits for those that responded to their previous request.
+// every witness that is not backing off, and waits for those that responded to their previous request. For the same
+// reason, all witnesses share one interval.
 //
 // Thread rule: public functions may be called from any thread. One worker owns the state. Each HTTP request runs on a
 // detached thread, because a DNS lookup cannot be cancelled and must not delay stop().
-// Crash rule: cosignatures are saved once a round. Lost ones are requested again.
+// Crash rule: cosignatures are saved after each round, at most once a second. Lost ones are requested again.
 #pragma once
 
 #include <prometheus/gauge.h>
@@ -24,6 +25,7 @@
 #include "node/runtime/metrics.h"
 #include "node/runtime/worker.h"
 #include "node/witness/add_checkpoint.h"
+#include "node/witness/backoff.h"
 #include "node/witness/witnessed_notes.h"
 
 namespace circula::node {
@@ -39,7 +41,8 @@ class WitnessService {
   };
   using Done = std::function<void(const ledger::Result<std::string>& note)>;
 
-  WitnessService(const std::vector<WitnessConfig>& witnesses, Log log, std::filesystem::path file);
+  WitnessService(const std::vector<WitnessConfig>& witnesses, std::chrono::seconds interval, Log log,
+                 std::filesystem::path file);
   ~WitnessService() { stop(); }
   WitnessService(const WitnessService&) = delete;
   WitnessService& operator=(const WitnessService&) = delete;
@@ -60,6 +63,7 @@ class WitnessService {
     std::vector<prometheus::Counter*> results = {};  // by WitnessResult
     std::uint64_t old_size = 0;                      // of its latest checkpoint, as far as this node knows
     std::optional<WitnessResult> last_result = {};
+    WitnessBackoff backoff = {};
     bool is_busy = false;
   };
   struct Submission {
@@ -79,13 +83,14 @@ class WitnessService {
   void start_round_if_due();
   void submit(const Submission& submission);
   void on_response(Submission submission, const WitnessResponse& response);
-  void report(std::size_t number, const WitnessResponse& response);
+  void report(std::size_t number, const WitnessResponse& response, std::uint64_t delay_s);
   void release_waiters();
   [[nodiscard]] ledger::Error timeout_error(const Waiter& waiter) const;
   [[nodiscard]] std::uint64_t cosigned_by(std::size_t witness) const;
   void load(std::uint64_t log_size);
   void save();
 
+  const std::uint64_t interval_ms_;
   const Log log_;
   const std::filesystem::path file_;
   std::vector<crypto::VerifierKey> keys_;
@@ -94,7 +99,7 @@ class WitnessService {
   std::vector<Witness> witnesses_;
   WitnessedNotes notes_;
   bool is_loaded_ = false, is_saved_ = true;
-  std::uint64_t next_round_ms_ = 0;
+  std::uint64_t next_round_ms_ = 0, next_save_ms_ = 0;
 
   Mutex waiters_mutex_;
   std::list<Waiter> waiters_ CIRCULA_GUARDED_BY(waiters_mutex_);

@@ -67,6 +67,8 @@ class Witness(ThreadingHTTPServer):
         self.lock = threading.Lock()
         # Maps the checkpoint's text to a reply instead of the protocol. No reply closes the connection.
         self.fault: Callable[[str], Reply | None] | None = None
+        self.retry_after: str | None = None  # sent with every reply
+        self.requests = 0
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def cosign(self, text: str) -> str:
@@ -76,6 +78,7 @@ class Witness(ThreadingHTTPServer):
 
     def add_checkpoint(self, body: str) -> Reply | None:
         head, text, signatures = (part + "\n" for part in body.removesuffix("\n").split("\n\n"))
+        self.requests += 1
         if fault := self.fault:
             return fault(text)
         old_line, *proof = head.splitlines()
@@ -115,5 +118,7 @@ class Handler(BaseHTTPRequestHandler):
         self.send_response_only(status)
         self.send_header("Content-Type", "text/x.tlog.size" if status == 409 else "text/plain")
         self.send_header("Content-Length", str(len(content)))
+        if self.server.retry_after:
+            self.send_header("Retry-After", self.server.retry_after)
         self.end_headers()
         self.wfile.write(content)

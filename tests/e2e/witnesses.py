@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Four voters and two outside witnesses (docs/operations/witnesses.md). With `soak`, the slower stories."""
+import email.utils
 import json
 import queue
 import shutil
@@ -136,10 +137,13 @@ def bad_input(chain: Chain) -> None:
         (setting(chain.a.log_keys[0], url), "type 0x01"),
         (setting(key, url + "a b"), "invalid witness URL"),
         (setting(key, url.removeprefix("http://")), "invalid witness URL"),
+        (setting(key, "https://user:s3cret@w.example/log"), "https://***@w.example/log"),
+        (setting(key, "https://w.example/log?token=s3cret"), "https://w.example/log?***"),
         ("witnesses = [1]", "key and url"),
     ]:
         file.write_text("node_id = 1\n" + text)
-        assert message in chain.member("config", "check", file, expected=9)
+        shown = chain.member("config", "check", file, expected=9)
+        assert message in shown and "s3cret" not in shown, shown
     assert "must differ" in chain.member("policy", "witness", key, key, "-o", file, expected=2)
     assert "impossible" in chain.member("policy", "witness", key, "--quorum", 2, "-o", file, expected=2)
 
@@ -162,8 +166,48 @@ def bad_responses(chain: Chain) -> None:
         chain.write()
         eventually(f"the result is {result}", lambda: chain.count(result, b) > before)
         assert chain.gauge("up", b) == 0 and chain.ask("witnesses=all&timeout_ms=100")[0] == 503
-    b.fault = None
-    chain.await_witnesses()
+        b.fault = None
+        chain.await_witnesses()  # ends the backoff
+
+
+def seconds_until_witnessed(chain: Chain) -> int:
+    response = Client(chain.ports[SUBMITTER]).ask("GET", "/v1/proofs/config/voters?witnesses=all&timeout_ms=100")
+    seconds = response.headers["Retry-After"]
+    assert response.status == 503 and f"retry in {seconds} s" in response.body.decode()
+    return int(seconds)
+
+
+def retry_after(chain: Chain) -> None:
+    """Each witnessed write takes a round, which must leave out the witness that has requested a pause."""
+    b = chain.b
+    for value in "7200", email.utils.formatdate(time.time() + 7200, usegmt=True):
+        chain.await_witnesses()
+        failures = chain.count("unreachable", b)
+        b.retry_after, b.fault = value, lambda text: (429, "")
+        chain.write()
+        eventually("the witness rejects a request", lambda: chain.count("unreachable", b) > failures)
+        requests = b.requests
+        for _ in range(3):
+            chain.write("--policy", chain.either)
+        assert b.requests == requests and 3600 < seconds_until_witnessed(chain) <= 7201
+        b.retry_after = b.fault = None
+        chain.stop(SUBMITTER)
+        chain.start(SUBMITTER)
+
+
+def interval(chain: Chain) -> None:
+    config = chain.config(SUBMITTER)
+    original = config.read_text()
+    chain.stop(SUBMITTER)
+    config.write_text(original + "\n[witnessing]\ninterval_seconds = 7200\n")
+    chain.start(SUBMITTER)
+    eventually("the first round ends", lambda: chain.count("cosigned", chain.a) or chain.count("conflict", chain.a))
+    requests = chain.a.requests
+    chain.write()
+    assert 3600 < seconds_until_witnessed(chain) <= 7201 and chain.a.requests == requests
+    chain.stop(SUBMITTER)
+    config.write_text(original)
+    chain.start(SUBMITTER)
 
 
 def outage_and_restart(chain: Chain) -> None:
@@ -266,7 +310,7 @@ def fork(chain: Chain) -> None:
 
 
 def main() -> None:
-    stories = [witnessed_proofs, bad_input, bad_responses, outage_and_restart, fork]
+    stories = [witnessed_proofs, bad_input, bad_responses, retry_after, interval, outage_and_restart, fork]
     if "soak" in sys.argv:
         stories = [hanging_witness, shared_witnesses, voter_change]
     scratch = Path(circula).parent.parent / "scratch"

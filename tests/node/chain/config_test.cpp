@@ -35,6 +35,16 @@ TEST(Config, has_views_and_a_subject_cache_unless_told_otherwise) {
             "expected true or false, without quotes");
 }
 
+TEST(NodeConfig, limits_the_interval_of_witnessing) {
+  const auto with_interval = [](const std::string& value) {
+    return parse_config("node_id = 3\n[witnessing]\ninterval_seconds = " + value, "/");
+  };
+  EXPECT_EQ(parse_config("node_id = 3", "/").value().witness_interval_s, 1U);
+  EXPECT_EQ(with_interval("86400").value().witness_interval_s, 86'400U);
+  for (const char* invalid : {"0", "-1", "86401", "0.5", "\"1m\""})
+    EXPECT_EQ(with_interval(invalid).error().field, "witnessing.interval_seconds") << invalid;
+}
+
 TEST(NodeConfig, reads_budgets) {
   const auto fallback = [](std::string_view key) {
     return std::stoull(std::string(std::ranges::find(config_keys(), key, &ConfigKey::name)->fallback));
