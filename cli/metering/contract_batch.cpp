@@ -54,7 +54,9 @@ Result<boost::json::object> post_batch(NodeClient& client, DraftFile draft, Batc
          std::chrono::steady_clock::now() + std::chrono::seconds(answer.error().retry_after_s) >= deadline))
       return answer;
     if (answer && (pass == BatchPass::kDryRun || text_at(*answer, "status") == "final")) return answer;
-    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    std::this_thread::sleep_for(answer || answer.error().retry_after_s <= 1
+                                    ? std::chrono::milliseconds(100)
+                                    : std::chrono::seconds(answer.error().retry_after_s));
   }
   return error(Code::E_TIMEOUT, "the records are not final yet; run the command again, which is safe");
 }

@@ -303,7 +303,9 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
       if (!expired) break;
     }
     if (has_left_chain(last) || Clock::now() + kAskAgainPause >= deadline) break;
-    std::this_thread::sleep_for(kAskAgainPause);
+    // A node that has no estimate sends Retry-After: 1.
+    std::this_thread::sleep_for(last.retry_after_s > 1 ? std::chrono::seconds(last.retry_after_s)
+                                                       : kAskAgainPause);
   }
   last.detail +=
       "; " +

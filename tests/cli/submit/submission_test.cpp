@@ -29,6 +29,11 @@ class Submission : public ::testing::Test {
                       node::Visibility::public_,
                       "",
                       [this](const node::Request& request, const node::Respond& respond) {
+                        if (retry_after_s_ != 0) {
+                          Error quota = error(Code::E_QUOTA, "over budget");
+                          quota.retry_after_s = retry_after_s_.exchange(0);
+                          return respond(node::Response::problem(quota, request.trace));
+                        }
                         if (!answer_.empty()) return respond(node::Response::json(200, answer_));
                         respond(node::Response::problem(error(refusal_, "as the test says"), request.trace));
                       },
@@ -44,7 +49,8 @@ class Submission : public ::testing::Test {
   }
 
   // How many envelopes stand in the outbox after one was sent to these nodes and refused.
-  std::size_t left_after_sending_to(const std::string& urls) {
+  std::size_t left_after_sending_to(const std::string& urls,
+                                    std::chrono::milliseconds timeout = std::chrono::seconds(1)) {
     Arguments globals;
     globals.set("home", {home_.directory});
     Shell shell(
@@ -63,8 +69,7 @@ class Submission : public ::testing::Test {
     const auto entry = put_in_outbox(
         home_, ledger::seal_envelope(chain_, {ledger::serialise_canonical(record)}, {&key}), chain_);
     EXPECT_TRUE(entry);
-    const auto answer =
-        send_entry(shell, *client, home_, *entry, {"final", std::chrono::milliseconds(1'000)});
+    const auto answer = send_entry(shell, *client, home_, *entry, {"final", timeout});
     EXPECT_EQ(answer.error().code, refusal_);
     return read_outbox(home_, chain_).entries.size();
   }
@@ -77,6 +82,7 @@ class Submission : public ::testing::Test {
   Digest chain_{};
   std::string answer_;  // in the place of a refusal
   std::atomic<Code> refusal_ = Code::E_KEY_UNKNOWN;
+  std::atomic<std::uint32_t> retry_after_s_ = 0;  // of a first response
   std::atomic<std::uint64_t> ledger_time_ms_ = kExpiresMs - 1;
   std::unique_ptr<node::HttpServer> server_;
 };
@@ -87,6 +93,13 @@ TEST_F(Submission, that_is_refused_stays_in_the_outbox_until_it_expires) {
   EXPECT_EQ(left_after_sending_to(server_->origin()), 1u);
   ledger_time_ms_ = kExpiresMs;
   EXPECT_EQ(left_after_sending_to(server_->origin()), 1u) << "the second one has left";
+}
+
+TEST_F(Submission, is_not_repeated_before_retry_after) {
+  retry_after_s_ = 2;
+  const auto start = std::chrono::steady_clock::now();
+  left_after_sending_to(server_->origin(), std::chrono::minutes(10));
+  EXPECT_GE(std::chrono::steady_clock::now() - start, std::chrono::seconds(2));
 }
 
 // A wrong address says nothing of what another node did with it, however late its own ledger is.
