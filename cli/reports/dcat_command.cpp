@@ -8,6 +8,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/try.h"
+#include "node/api/dcat_ranges.h"
 
 namespace circula::cli {
 namespace {
@@ -26,6 +27,7 @@ Result<boost::json::object> fetch_dcat(Shell& shell, const Arguments& arguments)
   CIRCULA_TRY(auto datasets, client.get_all(text_at(catalogue, "next"), "dataset"));
   const boost::json::array& first = array_at(catalogue, "dataset");
   datasets.insert(datasets.begin(), first.begin(), first.end());
+  catalogue["@included"] = node::api::dcat_typed_values(datasets);
   catalogue["dataset"] = std::move(datasets);
   catalogue.erase("next");
   return catalogue;

@@ -9,6 +9,7 @@
 #include "ledger/sharing/catalogue_content.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/currency.h"
+#include "node/api/dcat_ranges.h"
 
 namespace circula::node::api {
 namespace {
@@ -150,13 +151,15 @@ json::object DcatWriter::catalogue(const DcatAgent& publisher, json::array datas
   const json::array description{
       json::object{{"@language", "en"}, {"@value", "Published catalogue entries and listed data products"}},
       json::object{{"@language", "zh"}, {"@value", "已发布的数据目录和已挂牌的数据产品"}}};
+  json::array typed = dcat_typed_values(datasets);
   return {{"@context", json::parse(kDcatContext)},
           {"@id", iri_prefix_ + "catalogue" + (publisher.oid.empty() ? "" : ":" + publisher.oid)},
           {"@type", "dcat:Catalog"},
           {"title", publisher.name},
           {"description", description},
           {"publisher", agent(publisher)},
-          {"dataset", std::move(datasets)}};
+          {"dataset", std::move(datasets)},
+          {"@included", std::move(typed)}};
 }
 
 json::object DcatWriter::entry(const std::string& id, const ledger::proto::CatalogueState& state,

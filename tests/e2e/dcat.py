@@ -30,6 +30,15 @@ MANDATORY = {
     ODRL + "Permission": {ODRL + "action": "IRI", ODRL + "target": "IRI"},
 }
 
+# The classes that DCAT-AP requires of values without properties of their own, or with a subclass.
+RANGES = {
+    DCT + "accessRights": DCT + "RightsStatement",
+    DCT + "accrualPeriodicity": DCT + "Frequency",
+    DCAT + "landingPage": FOAF + "Document",
+    FOAF + "page": FOAF + "Document",
+    ODRL + "hasPolicy": ODRL + "Policy",
+}
+
 GRADED = {"grade": 2, "personal_information": "none"}
 ENTRIES = [
     {"code": "007", "name": "No summary"},
@@ -130,7 +139,7 @@ def add_listings(market):
     market.certify(asset)
     offers = {
         "Fixed": ["--price", "1234.50", "--purposes", "research,logistics", "--description", "Speed by road"],
-        "Free": [],
+        "Free": ["--to", "2099-01-01"],
         "Metered": ["--tariff", market.file("up_to,price\n1000,0.05\n5000,0.0008\n")],
     }
     for title, options in offers.items():
@@ -181,6 +190,12 @@ def check_mandatory(graph):
             for predicate, expected in properties.items():
                 found = {term["type"] for term in graph.objects.get((node, predicate), []) if term["value"]}
                 assert found == {expected}, (node, predicate, found)
+
+
+def check_ranges(graph):
+    for node, predicate in graph.objects:
+        for value in graph.all(node, predicate) if predicate in RANGES else []:
+            assert RANGES[predicate] in graph.all(value, RDF + "type"), (node, predicate)
 
 
 def check_entry(graph):
@@ -234,6 +249,7 @@ def main():
     graph = Graph(exported)
     assert len(graph.all(exported["@id"], DCAT + "dataset")) == len(original) + 3
     check_mandatory(graph)
+    check_ranges(graph)
     check_entry(graph)
     check_offers(graph)
     with empty_market() as market:
@@ -245,4 +261,5 @@ def main():
     print(f"{len(original)} entries are unchanged after export and import")
 
 
-main()
+if __name__ == "__main__":
+    main()
