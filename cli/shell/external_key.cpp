@@ -6,6 +6,7 @@
 
 #include <fmt/core.h>
 #include <re2/re2.h>
+#include <boost/algorithm/hex.hpp>
 #include <boost/json.hpp>
 #include <map>
 #include <mutex>
@@ -115,6 +116,17 @@ std::optional<crypto::PublicKey> decode_public_key(crypto::ByteView encoded) {
   return is_decoded ? std::optional(key) : std::nullopt;
 }
 
+// Reads PKCS#11's CKA_EC_POINT, as bytes or in hexadecimal. Since version 3.1 it is the raw key; earlier tokens wrap
+// it in a DER OCTET STRING. Only the length distinguishes them, because a raw key can start like the wrapper.
+std::optional<crypto::PublicKey> decode_ec_point(std::string point) {
+  std::string digits;
+  if (RE2::FullMatch(point, R"(\s*((?:0420)?[0-9A-Fa-f]{64})\s*)", &digits))
+    point = boost::algorithm::unhex(digits);
+  if (point.size() == crypto::PublicKey::kSize + 2 && point.starts_with("\x04\x20")) point.erase(0, 2);
+  if (point.size() != crypto::PublicKey::kSize) return std::nullopt;
+  return crypto::PublicKey::from(crypto::as_bytes(point));
+}
+
 Result<ExternalKey> parse_external_key(std::string_view text) {
   CIRCULA_TRY(auto value, ledger::parse_json(text));
   boost::json::object* object = value.if_object();
@@ -139,11 +151,13 @@ Result<ExternalKey> parse_external_key(std::string_view text) {
 Result<ExternalKey> probe_external_key(ExternalKey key) {
   CIRCULA_TRY(check_external_key(key));
   CIRCULA_TRY(const auto output, run_signer(key, "public-key", {}));
-  const auto public_key = decode_public_key(crypto::as_bytes(output));
+  auto public_key = decode_public_key(crypto::as_bytes(output));
+  if (!public_key) public_key = decode_ec_point(output);
   if (!public_key) {
-    return signer_error(fmt::format(
-        "{} did not return an Ed25519 public key in PEM or DER for the id {}; check the key's type",
-        signer_program(key), key.id));
+    return signer_error(
+        fmt::format("{} did not return an Ed25519 public key for the id {}; check the id and the key's type. "
+                    "The key must be in PEM or DER, or be 32 raw bytes or their hexadecimal",
+                    signer_program(key), key.id));
   }
   key.public_key = *public_key;
   CIRCULA_TRY(request_signature(key, crypto::as_bytes(kProbeMessage)));

@@ -13,7 +13,14 @@ import termios
 import textwrap
 import time
 import unittest
+import unittest.mock
 from pathlib import Path
+
+try:
+    import PyKCS11
+except ImportError:
+    print("skipped: install python3-pykcs11")
+    sys.exit(77)
 
 CIRCULA = Path(os.environ["CIRCULA_BINARY"])
 MANUAL = Path(__file__).parents[2] / "docs/operations/hardware-keys.md"
@@ -208,6 +215,42 @@ class HardwareKeys(unittest.TestCase):
         self.install("other", f"[[ $1 == sign ]] && exec {HSM}; {HSM} | openssl pkey -pubin -outform DER")
         self.assertIn("1 to 3600", self.shell("checked", f"{link} --timeout 0", USAGE))
         self.shell("checked", link)
+
+    def test_encodings_of_the_public_key(self) -> None:
+        self.shell("", "openssl genpkey -algorithm ed25519 -out encoded.pem")
+        pem = "openssl pkey -in encoded.pem -pubout"
+        raw = f"{pem} -outform DER | tail -c 32"
+        digits = f"{raw} | basenc --base16"
+        sign = "cat > message; exec openssl pkeyutl -sign -rawin -inkey encoded.pem -in message"
+
+        def link(home: str, script: str, expected: int = 0) -> str:
+            self.install("encoded", f"if [[ $1 == sign ]]; then {sign}; fi; {script}")
+            return self.shell(home, "circula key link a --signer encoded --id 01", expected)
+
+        key = self.shell("", digits).strip().lower()
+        valid = pem, f"{pem} -outform DER", raw, rf"printf '\x04\x20'; {raw}", digits, f"printf 0420; {digits}"
+        for number, script in enumerate(valid):
+            self.assertIn(key, link(f"encoded-{number}", script))
+        for script in f"{raw}; echo", rf"printf '\x04\x21'; {raw}", f"{digits}; {digits}", f"printf 0441; {digits}":
+            self.assertIn("did not return an Ed25519 public key", link("encoded", script, KEY_ERROR))
+
+    def test_token_with_a_raw_point(self) -> None:
+        """SoftHSM wraps CKA_EC_POINT in DER, so the test replaces a public key with its form in PKCS#11 3.1."""
+        self.shell("", GENERATE_KEY.replace("--id 01", "--id 0a --pin env:HSM_PIN"))
+        library = PyKCS11.PyKCS11Lib()
+        with unittest.mock.patch.dict(os.environ, self.variables):
+            library.load(re.findall(r"--module (\S+)", GENERATE_KEY)[0])
+        session = library.openSession(library.getSlotList(tokenPresent=True)[0], PyKCS11.CKF_RW_SESSION)
+        session.login(PIN)
+        selection = [(PyKCS11.CKA_CLASS, PyKCS11.CKO_PUBLIC_KEY), (PyKCS11.CKA_ID, b"\x0a")]
+        [wrapped] = session.findObjects(selection)
+        kept = [PyKCS11.CKA_TOKEN, PyKCS11.CKA_PRIVATE, PyKCS11.CKA_KEY_TYPE, PyKCS11.CKA_EC_PARAMS]
+        *values, point = session.getAttributeValue(wrapped, [*kept, PyKCS11.CKA_EC_POINT])
+        session.destroyObject(wrapped)
+        session.createObject([*selection, *zip(kept, values), (PyKCS11.CKA_EC_POINT, point[2:])])
+        session.closeSession()
+        self.assertIn(bytes(point[2:]).hex(), self.shell("raw", "circula key link a --signer hsm --id 0A"))
+        self.assertIn("check the id", self.shell("raw", "circula key link b --signer hsm --id 0b", KEY_ERROR))
 
     def test_key_commands(self) -> None:
         self.shell("vendor-b", "circula key link spare --signer hsm --id 01")
