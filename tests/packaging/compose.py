@@ -7,6 +7,7 @@ this script in new network, mount and PID namespaces, so that nothing outlives i
 import json
 import os
 import shlex
+import signal
 import subprocess
 import sys
 import time
@@ -80,7 +81,7 @@ def eventually(name: str, *arguments: str, printing: str = "") -> None:
 
 def up() -> dict[str, subprocess.Popen[bytes]]:
     run("found")
-    nodes = {name: subprocess.Popen(command(name)) for name in services if "ports" in services[name]}
+    nodes = {name: subprocess.Popen(command(name), process_group=0) for name in services if "ports" in services[name]}
     assert len(nodes) == 4
     eventually("cli")
     return nodes
@@ -103,7 +104,7 @@ nodes = up()
 register("Roads", "/opt/circula/LICENSE")
 assert "https://node1:8401" in run("cli", "page", "--url", "https://node1:8401")
 failed = nodes.pop("node1")
-failed.kill()
+os.killpg(failed.pid, signal.SIGKILL)
 failed.wait()
 register("Rivers", "nodes.pem")
 down(nodes)
