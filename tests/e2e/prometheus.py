@@ -52,9 +52,12 @@ def running(log: Path, *command: str) -> Iterator[None]:
 
 def configuration(operator_ports: list[int]) -> str:
     """Returns the manual's configuration with this test's ports and paths, and shorter intervals."""
-    [block] = re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/operations/prometheus.md").read_text("utf-8"))
+    block, relabelling = re.findall(
+        r"(?s)```yaml\n(.*?)```", (ROOT / "docs/operations/prometheus.md").read_text("utf-8")
+    )
     ports = iter(operator_ports)
     text = re.sub(r"127\.0\.0\.1:\d+", lambda _: f"127.0.0.1:{next(ports)}", textwrap.dedent(block))
+    text += textwrap.indent(relabelling, "    ")
     return text.replace("15s", "1s").replace("/usr/share/circula", str(ROOT))
 
 
@@ -97,6 +100,20 @@ def check_dashboard(server: Prometheus) -> None:
             assert server.get(f"label/{label}/values", {"match[]": selector}), query
 
 
+def check_series(server: Prometheus, port: int) -> None:
+    """Uses every route that needs no session. The manual's rule must remove the buckets of those per kind."""
+    client = Client(port)
+    for path in client.json("/v1/openapi.json")["paths"]:
+        client.ask("GET", re.sub(r"{.*?}", "none", path))
+    client.ask("GET", "/errors/E_OK")
+    server.wait_for('circula_http_requests_total{route="/errors/{name}", status="200"}')
+    durations = "circula_http_request_duration_seconds"
+    for route in "/v1/subjects/org/{id*}", "/v1/history/org/{id*}", "/v1/proofs/org/{id*}":
+        assert server.has_data(f'{durations}_sum{{route="{route}"}}'), route
+        assert not server.has_data(f'{durations}_bucket{{route="{route}"}}'), route
+    assert server.has_data(f'{durations}_bucket{{route="/v1/records"}}')
+
+
 def check_rules(server: Prometheus) -> None:
     """promtool tests the rules on invented series; here their series must exist."""
     server.wait_for('ALERTS{alertname="CirculaNodeDown", instance="node-2"}')
@@ -130,6 +147,7 @@ def main() -> None:
             make_traffic(directory, voter["http_port"])  # rates require an increase between two scrapes
         check_dashboard(server)
         check_rules(server)
+        check_series(server, voter["http_port"])
 
 
 if __name__ == "__main__":
