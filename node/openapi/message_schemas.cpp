@@ -2,6 +2,7 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <algorithm>
 #include <set>
 
 #include "ledger/families.h"
@@ -118,33 +119,54 @@ Schema effect_fields() {
   return {{"description", "What has changed"}, {"anyOf", std::move(choices)}};
 }
 
-// What the answers say of a subject of this kind beside its place.
-Members members_of(const ledger::SubjectKindRow& kind) {
-  std::set<std::string> names;
+// The keys for which Rules::find_subject_fields() selects the row.
+Schema key_schema(const ledger::SubjectFields& row) {
+  Schema key = text();
+  std::string pattern = "^" + std::string(row.key_prefix);
+  if (row.parts != 0) {
+    pattern += "[^/]*";
+    for (auto part = std::ranges::count(row.key_prefix, '/'); part < row.parts; ++part) pattern += "/[^/]*";
+    pattern += '$';
+  }
+  key["pattern"] = pattern;
+  return key;
+}
+
+// One alternative for each message that the kind's `fields` can be. Their properties overlap or are optional, so
+// only the subject's key distinguishes them.
+std::vector<Schema> alternatives_of(const ledger::SubjectKindRow& kind) {
+  Members common{{"kind", word_of({kind.prefix})}};
+  std::vector<ledger::SubjectFields> rows;
   for (const auto& [key, row] : subject_fields()) {
-    if (row.kind == kind.kind) names.insert(row.fields()->name());
+    if (row.kind == kind.kind) rows.push_back(row);
   }
-  boost::json::array choices;
-  for (const std::string& name : names) choices.push_back(named(name));
-  Members members{{"kind", word_of({kind.prefix})}};
-  if (choices.size() == 1) members.push_back({"fields", choices[0].as_object(), false});
-  if (choices.size() > 1) members.push_back({"fields", {{"anyOf", std::move(choices)}}, false});
+  if (rows.size() == 1) common.push_back({"fields", named(rows[0].fields()->name()), false});
   if (kind.kind == ledger::SubjectKind::kPayout) {
-    members.push_back({"bank", text(), false});
-    members.push_back({"paid_to", named("PaidTo"), false});
-    members.push_back({"frozen_by", named("FrozenBy"), false});
+    common.push_back({"bank", text(), false});
+    common.push_back({"paid_to", named("PaidTo"), false});
+    common.push_back({"frozen_by", named("FrozenBy"), false});
   }
-  return members;
+  if (rows.size() <= 1) return {object({common})};
+  std::vector<Schema> alternatives;
+  alternatives.reserve(rows.size());
+  for (const ledger::SubjectFields& row : rows)
+    alternatives.push_back(
+        object({common, has("subject", key_schema(row)), may_have("fields", named(row.fields()->name()))}));
+  return alternatives;
 }
 
 void put_subjects(Schemas& schemas) {
-  boost::json::array choices;
+  boost::json::array all;
   for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
-    const Schema of_kind = object({members_of(kind)});
-    choices.push_back(of_kind);
-    schemas[subject_schema(kind.prefix)] = together(of_kind, {named("Subject")});
+    boost::json::array subjects;
+    for (const Schema& alternative : alternatives_of(kind)) {
+      all.push_back(alternative);
+      subjects.push_back(together(alternative, {named("Subject")}));
+    }
+    schemas[subject_schema(kind.prefix)] =
+        subjects.size() == 1 ? subjects[0].as_object() : Schema{{"anyOf", subjects}};
   }
-  schemas["SubjectFields"] = {{"anyOf", std::move(choices)}};
+  schemas["SubjectFields"] = {{"anyOf", std::move(all)}};
 }
 
 void put_messages(Schemas& schemas) {

@@ -1,5 +1,6 @@
 #include "node/openapi/schema.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <cassert>
 
@@ -67,7 +68,8 @@ Schema object(std::string_view says, std::initializer_list<Members> members) {
   for (const Members& group : members) {
     for (const Member& member : group) {
       properties[member.name] = member.schema;
-      if (member.is_required) required.emplace_back(member.name);
+      if (member.is_required && std::ranges::find(required, json::value(member.name)) == required.end())
+        required.emplace_back(member.name);
     }
   }
   Schema schema{{"type", "object"}};
