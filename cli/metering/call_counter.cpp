@@ -30,7 +30,7 @@ class CallCounter {
     if (counts_.logs.back().requests == 0 && file.has_diagnostics && rules_.is_final)
       return error(Code::E_FORMAT,
                    fmt::format("{} contains only diagnostic messages; pass access logs only", path));
-    if (!file.has_calls || rules_.allows_overlaps) return {};
+    if (!file.calls_are_json.has_value() || rules_.allows_overlaps) return {};
     const auto [same, is_new] = by_checksum_.emplace(file.checksum, path);
     if (is_new) return {};
     return error(Code::E_USAGE,
@@ -38,18 +38,19 @@ class CallCounter {
   }
 
   Result<CallCounts> finish(std::span<const std::string> paths) {
-    // --contract-key json:NAME finds nothing in a text log, which --skip-unknown would then leave out.
+    counts_.overlaps = overlaps_.finish(paths);
     for (std::size_t at = 0; at < files_.size(); ++at) {
-      for (const bool is_json : {false, true}) {
-        if (files_[at].lacks_keys[is_json] && !has_keys_[is_json] && has_keys_[!is_json] &&
-            rules_.layout.key.source == ContractKey::Source::kField)
-          return error(Code::E_FORMAT,
-                       fmt::format("--contract-key finds no key in {}, whose format differs from that of the "
-                                   "other logs; choose a source that all of them contain",
-                                   paths[at]));
+      if (lacks_key_source(files_[at]))
+        return error(Code::E_FORMAT,
+                     fmt::format("--contract-key finds no key in {}, whose format differs from that of the "
+                                 "other logs; choose a source that all of them contain",
+                                 paths[at]));
+      for (std::size_t other = 0; other < at; ++other) {
+        if (is_same_traffic(other, at))
+          counts_.overlaps.push_back(
+              fmt::format("{} and {} seem to log the same requests in two formats", paths[other], paths[at]));
       }
     }
-    counts_.overlaps = overlaps_.finish(paths);
     return std::move(counts_);
   }
 
@@ -57,9 +58,27 @@ class CallCounter {
   struct FileTally {
     std::size_t checksum = 0;
     std::string fault;  // of its first unreadable line
-    bool has_calls = false, has_diagnostics = false;
+    bool has_diagnostics = false;
+    std::optional<bool> calls_are_json;   // empty without a counted call
     std::array<bool, 2> lacks_keys = {};  // in billable text lines, and in JSON lines
   };
+
+  // json:NAME finds nothing in a text log, nor extra:N in JSON. --skip-unknown would leave out the whole file.
+  [[nodiscard]] bool lacks_key_source(const FileTally& file) const {
+    const ContractKey::Source source = rules_.layout.key.source;
+    const auto lacks = [&](bool is_json) {
+      return file.lacks_keys[is_json] && !has_keys_[is_json] && has_keys_[!is_json];
+    };
+    return (source == ContractKey::Source::kField || source == ContractKey::Source::kExtra) &&
+           (lacks(false) || lacks(true));
+  }
+
+  // A gateway can write each request to both a text log and a JSON log.
+  [[nodiscard]] bool is_same_traffic(std::size_t one, std::size_t other) const {
+    const std::optional<bool> is_json = files_[one].calls_are_json;
+    return is_json.has_value() && files_[other].calls_are_json == !*is_json &&
+           counts_.logs[one].by_minute == counts_.logs[other].by_minute;
+  }
 
   Result<void> note(NotedLines& lines, const LogLine& line, std::string_view key = {}) const {
     if (lines.count++ == 0)
@@ -67,14 +86,13 @@ class CallCounter {
     return {};
   }
 
-  Result<void> skip_unreadable(const LogLine& line, const std::string& fault) {
-    CIRCULA_TRY(check_no_embedded_file(line.text));
-
-    if (files_.back().fault.empty()) files_.back().fault = fault;
+  Result<void> skip_unreadable(const LogLine& line, const Error& fault) {
+    if (files_.back().fault.empty()) files_.back().fault = fault.detail;
     if (rules_.skips_unreadable || (!line.is_terminated && !rules_.is_final))
       return note(counts_.unreadable, line);
-
-    return error(Code::E_FORMAT, fmt::format("{}; {}", fault, "--skip-unreadable leaves such lines out"));
+    if (fault.field == "time-zone") return fault;
+    return error(Code::E_FORMAT,
+                 fmt::format("{}; {}", fault.detail, "--skip-unreadable leaves such lines out"));
   }
 
   Result<void> add_line(const LogLine& line) {
@@ -87,6 +105,9 @@ class CallCounter {
       CIRCULA_TRY(note(counts_.holes, line));
     }
     const auto parsed = parse_log_line(line.text, rules_.layout);
+    if (!parsed) {
+      CIRCULA_TRY(check_no_embedded_file(line.text));
+    }
     // A message can have several lines. One without a digit has no time, and so is not a request.
     is_in_diagnostic_ =
         parsed ? !*parsed
@@ -95,11 +116,12 @@ class CallCounter {
       files_.back().has_diagnostics = true;
       return note(counts_.diagnostics, line);
     }
-    if (!parsed) return skip_unreadable(line, parsed.error().detail);
+    if (!parsed) return skip_unreadable(line, parsed.error());
     const LoggedCall& call = **parsed;
     // The second request is never counted: Envoy does not escape headers, so a caller could have written it.
     if (call.has_second_request) {
-      CIRCULA_TRY(skip_unreadable(line, "the line contains a second request; insert a line break before it"));
+      CIRCULA_TRY(skip_unreadable(
+          line, error(Code::E_FORMAT, "the line contains a second request; insert a line break before it")));
       // A file that has lost all its line breaks is unreadable as a whole.
       if (counts_.logs.back().requests == 0 && !line.is_terminated) return {};
     }
@@ -124,7 +146,7 @@ class CallCounter {
     auto found = counts_.by_contract.find(id);
     if (found == counts_.by_contract.end()) found = counts_.by_contract.try_emplace(std::string(id)).first;
     ContractCalls& contract = found->second;
-    files_.back().has_calls = true;
+    files_.back().calls_are_json = call.is_json;
     ++contract.calls;
     ++contract.by_day.at(static_cast<std::size_t>((call.time - rules_.month.from) / ledger::kSecondsPerDay));
     contract.lines.update(line.evidence).update("\n");

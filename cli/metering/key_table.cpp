@@ -23,7 +23,11 @@ Result<ContractsByKey> key_table_rows(std::span<const tables::Row> rows, std::si
                                       std::size_t contract_column) {
   ContractsByKey contracts;
   for (const tables::Row& row : rows) {
-    const std::string &key = row.at(key_column).text, &contract = row.at(contract_column).text;
+    const std::string key = tables::padded_text(row.at(key_column)), &contract = row.at(contract_column).text;
+    if (row.at(key_column).is_number && tables::may_have_lost_digits(row.at(key_column)))
+      return error(Code::E_FORMAT, fmt::format("the key in row {} of --contracts is a number that may have "
+                                               "been rounded; format the column as text, and enter it again",
+                                               row.number));
     if (key.empty() || !ledger::parse_object_id(ledger::ObjectKind::kContract, contract))
       return error(
           Code::E_FORMAT,

@@ -67,7 +67,8 @@ class LogLineSplitter {
     for (const std::string& text : pieces_) {
       CIRCULA_TRY(pass(text, text, false));
     }
-    return {};
+    if (has_lines_ || !follows_hole_) return {};
+    return error(Code::E_FILE, fmt::format("{} contains only NUL bytes; copy it again", path_));
   }
 
  private:
@@ -110,6 +111,7 @@ class LogLineSplitter {
   Result<void> pass(std::string_view text, std::string_view evidence, bool is_terminated) {
     text = bare_log_line(text);
     if (text.empty()) return {};
+    has_lines_ = true;
     const Result<void> visited =
         visit_({text, bare_log_line(evidence), number_, is_terminated, std::exchange(follows_hole_, false)});
     if (visited) return {};
@@ -119,7 +121,7 @@ class LogLineSplitter {
   const std::string& path_;
   const LogLineVisitor& visit_;
   std::uint64_t number_ = 1;
-  bool follows_hole_ = false;
+  bool has_lines_ = false, follows_hole_ = false;
   std::string start_;                  // of a line that continues in the next chunk
   std::array<std::string, 2> pieces_;  // of a container's unfinished lines, on stdout and stderr
 };

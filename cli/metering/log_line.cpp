@@ -255,6 +255,9 @@ Result<std::optional<LoggedCall>> parse_log_line(std::string_view line, const Lo
     return call_in_fields(variable, layout, false);
   }
   if (line.starts_with('{')) return parse_json_line(line, layout);
+  if (line == "[" || line.starts_with("[{"))
+    return error(Code::E_FORMAT,
+                 "the log is a JSON array; convert it to one object per line with `jq -c '.[]'`");
   // Syslog, Docker Compose and `kubectl logs --timestamps` put a prefix before a JSON object.
   const std::size_t quote = line.find('"');
   const bool has_json = quote != std::string_view::npos && quote != 0 && line[quote - 1] == '{';

@@ -106,9 +106,9 @@ Result<void> LogReview::check_complete(bool allows_gaps) const {
   if (!rules_.allows_overlaps)
     add(counts_.overlaps, "remove the copy, or confirm with --allow-overlaps that these are separate calls");
   if (text.empty()) return {};
-  return error(Code::E_FORMAT, fmt::format("no final count was submitted; the logs cover {} to {}",
-                                           ledger::format_time(all_.first), ledger::format_time(all_.last))
-                                   .append(text));
+  return error(Code::E_USAGE, fmt::format("no final count was submitted; the logs cover {} to {}",
+                                          ledger::format_time(all_.first), ledger::format_time(all_.last))
+                                  .append(text));
 }
 
 std::string LogReview::text() const {

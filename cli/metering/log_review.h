@@ -18,7 +18,7 @@ class LogReview {
 
   // E_FORMAT if the logs or --contract-key are evidently the wrong ones.
   [[nodiscard]] Result<void> check_attributed(bool skips_unknown) const;
-  // E_FORMAT if there are gaps or overlaps that the user has not confirmed.
+  // E_USAGE if there are gaps or overlaps that the user has not confirmed.
   [[nodiscard]] Result<void> check_complete(bool allows_gaps) const;
 
   [[nodiscard]] std::string text() const;

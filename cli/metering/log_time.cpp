@@ -72,7 +72,8 @@ Result<ledger::Seconds> parse_log_time(std::string_view text, std::optional<ledg
   if (const auto offset = written ? written : zone) return *clock - *offset;
   return error(Code::E_FORMAT,
                fmt::format("the time {} has no UTC offset; specify the gateway's, as in --time-zone +08:00",
-                           quoted_text(text.substr(0, kQuotedMax))));
+                           quoted_text(text.substr(0, kQuotedMax))),
+               "time-zone");
 }
 
 }  // namespace circula::cli

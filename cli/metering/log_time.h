@@ -13,7 +13,7 @@ namespace circula::cli {
 [[nodiscard]] Result<ledger::Seconds> parse_time_zone(std::string_view text);
 
 // Reads "01/Mar/2026:08:00:00 +0800", ISO 8601, or Unix time in seconds to nanoseconds. `zone` applies to a
-// time without an offset. E_FORMAT.
+// time without an offset. E_FORMAT, with the field "time-zone" if only that is missing.
 [[nodiscard]] Result<ledger::Seconds> parse_log_time(std::string_view text,
                                                      std::optional<ledger::Seconds> zone);
 

@@ -2,6 +2,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstdio>
 #include <fstream>
 
 #include "cli/metering/contract_batch.h"
@@ -97,7 +98,9 @@ Result<CallCounts> count_and_extract(const Arguments& arguments, CountingRules r
   std::ofstream file(path, std::ios::binary);
   rules.extract = &file;
   auto counts = count_calls(arguments.list("LOG"), rules);
-  if (!file.flush()) return error(Code::E_FILE, fmt::format("cannot write the extract to {}", path));
+  if (counts && !file.flush())
+    counts = error(Code::E_FILE, fmt::format("cannot write the extract to {}", path));
+  if (!counts) std::remove(path.c_str());  // a partial extract is no evidence
   return counts;
 }
 

@@ -136,14 +136,14 @@ def main(market):
 
     market.run("exchange-a", "clock", "advance", "--by", "9h")
     Path("may.log").write_text("".join(lines).replace("2026-03", "2026-05"))
+    for wrong_log, fault in ("may.log", "no billable call"), ("keys.csv --skip-unreadable", "no readable request"):
+        assert fault in output("provider", f"usage {wrong_log} --contract {idle} --final", 4)
     for wrong_logs, fault in (
-        ("may.log", "no billable call"),
-        ("keys.csv --skip-unreadable", "no readable request"),
         ("2026-03/calls.log --allow-overlaps", "no request from 2026-03-02T08:00"),
         ("2026-03/calls.log 2026-03/calls.log.2.gz", "calls.log.1 is missing"),
         ("calls.log 2026-03/calls.log.1 --allow-gaps", "repeats the request id"),
     ):
-        assert fault in output("provider", f"usage {wrong_logs} --contract {idle} --final --yes", 4)
+        assert fault in output("provider", f"usage {wrong_logs} --contract {idle} --final --yes", 2)
     confirmed = "usage 2026-03/calls.log 2026-03/calls.log.2.gz --final --dry-run --allow-lower --allow-gaps"
     report = json.loads(output("provider", f"{confirmed} --json --quiet"))
     assert report["period"] == {
@@ -154,12 +154,13 @@ def main(market):
     assert (len(report["gaps"]), report["skipped"]["other_methods"]) == (1, 1), report
     for status in "submitted", "unchanged":
         expect("provider", final, "units", [f"301 {status}", f"25 {status}", status == "submitted" and "0 submitted"])
+    output("provider", f"{extract} --time-field when", 4)  # leaves no file behind
     output("provider", extract)
     evidence = Path("evidence.log").read_bytes()
     counted = market.run("buyer", "show", f"usage/{first}/1")["fields"]["seller_count"]
     assert counted["log"]["digest"] == hashlib.sha256(evidence).hexdigest(), counted
     Path("outgoing.log").write_bytes(b"".join(evidence.splitlines(keepends=True)[2:]))
-    assert "--allow-gaps" in output("buyer", confirm, 4)  # the last days have only the other contract's calls
+    assert "--allow-gaps" in output("buyer", confirm, 2)  # the last days have only the other contract's calls
     expect("buyer", f"{confirm} --allow-gaps", "units", ["299 submitted"])
 
     # 90 × 0.07 + 199 × 0.005 = 7.295. The second bill, 15 × 0.07, waits for the buyer's silence.

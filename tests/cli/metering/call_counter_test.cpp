@@ -142,6 +142,8 @@ TEST_F(GatewayLogs, no_option_skips_a_whole_file) {
   EXPECT_THAT(beside_a_log(std::string(kLogLineBytesMax + 1, 'x')), HasSubstr("exceeds 1 MiB"));
   EXPECT_THAT(beside_a_log(combined_line("bo") + "\r" + call_), HasSubstr("CR alone"));
   EXPECT_THAT(refusal({directory_.path()}), HasSubstr("cannot read"));
+  EXPECT_THAT(beside_a_log(R"([{"ts":1772294400,"status":200}])"), HasSubstr("JSON array"));
+  EXPECT_THAT(beside_a_log(std::string(4096, '\0')), HasSubstr("only NUL bytes"));
   EXPECT_EQ(beside_a_log(""), "");
   rules_.layout.key = parse_contract_key("json:name").value();
   EXPECT_THAT(beside_a_log(R"({"ts":1772294400,"status":200,"name":"anna"})"), HasSubstr("format differs"));
@@ -239,6 +241,9 @@ TEST_F(GatewayLogs, copied_lines_are_an_overlap) {
   };
   EXPECT_THAT(overlaps(with_id(0, 1) + with_id(0, 2), with_id(1, 2)),
               ElementsAre(HasSubstr(":1 repeats the request id")));
+  EXPECT_THAT(overlaps(with_id(0, 1) + with_id(1, 2), calls_between(0, 2)),
+              ElementsAre(HasSubstr("in two formats")));
+  EXPECT_THAT(overlaps(with_id(0, 1) + with_id(60, 2), calls_between(0, 2)), IsEmpty());
 }
 
 TEST_F(GatewayLogs, identical_requests_are_no_overlap) {
