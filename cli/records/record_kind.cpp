@@ -17,6 +17,7 @@
 #include "cli/shell/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
+#include "ledger/format/json_field.h"
 
 namespace circula::cli {
 namespace {
@@ -123,12 +124,28 @@ Result<void> note_released_spellings(Shell& shell, Names& names, const RecordKin
   return {};
 }
 
+// The reader of the body would name neither the option nor the value.
+Result<void> check_choice(const RecordKind& kind, const Field& field, const EnumDescriptor& type,
+                          const std::string& text) {
+  std::string choices;
+  for (int at = 0; at < type.value_count(); ++at) {
+    const std::string name = ledger::enum_text(*type.value(at));
+    if (name == text) return {};
+    if (type.value(at)->number() != 0) choices += (choices.empty() ? "" : ", ") + name;
+  }
+  return error(Code::E_FORMAT, fmt::format("{} must be one of {}, not \"{}\"", field.name, choices, text),
+               body_path(kind, field.fills));
+}
+
 Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& arguments,
                        boost::json::object& body) {
   for (const Field& field : kind.fields) {
     if (field.custom || field.fills.empty() || !arguments.has(argument_name(field))) continue;
     const FieldDescriptor* filled = find_field(kind, field.fills);
     const EnumDescriptor* type = filled == nullptr ? nullptr : filled->enum_type();
+    if (type != nullptr && field.form == Form::kText && field.name.starts_with("--")) {
+      CIRCULA_TRY(check_choice(kind, field, *type, arguments.text(argument_name(field))));
+    }
     CIRCULA_TRY(auto value, field_value(field, type, arguments, names));
     put(body, body_path(kind, field.fills), std::move(value));
   }

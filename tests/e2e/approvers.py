@@ -29,6 +29,18 @@ class Approvers(unittest.TestCase):
     def test_a_founder_leaves_with_the_signature_of_the_exchange(self) -> None:
         self.market.agree(["broker", "exchange-a"], "org", "exit", "@broker")
 
+    def test_a_key_recovery_is_signed_by_two_officers(self) -> None:
+        run = self.market.run
+        second = run("exchange-a", "key", "new", "second", "--usage", "officer")["key"]
+        self.market.submit("exchange-a", "key", "add", "second")
+        oid = run("merchant", "show", "@merchant")["id"]
+        run("merchant", "key", "new", "spare")
+        key = run("merchant", "key", "show", "spare", "--possession", oid)
+        recovery = "key", "recover", oid, "--public-key", key["key"], "--possession", key["possession"]
+        draft = run("exchange-a", "draft", *recovery, "--key", "officer")
+        self.assertEqual(draft["dry_run"]["code"], "E_OK")
+        self.assertIn(second, [signer["key"] for signer in draft["required"]])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -133,6 +133,8 @@ TEST_F(BodyFields, refuse_what_has_another_form) {
   }
   EXPECT_EQ(made({"--x", "X", "", "licence.acts", Form::kEnums}, {"view", "proces"}),
             R"(E_USAGE unknown value "proces" for --x; did you mean "process"?)");
+  EXPECT_EQ(made({"--x", "X", "", "asset_class"}, {"publc"}, kAsset),
+            R"(E_FORMAT --x must be one of public, enterprise, personal, mixed, not "publc")");
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kOrganisation}, {"7"}).starts_with("E_"));
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kAnyObject}, {"xx-7"}).starts_with("E_USAGE "));
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kFile}, {home_ / "none"}).starts_with("E_FILE "));
