@@ -98,6 +98,7 @@ LIES = [
     (on("event", "refunded", lambda change: change.update(record="0" * 64)), 'false "record"'),
     (on("contract", "reported", halve("total_minor", "value")), 'false "value.total_minor"'),
     (on("contract", "milestone settled", halve("total_minor", "value")), 'false "value.total_minor"'),
+    (on("contract", "amended", set_value(total_minor="1000000")), 'false "value.total_minor"'),
     (on("listing", "listed", halve("price_minor", "value")), 'false "value.price_minor"'),
     (on("account", "posted", halve("balance_minor", "value")), 'false "value.balance_minor"'),
     (on("deposit", "deposit made", halve("amount_minor", "value")), 'false "value" for deposit/'),
@@ -114,6 +115,22 @@ LIES = [
     (without_effect_proofs(omit("income", "income")), "changes, but the node sent"),
     (without_effect_proofs(HALVED_REFUNDED_SALE), 'false "value.gross_minor"'),
 ]
+
+
+def printed_changes(output):
+    return [json.loads(line) for line in output.splitlines() if line.startswith("{")]
+
+
+def amend_and_terminate(market):
+    [listing] = [one["id"] for one in printed_changes(feed(market, "--format", "jsonl")) if one["kind"] == "listing"]
+    order = market.submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01")
+    market.submit("provider", "order", "accept", order)
+    sides, due = ["provider", "buyer", "exchange-a"], "@2029-01-01"
+    terms = "--acts", "derive", "--to", "2030-01-01", "--acceptance-days", 5, "--forum", "@arbitrator"
+    text = "--text", market.file("second contract")
+    contract = market.agree(sides, "contract", "sign", order, *terms, *text, "--milestone", "10000.00" + due)
+    market.agree(sides, "contract", "amend", contract, "--milestone", "9000.00" + due)
+    market.agree(["provider", "buyer"], "contract", "terminate", contract)
 
 
 def one_dishonest_node(market, database):
@@ -146,7 +163,7 @@ def second_node(market):
     lines = feed(market, "--format", "jsonl")
     assert lines.count("warning") == 1 and "such as statuses, are unverified. Compare" in lines
     assert "private changes can be missing" in feed(market, "--format", "jsonl", who="buyer", CIRCULA_URL=honest)
-    changes = [json.loads(line) for line in lines.splitlines() if line.startswith("{")]
+    changes = printed_changes(lines)
 
     for who, alter in (
         ("regulator", FALSE_STATUS),
@@ -169,12 +186,16 @@ def second_node(market):
     with altering(market, lambda page: page.update(changes=[], after="0", log_size="1")) as lagging:
         output = feed(market, "--format", "jsonl", "--url", f"{honest},{lagging}")
     assert f"cannot compare with {lagging}" in output and "only one node is available" in output
+    stopped = lagging
+    output = feed(market, "--format", "jsonl", "--url", f"{stopped},{honest}")
+    assert f"cannot compare with {stopped}" in output and printed_changes(output) == changes
 
 
 def main():
     with postgres() as server, empty_market() as market:
         market.run("exchange-a", "rules", "upgrade", "--yes")
         market.trade()
+        amend_and_terminate(market)
         one_dishonest_node(market, server.database("market"))
         lies_across_pages(market, server.database("paged"))
         withheld_own_income(market, server.database("vendor"))
