@@ -22,6 +22,8 @@ export function readCsv(text: string, separator: string, { hasProse = false } = 
 
 const paddingFor = (separator: string): string => (separator === "\t" ? " *" : "[ \\t]*");
 
+const unpadded = (cell: string): string => cell.replaceAll(/^[ \t]+|(?<![ \t])[ \t]+$/g, "");
+
 /** Whether every quotation mark encloses a cell, or is doubled. */
 function isStrict(text: string, separator: string): boolean {
   const padding = paddingFor(separator);
@@ -51,7 +53,9 @@ function* csvRows(text: string, separator: string, trustsQuotes: boolean): Gener
     const isSuspect = !trustsQuotes && cell.includes('"');
     const laterLines = isSuspect && cell.includes("\n") ? cell.slice(cell.indexOf("\n")) : "";
     if (!found || laterLines.split(separator, 3).length > 2) throw new Refusal("quote", { row });
-    checkLimit("columns", cells.push(textCell(isQuoted ? cell.replaceAll('""', '"') : cell, row)), { row });
+    checkLimit("columns", cells.push(textCell(isQuoted ? cell.replaceAll('""', '"') : unpadded(cell), row)), {
+      row,
+    });
     at = end.lastIndex;
     if (text[at - 1] !== "\n") continue;
     yield { number: row, cells };
