@@ -20,6 +20,7 @@ from pathlib import Path
 from metered_market import EXCHANGE, metered_market
 from one_node import PATIENCE, eventually, run
 from reverse_proxy import free_port, nginx, replaced
+from workbook import write_workbook
 
 GUIDE = (Path(__file__).resolve().parents[2] / "docs/guides/gateway.md").read_text()
 LOGS = "/var/log/api-calls"
@@ -130,6 +131,8 @@ def main(market):
     expect("provider", running, "units", ["301 submitted", "25 submitted"])
     for other_log in mapped, custom:
         expect("provider", other_log, "units", ["301 unchanged", "25 unchanged"])
+    write_workbook("keys.xlsx", {"Keys": [["key", "contract"], [123456789012345678, first]]})
+    assert "may have been rounded" in output("provider", mapped.replace(".csv", ".xlsx"), 4)
     expect("provider", "usage api-calls/calls.log", "units", ["102 E_AMOUNT", "25 unchanged"], 4)
     assert "--contract-key" in output("provider", "usage access.log --idle", 4)
     expect("provider", f"{final} --month this", "units", ["301 E_TOO_SOON", "25 E_TOO_SOON", "0 E_TOO_SOON"], 4)
