@@ -84,6 +84,8 @@ Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
     const auto dry = dry_run(client, draft, freshness);
     refusal = dry ? predicted_refusal(*dry) : std::nullopt;
     if (!refusal || may_still_succeed(refusal->code)) return {};
+    // Each rule has its own code for an organisation's missing signature, which only the ledger can report.
+    if (refusal->code == Code::E_POLICY && text_at(*dry, "code") == "E_OK") return {};
   }
   return error(refusal->code,
                fmt::format("nothing was sent, because the ledger would refuse the record: {}; use --anyway "

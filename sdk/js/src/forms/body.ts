@@ -71,7 +71,7 @@ function within(path: string, read: () => Json): Json {
 function readValue(field: FormField, value: Json, context: FormContext): Json {
   const { kind } = field;
   if (field.kind === "group" && isJsonObject(value)) return readGroup(fieldsOf(field.type), value, context);
-  if (field.kind === "time" && field.exclusive && isJsonObject(value)) return endAfter(value.through);
+  if (field.kind === "time" && field.exclusive && isJsonObject(value)) return endAfter(value);
   const isMoney = kind === "amount" || kind === "unit_price";
   if (isMoney && typeof value === "number")
     throw new LedgerError(
@@ -91,7 +91,7 @@ function readValue(field: FormField, value: Json, context: FormContext): Json {
   return (kind === "amount" ? parseAmount : parseUnitPrice)(value, context.currency);
 }
 
-function endAfter(lastDay: Json | undefined): bigint {
+function endAfter({ through: lastDay }: JsonObject): bigint {
   if (typeof lastDay !== "string" || lastDay.includes("T"))
     throw new LedgerError("E_USAGE", 'expected the last day, such as { through: "2030-12-31" }');
   return parseTime(lastDay) + 86_400n;
