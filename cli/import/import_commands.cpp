@@ -8,6 +8,7 @@
 #include "cli/client/names.h"
 #include "cli/digests/data_digest_file.h"
 #include "cli/import/batch_signing.h"
+#include "cli/import/deposit_selection.h"
 #include "cli/import/import_report.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -49,6 +50,11 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
     if (equals == std::string::npos)
       return error(Code::E_USAGE,
                    fmt::format("--{} requires NAME=VALUE, not {}", option, tables::excerpt(text)));
+    if (const std::string role = text.substr(0, equals);
+        option == "column" && kind.name == "deposits" && std::ranges::count(kBookingRoles, role) > 0) {
+      previous = &(all[role] = text.substr(equals + 1));
+      continue;
+    }
     const imports::Column* column = column_named(kind, text.substr(0, equals));
     if (column == nullptr) {
       std::vector<std::string> names;
@@ -79,10 +85,11 @@ Result<RunOptions> run_options(const Arguments& arguments) {
 }
 
 Result<SheetOptions> sheet_options(const imports::Kind& kind, const Arguments& arguments, Names& names) {
-  SheetOptions options{arguments.text("sheet")};
-  if (!crypto::is_utf8(options.sheet))
-    return error(Code::E_USAGE, fmt::format("--{} must be valid UTF-8", "sheet"));
+  SheetOptions options;
+  CIRCULA_TRY(tables::read_options(arguments, options.table));
   CIRCULA_TRY(options.headings, assignments(kind, arguments, "column"));
+  for (const std::string_view role : kBookingRoles)
+    options.table.columns.insert(options.headings.extract(std::string(role)));
   // Ignoring an organisation's code also ignores its name, which may come from the same heading.
   for (const auto& [column, heading] : Assignments(options.headings)) {
     if (heading.empty() && kind.find(column + "_name") != nullptr)
@@ -135,7 +142,10 @@ std::string handover_command(Importer& importer, const imports::Kind& kind, cons
     words.insert(words.end(), {"--set", column + "=" + value});
   for (const auto& [column, heading] : options.headings)
     words.insert(words.end(), {"--column", column + "=" + heading});
-  for (const std::string option : {"sheet", "text-language", "fix"}) {
+  for (const auto& [text, meaning] : options.table.meanings)
+    words.insert(words.end(), {"--meaning", text + "=" + meaning});
+  for (const std::string option : {"sheet", "encoding", "hidden-rows", "date-order", "decimal-mark",
+                                   "skip-row", "text-language", "fix"}) {
     for (const std::string& value : arguments.list(option)) words.insert(words.end(), {"--" + option, value});
   }
   for (const std::string flag : {"exact-numbers", "skip-invalid"}) {
@@ -185,6 +195,14 @@ constexpr Option kImportOptions[] = {
     {"--column", "NAME=HEADING", "Read the column NAME from HEADING or #NUMBER; NAME= ignores it",
      Take::kList},
     {"--sheet", "NAME", "Import this sheet of a workbook"},
+    {"--hidden-rows", "CHOICE", "Choose whether to skip or read a workbook's hidden rows"},
+    {"--encoding", "NAME", "Read a text file as utf-8, utf-16, gb18030, big5 or windows-1252"},
+    {"--meaning", "TEXT=MEANING",
+     "Read a cell's text as credit, debit, booked, unbooked or a currency code, or ignore its rows",
+     Take::kList},
+    {"--date-order", "ORDER", "Read ambiguous dates as dmy, mdy or ymd"},
+    {"--decimal-mark", "MARK", "Read . or , as the decimal mark"},
+    {"--skip-row", "N", "Leave out this row", Take::kList},
     {"--text-language", "LANG", "Prefer zh (default) or en in multilingual JSON values"},
     {"--fix", "FIXES",
      "Fix cells: shorten cuts texts to the limit, redact masks personal data, and links repairs or leaves "

@@ -51,12 +51,14 @@ boost::json::object import_json(const InputSheet& sheet, const RunResult& result
   for (const auto& cosigner : result.drafts) drafts.insert(cosigner.second.begin(), cosigner.second.end());
   boost::json::array reviews;
   for (const Review& review : result.reviews) reviews.push_back(review_json(review));
-  return {{"sent", result.sent},
-          {"reviews", std::move(reviews)},
-          {"counts", boost::json::value_from(counts)},
-          {"drafts", boost::json::array(drafts.begin(), drafts.end())},
-          {"ignored_headings", boost::json::value_from(sheet.ignored)},
-          {"rows", std::move(rows)}};
+  boost::json::object json{{"sent", result.sent},
+                           {"reviews", std::move(reviews)},
+                           {"counts", boost::json::value_from(counts)},
+                           {"drafts", boost::json::array(drafts.begin(), drafts.end())},
+                           {"ignored_headings", boost::json::value_from(sheet.ignored)},
+                           {"rows", std::move(rows)}};
+  tables::add_reading_json(json, sheet.reading);
+  return json;
 }
 
 std::string import_text(Importer& importer, const InputSheet& sheet, const RunResult& result,
@@ -74,7 +76,8 @@ std::string import_text(Importer& importer, const InputSheet& sheet, const RunRe
     needs_handover = needs_handover || (row.status() == "ready" && !result.own_rows.contains(at));
   }
   const std::string problems = finding_lines(terminal, sheet, result.plan, &imports::RowPlan::problems);
-  std::string text = finding_lines(terminal, sheet, result.plan, &imports::RowPlan::fixed) + problems;
+  std::string text = tables::reading_text(sheet.reading) +
+                     finding_lines(terminal, sheet, result.plan, &imports::RowPlan::fixed) + problems;
   if (result.is_check) {
     for (const Review& review : result.reviews) text += totals_text(review);
   }

@@ -122,7 +122,8 @@ class ImportRun {
   [[nodiscard]] std::string findings() const {
     const Terminal& terminal = importer_.shell.terminal();
     if (terminal.style().yes) return {};
-    return finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::fixed) +
+    return tables::reading_text(sheet_.reading) +
+           finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::fixed) +
            finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::problems);
   }
 

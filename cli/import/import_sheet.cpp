@@ -7,12 +7,14 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "cli/import/deposit_selection.h"
+#include "cli/import/sheet_figures.h"
 #include "cli/import/source_table.h"
-#include "cli/tables/cell_amount.h"
 #include "cli/tables/cell_date.h"
+#include "cli/tables/row_kind.h"
+#include "cli/tables/unit.h"
 #include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
-#include "ledger/values/currency.h"
 #include "node/imports/cell_text.h"
 
 namespace circula::cli::importing {
@@ -21,6 +23,8 @@ namespace {
 // For each column that the file supplies, the positions of its best-matching headings.
 using ColumnMatches = std::map<std::string, std::vector<std::size_t>>;
 
+using Positions = std::map<std::string, std::size_t>;
+
 ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::string>& headings,
                             const SheetOptions& options) {
   std::map<std::string, std::vector<std::size_t>> exact, without_note;
@@ -28,7 +32,8 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
     const std::string key = tables::word_key(headings[at]);
     exact[key].push_back(at);
     exact["#" + std::to_string(at + 1)] = {at};
-    without_note[key.substr(0, key.find('('))].push_back(at);
+    const std::string name = tables::word_key(tables::split_heading(headings[at]).name);
+    without_note[name].push_back(at);
   }
   exact.merge(without_note);
   exact.erase("");
@@ -42,6 +47,18 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
         matches.emplace(column.name, found->second);
     }
   }
+  return matches;
+}
+
+// A hidden column is used only if no visible one matches.
+ColumnMatches match_visible_columns(const imports::Kind& kind, const SourceTable& source,
+                                    const SheetOptions& options) {
+  std::vector<std::string> visible = source.headings;
+  for (const std::size_t at : source.sheet.hidden_columns) {
+    if (at < visible.size()) visible[at].clear();
+  }
+  ColumnMatches matches = match_columns(kind, visible, options);
+  if (visible != source.headings) matches.merge(match_columns(kind, source.headings, options));
   return matches;
 }
 
@@ -78,10 +95,10 @@ void drop_listings(SourceTable& source) {
 }
 
 std::vector<std::string> ignored_headings(const std::vector<std::string>& headings,
-                                          const ColumnMatches& matches) {
+                                          const tables::Layout& layout) {
   const auto outer = [](const std::string& heading) { return heading.substr(0, heading.find('.')); };
   std::set<std::string> seen{""};
-  for (const auto& match : matches) seen.insert(outer(headings[match.second.front()]));
+  for (const auto& [name, column] : layout.columns) seen.insert(outer(column.heading));
   std::vector<std::string> ignored;
   for (const std::string& heading : headings) {
     if (!heading.starts_with('@') && seen.insert(outer(heading)).second) ignored.push_back(heading);
@@ -89,11 +106,11 @@ std::vector<std::string> ignored_headings(const std::vector<std::string>& headin
   return ignored;
 }
 
-InputRow input_row(const SourceRow& source, const ColumnMatches& matches, const SheetOptions& options) {
+InputRow input_row(const SourceRow& source, const Positions& positions, const SheetOptions& options) {
   InputRow row{source.number, {}};
   if (source.has_extra_cells) row.problems.push_back({"", "extra_cells"});
-  for (const auto& [column, positions] : matches) {
-    const auto cell = source.cells.find(positions.front());
+  for (const auto& [column, position] : positions) {
+    const auto cell = source.cells.find(position);
     row.cells[column] = cell == source.cells.end() ? boost::json::value() : cell->second;
   }
   for (const auto& [column, value] : options.defaults) {
@@ -108,59 +125,107 @@ InputRow input_row(const SourceRow& source, const ColumnMatches& matches, const 
   return row;
 }
 
-tables::Cell scalar_cell(const InputRow& row, const std::string& column) {
-  const auto* cell = row.cells.if_contains(column);
-  if (cell != nullptr && cell->is_double()) return tables::number_cell(cell->get_double());
-  const auto texts = cell == nullptr ? std::vector<std::string>() : imports::cell_texts(*cell, "en").texts;
-  return texts.size() == 1 ? tables::Cell{imports::clean_text(texts.front()), cell->is_number()}
-                           : tables::Cell();
+tables::Cell scalar_cell(const boost::json::value& cell) {
+  if (cell.is_double()) return tables::number_cell(cell.get_double());
+  const auto texts = imports::cell_texts(cell, "en").texts;
+  if (texts.size() > 1) return {fmt::format("{}", fmt::join(texts, "; "))};
+  return texts.empty() ? tables::Cell() : tables::Cell{imports::clean_text(texts.front()), cell.is_number()};
 }
 
-std::string row_currency(const imports::Kind& kind, const InputRow& row) {
-  const std::string named = tables::currency_named(scalar_cell(row, "currency").text);
-  return named.empty() ? kind.find("currency")->otherwise : named;
+const imports::Column* amount_column(const imports::Kind& kind) {
+  const auto found = std::ranges::find(kind.columns, "amount", &imports::Column::type);
+  return found == kind.columns.end() ? nullptr : &*found;
 }
 
-// "Price (CNY)" and "单价（元/次）" agree with CNY, but "金额（万元）" does not.
-bool unit_agrees(const std::string& heading, const std::string& currency) {
-  const std::string form = tables::normalized(heading);
-  const std::size_t open = form.find('(');
-  return open == std::string::npos ||
-         tables::denotes_currency(form.substr(open + 1, form.find_first_of("/)", open) - open - 1), currency);
-}
-
-void normalise_amounts(const imports::Kind& kind, const std::string& column, InputSheet& sheet) {
-  const std::string heading = sheet.headings.contains(column) ? sheet.headings.at(column) : "";
-  std::map<std::string, tables::AmountParser> parsers;
-  for (const InputRow& row : sheet.rows) {
-    const std::string currency = row_currency(kind, row);
-    parsers.try_emplace(currency, currency, "").first->second.observe(scalar_cell(row, column));
+// JSON can state units and statuses too, but they matter only beside amounts.
+void add_json_sheet(SourceTable& source, bool has_amounts, const tables::Options& options) {
+  tables::Table table;
+  tables::TableBudget budget;
+  for (const SourceRow& row : source.rows) {
+    std::vector<tables::Cell>& cells = table.rows.emplace_back(tables::Row{row.number, {}}).cells;
+    if (!has_amounts) continue;
+    budget.spend(source.headings.size(), 0);
+    cells.resize(source.headings.size());
+    for (const auto& [at, value] : row.cells) cells[at] = scalar_cell(value);
   }
-  for (InputRow& row : sheet.rows) {
-    const tables::Cell cell = scalar_cell(row, column);
-    if (cell.text.empty()) continue;
-    const std::string currency = row_currency(kind, row);
-    if (!unit_agrees(heading, currency)) row.problems.push_back({column, "unit", heading, currency});
-    const bool is_free = cell.text == "免费" || tables::word_key(cell.text) == "FREE";
-    try {
-      row.cells[column] = ledger::format_amount(is_free ? 0 : parsers.at(currency).parse(cell, {}), currency);
-    } catch (const tables::Refusal&) {
-      row.problems.push_back({column, "amount", cell.text, currency});
-    }
-  }
+  source.sheet = tables::visible_sheet(std::move(table), options);
+  for (const std::string& heading : source.headings) source.sheet.headings.cells.push_back({heading});
 }
 
-void normalise_dates(const std::string& column, bool has_1904_dates, InputSheet& sheet) {
-  tables::DateParser parser({}, has_1904_dates);
-  for (const InputRow& row : sheet.rows) parser.observe(scalar_cell(row, column));
-  for (InputRow& row : sheet.rows) {
-    const tables::Cell cell = scalar_cell(row, column);
+// The kind's columns by name, with the currency that belongs to the amounts; and for deposits the kBookingRoles.
+tables::Layout import_layout(const imports::Kind& kind, tables::Sheet& sheet, const ColumnMatches& matches,
+                             const SheetOptions& options) {
+  tables::Layout layout;
+  for (const auto& [name, positions] : matches) {
+    layout.columns[name] = {positions.front(), sheet.heading(positions.front())};
+    tables::check_visible(sheet, positions.front(), name, kind.find(name)->type == "amount",
+                          options.headings.contains(name));
+  }
+  const imports::Column* amount = amount_column(kind);
+  if (amount == nullptr || !layout.has(amount->name)) return layout;
+  tables::Candidates candidates = tables::role_candidates(sheet.headings, options.table);
+  tables::check_chosen_columns(sheet, candidates, options.table);
+  const bool finds_currency = !options.headings.contains("currency");
+  std::erase_if(candidates, [&](const auto& role) {
+    if (role.first == "currency") return !finds_currency || layout.has("currency");
+    return kind.name != "deposits" || std::ranges::count(kBookingRoles, role.first) == 0 ||
+           role.second.front().index == layout.columns.at(amount->name).index;
+  });
+  layout.assign(sheet, candidates, options.table);
+  if (finds_currency)
+    layout.pair_currency(sheet, layout.columns.at(amount->name).index, kind.find("currency")->otherwise,
+                         options.table);
+  return layout;
+}
+
+void normalise_dates(const std::string& column, tables::DateParser parser, std::vector<InputRow>& rows) {
+  const auto date_in = [&](const InputRow& row) {
+    return row.cells.contains(column) ? scalar_cell(row.cells.at(column)) : tables::Cell();
+  };
+  for (const InputRow& row : rows) parser.observe(date_in(row));
+  for (InputRow& row : rows) {
+    const tables::Cell cell = date_in(row);
     try {
       if (!cell.text.empty()) row.cells[column] = ledger::format_date(parser.parse(cell, {}));
-    } catch (const tables::Refusal&) {
+    } catch (const tables::Refusal& refusal) {
       row.problems.push_back({column, "date", cell.text});
+      if (refusal.problem() == "date_order")
+        row.problems.back() = {column, "date", cell.text, refusal.cause(), {}, "table"};
     }
   }
+}
+
+// Throws Refusal.
+InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const ColumnMatches& matches,
+                       const SheetOptions& options) {
+  tables::Sheet& sheet = source.sheet;
+  if (sheet.headings.cells.empty()) add_json_sheet(source, amount_column(kind) != nullptr, options.table);
+  const tables::Layout layout = import_layout(kind, sheet, matches, options);
+  InputSheet input;
+  Positions positions;
+  std::vector<std::size_t> used;
+  for (const auto& [name, column] : layout.columns) {
+    used.push_back(column.index);
+    if (kind.find(name) == nullptr) continue;
+    positions[name] = column.index;
+    input.headings[name] = column.heading;
+  }
+  input.ignored = ignored_headings(source.headings, layout);
+  for (const tables::Row& row : sheet.rows) {
+    if (sheet.reading.reason(row.number).empty() && tables::is_continuation(sheet, row, used))
+      sheet.reading.skipped["merged"].insert(row.number);
+  }
+  if (kind.name == "deposits" && sheet.headings.number != 0) skip_non_transfers(sheet, layout);
+  for (const SourceRow& row : source.rows) input.rows.push_back(input_row(row, positions, options));
+  read_figures(kind, sheet, layout, options, input.rows);
+  for (const imports::Column& column : kind.columns) {
+    if (column.type == "date")
+      normalise_dates(column.name, tables::DateParser(options.table.date_order, sheet.has_1904_dates),
+                      input.rows);
+  }
+  std::erase_if(input.rows, [&](const InputRow& row) { return !sheet.reading.reason(row.number).empty(); });
+  input.reading = std::move(sheet.reading);
+  return input;
 }
 
 }  // namespace
@@ -170,19 +235,26 @@ Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,
   const auto score = [&](const std::vector<std::string>& headings) {
     return match_columns(kind, headings, options).size();
   };
-  CIRCULA_TRY(auto source, read_source(bytes, options.sheet, score));
-  if (kind.name == "catalogue") drop_listings(source);
-  const ColumnMatches matches = match_columns(kind, source.headings, options);
-  CIRCULA_TRY(check_source(source, matches, options));
-  InputSheet sheet;
-  for (const auto& [column, positions] : matches) sheet.headings[column] = source.headings[positions.front()];
-  sheet.ignored = ignored_headings(source.headings, matches);
-  for (const SourceRow& row : source.rows) sheet.rows.push_back(input_row(row, matches, options));
+  std::set<std::string> keys;
   for (const imports::Column& column : kind.columns) {
-    if (column.type == "amount") normalise_amounts(kind, column.name, sheet);
-    if (column.type == "date") normalise_dates(column.name, source.has_1904_dates, sheet);
+    for (const std::string& heading : column.headings) keys.insert(tables::word_key(heading));
   }
-  return sheet;
+  for (const auto& [column, heading] : options.headings) keys.insert(tables::word_key(heading));
+  keys.erase("");
+  const auto is_heading = [&](const std::string& text) {
+    return keys.contains(tables::word_key(text)) ||
+           keys.contains(tables::word_key(tables::split_heading(text).name)) ||
+           !tables::heading_role(text).empty();
+  };
+  CIRCULA_TRY(auto source, read_source(bytes, options.table, score, is_heading));
+  if (kind.name == "catalogue") drop_listings(source);
+  const ColumnMatches matches = match_visible_columns(kind, source, options);
+  CIRCULA_TRY(check_source(source, matches, options));
+  try {
+    return input_sheet(kind, source, matches, options);
+  } catch (const tables::Refusal& refusal) {
+    return error(Code::E_FORMAT, refusal.what());
+  }
 }
 
 std::string template_text(const imports::Kind& kind, bool in_chinese) {

@@ -3,7 +3,8 @@
 
 #include <boost/json/object.hpp>
 
-#include "cli/shell/command.h"
+#include "cli/tables/options.h"
+#include "cli/tables/reading.h"
 #include "node/imports/plan.h"
 
 namespace circula::cli::importing {
@@ -12,7 +13,7 @@ namespace imports = node::imports;
 
 // The maps are keyed by column name.
 struct SheetOptions {
-  std::string sheet = {};
+  tables::Options table = {};                        // its `columns` are the kBookingRoles
   std::map<std::string, std::string> headings = {};  // a heading, "#3", or empty to ignore the column
   std::map<std::string, std::string> defaults = {};  // for empty cells
 };
@@ -27,6 +28,7 @@ struct InputSheet {
   std::vector<InputRow> rows;
   std::map<std::string, std::string> headings = {};  // by column name
   std::vector<std::string> ignored = {};             // the other headings
+  tables::Reading reading = {};
 };
 
 [[nodiscard]] Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,

@@ -76,8 +76,13 @@ void add_sheet_problems(const InputSheet& sheet, const std::string& language, Sh
   }
   for (std::size_t at = 0; at < plan.rows.size(); ++at) {
     imports::RowPlan& row = plan.rows[at];
-    for (const imports::Problem& problem : sheet.rows[at].problems)
+    for (const imports::Problem& problem : sheet.rows[at].problems) {
+      // The reader knows why it could not convert a cell, whereas the planner sees only the text.
+      std::erase_if(row.problems, [&](const imports::Problem& one) {
+        return one.column == problem.column && !one.column.empty();
+      });
       imports::add_problem(row.problems, problem);
+    }
     const auto shared = std::ranges::find_if(row.keys, [&](const imports::RowKey& one) {
       return rows_with[one.key].front() != rows_with[one.key].back();
     });

@@ -1,14 +1,11 @@
 #include "cli/import/source_table.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/tables/row_kind.h"
 #include "cli/tables/table_file.h"
-#include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
-#include "node/imports/definition.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -21,40 +18,42 @@ std::vector<std::string> row_texts(const tables::Row& row) {
 }
 
 struct HeadingRow {
-  const tables::Table* table = nullptr;
-  std::size_t position = 0, score = 0;
+  tables::Sheet* sheet = nullptr;
+  tables::Headings headings = {};
+  std::size_t score = 0;
 };
 
-HeadingRow best_heading_row(const tables::Table& table, const HeadingScore& score) {
-  HeadingRow best{&table};
-  for (std::size_t at = 0; at < std::min(table.rows.size(), node::imports::definition().title_rows); ++at) {
-    if (const std::size_t columns = score(row_texts(table.rows[at])); columns > best.score)
-      best = {&table, at, columns};
+HeadingRow best_heading_row(tables::Sheet& sheet, const HeadingScore& score,
+                            const tables::IsHeading& is_heading) {
+  HeadingRow best{&sheet};
+  for (tables::Headings& headings : tables::heading_candidates(sheet, is_heading)) {
+    const std::size_t columns = score(row_texts(headings.row));
+    if (columns > best.score || headings.begin == 0) best = {&sheet, std::move(headings), columns};
   }
   return best;
 }
 
-Result<HeadingRow> find_heading_row(const std::vector<tables::Table>& tables, const std::string& sheet,
-                                    const HeadingScore& score) {
+tables::Sheet choose_sheet(std::vector<tables::Sheet> sheets, const HeadingScore& score,
+                           const tables::IsHeading& is_heading) {
   std::vector<HeadingRow> found;
-  std::vector<std::string> sheets;
-  for (const tables::Table& table : tables) {
-    sheets.push_back(table.sheet);
-    if (sheet.empty() || table.sheet.empty() || tables::normalized(table.sheet) == tables::normalized(sheet))
-      found.push_back(best_heading_row(table, score));
+  std::vector<std::string> names;
+  for (tables::Sheet& sheet : sheets) {
+    names.push_back(sheet.sheet);
+    found.push_back(best_heading_row(sheet, score, is_heading));
   }
   std::ranges::stable_sort(found, std::greater(), &HeadingRow::score);
   // A sheet of instructions can mention one heading per row.
-  if (found.empty() || (found.size() > 1 && !found[1].table->sheet.empty() && found[1].score > 1))
-    return error(Code::E_FORMAT,
-                 fmt::format("choose one of the sheets {} with --sheet", tables::excerpts(sheets)));
-  const tables::Table& table = *found.front().table;
-  if (table.fault) return error(Code::E_FORMAT, table.fault->what());
-  if (table.rows.empty()) return error(Code::E_FORMAT, "the file has no rows to import");
-  return found.front();
+  if (found.size() > 1 && !found[1].sheet->sheet.empty() && found[1].score > 1)
+    throw tables::Refusal("sheets", {}, tables::excerpts(names));
+  tables::Sheet& sheet = *found.front().sheet;
+  tables::take_headings(sheet, std::move(found.front().headings));
+  tables::skip_notes_and_totals(sheet);
+  return std::move(sheet);
 }
 
-boost::json::value source_cell(const tables::Cell& cell) {
+boost::json::value source_cell(const tables::Cell& cell, bool has_1904_dates) {
+  if (const std::string text = tables::formatted_text(cell, has_1904_dates); !text.empty())
+    return boost::json::value(text);
   boost::json::error_code invalid;
   boost::json::value number = cell.is_number ? boost::json::parse(cell.text, invalid) : nullptr;
   // A number with an exponent has lost digits, which the planner reports.
@@ -62,27 +61,27 @@ boost::json::value source_cell(const tables::Cell& cell) {
   return boost::json::value(cell.lines.empty() ? cell.text : cell.lines);
 }
 
-SourceTable rows_below(const HeadingRow& heading) {
-  const tables::Table& table = *heading.table;
-  SourceTable source{row_texts(table.rows[heading.position]), {}, table.has_1904_dates};
-  for (const tables::Row& row : std::span(table.rows).subspan(heading.position + 1)) {
+SourceTable table_source(tables::Sheet sheet) {
+  SourceTable source{row_texts(sheet.headings), {}};
+  for (const tables::Row& row : sheet.rows) {
     const auto texts = row_texts(row);
-    if (texts == source.headings) continue;  // repeated on each printed page
     SourceRow& added = source.rows.emplace_back();
     added.number = row.number;
-    added.has_extra_cells = table.sheet.empty() && texts.size() > source.headings.size();
+    added.has_extra_cells = sheet.sheet.empty() && texts.size() > source.headings.size();
     for (std::size_t at = 0; at < texts.size(); ++at) {
-      if (!texts[at].empty()) added.cells[at] = source_cell(row.cells[at]);
+      if (!texts[at].empty()) added.cells[at] = source_cell(row.cells[at], sheet.has_1904_dates);
     }
   }
+  source.sheet = std::move(sheet);
   return source;
 }
 
 }  // namespace
 
-Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet, const HeadingScore& score) {
+Result<SourceTable> read_source(std::string_view bytes, const tables::Options& options,
+                                const HeadingScore& score, const tables::IsHeading& is_heading) {
   if (!tables::is_workbook(bytes)) {
-    CIRCULA_TRY(const auto decoded, tables::decoded_text(bytes));
+    CIRCULA_TRY(const auto decoded, tables::decoded_text(bytes, options.encoding));
     const std::string& text = decoded.text;
     const std::size_t start = text.find_first_not_of(" \t\n");
     if (start == std::string::npos || text[start] == '<' || text.starts_with("%PDF") ||
@@ -95,9 +94,12 @@ Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet
       if (text.compare(start, opening.size(), opening) == 0) return read_json_source(text);
     }
   }
-  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
-  CIRCULA_TRY(const auto heading, find_heading_row(tables, sheet, score));
-  return rows_below(heading);
+  CIRCULA_TRY(auto tables, tables::read_tables(bytes, options.encoding));
+  try {
+    return table_source(choose_sheet(tables::visible_sheets(std::move(tables), options), score, is_heading));
+  } catch (const tables::Refusal& refusal) {
+    return error(Code::E_FORMAT, refusal.what());
+  }
 }
 
 }  // namespace circula::cli::importing

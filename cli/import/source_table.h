@@ -5,7 +5,7 @@
 #include <functional>
 #include <map>
 
-#include "cli/shell/command.h"
+#include "cli/tables/headings.h"
 
 namespace circula::cli::importing {
 
@@ -18,14 +18,14 @@ struct SourceRow {
 struct SourceTable {
   std::vector<std::string> headings;
   std::vector<SourceRow> rows;
-  bool has_1904_dates = false;
+  tables::Sheet sheet = {};  // the same rows with all that a table displays, and its notes and totals
 };
 
 // The number of columns that a candidate heading row supplies.
 using HeadingScore = std::function<std::size_t(const std::vector<std::string>&)>;
 
-[[nodiscard]] Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet,
-                                              const HeadingScore& score);
+[[nodiscard]] Result<SourceTable> read_source(std::string_view bytes, const tables::Options& options,
+                                              const HeadingScore& score, const tables::IsHeading& is_heading);
 
 // `text` is UTF-8, with \n after every line.
 [[nodiscard]] Result<SourceTable> read_json_source(std::string_view text);

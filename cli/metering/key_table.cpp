@@ -3,7 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "cli/tables/table_file.h"
+#include "cli/tables/sheet.h"
 #include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 #include "ledger/values/object_id.h"
@@ -45,8 +45,8 @@ Result<ContractsByKey> key_table_rows(std::span<const tables::Row> rows, std::si
 }  // namespace
 
 Result<ContractsByKey> read_key_table(std::string_view bytes) {
-  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
-  for (const tables::Table& table : tables) {
+  CIRCULA_TRY(const auto sheets, tables::read_sheets(bytes));
+  for (const tables::Table& table : sheets) {
     for (auto row = table.rows.begin(); row != table.rows.end(); ++row) {
       const std::size_t key = key_table_column(*row, {"KEY", "APIKEY", "密钥", "调用方标识"});
       const std::size_t contract = key_table_column(*row, {"CONTRACT", "合同", "合同编号"});

@@ -7,8 +7,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/tables/refusal.h"
 #include "cli/tables/vocabulary.h"
-#include "crypto/encoding.h"
-#include "crypto/utf8.h"
+#include "crypto/try.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/nearest_name.h"
 
@@ -18,51 +17,32 @@ namespace {
 template <class Value>
 struct Setting {
   std::string_view key;  // in a profile
-  std::string_view option;
   Value ReadOptions::*value;
 };
-constexpr Setting<std::string> kTextSettings[] = {
-    {"date_order", "date-order", &ReadOptions::date_order},
-    {"decimal_mark", "decimal-mark", &ReadOptions::decimal_mark},
-    {"debit_sign", "debit-sign", &ReadOptions::debit_sign},
-    {"account", "account", &ReadOptions::account},
-    {"sheet", "sheet", &ReadOptions::sheet}};
+constexpr Setting<std::string> kTextSettings[] = {{"date_order", &ReadOptions::date_order},
+                                                  {"decimal_mark", &ReadOptions::decimal_mark},
+                                                  {"debit_sign", &ReadOptions::debit_sign},
+                                                  {"account", &ReadOptions::account},
+                                                  {"sheet", &ReadOptions::sheet},
+                                                  {"encoding", &ReadOptions::encoding},
+                                                  {"hidden_rows", &ReadOptions::hidden_rows}};
 using MapSetting = Setting<std::map<std::string, std::string>>;
-constexpr MapSetting kMapSettings[] = {{"columns", "column", &ReadOptions::columns},
-                                       {"meanings", "meaning", &ReadOptions::meanings}};
-
-bool belongs_to(std::string_view table, const std::string& meaning) {
-  if (table == "currencies") return ledger::currency_decimals(meaning).has_value();
-  return std::ranges::count(tables::meanings_of(table), meaning) > 0;
-}
-
-Error invalid_option(std::string_view option, const std::string& expected, const std::string& found) {
-  return error(Code::E_USAGE,
-               fmt::format("--{} requires {}, not {}", option, expected, tables::excerpt(found)));
-}
+constexpr MapSetting kMapSettings[] = {{"columns", &ReadOptions::columns},
+                                       {"meanings", &ReadOptions::meanings}};
 
 Result<ReadOptions> validated(ReadOptions options) {
-  if (crypto::first_invalid_utf8(boost::json::serialize(profile_json(options))))
-    return error(Code::E_USAGE, "an option is not valid UTF-8; set the terminal's encoding to UTF-8");
+  CIRCULA_TRY(tables::check_options(options));
+  CIRCULA_TRY(tables::check_choice("debit-sign", options.debit_sign));
+  CIRCULA_TRY(tables::check_choice("account", options.account));
   if (!ledger::currency_decimals(options.currency))
-    return invalid_option("currency", "an ISO 4217 code such as CNY", options.currency);
-  for (const auto& [key, option, value] : kTextSettings) {
-    const auto choices = tables::choices_of(key);
-    if (!(options.*value).empty() && !choices.empty() && std::ranges::count(choices, options.*value) == 0)
-      return invalid_option(option, fmt::format("one of {}", tables::excerpts(choices)), options.*value);
-  }
+    return tables::invalid_option("currency", "an ISO 4217 code such as CNY", options.currency);
+  const auto roles = tables::meanings_of("headings");
   for (const auto& [role, heading] : options.columns) {
-    if (belongs_to("headings", role)) continue;
-    Error unknown = invalid_option(
-        "column", fmt::format("one of the names {}", tables::excerpts(tables::meanings_of("headings"))),
-        role);
-    unknown.detail += ledger::nearest_name_hint(role, tables::meanings_of("headings"));
+    if (std::ranges::count(roles, role) > 0) continue;
+    Error unknown =
+        tables::invalid_option("column", fmt::format("one of the names {}", tables::excerpts(roles)), role);
+    unknown.detail += ledger::nearest_name_hint(role, roles);
     return unknown;
-  }
-  for (const auto& [text, meaning] : options.meanings) {
-    if (!belongs_to("directions", meaning) && !belongs_to("statuses", meaning) &&
-        !belongs_to("currencies", meaning))
-      return invalid_option("meaning", "credit, debit, booked, unbooked or a currency code", meaning);
   }
   return options;
 }
@@ -75,13 +55,6 @@ Result<ReadOptions> load_profile(const std::string& path) {
 }
 
 }  // namespace
-
-std::string ReadOptions::meaning(std::string_view table, std::string_view text) const {
-  for (const auto& [word, given] : meanings) {
-    if (tables::normalized(word) == tables::normalized(text) && belongs_to(table, given)) return given;
-  }
-  return table == "currencies" ? tables::currency_named(text) : tables::find_word(table, text).meaning;
-}
 
 Result<ReadOptions> parse_profile(const boost::json::value& profile) {
   if (!profile.is_object())
@@ -113,29 +86,19 @@ Result<ReadOptions> read_options(const Arguments& arguments) {
   if (!loaded) return loaded;
   ReadOptions options = std::move(*loaded);
   options.currency = arguments.text("currency", options.currency);
-  for (const auto& [key, option, value] : kTextSettings)
-    options.*value = arguments.text(option, options.*value);
-  for (const auto& [key, option, value] : kMapSettings) {
-    for (const std::string& pair : arguments.list(option)) {
-      const std::size_t equals = pair.find('=');
-      if (equals == std::string::npos) return invalid_option(option, "NAME=VALUE", pair);
-      (options.*value)[pair.substr(0, equals)] = pair.substr(equals + 1);
-    }
-  }
-  for (const std::string& text : arguments.list("skip-row")) {
-    const auto row = crypto::u64_from_decimal(text);
-    if (!row) return invalid_option("skip-row", "a row number", text);
-    options.skip_rows.insert(*row);
-  }
+  options.debit_sign = arguments.text("debit-sign", options.debit_sign);
+  options.account = arguments.text("account", options.account);
+  CIRCULA_TRY(tables::read_pairs(arguments, "column", options.columns));
+  CIRCULA_TRY(tables::read_options(arguments, options));
   return validated(std::move(options));
 }
 
 boost::json::object profile_json(const ReadOptions& options) {
   boost::json::object profile;
-  for (const auto& [key, option, value] : kMapSettings) {
+  for (const auto& [key, value] : kMapSettings) {
     if (!(options.*value).empty()) profile[key] = boost::json::value_from(options.*value);
   }
-  for (const auto& [key, option, value] : kTextSettings) {
+  for (const auto& [key, value] : kTextSettings) {
     if (!(options.*value).empty()) profile[key] = options.*value;
   }
   return profile;

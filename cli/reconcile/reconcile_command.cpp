@@ -167,12 +167,15 @@ constexpr Option kReconcileOptions[] = {
      "Assign a heading or #NUMBER to date, amount, credit, debit, direction, reference, balance, currency, "
      "status, reversal, account or member; NAME= ignores it",
      Take::kList},
-    {"--meaning", "TEXT=MEANING", "Read a cell's text as credit, debit, booked, unbooked or a currency code",
+    {"--meaning", "TEXT=MEANING",
+     "Read a cell's text as credit, debit, booked, unbooked or a currency code, or ignore its rows",
      Take::kList},
     {"--date-order", "ORDER", "Read ambiguous dates as dmy, mdy or ymd"},
     {"--decimal-mark", "MARK", "Read . or , as the decimal mark"},
     {"--debit-sign", "SIGN", "Specify whether ordinary debits are positive or negative in the file"},
     {"--skip-row", "N", "Ignore this row, or camt entry", Take::kList},
+    {"--hidden-rows", "CHOICE", "Choose whether to skip or read a workbook's hidden rows"},
+    {"--encoding", "NAME", "Read a text file as utf-8, utf-16, gb18030, big5 or windows-1252"},
     {"--profile", "FILE", "Load reading options from a profile"},
     {"--save-profile", "FILE", "Save the reading options for the next statement"},
 };

@@ -190,21 +190,8 @@ void Report::add_member(std::size_t row, const std::string& oid, std::int64_t li
 }
 
 void Report::add_skipped(const Statement& statement) {
-  const std::map<std::string, std::string> reasons{{"account", tr("another account")},
-                                                   {"currency", tr("another currency")},
-                                                   {"note", tr("not a transaction")},
-                                                   {"requested", "--skip-row"},
-                                                   {"total", tr("total")},
-                                                   {"unbooked", tr("not booked")},
-                                                   {"zero", tr("zero amount")}};
-  fields_["skipped_rows"] = boost::json::value_from(statement.skipped);
-  for (const auto& [reason, rows] : statement.skipped) {
-    std::vector<std::string> numbers;
-    for (std::size_t at = 0; at < std::min(rows.size(), kExamplesMax); ++at)
-      numbers.push_back(std::to_string(rows[at]));
-    text_ += tr("  Rows skipped ({}): {}", reasons.at(reason), enumerated(numbers));
-    text_ += rows.size() > kExamplesMax ? " " + omitted(rows.size()) + "\n" : "\n";
-  }
+  tables::add_reading_json(fields_, statement.reading);
+  text_ += tables::reading_text(statement.reading, "  ");
 }
 
 Result<int> Report::finish() {

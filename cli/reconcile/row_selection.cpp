@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "cli/tables/cell_date.h"
+#include "cli/tables/row_kind.h"
+#include "cli/tables/unit.h"
 #include "cli/tables/vocabulary.h"
 
 namespace circula::cli::bank {
@@ -10,21 +12,18 @@ namespace {
 
 class RowSelector {
  public:
-  RowSelector(const Layout& layout, const ReadOptions& options, Statement& statement)
-      : layout_(layout), options_(options), skipped_(statement.skipped) {}
+  RowSelector(tables::Sheet& sheet, const Layout& layout, const ReadOptions& options)
+      : sheet_(sheet), layout_(layout), options_(options), skipped_(sheet.reading.skipped) {
+    for (const auto& [role, column] : layout.columns) used_columns_.push_back(column.index);
+    for (const tables::Column& column : layout.references) used_columns_.push_back(column.index);
+  }
 
-  RowSelection select(const tables::Table& table) {
-    for (std::size_t at = 0; at < table.rows.size(); ++at) {
-      const tables::Row& row = table.rows[at];
-      if (options_.skip_rows.contains(row.number)) {
-        skipped_["requested"].push_back(row.number);
-      } else if (at >= layout_.first_row) {
-        classify(row, table.sheet.empty());
-      } else if (row.number != layout_.headings.number) {
-        read_labels(row);
-        read_period(row);
-      }
+  RowSelection select() {
+    for (const tables::Row& row : sheet_.titles) {
+      read_labels(row);
+      read_period(row);
     }
+    for (const tables::Row& row : sheet_.rows) classify(row);
     filter();
     return std::move(selection_);
   }
@@ -53,9 +52,6 @@ class RowSelector {
 
   // Reads "label: value" within a cell, or a label followed by a value. Returns whether it found any.
   bool read_labels(const tables::Row& row) {
-    if (const std::string text = joined(row);
-        tables::matches("unit_label", text) && tables::matches("scaled_unit", text))
-      throw tables::Refusal("unit", {row.number}, tables::excerpt(text));
     std::vector<tables::Cell> cells;
     for (const tables::Cell& cell : row.cells) {
       const auto pairs = tables::all_matches("label_pair", tables::normalized(cell.text));
@@ -72,9 +68,9 @@ class RowSelector {
       const tables::Cell value = parts[1].empty() ? cells[at + 1] : tables::Cell{parts[1]};
       const std::string label = tables::find_word("labels", parts[0]).meaning,
                         role = tables::find_word("headings", parts[0]).meaning;
-      if (is_balance_label(label) && has_digit(value)) {
+      if (is_balance_label(label) && tables::has_digit(value)) {
         candidates_.push_back({{&row, label, value}, layout_.has("account") ? "" : account_, currency_});
-      } else if (role == "account" && has_digit(value) && !options_.columns.contains(role)) {
+      } else if (role == "account" && tables::has_digit(value) && !options_.columns.contains(role)) {
         account_ = value.text;
       } else if (role == "currency" && !layout_.has(role) && !options_.columns.contains(role)) {
         // The next cell can be just another label.
@@ -99,7 +95,7 @@ class RowSelector {
   [[nodiscard]] const tables::Cell* figure(const tables::Row& row,
                                            std::initializer_list<std::string_view> roles) const {
     for (const std::string_view role : roles) {
-      if (const tables::Cell& cell = layout_.cell(row, role); has_digit(cell)) return &cell;
+      if (const tables::Cell& cell = layout_.cell(row, role); tables::has_digit(cell)) return &cell;
     }
     return nullptr;
   }
@@ -120,8 +116,6 @@ class RowSelector {
 
   // Why a row without a date is skipped; empty if it has to be read as data.
   std::string undated_reason(const tables::Row& row, bool has_reference) {
-    if (std::ranges::equal(row.cells, layout_.headings.cells, {}, &tables::Cell::text, &tables::Cell::text))
-      return "note";
     // WeChat Pay ends with a second table: a row of headings and a row of totals.
     if (label_of(row) == "summary") summary_row_ = row.number + 1;
     if (row.number == summary_row_) return "total";
@@ -129,33 +123,38 @@ class RowSelector {
         tables::matches("data_start", row.at(0).text))
       return {};
     if (read_labels(row)) return "note";
-    const auto is_total = [](const tables::Cell& cell) {
-      return tables::matches("total", tables::normalized(cell.text));
-    };
-    if (has_reference ? is_total(row.at(0)) : std::ranges::any_of(row.cells, is_total)) return "total";
+    if (has_reference ? tables::mentions_total({0, {row.at(0)}}) : tables::mentions_total(row))
+      return "total";
     if (has_reference && has_amount_text(row)) return {};
     return figure(row, {"amount", "credit", "debit", "balance"}) == nullptr ? "note" : "";
   }
 
-  void classify(const tables::Row& row, bool is_csv) {
-    const bool has_reference = std::ranges::any_of(
-        layout_.references, [&](const Column& column) { return has_digit(row.at(column.index)); });
+  void classify(const tables::Row& row) {
+    const bool has_reference = std::ranges::any_of(layout_.references, [&](const tables::Column& column) {
+      return tables::has_digit(row.at(column.index));
+    });
     const std::string label = has_reference || layout_.has("member") ? "" : label_of(row);
     const tables::Cell* balance =
         is_balance_label(label) ? figure(row, {"balance", "amount", "credit"}) : nullptr;
     std::string reason;
-    if (layout_.has("member")) {
+    if (tables::is_continuation(sheet_, row, used_columns_)) {
+      reason = "merged";
+    } else if (layout_.has("member")) {
       const std::string member = tables::normalized(layout_.cell(row, "member").text);
       if (member.empty() || tables::matches("member_total", member)) reason = "total";
     } else if (balance == nullptr && !tables::looks_like_date(layout_.cell(row, "date"))) {
       reason = undated_reason(row, has_reference);
     }
-    if (!reason.empty()) return skipped_[reason].push_back(row.number);
+    if (!reason.empty()) {
+      skipped_[reason].insert(row.number);
+      return;
+    }
 
-    for (std::size_t at = layout_.headings.cells.size(); is_csv && at > 0 && at < row.cells.size(); ++at) {
+    const bool has_fixed_width = sheet_.sheet.empty() && sheet_.headings.number != 0;
+    for (std::size_t at = sheet_.headings.cells.size(); has_fixed_width && at < row.cells.size(); ++at) {
       if (!row.cells[at].text.empty()) throw tables::Refusal("extra_cells", {row.number});
     }
-    // A merged cell names the account only in its first row.
+    // In CSV, a merged cell names the account only in its first row.
     if (const tables::Cell& cell = layout_.cell(row, "account"); !cell.text.empty()) account_ = cell.text;
     const std::string& currency = layout_.cell(row, "currency").text;
     const bool is_transaction = balance == nullptr && !layout_.cell(row, "date").text.empty();
@@ -166,13 +165,11 @@ class RowSelector {
          currency_});
   }
 
+  // A row with only a balance needs no status.
   [[nodiscard]] bool is_booked(const tables::Row& row) const {
-    const std::string& text = layout_.cell(row, "status").text;
-    if (!layout_.has("status") || (text.empty() && layout_.cell(row, "date").text.empty())) return true;
-    const std::string status = options_.meaning("statuses", text);
-    if (status.empty())
-      throw tables::Refusal("status", layout_.location(row, "status"), tables::excerpt(text));
-    return status == "booked";
+    return (layout_.cell(row, "date").text.empty() &&
+            tables::matches("placeholder", layout_.cell(row, "status").text)) ||
+           layout_.is_booked(row, options_);
   }
 
   void filter() {
@@ -180,8 +177,8 @@ class RowSelector {
       return !code.empty() && code != options_.currency;
     };
     for (const auto& [role, column] : layout_.columns) {
-      if (is_foreign(tables::currency_named(column.unit)))
-        throw tables::Refusal("other_currency", layout_.location(layout_.headings, role), options_.currency);
+      if (is_foreign(tables::currency_named(tables::split_heading(column.heading).note)))
+        throw tables::Refusal("other_currency", layout_.location(sheet_.headings, role), options_.currency);
     }
     std::vector<std::string> accounts;
     for (const Candidate& one : candidates_) {
@@ -190,23 +187,29 @@ class RowSelector {
     const std::string account = choose_account(accounts, options_.account);
     for (Candidate& one : candidates_) {
       const tables::Row& row = *one.selected.row;
+      if (one.selected.label.empty()) selection_.dates.push_back(layout_.cell(row, "date"));
       if (is_foreign(one.currency)) {
-        skipped_["currency"].push_back(row.number);
+        skipped_["currency"].insert(row.number);
       } else if (!account.empty() && !one.account.empty() && tables::word_key(one.account) != account) {
-        skipped_["account"].push_back(row.number);
+        skipped_["account"].insert(row.number);
+      } else if (one.selected.label.empty() && layout_.is_ignored(row, options_)) {
+        skipped_["ignored"].insert(row.number);
       } else if (one.selected.label.empty() && !is_booked(row)) {
-        skipped_["unbooked"].push_back(row.number);
+        skipped_["unbooked"].insert(row.number);
       } else {
         selection_.rows.push_back(std::move(one.selected));
       }
     }
+    selection_.has_currencies = !currency_.empty();
     if (accounts.empty() && is_foreign(currency_))
       throw tables::Refusal("other_currency", {}, options_.currency);
   }
 
+  const tables::Sheet& sheet_;
   const Layout& layout_;
   const ReadOptions& options_;
-  std::map<std::string, std::vector<std::size_t>>& skipped_;
+  std::map<std::string, std::set<std::size_t>>& skipped_;
+  std::vector<std::size_t> used_columns_;
   RowSelection selection_;
   std::vector<Candidate> candidates_;
   std::string account_;   // the latest that a title or a row has named
@@ -216,9 +219,8 @@ class RowSelector {
 
 }  // namespace
 
-RowSelection select_rows(const tables::Table& table, const Layout& layout, const ReadOptions& options,
-                         Statement& statement) {
-  return RowSelector(layout, options, statement).select(table);
+RowSelection select_rows(tables::Sheet& sheet, const Layout& layout, const ReadOptions& options) {
+  return RowSelector(sheet, layout, options).select();
 }
 
 }  // namespace circula::cli::bank

@@ -18,10 +18,12 @@ struct SelectedRow {
 struct RowSelection {
   std::vector<SelectedRow> rows;
   std::vector<tables::Cell> period_dates;  // from title rows that mention a period
+  std::vector<tables::Cell> dates;         // also of the other accounts and currencies
+  bool has_currencies = false;             // a column or a label gives each row's currency
 };
 
-// Records every other row below the headings in `statement.skipped`. Throws Refusal.
-[[nodiscard]] RowSelection select_rows(const tables::Table& table, const Layout& layout,
-                                       const ReadOptions& options, Statement& statement);
+// Records every other row below the headings in `sheet.reading`. Throws Refusal.
+[[nodiscard]] RowSelection select_rows(tables::Sheet& sheet, const Layout& layout,
+                                       const ReadOptions& options);
 
 }  // namespace circula::cli::bank

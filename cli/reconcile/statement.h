@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/tables/cell_date.h"
+#include "cli/tables/reading.h"
 
 namespace circula::cli::bank {
 
@@ -47,8 +47,7 @@ struct Statement {
   std::optional<DayRange> period;  // if the file states one; it includes every line
   std::optional<Balances> balances;
   std::vector<BalanceGap> gaps;
-  // Rows by reason: "account", "currency", "note", "requested", "total", "unbooked", "zero".
-  std::map<std::string, std::vector<std::size_t>> skipped;
+  tables::Reading reading;
   bool is_ledger_export = false;       // dated by posting date instead of value date
   std::vector<MemberBalance> members;  // instead of lines, for an exchange's list of balances
 };

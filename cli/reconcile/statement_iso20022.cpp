@@ -66,7 +66,7 @@ class CamtReader {
       }
       const char* reason = has_currency(report) ? "account" : "currency";
       for (Element entry = report.child("Ntry"); entry; entry = entry.next_sibling("Ntry"))
-        statement_.skipped[reason].push_back(++entry_);
+        statement_.reading.skipped[reason].insert(++entry_);
     }
     std::vector<Item> items;
     for (const auto& [start, part] : by_start) items.insert(items.end(), part.begin(), part.end());
@@ -170,7 +170,7 @@ class CamtReader {
 
   std::vector<Line> read_entry(Element entry) {
     const auto skip = [this](const char* reason) {
-      statement_.skipped[reason].push_back(entry_);
+      statement_.reading.skipped[reason].insert(entry_);
       return std::vector<Line>();
     };
     if (options_.skip_rows.contains(entry_)) return skip("requested");
@@ -178,6 +178,7 @@ class CamtReader {
     if (entry.child("Ntry")) throw tables::Refusal("camt_value", in_entry("Ntry"), tables::excerpt("Ntry"));
     if (entry.child("Sts")) {
       const std::string code = element_text(entry, {"Sts/Cd", "Sts/Prtry", "Sts"});
+      if (options_.ignores(code)) return skip("ignored");
       const std::string status = options_.meaning("statuses", code);
       if (status.empty()) throw tables::Refusal("status", in_entry("Sts"), tables::excerpt(code));
       if (status != "booked") return skip("unbooked");

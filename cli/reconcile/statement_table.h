@@ -7,7 +7,7 @@
 namespace circula::cli::bank {
 
 // Throws Refusal.
-[[nodiscard]] Statement table_statement(const tables::Table& table, const Layout& layout,
+[[nodiscard]] Statement table_statement(tables::Sheet& sheet, tables::Headings headings,
                                         const ReadOptions& options);
 
 }  // namespace circula::cli::bank

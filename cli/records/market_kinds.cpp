@@ -170,8 +170,7 @@ Result<void> add_listing_details(Making& making) {
   boost::json::object list;
   if (!details.empty()) list["details"] = std::move(details);
   if (making.arguments.has("tariff")) {
-    CIRCULA_TRY(list["tariff"],
-                tariff_option(making.arguments, text_at(making.body, "currency"), kDefaultTolerancePpm));
+    CIRCULA_TRY(list["tariff"], tariff_option(making, making.body, kDefaultTolerancePpm));
     making.body["model"] = "tiered";
   }
   if (list.empty()) return {};
@@ -275,6 +274,7 @@ constexpr Field kOfferFields[] = {
     {"--tariff", "FILE",
      "Charge per call, with the monthly tiers in this CSV file or workbook (columns: up_to, price). Requires "
      "rules 3"},
+    kTariffEncodingField,
     {"--tolerance-ppm", "N",
      "Bill the buyer's count if it is at most N ppm below the seller's (default: 10000, which is 1%)", "",
      Form::kNumber},

@@ -18,8 +18,8 @@ Result<void> put_new_tariff(Making& making) {
     CIRCULA_TRY(current,
                 making.names.fields(fmt::format("tariff/{}/{}", id, number_at(listing, "price_version"))));
   }
-  CIRCULA_TRY(making.body["tariff"], tariff_option(making.arguments, text_at(listing, "currency"),
-                                                   number_at(object_at(current, "tariff"), "tolerance_ppm")));
+  CIRCULA_TRY(making.body["tariff"],
+              tariff_option(making, listing, number_at(object_at(current, "tariff"), "tolerance_ppm")));
   return {};
 }
 
@@ -27,6 +27,7 @@ constexpr Field kNewTariffFields[] = {
     {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded},
     custom({"--tariff", "FILE", "Monthly tiers, as a CSV file or workbook with the columns up_to and price",
             "tariff.tiers", Form::kText, kNeeded}),
+    kTariffEncodingField,
     {"--tolerance-ppm", "N",
      "Bill the buyer's count if it is at most N ppm below the seller's (default: unchanged)",
      "tariff.tolerance_ppm", Form::kNumber},

@@ -59,9 +59,10 @@ Result<void> share_budget(Names& names, const std::string& deal, std::vector<Mon
 
 }  // namespace
 
-Result<boost::json::object> tariff_option(const Arguments& arguments, const std::string& currency,
+Result<boost::json::object> tariff_option(Making& making, const boost::json::object& offer,
                                           std::uint64_t default_tolerance_ppm) {
   constexpr std::size_t kTariffBytesMax = 1 << 20;
+  const Arguments& arguments = making.arguments;
   const std::string path = arguments.text("tariff"),
                     typed = arguments.text("tolerance-ppm", std::to_string(default_tolerance_ppm));
   const auto tolerance = crypto::u64_from_decimal(typed);
@@ -69,10 +70,18 @@ Result<boost::json::object> tariff_option(const Arguments& arguments, const std:
     return error(Code::E_USAGE,
                  fmt::format("--tolerance-ppm must be a number such as 10000 (1%), not \"{}\"", typed));
   CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
-  const auto tariff = read_tariff(bytes, currency);
-  if (!tariff) return error(Code::E_FORMAT, path + ": " + tariff.error().detail);
+  CIRCULA_TRY(const auto product, making.names.fields(fmt::format("product/{}/{}", text_at(offer, "product"),
+                                                                  number_at(offer, "product_version"))));
+  const auto file =
+      read_tariff(bytes, text_at(offer, "currency"), text_at(object_at(product, "description"), "unit"),
+                  arguments.text("encoding"));
+  if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
+  if (std::string notes = tables::reading_text(file->reading); !notes.empty() && !making.shell.json()) {
+    notes.pop_back();
+    making.shell.terminal().note(notes);
+  }
   boost::json::array tiers;
-  for (const ledger::proto::TariffTier& tier : tariff->tiers())
+  for (const ledger::proto::TariffTier& tier : file->tariff.tiers())
     tiers.push_back(
         boost::json::object{{"up_to_units", tier.up_to_units()}, {"price_micros", tier.price_micros()}});
   return boost::json::object{{"tiers", std::move(tiers)}, {"tolerance_ppm", *tolerance}};

@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "cli/shell/typed_text.h"
-#include "cli/tables/table_file.h"
+#include "cli/tables/sheet.h"
 #include "cli/tables/vocabulary.h"
 #include "crypto/try.h"
 
@@ -61,6 +61,10 @@ bool is_score_heading(const tables::Cell& cell) {
          std::ranges::any_of(kScoreHeadings, [&](std::string_view word) { return is_labelled(label, word); });
 }
 
+std::string score_text(const tables::Cell& cell) {
+  return cell.format && cell.format->is_percent ? tables::formatted_text(cell, false) : cell.text;
+}
+
 // An unquoted decimal comma would otherwise truncate a score.
 Result<void> check_score_columns(const tables::Row& row, std::size_t columns) {
   for (std::size_t column = columns; column < row.cells.size(); ++column) {
@@ -85,12 +89,12 @@ Result<ScoreCells> scores_by_column(std::span<const tables::Row> rows) {
   for (std::size_t column = 0; column < headings.cells.size(); ++column) {
     const tables::Cell& heading = headings.at(column);
     if (names_dimension(heading))
-      scores.push_back({dimension_in(heading), rows[1].number, rows[1].at(column).text, heading.text});
+      scores.push_back({dimension_in(heading), rows[1].number, score_text(rows[1].at(column)), heading.text});
   }
   return scores;
 }
 
-Result<ScoreCells> find_scores(const tables::Table& table) {
+Result<ScoreCells> find_scores(const tables::Sheet& table) {
   if (table.fault) return error(Code::E_FORMAT, table.fault->what());
   ScoreCells scores;
   const tables::Row* headings = nullptr;
@@ -108,16 +112,20 @@ Result<ScoreCells> find_scores(const tables::Table& table) {
             ? name - row.cells.begin() + 1
             : std::ranges::find_if(headings->cells, is_score_heading) - headings->cells.begin());
     CIRCULA_TRY(check_score_columns(row, headings == nullptr ? column + 1 : headings->cells.size()));
-    scores.push_back({dimension_in(*name), row.number, row.at(column).text,
+    // A dimension and its score may be merged over the rows of its indicators.
+    if (table.is_merged(row, column) &&
+        table.is_merged(row, static_cast<std::size_t>(name - row.cells.begin())))
+      continue;
+    scores.push_back({dimension_in(*name), row.number, score_text(row.at(column)),
                       headings == nullptr ? name->text : headings->at(column).text});
   }
   return scores;
 }
 
 // Uses every sheet, or the CSV separator, that yields several dimensions.
-Result<ScoreCells> find_scores(const std::vector<tables::Table>& tables) {
+Result<ScoreCells> find_scores(const std::vector<tables::Sheet>& sheets) {
   ScoreCells all;
-  for (const tables::Table& table : tables) {
+  for (const tables::Sheet& table : sheets) {
     std::ptrdiff_t named = 0;
     for (const tables::Row& row : table.rows) named += std::ranges::count_if(row.cells, names_dimension);
     if (named < 2) continue;
@@ -165,8 +173,8 @@ ScoreNumber score_number(const ScoreCell& cell) {
 }  // namespace
 
 Result<boost::json::object> read_quality_scores(std::string_view bytes) {
-  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
-  CIRCULA_TRY(const auto cells, find_scores(tables));
+  CIRCULA_TRY(const auto sheets, tables::read_sheets(bytes));
+  CIRCULA_TRY(const auto cells, find_scores(sheets));
   const auto may_be_fraction = [](ScoreNumber number) { return number.unit_ppm == 0 && number.value <= 1; };
   // A workbook stores percentages as fractions.
   const bool are_fractions = std::ranges::all_of(cells, may_be_fraction, score_number);

@@ -3,97 +3,264 @@
 #include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
-#include <span>
 
 #include "cli/shell/command.h"
+#include "cli/tables/figure_column.h"
+#include "cli/tables/headings.h"
+#include "cli/tables/layout.h"
+#include "cli/tables/row_kind.h"
 #include "cli/tables/table_file.h"
+#include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/market/tariff.h"
-#include "ledger/values/unit_price.h"
+#include "ledger/values/currency.h"
 
 namespace circula::cli {
 namespace {
 
-struct TariffColumns {
-  std::size_t units = 0;
-  std::size_t price = 0;
-  bool has_sizes = false;  // `units` contains each tier's size instead of its upper end
+// "end" is a tier's upper end, and "size" its number of units.
+std::string tariff_role(const std::string& heading) {
+  static const RE2 ends("UPTO|上限"), sizes("SIZE|本档用量"), prices("(UNIT)?PRICE|单价");
+  const std::string name = tables::word_key(tables::split_heading(heading).name);
+  if (RE2::FullMatch(name, ends)) return "end";
+  if (RE2::FullMatch(name, sizes)) return "size";
+  if (RE2::FullMatch(name, prices)) return "price";
+  return tables::heading_role(heading) == "currency" ? "currency" : "";
+}
+
+tables::Candidates tariff_columns(const tables::Row& headings) {
+  tables::Candidates found;
+  for (std::size_t at = 0; at < headings.cells.size(); ++at)
+    found[tariff_role(headings.cells[at].text)].push_back({at, headings.cells[at].text});
+  found.erase("");
+  if (found.contains("end")) found.erase("size");
+  return found;
+}
+
+std::optional<tables::Headings> tariff_headings(const tables::Sheet& sheet) {
+  const auto is_heading = [](const std::string& text) { return !tariff_role(text).empty(); };
+  for (tables::Headings& headings : tables::heading_candidates(sheet, is_heading)) {
+    const tables::Candidates found = tariff_columns(headings.row);
+    if (found.contains("price") && (found.contains("end") || found.contains("size")))
+      return std::move(headings);
+  }
+  return std::nullopt;
+}
+
+// Returns an error, or throws Refusal.
+class TariffReader {
+ public:
+  TariffReader(tables::Sheet& sheet, const std::string& currency, std::string_view unit)
+      : sheet_(sheet), currency_(currency), unit_(unit), parser_(currency, "") {}
+
+  Result<ledger::proto::Tariff> read() {
+    CIRCULA_TRY(find_columns());
+    tables::skip_notes_and_totals(sheet_);
+    CIRCULA_TRY(check_other_terms());
+    const auto units = tables::sheet_units(sheet_, options_);
+    const tables::FigureColumn prices(sheet_, price_, tables::FigureKind::kPrice, units, options_);
+    const tables::FigureColumn bounds(sheet_, bound_, tables::FigureKind::kCount, units, options_);
+    std::vector<const tables::Row*> rows;
+    for (const tables::Row& row : sheet_.rows) {
+      if (tables::is_continuation(sheet_, row, {bound_, price_}))
+        sheet_.reading.skipped["merged"].insert(row.number);
+      if (sheet_.reading.reason(row.number).empty()) rows.push_back(&row);
+    }
+    observe_prices(rows);
+    static const RE2 on_request("(?i)|on request|面议");
+    for (const tables::Row* row : rows) {
+      // An unquoted 50,000 or 0,5 would otherwise be read as two different numbers.
+      if (sheet_.sheet.empty() && !row->at(sheet_.headings.cells.size()).text.empty())
+        return error(
+            Code::E_FORMAT,
+            fmt::format("row {} has more cells than the heading row; remove the commas from its numbers",
+                        row->number));
+      if (row == rows.back() && RE2::FullMatch(row->at(price_).text, on_request)) break;
+      if (auto added = add_tier(*row, prices, bounds, units); !added)
+        return error(Code::E_FORMAT, fmt::format("tariff row {}: {}", row->number, added.error().detail));
+    }
+    CIRCULA_TRY(ledger::check_tariff(tariff_, "tariff"));
+    return tariff_;
+  }
+
+ private:
+  Result<void> find_columns() {
+    for (auto& [role, columns] : tariff_columns(sheet_.headings)) {
+      const auto is_hidden = [this](const tables::Column& one) {
+        return sheet_.hidden_columns.contains(one.index);
+      };
+      if (!std::ranges::all_of(columns, is_hidden)) std::erase_if(columns, is_hidden);
+      if (columns.size() > 1)
+        return error(Code::E_FORMAT,
+                     fmt::format("the tariff has both the columns {} and {}; remove one",
+                                 tables::excerpt(columns[0].heading), tables::excerpt(columns[1].heading)));
+      tables::check_visible(sheet_, columns[0].index, role, role != "currency", false);
+      layout_.columns[role] = columns[0];
+    }
+    price_ = layout_.columns.at("price").index;
+    bound_ = layout_.columns.at(layout_.has("end") ? "end" : "size").index;
+    return {};
+  }
+
+  // The ledger stores only tiers, so a discount or a fixed fee would be lost.
+  [[nodiscard]] Result<void> check_other_terms() const {
+    std::vector<std::string> texts;
+    for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
+      const auto has_figure = [at](const tables::Row& row) { return tables::has_digit(row.at(at)); };
+      if (std::ranges::any_of(sheet_.rows, has_figure)) texts.push_back(sheet_.headings.cells[at].text);
+    }
+    for (const tables::Row& row : sheet_.rows) {
+      if (sheet_.reading.reason(row.number) != "note") continue;
+      for (const tables::Cell& cell : row.cells) texts.push_back(cell.text);
+    }
+    for (const std::string& text : texts) {
+      if (tables::matches("price_terms", tables::normalized(text)))
+        return error(Code::E_FORMAT,
+                     fmt::format("a tariff has only tiers, so {} cannot be applied; include it in the tiers' "
+                                 "prices, and remove it",
+                                 tables::excerpt(text)));
+    }
+    return {};
+  }
+
+  // Prices often have three decimals, so a point is never taken for a separator of thousands.
+  void observe_prices(const std::vector<const tables::Row*>& rows) {
+    for (const tables::Row* row : rows) {
+      const tables::Cell number = tables::without_unit(row->at(price_));
+      parser_.observe(number.text.find(',') == std::string::npos && number.text.find('.') != std::string::npos
+                          ? tables::Cell{"0.0"}
+                          : number);
+    }
+  }
+
+  [[nodiscard]] Result<void> check_measure(const tables::Figure& figure) const {
+    // A product that was registered without a unit has the unit "file", and is metered by calls.
+    if (figure.measure.empty() || figure.measure == "item" || figure.measure == unit_ ||
+        (figure.measure == "call" && unit_ == "file"))
+      return {};
+    return error(
+        Code::E_FORMAT,
+        fmt::format("the tariff specifies {}, but the product's unit is {}; convert the figures, and "
+                    "correct the unit",
+                    tables::excerpt(figure.measure_text), unit_));
+  }
+
+  Result<std::int64_t> price_micros(const tables::Row& row, const tables::FigureColumn& column,
+                                    tables::Figure price) const {
+    constexpr int kMicroDigits = 6;
+    const std::string& named = layout_.cell(row, "currency").text;
+    if (!named.empty() && !tables::denotes_currency(named, currency_))
+      throw tables::Refusal("unit_currency", layout_.location(row, "currency"), tables::excerpt(named),
+                            currency_);
+    if (tables::matches("free", tables::normalized(price.number.text))) return 0;
+    // Spreadsheets save a small price to CSV as 1.5E-06.
+    static const RE2 scientific(R"((\d(?:\.\d+)?)[Ee](-\d\d?))");
+    std::string digits;
+    if (int exponent = 0; RE2::FullMatch(price.number.text, scientific, &digits, &exponent))
+      price.number = {tables::shifted_decimal(digits, exponent), true};
+    try {
+      const std::int64_t micros = column.amount(price, parser_, layout_.location(row, "price"), kMicroDigits);
+      if (micros >= 0) return micros;
+    } catch (const tables::Refusal& refusal) {
+      if (refusal.problem() == "unit_currency") throw;
+    }
+    return error(
+        Code::E_FORMAT,
+        fmt::format("expected a unit price in {} with at most {} decimal places, such as 0.0007, found {}",
+                    currency_, ledger::currency_decimals(currency_).value() + kMicroDigits,
+                    tables::excerpt(row.at(price_).text)));
+  }
+
+  // 0 for an empty cell, which leaves the tier open.
+  static Result<std::uint64_t> tier_units(std::string text) {
+    static const RE2 number(R"([1-9]\d{0,15}|[1-9]\d{0,2}(,\d{3}){1,5})");
+    if (text.empty()) return 0;
+    if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2);
+    if (!RE2::FullMatch(text, number))
+      return error(Code::E_FORMAT,
+                   fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(text)));
+    std::erase(text, ',');
+    return crypto::u64_from_decimal(text).value();
+  }
+
+  Result<void> add_tier(const tables::Row& row, const tables::FigureColumn& prices,
+                        const tables::FigureColumn& bounds, const std::vector<tables::StatedUnit>& units) {
+    const tables::Figure price = prices.read(row), bound = bounds.read(row);
+    for (const tables::StatedUnit& one : units) {
+      // "In thousands" and "单位：万次" could describe either column, or both.
+      const tables::Unit& unit = one.unit.value();
+      const bool is_price_clear = !unit.currency.empty() || (!unit.counted.empty() && !price.measure.empty());
+      if (unit.exponent.value_or(0) != 0 && !is_price_clear)
+        return error(
+            Code::E_FORMAT,
+            fmt::format("{} may apply to the prices or to the tiers; state each unit in its heading, such "
+                        "as \"price (CNY per 1,000 calls)\"",
+                        tables::excerpt(one.text)));
+    }
+    for (std::size_t at = 0; at < row.cells.size(); ++at) {
+      if (at != price_ && at != bound_ && !prices.is_unit_column(at) &&
+          tables::hints_at_unit(tables::normalized(row.cells[at].text)))
+        throw tables::Refusal("unit_unknown", {row.number, sheet_.heading(at)},
+                              tables::excerpt(row.cells[at].text));
+    }
+    CIRCULA_TRY(check_measure(price));
+    CIRCULA_TRY(check_measure(bound));
+    CIRCULA_TRY(const std::int64_t micros, price_micros(row, prices, price));
+    CIRCULA_TRY(auto end, tier_units(tables::count_text(bound)));
+    if (layout_.has("size") && end != 0 && !tariff_.tiers().empty())
+      end += tariff_.tiers().rbegin()->up_to_units();
+    ledger::proto::TariffTier& tier = *tariff_.add_tiers();
+    tier.set_up_to_units(end);
+    tier.set_price_micros(micros);
+    return {};
+  }
+
+  tables::Sheet& sheet_;
+  std::string currency_;
+  std::string_view unit_;
+  const tables::Options options_;
+  tables::AmountParser parser_;
+  tables::Layout layout_;
+  std::size_t price_ = 0, bound_ = 0;  // columns
+  ledger::proto::Tariff tariff_;
 };
 
-std::optional<TariffColumns> tariff_columns(const tables::Row& row) {
-  static const RE2 ends("(?i)up[ _]to|上限"), sizes("(?i)size|本档用量"), prices("(?i)price|单价");
-  const auto column = [&](const RE2& heading) {
-    const auto cell = std::ranges::find_if(
-        row.cells, [&](const tables::Cell& one) { return RE2::FullMatch(one.text, heading); });
-    return static_cast<std::size_t>(cell - row.cells.begin());
-  };
-  const bool has_sizes = column(ends) == row.cells.size();
-  const TariffColumns columns{column(has_sizes ? sizes : ends), column(prices), has_sizes};
-  if (std::max(columns.units, columns.price) == row.cells.size()) return std::nullopt;
-  return columns;
-}
-
-// 0 for an empty cell, which leaves the tier open.
-Result<std::uint64_t> tier_units(std::string text) {
-  static const RE2 number(R"([1-9]\d{0,15}|[1-9]\d{0,2}(,\d{3}){1,5})");
-  if (text.empty()) return 0;
-  if (!RE2::FullMatch(text, number))
-    return error(Code::E_FORMAT,
-                 fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(text)));
-  std::erase(text, ',');
-  return crypto::u64_from_decimal(text).value();
-}
-
-Result<void> add_tier(ledger::proto::Tariff& tariff, const tables::Row& row, const TariffColumns& columns,
-                      std::string_view currency) {
-  const tables::Cell& price = row.at(columns.price);
-  // The table reader writes a workbook's small numbers with an exponent.
-  const std::string decimal =
-      price.is_number ? fmt::format("{:.6f}", std::strtod(price.text.c_str(), nullptr)) : price.text;
-  CIRCULA_TRY(const auto micros, ledger::parse_unit_price(decimal, currency));
-  CIRCULA_TRY(auto end, tier_units(row.at(columns.units).text));
-  if (columns.has_sizes && end != 0 && !tariff.tiers().empty()) end += tariff.tiers().rbegin()->up_to_units();
-  ledger::proto::TariffTier& tier = *tariff.add_tiers();
-  tier.set_up_to_units(end);
-  tier.set_price_micros(micros);
-  return {};
-}
-
-// `rows` starts with the headings.
-Result<ledger::proto::Tariff> tariff_in(std::span<const tables::Row> rows, const TariffColumns& columns,
-                                        std::string_view currency) {
-  static const RE2 on_request("(?i)|on request|面议");
-  ledger::proto::Tariff tariff;
-  for (const tables::Row& row : rows.subspan(1)) {
-    // An unquoted 50,000 or 0,5 would otherwise be read as two different numbers.
-    if (!row.at(rows.front().cells.size()).text.empty())
-      return error(
-          Code::E_FORMAT,
-          fmt::format("row {} has more cells than the heading row; remove the commas from its numbers",
-                      row.number));
-    if (&row == &rows.back() && RE2::FullMatch(row.at(columns.price).text, on_request)) break;
-    if (auto added = add_tier(tariff, row, columns, currency); !added)
-      return error(Code::E_FORMAT, fmt::format("tariff row {}: {}", row.number, added.error().detail));
+Result<TariffFile> tariff_in(std::vector<tables::Sheet> sheets, const std::string& currency,
+                             std::string_view unit) {
+  std::vector<std::string> names;
+  std::optional<std::pair<tables::Sheet*, tables::Headings>> chosen;
+  for (tables::Sheet& sheet : sheets) {
+    auto headings = tariff_headings(sheet);
+    if (headings && !sheet.sheet.empty()) names.push_back(sheet.sheet);
+    if (headings && !chosen) chosen.emplace(&sheet, std::move(*headings));
   }
-  CIRCULA_TRY(ledger::check_tariff(tariff, "tariff"));
-  return tariff;
+  if (!chosen)
+    return error(Code::E_FORMAT,
+                 "a tariff requires a heading row with the columns up_to and price, or size and price");
+  if (names.size() > 1)
+    return error(Code::E_FORMAT,
+                 fmt::format("the sheets {} each contain a tariff; hide or delete all but one",
+                             tables::excerpts(names)));
+  tables::Sheet& sheet = *chosen->first;
+  tables::take_headings(sheet, std::move(chosen->second));
+  CIRCULA_TRY(auto tariff, TariffReader(sheet, currency, unit).read());
+  return TariffFile{std::move(tariff), std::move(sheet.reading)};
 }
 
 }  // namespace
 
-Result<ledger::proto::Tariff> read_tariff(std::string_view bytes, std::string_view currency) {
-  CIRCULA_TRY(const auto tables, tables::read_tables(bytes));
-  for (const tables::Table& table : tables) {
-    for (std::size_t at = 0; at < table.rows.size(); ++at) {
-      const auto columns = tariff_columns(table.rows[at]);
-      if (!columns) continue;
-      if (table.fault) return error(Code::E_FORMAT, table.fault->what());
-      return tariff_in(std::span(table.rows).subspan(at), *columns, currency);
-    }
+Result<TariffFile> read_tariff(std::string_view bytes, const std::string& currency, std::string_view unit,
+                               std::string_view encoding) {
+  if (!ledger::currency_decimals(currency))
+    return error(Code::E_CURRENCY,
+                 fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
+  CIRCULA_TRY(auto tables, tables::read_tables(bytes, encoding));
+  try {
+    return tariff_in(tables::visible_sheets(std::move(tables), {}), currency, unit);
+  } catch (const tables::Refusal& refusal) {
+    return error(Code::E_FORMAT, refusal.without_options().what());
   }
-  return error(Code::E_FORMAT,
-               "a tariff requires a heading row with the columns up_to and price, or size and price");
 }
 
 }  // namespace circula::cli

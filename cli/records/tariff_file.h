@@ -3,13 +3,20 @@
 
 #include <string_view>
 
+#include "cli/tables/reading.h"
 #include "ledger/market/tariff.pb.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
 
-// Reads the tiers up to one that is priced on request. E_FORMAT names the row.
-[[nodiscard]] ledger::Result<ledger::proto::Tariff> read_tariff(std::string_view bytes,
-                                                                std::string_view currency);
+struct TariffFile {
+  ledger::proto::Tariff tariff;
+  tables::Reading reading;
+};
+
+// Reads the tiers up to one that is priced on request, and converts them to single units. `unit` is the product's, such
+// as "call". E_FORMAT names the row.
+[[nodiscard]] ledger::Result<TariffFile> read_tariff(std::string_view bytes, const std::string& currency,
+                                                     std::string_view unit, std::string_view encoding = {});
 
 }  // namespace circula::cli

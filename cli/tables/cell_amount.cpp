@@ -41,7 +41,7 @@ int AmountParser::sign_of(const std::string& prefix, const std::string& suffix) 
   return signs == "-" || signs == "()" || signs == "DR" ? -1 : 0;
 }
 
-std::int64_t AmountParser::parse(const Cell& cell, const Location& where) const {
+std::int64_t AmountParser::parse(const Cell& cell, const Location& where, int exponent) const {
   const auto refusal = [&](std::string_view problem) {
     return Refusal(where.is_entry ? "camt_value" : problem, where, excerpt(cell.text));
   };
@@ -60,14 +60,25 @@ std::int64_t AmountParser::parse(const Cell& cell, const Location& where) const 
   const auto is_separator = [](char c) { return c < '0' || c > '9'; };
   if (!matches("grouped_digits", digits) || std::ranges::any_of(fraction, is_separator))
     throw refusal("amount");
-  const unsigned decimals = ledger::currency_decimals(currency_).value();
-  if (fraction.find_first_not_of('0', decimals) != std::string::npos) throw refusal("decimals");
-  fraction.resize(decimals, '0');
   std::erase_if(digits, is_separator);
-  digits += fraction;
-  digits.erase(0, digits.find_first_not_of('0'));
-  check_limit("amount_digits", digits.size(), where);
-  return digits.empty() ? 0 : sign * std::stoll(digits);
+  const auto places = static_cast<int>(ledger::currency_decimals(currency_).value()) + exponent;
+  const std::string scaled = shifted_decimal(digits + "." + fraction, places);
+  if (scaled.find('.') != std::string::npos) throw refusal("decimals");
+  check_limit("amount_digits", scaled.size(), where);
+  return sign * std::stoll(scaled);
+}
+
+std::string shifted_decimal(std::string_view decimal, int exponent) {
+  if (decimal.starts_with('-')) return "-" + shifted_decimal(decimal.substr(1), exponent);
+  const auto zeros = static_cast<std::size_t>(std::abs(exponent));
+  std::string digits = std::string(zeros + 1, '0').append(decimal).append(zeros, '0');
+  std::size_t point = std::min(decimal.find('.'), decimal.size()) + zeros + 1;
+  std::erase(digits, '.');
+  point = exponent < 0 ? point - zeros : point + zeros;
+  digits.insert(point, 1, '.');
+  digits.erase(digits.find_last_not_of('0') + 1);
+  if (digits.ends_with('.')) digits.pop_back();
+  return digits.substr(std::min(digits.find_first_not_of('0'), point - 1));
 }
 
 }  // namespace circula::cli::tables

@@ -15,8 +15,9 @@ class AmountParser {
   AmountParser(std::string currency, std::string decimal_mark);
 
   void observe(const Cell& cell);
-  // Returns minor units. Throws Refusal.
-  [[nodiscard]] std::int64_t parse(const Cell& cell, const Location& where) const;
+  // Returns minor units, times 10^`exponent`. Throws Refusal.
+  [[nodiscard]] std::int64_t parse(const Cell& cell, const Location& where, int exponent = 0) const;
+  [[nodiscard]] const std::string& currency() const { return currency_; }
 
  private:
   // 0 if the text around the digits is not understood.
@@ -26,5 +27,8 @@ class AmountParser {
   std::string given_mark_;
   std::set<char> observed_marks_;
 };
+
+// Multiplies a decimal such as -0.025 by 10^`exponent`, exactly. The result has no needless zeros.
+[[nodiscard]] std::string shifted_decimal(std::string_view decimal, int exponent);
 
 }  // namespace circula::cli::tables

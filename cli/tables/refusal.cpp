@@ -1,7 +1,8 @@
 #include "cli/tables/refusal.h"
 
+#include <fmt/core.h>
+
 #include <boost/json.hpp>
-#include <map>
 
 #include "cli/display/terms.h"
 #include "cli/shell/language.h"
@@ -22,31 +23,38 @@ std::string location_text(const Location& where) {
 
 // Unlike other errors, a refusal is built in the output language, because its translations are shared with the
 // web UI and are not in the catalogue. It is never stored, and --json selects English.
-std::string refusal_message(std::string_view problem, const Location& where, const std::string& value) {
+std::string refusal_text(std::string_view problem, const Location& where, const std::string& value,
+                         const std::string& detail, bool names_options) {
   static const auto problems = boost::json::parse(web_file("reconciliation/problems.json").value());
   const boost::json::object& texts = problems.at(problem).as_object();
   const bool is_chinese = output_language() == Language::kChinese;
   std::string text(texts.at(is_chinese ? "zh" : "en").as_string());
-  if (const auto* fix = texts.if_contains(is_chinese ? "command_zh" : "command"))
+  if (const auto* fix = texts.if_contains(is_chinese ? "command_zh" : "command");
+      fix != nullptr && names_options)
     text += (is_chinese ? "" : " ") + std::string(fix->as_string());
+  return fmt::format(fmt::runtime(text), fmt::arg("value", value), fmt::arg("detail", detail),
+                     fmt::arg("row", where.row), fmt::arg("column", excerpt(where.column)),
+                     fmt::arg("role", where.role));
+}
 
-  const std::map<std::string, std::string> fields{{"{value}", value},
-                                                  {"{row}", std::to_string(where.row)},
-                                                  {"{column}", excerpt(where.column)},
-                                                  {"{role}", std::string(where.role)}};
-  for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at)) {
-    const std::string name = text.substr(at, text.find('}', at) + 1 - at);
-    text.replace(at, name.size(), fields.at(name));
-    at += fields.at(name).size();
-  }
-
+std::string located(const Location& where, const std::string& text) {
   return where.row == 0 && where.column.empty() ? text : with_label(location_text(where), text);
 }
 
 }  // namespace
 
-Refusal::Refusal(std::string_view problem, const Location& where, const std::string& value)
-    : std::runtime_error(refusal_message(problem, where, value)) {}
+Refusal::Refusal(std::string_view problem, const Location& where, const std::string& value,
+                 const std::string& detail)
+    : std::runtime_error(located(where, refusal_text(problem, where, value, detail, true))),
+      problem_(problem),
+      cause_(refusal_text(problem, where, value, detail, true)),
+      plain_message_(located(where, refusal_text(problem, where, value, detail, false))) {}
+
+Refusal Refusal::without_options() const {
+  Refusal plain = *this;
+  static_cast<std::runtime_error&>(plain) = std::runtime_error(plain_message_);
+  return plain;
+}
 
 std::string excerpt(std::string_view text) {
   constexpr std::size_t kCharactersMax = 60;

@@ -18,7 +18,20 @@ struct Location {
 
 class Refusal : public std::runtime_error {
  public:
-  explicit Refusal(std::string_view problem, const Location& where = {}, const std::string& value = {});
+  explicit Refusal(std::string_view problem, const Location& where = {}, const std::string& value = {},
+                   const std::string& detail = {});
+
+  // A key of problems.json.
+  [[nodiscard]] const std::string& problem() const { return problem_; }
+  // The message without the row and column.
+  [[nodiscard]] const std::string& cause() const { return cause_; }
+  // For a command that has no reading options to recommend.
+  [[nodiscard]] Refusal without_options() const;
+
+ private:
+  std::string problem_;
+  std::string cause_;
+  std::string plain_message_;
 };
 
 // Text from the file for a message: quoted, and shortened if necessary.

@@ -28,7 +28,7 @@ struct NumberFormat {
 struct Cell {
   std::string text;        // without surrounding spaces and text guards; for a number, the stored value
   bool is_number = false;  // a workbook's numeric cell, whose decimal mark is always '.'
-  std::string lines = {};  // the original text, if it has line breaks
+  std::string lines = {};  // the original text, if it has line breaks or irregular spaces
   std::shared_ptr<const NumberFormat> format =
       {};                  // null if General, and for text that is displayed as it is
   bool is_struck = false;  // some or all of the text is struck through

@@ -63,8 +63,8 @@ std::string word_key(std::string_view text) {
 Word find_word(std::string_view table, std::string_view text) {
   static const auto tables = [] {
     std::map<std::string_view, std::map<std::string, Word>> all;
-    for (const char* name : {"headings", "directions", "statuses", "currencies", "labels", "months",
-                             "encodings", "built_in_formats"}) {
+    for (const char* name : {"headings", "directions", "statuses", "currencies", "labels", "months", "scales",
+                             "measures", "encodings", "built_in_formats"}) {
       for (const auto& [meaning, list] : section(name)) {
         std::size_t rank = 0;
         for (const std::string_view word : split(list.as_string(), '|'))

@@ -10,14 +10,15 @@ const fixture = (name: string) =>
 const balancesText = (name: string, balances?: Balances) =>
   balances ? [`${name} ${balances.openingMinor} ${balances.closingMinor}`] : [];
 
-const statementText = ({ lines, period, balances, gaps, skipped }: Statement) => [
+const statementText = ({ lines, period, balances, gaps, reading }: Statement) => [
   ...lines.map(({ row, day, amountMinor, references }) =>
     ["line", row, isoDate(day), amountMinor, ...references].join(" "),
   ),
   ...(period ? [`period ${isoDate(period.first)} ${isoDate(period.last)}`] : []),
   ...balancesText("balances", balances),
   ...gaps.map(({ row, statedMinor, computedMinor }) => `gap ${row} ${statedMinor} ${computedMinor}`),
-  ...[...skipped].map(([reason, rows]) => `skipped ${reason} ${rows.join(" ")}`).sort(),
+  ...reading.skipped.map(([reason, rows]) => `skipped ${reason} ${rows.join(" ")}`),
+  ...reading.notes.map(({ name, value }) => `note ${name} ${value}`),
 ];
 
 const comparisonText = ({ agree, linesOutside, differences, timing, bank, ledger }: Comparison) => [
@@ -47,7 +48,7 @@ function fileText(line: string) {
   return key === "|" ? `${line.slice(2).replaceAll("\\t", "\t")}\n` : "";
 }
 
-describe.each(["cells.txt", "tables.txt", "camt.txt", "matching.txt"])("%s", (name) => {
+describe.each(["cells.txt", "tables.txt", "meaning.txt", "camt.txt", "matching.txt"])("%s", (name) => {
   for (const vector of fixture(name).toString().split("\n\n")) {
     const lines = vector.split("\n");
     const all = (key: string) =>

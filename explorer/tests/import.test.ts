@@ -3,8 +3,9 @@ import { strToU8, zipSync } from "fflate";
 import { expect, test, vi } from "vitest";
 import { chooseLanguage } from "../src/language.ts";
 import { columnsOf, type Kind, kinds, templateText } from "../src/pages/import/definition.ts";
+import { suggestedMapping } from "../src/pages/import/mapping.ts";
 import { slices } from "../src/pages/import/plan.ts";
-import { mapRows, resolveFiles } from "../src/pages/import/rows.ts";
+import { mapRows, resolveFiles, sheetOf } from "../src/pages/import/rows.ts";
 import { matchColumns, readSources } from "../src/pages/import/source.ts";
 
 vi.stubGlobal("localStorage", {});
@@ -12,10 +13,8 @@ chooseLanguage("en");
 
 function read(kind: Kind, content: string | Uint8Array, defaults = {}) {
   const [source] = readSources(kind, typeof content === "string" ? strToU8(content) : content);
-  const positions = Object.fromEntries(
-    Array.from(matchColumns(kind, source.headings), ([name, [at]]) => [name, at]),
-  );
-  return mapRows(kind, source, { positions, defaults });
+  if (source.refusal) throw source.refusal;
+  return mapRows(kind, source, { ...suggestedMapping(kind, sheetOf(source, {})), defaults }).rows;
 }
 const cellsOf = (...input: Parameters<typeof read>) => read(...input).map(({ cells }) => cells);
 
@@ -77,7 +76,6 @@ test("keeps line breaks, empty cells and long numbers, and fills in defaults", (
 });
 
 test.each([
-  ["金额（万元）\n5", "unit"],
   ['Amount\n"1,234"', "amount"],
   ["Date\n03/04/2026", "date"],
   ["Ref,Amount\nT-1,1,234.00", "extra_cells"],

@@ -84,7 +84,6 @@ Definition read_definition() {
   Definition all{limit("rows"),
                  limit("request_rows"),
                  limit("request_bytes"),
-                 limit("title_rows"),
                  member<Texts>(json, "dataset_keys"),
                  member<Texts>(json, "fixes"),
                  read_periods(json),

@@ -52,7 +52,7 @@ struct Kind {
 };
 
 struct Definition {
-  std::size_t rows = 0, request_rows = 0, request_bytes = 0, title_rows = 0;
+  std::size_t rows = 0, request_rows = 0, request_bytes = 0;
   std::vector<std::string> dataset_keys, fixes;
   std::map<std::string, std::string> periods;  // ISO 8601 durations, by the choice_key() of their words
   std::vector<Kind> kinds;

@@ -9,8 +9,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace circula;
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   (void)cli::bank::read_statement(bytes, {});
-  const auto table =
-      cli::importing::read_source(bytes, "", [](const auto& headings) { return headings.size(); });
+  const auto table = cli::importing::read_source(
+      bytes, {}, [](const auto& headings) { return headings.size(); },
+      [](const std::string& text) { return text.size() % 2 == 0; });
   if (!table) return 0;
   for (const cli::importing::SourceRow& row : table->rows) {
     for (const auto& [column, cell] : row.cells) {

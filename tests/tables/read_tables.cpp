@@ -75,7 +75,7 @@ json::value gap_json(const bank::BalanceGap& gap) {
 json::value statement_json(const bank::Statement& statement) {
   json::object result{{"lines", array_of(statement.lines, line_json)},
                       {"gaps", array_of(statement.gaps, gap_json)},
-                      {"skipped", json::value_from(statement.skipped)}};
+                      {"reading", tables::reading_text(statement.reading)}};
   if (const auto& period = statement.period)
     result["period"] = {{"first", period->first}, {"last", period->last}};
   if (const auto& balances = statement.balances)

@@ -1,5 +1,5 @@
 // The Import page. `circula import --check` confirms that the ledger contains what the command would have written.
-import { readFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { toHex } from "circula";
 import { describe, expect, test } from "vitest";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
@@ -274,6 +274,29 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     run("exchange-a", "draft approval-policy set --rule contract:5000.00:cdo,finance -o other.json");
     await choose("other.json");
     await sees("not one stage of an import");
+  });
+
+  test("a workbook is read as it is displayed, once the user has decided about its hidden rows", async () => {
+    const { page, choose, press, sign, shows, sees } = await importer("bank", "deposits", {
+      keys: ["finance"],
+    });
+    const workbook = new URL("../../../tests/vectors/tables/deposits.xlsx", import.meta.url);
+    copyFileSync(workbook, pathOf("may.xlsx"));
+    await choose("may.xlsx");
+    await sees("these rows are hidden or filtered out: 4");
+    await page.getByLabel("Hidden rows").selectOption("Leave out");
+    await page.getByLabel("Default for Member code").fill(oid("buyer"));
+    await page.getByLabel("Default for Exchange code").selectOption(oid("exchange-a"));
+    expect(await barriers(page)).toEqual([]);
+    await press("Check rows");
+    await sees("was applied to column");
+    await sees("Rows skipped (not booked): 5");
+    await sees("15,500.00");
+    await sign("Record deposits");
+    await shows("Up to date", "2");
+    expect(
+      upToDate("bank", "deposits may.xlsx --hidden-rows skip --set member=@buyer,exchange=@exchange-a"),
+    ).toBe(2);
   });
 
   test("a bank records deposits, but not those that the node has altered", async () => {

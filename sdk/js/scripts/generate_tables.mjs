@@ -2,7 +2,7 @@
 // @ts-check
 import { readFileSync, writeFileSync } from "node:fs";
 
-for (const name of ["vocabulary", "problems"]) {
+for (const name of ["vocabulary", "problems", "notes"]) {
   const json = readFileSync(new URL(`../../reconciliation/${name}.json`, import.meta.url), "utf8");
   writeFileSync(
     new URL(`../src/generated/table_${name}.ts`, import.meta.url),

@@ -103,16 +103,14 @@ TEST(ImportSheet, quoted_prose_spans_lines) {
 }
 
 TEST(ImportSheet, options_choose_columns_and_fill_empty_cells) {
-  EXPECT_EQ(column_of("catalogue", "name", "Name,Name\na,b\nc,", {"", {{"name", "#2"}}, {{"name", "d"}}}),
+  EXPECT_EQ(column_of("catalogue", "name", "Name,Name\na,b\nc,", {{}, {{"name", "#2"}}, {{"name", "d"}}}),
             R"("b" "d")");
-  EXPECT_EQ(column_of("catalogue", "name", "Code,Name\n1,a", {"", {{"name", ""}}}), "null");
+  EXPECT_EQ(column_of("catalogue", "name", "Code,Name\n1,a", {{}, {{"name", ""}}}), "null");
 }
 
 TEST(ImportSheet, ambiguous_values_are_not_guessed) {
   EXPECT_EQ(column_of("deposits", "amount", "Ref;Amount\na;1.200\nb;7,50"), R"("1200.00" "7.50")");
   EXPECT_EQ(column_of("deposits", "amount", "Ref;Amount\na;1.200"), "amount");
-  EXPECT_EQ(column_of("deposits", "amount", "流水号,金额（万元）\na,5"), "unit");
-  EXPECT_EQ(column_of("products", "price", "Title,Price (USD)\na,5"), "unit");
   EXPECT_EQ(column_of("deposits", "value_date", "Ref,Date\na,01/02/2026"), "date");
   EXPECT_EQ(column_of("deposits", "reference", "Ref\n2.02605E+17"), "rounded");
   EXPECT_EQ(column_of("products", "fee", "Fee\n2.5%\n0.02\n100%"), "25000 percent percent");

@@ -79,11 +79,13 @@ std::string described(const Statement& statement) {
   if (statement.balances) out << "balances " << *statement.balances;
   for (const BalanceGap& gap : statement.gaps)
     out << "gap " << gap.row << " " << gap.stated_minor << " " << gap.computed_minor << "\n";
-  for (const auto& [reason, rows] : statement.skipped) {
+  for (const auto& [reason, rows] : statement.reading.skipped) {
     out << "skipped " << reason;
     for (const std::size_t row : rows) out << " " << row;
     out << "\n";
   }
+  for (const tables::Note& note : statement.reading.notes)
+    out << "note " << note.name << " " << note.value << "\n";
   return out.str();
 }
 
@@ -113,7 +115,7 @@ void check_vector(const Vector& vector, const std::string& bytes) {
   }
 }
 
-constexpr std::array kVectorFiles{"cells.txt", "tables.txt", "camt.txt", "matching.txt"};
+constexpr std::array kVectorFiles{"cells.txt", "tables.txt", "meaning.txt", "camt.txt", "matching.txt"};
 
 TEST(Reconcile, passes_the_shared_vectors) {
   for (const char* name : kVectorFiles) {

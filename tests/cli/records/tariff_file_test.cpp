@@ -13,10 +13,10 @@ namespace {
 
 // "END@MICROS " for each tier, or the error.
 std::string tiers_in(std::string_view file) {
-  const auto tariff = read_tariff(file, "CNY");
-  if (!tariff) return tariff.error().detail;
+  const auto read = read_tariff(file, "CNY", "call");
+  if (!read) return read.error().detail;
   std::string text;
-  for (const auto& tier : tariff->tiers())
+  for (const auto& tier : read->tariff.tiers())
     text += fmt::format("{}@{} ", tier.up_to_units(), tier.price_micros());
   return text;
 }
@@ -38,7 +38,7 @@ TEST(TariffFile, loads_three_published_tariffs_up_to_their_tier_on_request) {
             "50000@0 1000000@70000 5000000@50000 10000000@35000 50000000@15000 100000000@10000 ");
   EXPECT_EQ(tiers_in(files[1]), "1000000@300000 5000000@250000 10000000@150000 ");
   EXPECT_EQ(tiers_in(files[2]), "100000@30000000 500000@20000000 ");
-  const auto weather = read_tariff(files[0], "CNY").value();
+  const auto weather = read_tariff(files[0], "CNY", "call").value().tariff;
   EXPECT_EQ(ledger::tariff_price(weather, 30'000), 0);
   EXPECT_EQ(ledger::tariff_price(weather, 1'000'000), 66'500);
   EXPECT_EQ(ledger::tariff_price(weather, 2'000'000), 116'500);
@@ -50,14 +50,55 @@ TEST(TariffFile, accepts_titles_separators_and_both_languages) {
   EXPECT_EQ(tiers_in("本档用量\t单价\n10\t0.2\n10\t0.1\n\t面议"), "10@20000000 20@10000000 ");
 }
 
+TEST(TariffFile, converts_stated_units_to_single_calls) {
+  for (const char* file :
+       {"价目表,\n单位：元/千次,\n上限,单价\n1000000,0.70\n,0.50",
+        "单位：元/万次、万次\n上限,单价\n100,7\n,5", "上限（万次/月）,单价（元/百次）\n100,0.07\n,0.05",
+        "上限,单价\n100万,0.7元/千次\n,5元/万次", "上限,单价（分/次）\n100万次,0.07\n,0.05",
+        "上限,单价,计价单位\n1000000,0.7,千次\n,0.0005,元/次", "上限,单价\n万次,元/千次\n100,0.7\n,0.5",
+        "上限,单价\n1000000,0.7\n,0.5\n注：单价单位为元/千次",
+        "Up to (millions);Price per 1,000 calls\n1;0,70\n;0,50",
+        "Prices per 1,000 calls\nup_to;price\n1000K;0.700\n;0.500"})
+    EXPECT_EQ(tiers_in(file), "1000000@70000 0@50000 ") << file;
+  EXPECT_EQ(tiers_in("up_to,price\n10,free\n,1.500"), "10@0 0@150000000 ");
+  EXPECT_EQ(tiers_in("up_to,price\n10.0,1.5E-06\n,4e-08"), "10@150 0@4 ");
+}
+
+TEST(TariffFile, reads_the_visible_sheet_with_all_its_digits) {
+  EXPECT_EQ(tiers_in(read_text(paths::source("tests/vectors/tables/tariff.xlsx")).value()),
+            "10000000@150 0@40 ");
+}
+
 TEST(TariffFile, refuses_what_could_be_misread) {
-  for (const auto& [file, fault] : {std::pair("50000,0.1", "heading row"),
-                                    {"up_to,price\n50,000,0.1", "row 2 has more cells"},
-                                    {"up_to;price\n10;0,5", "row 2: expected a unit price"},
-                                    {"up_to,price\n10,\n20,0.1", "row 2: expected a unit price"},
-                                    {"up_to,price\n0,0.1", "row 2: expected a number"},
-                                    {"up_to,price\n20,0.1\n10,0.1", "tier 2 must end above"},
-                                    {"up_to,price", "requires a tier"}})
+  for (const auto& [file, fault] :
+       {std::pair("50000,0.1", "heading row"),
+        {"up_to,price\n50,000,0.1", "row 2 has more cells"},
+        {"up_to;price\n10;1,500", "row 2: expected a unit price"},
+        {"up_to;price\n10;-1", "row 2: expected a unit price"},
+        {"up_to;price\n50.000;1", "row 2: expected a number"},
+        {"up_to,price\n10,0.000000001", "at most 8 decimal places"},
+        {"up_to,price (元/万次)\n10,0.00001", "at most 8 decimal places"},
+        {"up_to,price (USD)\n10,1", "specifies \"USD\", but the currency is CNY"},
+        {"up_to,price,currency\n10,1,EUR", "specifies \"EUR\""},
+        {"Prices in USD\nup_to,price\n10,1", "specifies \"PRICES IN USD\""},
+        {"up_to,price\n10,$1", "expected a unit price in CNY"},
+        {"上限,单价（元/月）\n10,1", "\"元/月\", but the product's unit is call"},
+        {"上限,单价（元/500次）\n10,1", "\"元/500次\" cannot be applied"},
+        {"上限（次/日）,单价\n10,1", "\"次/日\" cannot be applied"},
+        {"单位：元/千次\n上限,单价（元/次）\n10,1", "contradicts"},
+        {"单位：万次\n上限,单价\n10,1", "the prices or to the tiers"},
+        {"In thousands\nup_to,price\n10,1", "the prices or to the tiers"},
+        {"上限,单价,单位\n10,1,万次", "\"万次\" cannot be applied"},
+        {"价格按每千次调用量结算\n上限,单价\n10,1", "row 1: \"价格按每千次调用量结算\" may change the unit"},
+        {"上限,用量单位,单价\n10,万次,1", "\"万次\" cannot be applied"},
+        {"上限,单价,备注\n10,1,每千次调用的价格", "cannot be applied"},
+        {"上限,单价,折扣\n10,1,0.8", "\"折扣\" cannot be applied"},
+        {"上限,单价\n10,1\n注：每月前5万次免费", "only tiers"},
+        {"up_to,price,price\n10,1,2", "both the columns"},
+        {"up_to,price\n10,\n20,0.1", "row 2: expected a unit price"},
+        {"up_to,price\n0,0.1", "row 2: expected a number"},
+        {"up_to,price\n20,0.1\n10,0.1", "tier 2 must end above"},
+        {"up_to,price", "requires a tier"}})
     EXPECT_THAT(tiers_in(file), ::testing::HasSubstr(fault));
 }
 

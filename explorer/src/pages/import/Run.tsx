@@ -1,5 +1,6 @@
 // Checks the rows against the ledger, and takes them through the stages that the organisation can sign.
 import { fromBase64Url, toHex } from "circula";
+import type { Reading } from "circula/tables";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { count } from "../../amount.ts";
@@ -9,9 +10,10 @@ import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { Option } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { downloadText } from "../../download.ts";
 import { words as draftWords } from "../../draft/words.ts";
-import type { Language } from "../../language.ts";
+import { type Language, language as pageLanguage } from "../../language.ts";
 import { draftStages, isOwn } from "./batches.ts";
 import { importWord, type Kind } from "./definition.ts";
 import { type PlannedRow, planRows } from "./plan.ts";
@@ -26,6 +28,7 @@ interface Props {
   readonly kind: Kind;
   readonly who: Who;
   readonly input: readonly InputRow[];
+  readonly reading: Reading;
   /** Preferred in multilingual values. */
   readonly language: Language;
   readonly headingOf: (column: string) => string;
@@ -34,7 +37,7 @@ interface Props {
 
 const allFixes = ["shorten", "redact", "links"] as const;
 
-export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
+export function Run({ kind, who, input, reading, language, headingOf, onBack }: Props) {
   const say = words();
   const [chosen, setChosen] = useState({
     shorten: false,
@@ -43,6 +46,7 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
     exact: false,
     skip: false,
   });
+  const notes = reading.lines(pageLanguage());
   const fixes = allFixes.filter((fix) => chosen[fix]);
   const plan = async (job: Check) => {
     const { rows, times } = await planRows(
@@ -117,6 +121,17 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
                 />
               ))}
             </Figures>
+            {notes.length > 0 && (
+              <Banner tone="info" title={say.howRead}>
+                <ul>
+                  {notes.map((text) => (
+                    <li key={text}>
+                      <UserText text={text} most={600} />
+                    </li>
+                  ))}
+                </ul>
+              </Banner>
+            )}
             <ProblemTable rows={rows} list="problems" headingOf={headingOf} />
             {(hasProblems || offered.length > 0 || offersExact) && (
               <Section>

@@ -1,6 +1,7 @@
 // Lets the user assign a sheet's headings to columns, and then starts the import.
 import { isJsonObject, shownText } from "circula";
-import { excerpts } from "circula/tables";
+import { excerpts, orRefusal, Refusal, type TableOptions } from "circula/tables";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Who } from "../../api_types.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -16,31 +17,26 @@ import { Picker } from "../../forms/controls/Picker.tsx";
 import { organisations } from "../../forms/sources.ts";
 import { type Language, language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words as bankWords } from "../month/bank/words.ts";
+import { CannotImport } from "./CannotImport.tsx";
 import { columnNamed, columnsOf, type ImportColumn, type Kind } from "./definition.ts";
+import { bookingRoles } from "./deposit_selection.ts";
+import { type Mapping, suggestedMapping, undecided } from "./mapping.ts";
 import { Run } from "./Run.tsx";
-import { digestColumns, type InputRow, type Mapping, mapRows, resolveFiles, scalarCell } from "./rows.ts";
-import { matchColumns, type Source } from "./source.ts";
+import { digestColumns, type InputSheet, mapRows, resolveFiles, scalarCell, sheetOf } from "./rows.ts";
+import type { Source } from "./source.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly kind: Kind;
   readonly who: Who;
   readonly source: Source;
+  readonly options: TableOptions;
+  readonly optionsForm: (isNeeded: boolean) => ComponentChildren;
 }
-
-/** The position of a column whose heading occurs several times, until the user chooses one. */
-const undecided = -1;
 
 /** The mappings used since the page was loaded, so that a corrected file keeps its own. */
 const usedMappings = new Map<string, Mapping>();
-
-function suggestedMapping({ kind, source }: Props): Mapping {
-  const matches = Array.from(matchColumns(kind, source.headings), ([name, found]) => [
-    name,
-    found.length > 1 ? undecided : found[0],
-  ]);
-  return { positions: Object.fromEntries(matches), defaults: {} };
-}
 
 async function digestsOf(files: readonly File[], signal: AbortSignal): Promise<Map<string, string>> {
   const digests = new Map<string, string>();
@@ -53,14 +49,18 @@ async function digestsOf(files: readonly File[], signal: AbortSignal): Promise<M
 }
 
 export function Sheet(props: Props) {
-  const { kind, who, source } = props;
+  const { kind, who, source, options, optionsForm } = props;
   const say = words();
-  const layout = JSON.stringify([who.oid, kind, source.headings]);
-  const [mapping, setMapping] = useState(() => usedMappings.get(layout) ?? suggestedMapping(props));
+  const layout = JSON.stringify([who.oid, kind, source.headings, [...(source.sheet?.hiddenColumns ?? [])]]);
+  const [mapping, setMapping] = useState(
+    () => usedMappings.get(layout) ?? suggestedMapping(kind, sheetOf(source, options)),
+  );
   // The default must not follow the page's language, because titles identify assets and products.
   const [preferred, setPreferred] = useState<Language>("zh");
   const [files, setFiles] = useState<readonly File[]>([]);
-  const [input, setInput] = useState<readonly InputRow[]>();
+  const [input, setInput] = useState<InputSheet>();
+  const [refused, setRefused] = useState<{ refusal: Refusal; options: TableOptions; mapping: Mapping }>();
+  const refusal = refused?.options === options && refused.mapping === mapping ? refused.refusal : undefined;
   const hashed = useLoaded(
     async (signal) => ({ files, digests: await digestsOf(files, signal) }),
     [files],
@@ -76,7 +76,8 @@ export function Sheet(props: Props) {
           <Run
             kind={kind}
             who={who}
-            input={input}
+            input={input.rows}
+            reading={input.reading}
             language={preferred}
             headingOf={headingOf}
             onBack={() => setInput(undefined)}
@@ -86,10 +87,11 @@ export function Sheet(props: Props) {
     );
 
   const start = () => {
-    const rows = mapRows(kind, source, mapping);
-    resolveFiles(kind, rows, digests ?? new Map());
+    const sheet = orRefusal(() => mapRows(kind, source, mapping, options));
     usedMappings.set(layout, mapping);
-    setInput(rows);
+    if (sheet instanceof Refusal) return setRefused({ refusal: sheet, options, mapping });
+    resolveFiles(kind, sheet.rows, digests ?? new Map());
+    setInput(sheet);
   };
   const used = Object.values(mapping.positions).filter((position) => position !== undefined);
   const outer = (heading = "") => heading.split(".")[0] ?? "";
@@ -108,7 +110,9 @@ export function Sheet(props: Props) {
         </Banner>
       )}
       <ColumnTable {...props} mapping={mapping} onChange={setMapping} />
+      {refusal && <CannotImport cause={refusal} />}
       <Section>
+        {optionsForm(refusal?.setting !== undefined || Object.keys(options).length > 0)}
         {isNested && (
           <FilterBar>
             <Select<Language>
@@ -176,7 +180,8 @@ function ColumnTable({
       </>
     );
   };
-  const fallback = ({ name, [language()]: label, default: usual }: ImportColumn) => {
+  const fallback = ({ name, [language()]: label, default: usual, type }: ImportColumn) => {
+    if (type === "role") return null;
     const set = (value: string) => onChange({ positions, defaults: { ...defaults, [name]: value } });
     const control = { "aria-label": say.defaultFor(label), value: defaults[name] ?? "" };
     return name === "owner" || name === "exchange" ? (
@@ -215,7 +220,11 @@ function ColumnTable({
     },
     { title: say.fallback, show: fallback },
   ];
-  const all = columnsOf(kind);
+  const roles = (kind === "deposits" ? bookingRoles : []).map((name) => {
+    const label = bankWords().roles[name];
+    return { name, type: "role", en: label, zh: label, headings: [], example: "" };
+  });
+  const all: readonly ImportColumn[] = [...columnsOf(kind), ...roles];
   const rows = all.filter(
     ({ name, required, type }) =>
       showsAll || required || type === "organisation" || name in positions || name in defaults,

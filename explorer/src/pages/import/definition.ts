@@ -1,9 +1,11 @@
 // The kinds, columns and messages that `circula import` uses too (sdk/import/README.md).
 import type { Shape } from "circula";
+import type { Refusal } from "circula/tables";
 import definition from "../../../../sdk/import/definition.json";
 import texts from "../../../../sdk/import/words.json";
 import { csvText } from "../../download.ts";
 import { type Language, language } from "../../language.ts";
+import { settingHint } from "../month/ReadingOptions.tsx";
 
 type Bilingual = Readonly<Record<Language, string>>;
 
@@ -25,6 +27,7 @@ export type RowProblem = Shape<"ImportProblem">;
 
 export const { limits, dataset_keys: datasetKeys } = definition;
 export const kinds = Object.keys(definition.kinds) as Kind[];
+export const pricingUnits = Object.keys(definition.choices.unit);
 export const kindLabel = (kind: Kind) => definition.kinds[kind][language()];
 export const columnsOf = (kind: Kind): readonly ImportColumn[] => definition.kinds[kind].columns;
 export const columnNamed = (kind: Kind, name: string) => columnsOf(kind).find((one) => one.name === name);
@@ -53,6 +56,20 @@ export const rowProblem = (
   value = "",
   detail = "",
 ): RowProblem => ({ column, problem, value, detail });
+
+/** A refusal of the table reader. `problem` classifies it for programs. */
+export const tableProblem = (
+  column: string,
+  problem: string,
+  value: string,
+  refusal: Refusal,
+): RowProblem => ({
+  column,
+  problem,
+  value,
+  detail: refusal.reason[language()] + settingHint(refusal),
+  cause: "table",
+});
 
 export function templateText(kind: Kind): string {
   const columns = columnsOf(kind).filter((column) => !column.not_in_template);

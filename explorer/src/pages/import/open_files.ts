@@ -2,17 +2,15 @@
 import { type Draft, isDraft } from "circula";
 import { limits } from "circula/tables";
 import { mergeFiles } from "../../draft/files.ts";
-import { type Kind, UnusableFile } from "./definition.ts";
-import { readSources, type Source } from "./source.ts";
 import { words } from "./words.ts";
 
 export interface Opened {
-  readonly sources?: readonly Source[];
+  readonly table?: Uint8Array;
   readonly drafts?: readonly Draft[];
   readonly error?: string | undefined;
 }
 
-export async function openFiles(kind: Kind, files: readonly File[]): Promise<Opened> {
+export async function openFiles(files: readonly File[]): Promise<Opened> {
   const say = words();
   const drafts: Draft[] = [];
   try {
@@ -22,13 +20,12 @@ export async function openFiles(kind: Kind, files: readonly File[]): Promise<Ope
       if (!isDraft(await file.text()))
         return files.length > 1
           ? { error: say.oneTable }
-          : { sources: readSources(kind, new Uint8Array(await file.arrayBuffer())) };
+          : { table: new Uint8Array(await file.arrayBuffer()) };
       const { draft, errors } = await mergeFiles(undefined, [file]);
       if (!draft) return { error: errors[0] };
       drafts.push(draft);
     }
   } catch (fault) {
-    if (fault instanceof UnusableFile) return { error: fault.message };
     if (fault instanceof DOMException) return { error: say.unreadable };
     throw fault;
   }

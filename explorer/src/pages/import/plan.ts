@@ -60,7 +60,12 @@ export async function planRows(
     plan.times = { createdAtMs: BigInt(answer.created_at_ms), expiresAtMs: BigInt(answer.expires_at_ms) };
     for (const [at, planned] of answer.rows.entries()) {
       const row = { ...planned, cells: part[at]?.cells ?? {} };
-      for (const problem of part[at]?.problems ?? []) addProblem(row, problem);
+      for (const problem of part[at]?.problems ?? []) {
+        // The reader knows why it could not convert a cell, whereas the planner sees only the text.
+        const superseded = row.problems.findIndex(({ column }) => column && column === problem.column);
+        if (superseded >= 0) row.problems.splice(superseded, 1);
+        addProblem(row, problem);
+      }
       plan.rows.push(row);
     }
   }

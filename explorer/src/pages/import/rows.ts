@@ -1,48 +1,65 @@
 // Assigns a file's cells to columns, and writes amounts, dates and digests as the planner expects them.
-import { isJsonObject, type Json, type JsonObject, plainAmount, writeJson } from "circula";
+import { isJsonObject, type Json, type JsonObject, writeJson } from "circula";
 import {
-  AmountParser,
   type Cell,
-  currencyNamed,
   DateParser,
-  denotesCurrency,
+  isContinuation,
   isoDate,
-  normalized,
   numberCell,
+  orRefusal,
+  Reading,
   Refusal,
-  wordKey,
+  type Sheet,
+  type TableOptions,
+  visibleSheet,
 } from "circula/tables";
-import { columnNamed, columnsOf, type Kind, limits, type RowProblem, rowProblem } from "./definition.ts";
+import { columnNamed, columnsOf, type Kind, limits, rowProblem, tableProblem } from "./definition.ts";
+import { skipNonTransfers } from "./deposit_selection.ts";
+import { importLayout, type Mapping } from "./mapping.ts";
+import { type InputRow, readFigures } from "./sheet_figures.ts";
 import type { Source, SourceRow } from "./source.ts";
 
-export interface Mapping {
-  /** By column name: the position of its heading, and the value for its empty cells. */
-  readonly positions: Readonly<Record<string, number | undefined>>;
-  readonly defaults: Readonly<Record<string, string>>;
-}
-
-export interface InputRow {
-  readonly row: number;
-  readonly cells: JsonObject;
-  readonly problems: RowProblem[];
-}
+export type { InputRow };
 
 export const jsonBytes = (value: unknown) => new TextEncoder().encode(writeJson(value));
 
-export function mapRows(kind: Kind, source: Source, mapping: Mapping): InputRow[] {
-  const rows = source.rows.map((row) => inputRow(kind, row, mapping));
-  for (const { name, type } of columnsOf(kind)) {
-    if (type === "amount")
-      normaliseAmounts(kind, rows, name, source.headings[mapping.positions[name] ?? -1] ?? "");
-    if (type !== "date") continue;
-    const parser = new DateParser(
-      undefined,
-      rows.map(({ cells }) => scalarCell(cells[name])),
-      source.has1904Dates,
-    );
-    for (const row of rows) convert(row, rowProblem(name, "date"), (cell) => isoDate(parser.parse(cell, {})));
+export interface InputSheet {
+  readonly rows: InputRow[];
+  readonly reading: Reading;
+}
+
+/** JSON can state units and statuses too. */
+export function sheetOf({ sheet, headings, rows }: Source, options: TableOptions): Sheet {
+  if (sheet) return { ...sheet, reading: new Reading(sheet.reading) };
+  const scalars = rows.map(({ number, cells }) => ({ number, cells: Array.from(cells, scalarCell) }));
+  return {
+    ...visibleSheet({ sheet: "", rows: scalars }, options),
+    headings: { number: 0, cells: headings.map((text) => ({ text })) },
+  };
+}
+
+/** Throws a `Refusal` for a fault that concerns several rows. */
+export function mapRows(
+  kind: Kind,
+  source: Source,
+  mapping: Mapping,
+  options: TableOptions = {},
+): InputSheet {
+  const sheet = sheetOf(source, options);
+  const { reading } = sheet;
+  const layout = importLayout(sheet, mapping);
+  const used = Array.from(layout.columns.values(), ({ index }) => index);
+  for (const row of sheet.rows) {
+    if (!reading.reasons.has(row.number) && isContinuation(sheet, row, used))
+      reading.skip("merged", row.number);
   }
-  return rows;
+  if (kind === "deposits" && source.sheet) skipNonTransfers(sheet, layout);
+  const rows = source.rows.map((row) => inputRow(kind, row, mapping));
+  readFigures({ kind, sheet, layout, mapping, options }, rows);
+  for (const { name, type } of columnsOf(kind)) {
+    if (type === "date") normaliseDates(rows, name, sheet, options);
+  }
+  return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading };
 }
 
 function inputRow(kind: Kind, source: SourceRow, { positions, defaults }: Mapping): InputRow {
@@ -70,37 +87,21 @@ export function scalarCell(value: Json | undefined): Cell {
   return { text: String(value ?? "").trim(), isNumber: typeof value === "bigint" };
 }
 
-function convert({ cells, problems }: InputRow, otherwise: RowProblem, parse: (cell: Cell) => string): void {
-  const cell = scalarCell(cells[otherwise.column]);
-  try {
-    if (cell.text) cells[otherwise.column] = parse(cell);
-  } catch (fault) {
-    if (!(fault instanceof Refusal)) throw fault;
-    problems.push({ ...otherwise, value: cell.text });
-  }
-}
-
-function normaliseAmounts(kind: Kind, all: readonly InputRow[], column: string, heading: string): void {
-  const currencyOf = ({ cells: { currency } }: InputRow) =>
-    currencyNamed(scalarCell(currency).text) || (columnNamed(kind, "currency")?.default ?? "");
-  // "Price (CNY)" and "单价（元/次）" agree with CNY, but "金额（万元）" does not.
-  const unit = /\(([^/)]*)/.exec(normalized(heading))?.[1];
-  for (const currency of new Set(all.map(currencyOf))) {
-    const rows = all.filter((row) => currencyOf(row) === currency);
-    const parser = new AmountParser(
-      currency,
-      undefined,
-      rows.map(({ cells }) => scalarCell(cells[column])),
-    );
-    for (const row of rows)
-      convert(row, rowProblem(column, "amount", "", currency), (cell) => {
-        if (unit !== undefined && !denotesCurrency(unit, currency))
-          row.problems.push(rowProblem(column, "unit", heading, currency));
-        return plainAmount(
-          ["免费", "FREE"].includes(wordKey(cell.text)) ? 0n : parser.parse(cell, {}),
-          currency,
-        );
-      });
+function normaliseDates(
+  rows: readonly InputRow[],
+  column: string,
+  sheet: Sheet,
+  options: TableOptions,
+): void {
+  const dates = rows.map(({ cells }) => scalarCell(cells[column]));
+  const parser = new DateParser(options.date_order, dates, sheet.has1904Dates);
+  for (const { cells, problems } of rows) {
+    const cell = scalarCell(cells[column]);
+    if (!cell.text) continue;
+    const day = orRefusal(() => parser.parse(cell, {}));
+    if (!(day instanceof Refusal)) cells[column] = isoDate(day);
+    else if (day.problem === "date_order") problems.push(tableProblem(column, "date", cell.text, day));
+    else problems.push(rowProblem(column, "date", cell.text));
   }
 }
 

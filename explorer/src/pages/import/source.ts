@@ -3,17 +3,25 @@ import type { Json } from "circula";
 import {
   type Cell,
   decodedText,
+  formattedText,
+  type Headings,
+  headingCandidates,
+  headingRole,
+  isWorkbook,
   magicOf,
+  orRefusal,
   Refusal,
   type Row,
-  readCsv,
-  readXlsx,
-  separators,
-  type Table,
+  readTables,
+  type Sheet,
+  skipNotesAndTotals,
+  splitHeading,
+  type TableOptions,
+  visibleSheets,
+  withHeadings,
   wordKey,
 } from "circula/tables";
 import { count } from "../../amount.ts";
-import { language } from "../../language.ts";
 import { columnsOf, headingsOf, type Kind, limits, UnusableFile } from "./definition.ts";
 import { jsonSource } from "./source_json.ts";
 import { words } from "./words.ts";
@@ -25,16 +33,19 @@ export interface SourceRow {
 }
 
 export interface Source {
-  readonly sheet?: string;
+  readonly name?: string;
   readonly headings: readonly string[];
   readonly rows: readonly SourceRow[];
-  readonly has1904Dates?: boolean | undefined;
+  /** The same rows with all that a table displays, and its notes and totals. Absent for JSON. */
+  readonly sheet?: Sheet;
+  /** Why this sheet cannot be read with the present options. */
+  readonly refusal?: Refusal;
 }
 
 /** For each column that the file supplies, the positions of its best-matching headings. */
 export function matchColumns(kind: Kind, headings: readonly string[]): Map<string, number[]> {
   const keys = headings.map(wordKey);
-  const withoutNotes = keys.map((key) => key.split("(")[0]);
+  const withoutNotes = headings.map((text) => wordKey(splitHeading(text).name));
   const positions = (wanted: string) =>
     (keys.includes(wanted) ? keys : withoutNotes).flatMap((key, at) => (key === wanted ? at : []));
   const matches = new Map<string, number[]>();
@@ -49,10 +60,14 @@ export function matchColumns(kind: Kind, headings: readonly string[]): Map<strin
 }
 
 /** One source for each sheet that has rows, best match first. */
-export function readSources(kind: Kind, bytes: Uint8Array): [Source, ...Source[]] {
+export function readSources(
+  kind: Kind,
+  bytes: Uint8Array,
+  options: TableOptions = {},
+): [Source, ...Source[]] {
   const say = words();
   try {
-    const sources = parse(kind, bytes).filter(({ rows }) => rows.length > 0);
+    const sources = parse(kind, bytes, options).filter(({ rows, refusal }) => refusal || rows.length > 0);
     const [best, ...others] = sources;
     if (!best) throw new UnusableFile(say.noRows);
     if (sources.some(({ rows }) => rows.length > limits.rows))
@@ -64,60 +79,59 @@ export function readSources(kind: Kind, bytes: Uint8Array): [Source, ...Source[]
     if (["format", "zip"].includes(fault.problem)) throw new UnusableFile(say.unsupported);
     if (["rows", "cells", "unpacked_bytes", "xml_tags"].includes(fault.problem))
       throw new UnusableFile(say.tooManyCells);
-    throw new UnusableFile(language() === "zh" ? fault.zh : fault.message);
+    return [{ headings: [], rows: [], refusal: fault }];
   }
 }
 
-function parse(kind: Kind, bytes: Uint8Array): Source[] {
-  const magic = magicOf(bytes);
-  if (magic === "PK\x03\x04") return headingRows(kind, readXlsx(bytes)).map(rowsBelow);
-  if (magic === "\xd0\xcf\x11\xe0") throw new UnusableFile(words().xls);
-  const { text } = decodedText(bytes);
-  if (/^\s*(<|%PDF|-----BEGIN)/.test(text) || text.includes("\0"))
-    throw new UnusableFile(words().unsupported);
-  if (/^\s*([[{]|\/\/|```json)/.test(text)) return [jsonSource(kind, text)];
-  const attempts = separators.map((separator) => readCsv(text, separator, { hasProse: true }));
-  return headingRows(kind, attempts).slice(0, 1).map(rowsBelow);
+function parse(kind: Kind, bytes: Uint8Array, options: TableOptions): Source[] {
+  if (magicOf(bytes) === "\xd0\xcf\x11\xe0") throw new UnusableFile(words().xls);
+  if (!isWorkbook(bytes)) {
+    const { text } = decodedText(bytes, options.encoding);
+    if (/^\s*(<|%PDF|-----BEGIN)/.test(text) || text.includes("\0"))
+      throw new UnusableFile(words().unsupported);
+    if (/^\s*([[{]|\/\/|```json)/.test(text)) return [jsonSource(kind, text)];
+  }
+  const found = visibleSheets(readTables(bytes, options.encoding), options)
+    .flatMap((sheet) => bestHeadingRow(kind, sheet) ?? [])
+    .sort(byScore);
+  // A text file is parsed once with each separator.
+  return (isWorkbook(bytes) ? found : found.slice(0, 1)).map(tableSource);
 }
 
 const textsOf = ({ cells }: Row) =>
   cells.slice(0, cells.findLastIndex(({ text }) => text) + 1).map(({ text }) => text);
 
 interface HeadingRow {
-  readonly table: Table;
-  readonly position: number;
-  readonly headings: readonly string[];
+  readonly sheet: Sheet;
+  readonly headings: Headings;
   readonly score: number;
 }
 
 // If no heading is known, the widest row is the best guess.
 const byScore = (a: HeadingRow, b: HeadingRow) =>
-  a.score + b.score > 0 ? b.score - a.score : b.headings.length - a.headings.length;
+  a.score + b.score > 0 ? b.score - a.score : textsOf(b.headings.row).length - textsOf(a.headings.row).length;
 
-function headingRows(kind: Kind, tables: readonly Table[]): HeadingRow[] {
-  const bestIn = (table: Table) =>
-    table.rows
-      .slice(0, limits.title_rows)
-      .map(textsOf)
-      .map((headings, position) => ({ table, position, headings, score: matchColumns(kind, headings).size }))
-      .sort(byScore)[0] ?? { table, position: 0, headings: [], score: 0 };
-  return tables.map(bestIn).sort(byScore);
+function bestHeadingRow(kind: Kind, sheet: Sheet): HeadingRow | undefined {
+  const isHeading = (text: string) => headingRole(text) !== "" || matchColumns(kind, [text]).size > 0;
+  return headingCandidates(sheet, isHeading)
+    .map((headings) => ({ sheet, headings, score: matchColumns(kind, textsOf(headings.row)).size }))
+    .sort(byScore)[0];
 }
 
 // A number with an exponent has lost digits, which the planner reports.
 const cellValue = ({ text, lines, isNumber }: Cell) =>
   isNumber && /^[-\d.]+$/.test(text) ? Number(text) : (lines ?? (text || null));
 
-function rowsBelow({ table, position, headings }: HeadingRow): Source {
-  const { sheet, has1904Dates, fault } = table;
-  if (fault) throw fault;
-  const rows = table.rows
-    .slice(position + 1)
-    .filter((row) => textsOf(row).join("\n") !== headings.join("\n")) // repeated on each printed page
-    .map((row) => ({
-      number: row.number,
-      cells: row.cells.map(cellValue),
-      hasExtraCells: !sheet && textsOf(row).length > headings.length,
-    }));
-  return { sheet, headings, rows, has1904Dates };
+function tableSource(found: HeadingRow): Source {
+  const name = found.sheet.sheet;
+  const sheet = orRefusal(() => withHeadings(found.sheet, found.headings));
+  if (sheet instanceof Refusal) return { name, headings: [], rows: [], refusal: sheet };
+  skipNotesAndTotals(sheet);
+  const headings = textsOf(sheet.headings);
+  const rows = sheet.rows.map((row) => ({
+    number: row.number,
+    cells: row.cells.map((cell) => formattedText(cell, sheet.has1904Dates) || cellValue(cell)),
+    hasExtraCells: !name && textsOf(row).length > headings.length,
+  }));
+  return { name, headings, rows, sheet };
 }

@@ -1,5 +1,5 @@
 import { isProfile, type Profile } from "circula/reconciliation";
-import { choices, type Role } from "circula/tables";
+import { choices, encodings, type Refusal, type Role } from "circula/tables";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, FileButton } from "../../components/Button.tsx";
@@ -16,6 +16,8 @@ interface ProfileProps {
 interface Props extends ProfileProps {
   /** The file cannot be read without one of the options. */
   readonly isNeeded: boolean;
+  /** Also offers the options that only a bank statement has. */
+  readonly isStatement?: boolean;
   readonly currency: string;
   readonly skipRows: readonly number[];
   readonly onSkipRows: (rows: readonly number[]) => void;
@@ -23,8 +25,24 @@ interface Props extends ProfileProps {
 
 const profileBytesMax = 65_536;
 
-/** The reading options of `circula reconcile`, as a form. */
-export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...editing }: Props): JSX.Element {
+const lists = { ...choices, encoding: encodings };
+
+/** Names the field that resolves a refusal, if there is one. */
+export function settingHint({ setting = "" }: Refusal): string {
+  const say = words();
+  const labels: Readonly<Record<string, string>> = say.settings;
+  return labels[setting] ? say.resolveWith(labels[setting]) : "";
+}
+
+/** The reading options of `circula reconcile` and `circula import`, as a form. */
+export function ReadingOptions({
+  isNeeded,
+  isStatement,
+  currency,
+  skipRows,
+  onSkipRows,
+  ...editing
+}: Props): JSX.Element {
   const say = words();
   const { profile, onProfile } = editing;
   const [isOpen, setOpen] = useState(false);
@@ -38,22 +56,24 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
     >
       <summary>{say.readingOptions}</summary>
       <Grid>
-        {(Object.keys(choices) as (keyof typeof choices)[]).map((key) => (
-          <Field key={key} label={say.settings[key]}>
-            <select
-              value={profile[key] ?? ""}
-              onChange={({ currentTarget }) => onProfile({ ...profile, [key]: currentTarget.value })}
-            >
-              <option value="">{say.automatic}</option>
-              {choices[key].map((choice) => (
-                <option key={choice} value={choice}>
-                  {labels[choice]}
-                </option>
-              ))}
-            </select>
-          </Field>
-        ))}
-        {(["account", "sheet"] as const).map((key) => (
+        {(Object.keys(lists) as (keyof typeof lists)[])
+          .filter((key) => isStatement || key !== "debit_sign")
+          .map((key) => (
+            <Field key={key} label={say.settings[key]}>
+              <select
+                value={profile[key] ?? ""}
+                onChange={({ currentTarget }) => onProfile({ ...profile, [key]: currentTarget.value })}
+              >
+                <option value="">{key === "hidden_rows" ? say.ask : say.automatic}</option>
+                {lists[key].map((choice) => (
+                  <option key={choice} value={choice}>
+                    {labels[choice] ?? choice.toUpperCase()}
+                  </option>
+                ))}
+              </select>
+            </Field>
+          ))}
+        {(isStatement ? (["account", "sheet"] as const) : []).map((key) => (
           <TextOption
             key={key}
             name={say.settings[key]}
@@ -67,9 +87,9 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
           onValue={(text) => onSkipRows(text.match(/\d+/g)?.map(Number) ?? [])}
         />
       </Grid>
-      <Columns {...editing} />
+      {isStatement && <Columns {...editing} />}
       <Meanings currency={currency} {...editing} />
-      <ProfileFile {...editing} />
+      {isStatement && <ProfileFile {...editing} />}
     </details>
   );
 }
@@ -133,7 +153,7 @@ function Meanings({ profile, onProfile, currency }: ProfileProps & { currency: s
   const entries = Object.entries(profile.meanings ?? {});
   const assign = (meaning: string, list: string): void => {
     const texts = list
-      .split(/[,，]/)
+      .split(/,(?!\d{3})|，/)
       .map((text) => text.trim())
       .filter(Boolean);
     const others = entries.filter(([, given]) => given !== meaning);

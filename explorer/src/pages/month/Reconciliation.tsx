@@ -6,6 +6,7 @@ import {
   type DayRange,
   limits,
   msPerDay,
+  orRefusal,
   Refusal,
   wholeMonths,
   widened,
@@ -27,7 +28,7 @@ import { readLedgerAccount } from "./bank/ledger_account.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";
-import { ReadingOptions, TextOption } from "./ReadingOptions.tsx";
+import { ReadingOptions, settingHint, TextOption } from "./ReadingOptions.tsx";
 import { Result } from "./Result.tsx";
 
 interface Inputs {
@@ -108,6 +109,7 @@ export function Reconciliation({ books }: { books: Books }) {
         <p class="quiet">{say.notStored}</p>
         {file && (
           <ReadingOptions
+            isStatement
             isNeeded={refusal?.setting !== undefined}
             currency={currency}
             profile={profile}
@@ -153,15 +155,6 @@ async function bytesOf(file: File): Promise<Uint8Array> {
   return new Uint8Array(await content.catch(() => new ArrayBuffer(0)));
 }
 
-function orRefusal<Value>(read: () => Value): Value | Refusal {
-  try {
-    return read();
-  } catch (fault) {
-    if (fault instanceof Refusal) return fault;
-    throw fault;
-  }
-}
-
 /** The stated period; otherwise the page's month, unless the file is evidently for other months. */
 function periodOf({ period, lines }: Statement, month: string): DayRange {
   const chosen = daysOf(month);
@@ -169,9 +162,5 @@ function periodOf({ period, lines }: Statement, month: string): DayRange {
   return wholeMonths(lines.map(({ day }) => day).reduce<DayRange | undefined>(widened, undefined) ?? chosen);
 }
 
-function refusalText(name: string, { message, zh, setting = "" }: Refusal): string {
-  const say = words();
-  const labels: Readonly<Record<string, string>> = say.settings;
-  const label = labels[setting];
-  return say.unreadable(name, language() === "zh" ? zh : message) + (label ? say.resolveWith(label) : "");
-}
+const refusalText = (name: string, refusal: Refusal): string =>
+  words().unreadable(name, language() === "zh" ? refusal.zh : refusal.message) + settingHint(refusal);

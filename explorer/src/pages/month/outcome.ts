@@ -3,6 +3,7 @@
 import { type Comparison, type Statement, sumOf } from "circula/reconciliation";
 import { contains, dayOf, msPerDay, wholeMonths, widened } from "circula/tables";
 import { count, money } from "../../amount.ts";
+import { language } from "../../language.ts";
 import { month, shortDay } from "../../time.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
@@ -82,7 +83,7 @@ export function summaryOf(outcome: Outcome): string[] {
   ].filter((text) => text !== false);
 }
 
-export function notesOf({ statement: { gaps, skipped }, comparison, books }: Outcome): string[] {
+export function notesOf({ statement: { gaps, reading }, comparison, books }: Outcome): string[] {
   const say = words();
   const { timing, linesOutside } = comparison;
   const amount = (minor: bigint): string => money(minor, books.currency);
@@ -94,12 +95,5 @@ export function notesOf({ statement: { gaps, skipped }, comparison, books }: Out
   if (linesOutside > 0) texts.push(say.linesOutside(count(linesOutside)));
   const { byAmount } = matchesOf(comparison);
   if (byAmount > 0) texts.push(say.noReferences(count(byAmount)));
-  for (const [reason, rows] of skipped)
-    texts.push(
-      say.skipped(
-        say.reasons[reason],
-        rows.slice(0, examplesMax).join(", ") + (rows.length > examplesMax ? ", …" : ""),
-      ),
-    );
-  return texts;
+  return [...texts, ...reading.lines(language())];
 }

@@ -1,42 +1,14 @@
-import {
-  choices,
-  currencyNamed,
-  findWord,
-  isMeaningOf,
-  normalized,
-  type Role,
-} from "../tables/vocabulary.ts";
+import { meaningTables, type TableOptions } from "../tables/options.ts";
+import { choices, isMeaningOf } from "../tables/vocabulary.ts";
 
 /** The user's choices for reading a statement, as `circula reconcile --save-profile` writes them. */
-export interface Profile {
-  /** A heading, "#3", or "" to ignore the role. */
-  readonly columns?: Readonly<Partial<Record<Role, string>>>;
-  /** By cell text: a direction, a status or a currency code. */
-  readonly meanings?: Readonly<Record<string, string>>;
-  readonly date_order?: string;
-  readonly decimal_mark?: string;
+export interface Profile extends Omit<TableOptions, "skipRows"> {
   readonly debit_sign?: string;
   readonly account?: string;
-  readonly sheet?: string;
 }
 
-export interface ReadOptions extends Profile {
+export interface ReadOptions extends Profile, TableOptions {
   readonly currency: string;
-  readonly skipRows?: readonly number[];
-}
-
-const meaningTables = ["directions", "statuses", "currencies"] as const;
-
-/** Empty if the text is unknown. */
-export function meaningOf(
-  { meanings = {} }: Profile,
-  table: (typeof meaningTables)[number],
-  text: string,
-): string {
-  for (const [word, given] of Object.entries(meanings)) {
-    if (normalized(word) === normalized(text) && isMeaningOf(table, given)) return given;
-  }
-  return table === "currencies" ? currencyNamed(text) : findWord(table, text).meaning;
 }
 
 export function isProfile(value: unknown): value is Profile {
@@ -50,10 +22,11 @@ export function isProfile(value: unknown): value is Profile {
       return everyEntry(
         setting,
         (_, meaning) =>
-          typeof meaning === "string" && meaningTables.some((table) => isMeaningOf(table, meaning)),
+          meaning === "ignore" ||
+          (typeof meaning === "string" && meaningTables.some((table) => isMeaningOf(table, meaning))),
       );
     if (typeof setting !== "string") return false;
-    if (key === "account" || key === "sheet") return true;
+    if (["account", "sheet", "encoding"].includes(key)) return true;
     return Object.entries(choices).some(([name, valid]) => name === key && ["", ...valid].includes(setting));
   });
 }

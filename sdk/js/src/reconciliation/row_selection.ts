@@ -1,7 +1,13 @@
 // Separates a table's data rows from its titles, totals and notes, and selects one account and currency.
 import { looksLikeDate } from "../tables/cell_date.ts";
+import { hasDigit, moneyRoles } from "../tables/layout.ts";
+import { meaningOf } from "../tables/options.ts";
+import type { SkipReason } from "../tables/reading.ts";
 import { excerpt, type Location, Refusal } from "../tables/refusal.ts";
-import { type Cell, cellAt, type Row, type Table } from "../tables/table.ts";
+import { isContinuation, mentionsTotal } from "../tables/row_kind.ts";
+import type { Sheet } from "../tables/sheet.ts";
+import { type Cell, cellAt, type Row } from "../tables/table.ts";
+import { splitHeading } from "../tables/unit.ts";
 import {
   allMatches,
   captures,
@@ -10,12 +16,11 @@ import {
   findWord,
   matches,
   normalized,
-  type Role,
   wordKey,
 } from "../tables/vocabulary.ts";
-import { hasDigit, type Layout, moneyRoles } from "./layout.ts";
-import { meaningOf, type ReadOptions } from "./read_options.ts";
-import { chooseAccount, SkippedRows, type SkipReason } from "./statement.ts";
+import type { StatementLayout } from "./layout.ts";
+import type { ReadOptions } from "./read_options.ts";
+import { chooseAccount } from "./statement.ts";
 
 export interface StatedBalance {
   readonly row: Row;
@@ -38,10 +43,12 @@ export class RowSelection {
   readonly balances: StatedBalance[] = [];
   /** From title rows that mention a period. */
   readonly periodDates: Cell[] = [];
-  /** Every other row below the headings. */
-  readonly skipped = new SkippedRows();
+  /** Also of the other accounts and currencies. */
+  readonly dates: Cell[] = [];
 
-  readonly #layout: Layout;
+  readonly #sheet: Sheet;
+  readonly #layout: StatementLayout;
+  readonly #usedColumns: readonly number[];
   readonly #options: ReadOptions;
   readonly #candidates: Candidate[] = [];
   // The latest that a title or a row has named.
@@ -49,15 +56,20 @@ export class RowSelection {
   #currency = "";
   #summaryRow = 0;
 
-  constructor(table: Table, layout: Layout, options: ReadOptions) {
+  /** Records every other row below the headings in `sheet.reading`. */
+  constructor(sheet: Sheet, layout: StatementLayout, options: ReadOptions) {
+    this.#sheet = sheet;
     this.#layout = layout;
+    this.#usedColumns = [...layout.columns.values(), ...layout.references].map(({ index }) => index);
     this.#options = options;
-    for (const [at, row] of table.rows.entries()) {
-      if (options.skipRows?.includes(row.number)) this.skipped.add("requested", row.number);
-      else if (at >= layout.firstRow) this.#classify(row, table.sheet === "");
-      else if (row !== layout.headings) this.#readTitle(row);
-    }
+    for (const row of sheet.titles) this.#readTitle(row);
+    for (const row of sheet.rows) this.#classify(row);
     this.#filter();
+  }
+
+  /** Whether a column or a label gives each row's currency. */
+  get hasCurrencies(): boolean {
+    return this.#currency !== "";
   }
 
   #readTitle(row: Row): void {
@@ -69,9 +81,6 @@ export class RowSelection {
   /** Reads "label: value" within a cell, or a label followed by a value. Returns whether it found any. */
   #readLabels(row: Row): boolean {
     const where = { row: row.number };
-    const text = joined(row);
-    if (matches("unit_label", text) && matches("scaled_unit", text))
-      throw new Refusal("unit", where, excerpt(text));
     const { columns: given = {} } = this.#options;
     const cells = row.cells
       .filter((cell) => cell.text)
@@ -111,7 +120,7 @@ export class RowSelection {
     return code;
   }
 
-  #figure(row: Row, among: readonly Role[]): Cell | undefined {
+  #figure(row: Row, among: readonly string[]): Cell | undefined {
     return among.map((role) => this.#layout.cell(row, role)).find(hasDigit);
   }
 
@@ -129,34 +138,34 @@ export class RowSelection {
 
   /** Why a row without a date is skipped; undefined if it has to be read as data. */
   #undatedReason(row: Row, hasReference: boolean): SkipReason | undefined {
-    if (joined(row) === joined(this.#layout.headings)) return "note";
     // WeChat Pay ends with a second table: a row of headings and a row of totals.
     if (this.#labelOf(row) === "summary") this.#summaryRow = row.number + 1;
     if (row.number === this.#summaryRow) return "total";
     const starts = [normalized(this.#layout.cell(row, "date").text), cellAt(row, 0).text];
     if (starts.some((text) => matches("data_start", text))) return undefined;
     if (this.#readLabels(row)) return "note";
-    const labels = hasReference ? row.cells.slice(0, 1) : row.cells;
-    if (labels.some(({ text }) => matches("total", normalized(text)))) return "total";
+    if (mentionsTotal(hasReference ? { cells: row.cells.slice(0, 1) } : row)) return "total";
     if (hasReference && this.#hasAmountText(row)) return undefined;
     return this.#figure(row, moneyRoles) ? undefined : "note";
   }
 
-  #classify(row: Row, isCsv: boolean): void {
+  #classify(row: Row): void {
     const layout = this.#layout;
     const date = layout.cell(row, "date");
     const hasReference = layout.references.some(({ index }) => hasDigit(cellAt(row, index)));
     const label = hasReference ? "" : this.#labelOf(row);
     const value = isBalanceLabel(label) ? this.#figure(row, ["balance", "amount", "credit"]) : undefined;
-    const reason = value || looksLikeDate(date) ? undefined : this.#undatedReason(row, hasReference);
+    let reason: SkipReason | undefined;
+    if (isContinuation(this.#sheet, row, this.#usedColumns)) reason = "merged";
+    else if (!value && !looksLikeDate(date)) reason = this.#undatedReason(row, hasReference);
     if (reason) {
-      this.skipped.add(reason, row.number);
+      this.#sheet.reading.skip(reason, row.number);
       return;
     }
-    const width = layout.headings.cells.length;
-    if (isCsv && width > 0 && row.cells.slice(width).some(({ text }) => text))
+    const { sheet, headings } = this.#sheet;
+    if (!sheet && headings.number > 0 && row.cells.slice(headings.cells.length).some(({ text }) => text))
       throw new Refusal("extra_cells", { row: row.number });
-    // A merged cell names the account only in its first row.
+    // In CSV, a merged cell names the account only in its first row.
     this.#account = layout.cell(row, "account").text || this.#account;
     const currency = layout.cell(row, "currency").text;
     if (currency || (layout.has("currency") && !value && date.text))
@@ -169,31 +178,35 @@ export class RowSelection {
     });
   }
 
+  /** A row with only a balance needs no status. */
   #isBooked(row: Row): boolean {
-    const { text } = this.#layout.cell(row, "status");
-    if (!this.#layout.has("status") || (!text && !this.#layout.cell(row, "date").text)) return true;
-    const status = meaningOf(this.#options, "statuses", text);
-    if (!status) throw new Refusal("status", this.#layout.location(row, "status"), excerpt(text));
-    return status === "booked";
+    const layout = this.#layout;
+    return (
+      (!layout.cell(row, "date").text && matches("placeholder", layout.cell(row, "status").text)) ||
+      layout.isBooked(row, this.#options)
+    );
   }
 
   #filter(): void {
     const wanted = this.#options.currency;
     const isForeign = (code: string): boolean => code !== "" && code !== wanted;
-    for (const [role, { unit }] of this.#layout.columns) {
-      if (isForeign(currencyNamed(unit)))
-        throw new Refusal("other_currency", this.#layout.location(this.#layout.headings, role), wanted);
+    for (const [role, { heading }] of this.#layout.columns) {
+      if (isForeign(currencyNamed(splitHeading(heading).note)))
+        throw new Refusal("other_currency", this.#layout.location(this.#sheet.headings, role), wanted);
     }
     const accounts = this.#candidates
       .filter((one) => !one.balance && !isForeign(one.currency))
       .map((one) => one.account);
     const chosen = chooseAccount(accounts, this.#options.account);
     for (const { row, balance, account, currency } of this.#candidates) {
-      if (isForeign(currency)) this.skipped.add("currency", row.number);
-      else if (chosen && account && wordKey(account) !== chosen) this.skipped.add("account", row.number);
+      if (!balance) this.dates.push(this.#layout.cell(row, "date"));
+      if (isForeign(currency)) this.#sheet.reading.skip("currency", row.number);
+      else if (chosen && account && wordKey(account) !== chosen)
+        this.#sheet.reading.skip("account", row.number);
       else if (balance) this.balances.push(balance);
+      else if (this.#layout.isIgnored(row, this.#options)) this.#sheet.reading.skip("ignored", row.number);
       else if (this.#isBooked(row)) this.rows.push(row);
-      else this.skipped.add("unbooked", row.number);
+      else this.#sheet.reading.skip("unbooked", row.number);
     }
     if (accounts.length === 0 && isForeign(this.#currency)) throw new Refusal("other_currency", {}, wanted);
   }

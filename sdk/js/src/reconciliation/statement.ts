@@ -1,5 +1,6 @@
 // A bank statement for one account and currency, whatever file it came from.
 import { type Day, type DayRange, widened } from "../tables/days.ts";
+import type { Reading } from "../tables/reading.ts";
 import { checkLimit, excerpt, excerpts, Refusal } from "../tables/refusal.ts";
 import { wordKey } from "../tables/vocabulary.ts";
 
@@ -25,19 +26,10 @@ export interface Balances {
   closingMinor: bigint;
 }
 
-export type SkipReason = "account" | "currency" | "note" | "requested" | "total" | "unbooked" | "zero";
-
-export class SkippedRows extends Map<SkipReason, number[]> {
-  add(reason: SkipReason, row: number): void {
-    if (!this.has(reason)) this.set(reason, []);
-    this.get(reason)?.push(row);
-  }
-}
-
 export interface StatementHeader {
   /** If the file states one. */
   readonly period: DayRange | undefined;
-  readonly skipped: SkippedRows;
+  readonly reading: Reading;
   /** Dated by posting date instead of value date. */
   readonly isLedgerExport: boolean;
 }

@@ -2,18 +2,18 @@
 import { AmountParser } from "../tables/cell_amount.ts";
 import { DateParser } from "../tables/cell_date.ts";
 import { type DayRange, widened } from "../tables/days.ts";
+import { ignores, meaningOf } from "../tables/options.ts";
+import { Reading, type SkipReason } from "../tables/reading.ts";
 import { checkLimit, excerpt, type Location, Refusal } from "../tables/refusal.ts";
 import { textCell } from "../tables/table.ts";
 import { currencyNamed, matches, normalized, wordKey } from "../tables/vocabulary.ts";
 import { attribute, element, elements, parseXml, type XmlElement } from "../tables/xml.ts";
-import { meaningOf, type ReadOptions } from "./read_options.ts";
+import type { ReadOptions } from "./read_options.ts";
 import {
   balanceItem,
   chooseAccount,
   type Item,
   type Line,
-  SkippedRows,
-  type SkipReason,
   type Statement,
   statementOf,
   sumOf,
@@ -44,7 +44,7 @@ class CamtReader {
   readonly #options: ReadOptions;
   readonly #amounts: AmountParser;
   readonly #dates = new DateParser();
-  readonly #skipped = new SkippedRows();
+  readonly #reading = new Reading();
   #period: DayRange | undefined;
   /** Number of the current entry, counted over the whole file. */
   #entry = 0;
@@ -66,11 +66,11 @@ class CamtReader {
         return [this.#readReport(report)];
       }
       for (const _ of elements(report, "Ntry"))
-        this.#skipped.add(hasCurrency ? "account" : "currency", ++this.#entry);
+        this.#reading.skip(hasCurrency ? "account" : "currency", ++this.#entry);
       return [];
     });
     const items = parts.sort((a, b) => a.start - b.start).flatMap((part) => part.items);
-    return statementOf({ period: this.#period, skipped: this.#skipped, isLedgerExport }, items);
+    return statementOf({ period: this.#period, reading: this.#reading, isLedgerExport }, items);
   }
 
   #isForeign(amount: Optional): boolean {
@@ -129,7 +129,7 @@ class CamtReader {
     const row = ++this.#entry;
     checkLimit("rows", row);
     const skip = (reason: SkipReason): Line[] => {
-      this.#skipped.add(reason, row);
+      this.#reading.skip(reason, row);
       return [];
     };
     if (this.#options.skipRows?.includes(row)) return skip("requested");
@@ -137,6 +137,7 @@ class CamtReader {
     if (element(entry, "Ntry")) throw new Refusal("camt_value", inEntry(row, "Ntry"), excerpt("Ntry"));
     if (element(entry, "Sts")) {
       const code = textAt(entry, "Sts/Cd", "Sts/Prtry", "Sts");
+      if (ignores(this.#options, code)) return skip("ignored");
       const status = meaningOf(this.#options, "statuses", code);
       if (!status) throw new Refusal("status", inEntry(row, "Sts"), excerpt(code));
       if (status !== "booked") return skip("unbooked");

@@ -16,13 +16,17 @@ export class Refusal extends Error {
   override readonly name = "Refusal";
   readonly problem: Problem;
   readonly zh: string;
+  /** The message without the row and column. */
+  readonly reason: Readonly<Record<"en" | "zh", string>>;
   /** The reading option that resolves it. */
   readonly setting: string | undefined;
 
-  constructor(problem: Problem, { row, column, isEntry }: Location = {}, value = "") {
+  constructor(problem: Problem, { row, column, isEntry }: Location = {}, value = "", detail = "") {
     const texts: { en: string; zh: string; setting?: string } = problems[problem];
+    const filled = (text: string): string =>
+      text.replaceAll(/\{value\}|\{detail\}/g, (name) => (name === "{value}" ? value : detail));
     const compose = (text: string, place: unknown[], comma: string, colon: string): string =>
-      [place.filter(Boolean).join(comma), text.replace("{value}", () => value)].filter(Boolean).join(colon);
+      [place.filter(Boolean).join(comma), filled(text)].filter(Boolean).join(colon);
     const heading = column && excerpt(column);
     const en = [
       row && `${isEntry ? "entry" : "row"} ${row}`,
@@ -34,6 +38,7 @@ export class Refusal extends Error {
     ];
     super(compose(texts.en, en, ", ", ": "));
     this.zh = compose(texts.zh, zh, "，", "：");
+    this.reason = { en: filled(texts.en), zh: filled(texts.zh) };
     this.problem = problem;
     this.setting = texts.setting;
   }
@@ -50,4 +55,14 @@ export const excerpts = (texts: readonly string[]): string =>
 
 export function checkLimit(name: Problem & keyof typeof limits, count: number, where?: Location): void {
   if (count > limits[name]) throw new Refusal(name, where, String(limits[name]));
+}
+
+/** Returns the `Refusal` instead of throwing it. */
+export function orRefusal<Value>(read: () => Value): Value | Refusal {
+  try {
+    return read();
+  } catch (fault) {
+    if (fault instanceof Refusal) return fault;
+    throw fault;
+  }
 }

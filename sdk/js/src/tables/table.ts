@@ -28,7 +28,7 @@ export interface Cell {
   readonly text: string;
   /** A workbook's numeric cell, whose decimal mark is always ".". */
   readonly isNumber?: boolean;
-  /** The original text, if it has line breaks. */
+  /** The original text, if it has line breaks or irregular spaces. */
   readonly lines?: string;
   /** Absent if General, and for text that is displayed as it is. */
   readonly format?: NumberFormat;
@@ -98,7 +98,8 @@ export function textCell(original: string, row: number): Cell {
   const trimmed = singleSpaced(original);
   const guarded = captures("guarded", trimmed);
   const text = guarded.length > 0 ? singleSpaced(guarded.join("")) : trimmed;
-  const hasLines = guarded.length === 0 && text !== "" && /[\r\n]/.test(original);
+  const hasLines =
+    guarded.length === 0 && text !== "" && (/[\r\n]/.test(original) || !original.includes(text));
   return {
     text,
     ...(hasLines && { lines: unixLines(original) }),

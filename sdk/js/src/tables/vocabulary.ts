@@ -14,6 +14,8 @@ export type WordTable =
   | "currencies"
   | "labels"
   | "months"
+  | "scales"
+  | "measures"
   | "encodings"
   | "built_in_formats";
 type Pattern = keyof typeof vocabulary.patterns;

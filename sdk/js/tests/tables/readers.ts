@@ -46,7 +46,7 @@ export function readWithBinary(inputs: readonly Input[]): Outcome[] {
     .split("\n")
     .map((line) => {
       const { tables, statement } = JSON.parse(line, (key, value) =>
-        key === "skipped" ? new Map(Object.entries(value)) : value,
+        key === "reading" ? { lines: () => value.split("\n").filter(Boolean) } : value,
       );
       return outcome(tables, statement);
     });
@@ -99,12 +99,12 @@ const tableLines = (table: Table): string[] => [
   ...(table.fault ? [`fault ${table.fault.message}`] : []),
 ];
 
-export const statementLines = ({ lines, period, balances, gaps, skipped }: Statement): string[] => [
+export const statementLines = ({ lines, period, balances, gaps, reading }: Statement): string[] => [
   ...lines.map(({ row, day, amountMinor, references }) =>
     ["line", row, isoDate(day), amountMinor, ...references].join(" "),
   ),
   ...(period ? [`period ${isoDate(period.first)} ${isoDate(period.last)}`] : []),
   ...(balances ? [`balances ${balances.openingMinor} ${balances.closingMinor}`] : []),
   ...gaps.map(({ row, statedMinor, computedMinor }) => `gap ${row} ${statedMinor} ${computedMinor}`),
-  ...[...skipped].map(([reason, rows]) => `skipped ${reason} ${rows.join(" ")}`).sort(),
+  ...reading.lines("en"),
 ];

@@ -85,16 +85,6 @@ export const words = inBothLanguages(
       `Ledger movements that the bank booked in another period: ${movements}, totalling ${amount}.`,
     linesOutside: (lines: string) => `Lines of the file outside the period: ${lines}.`,
     noReferences: (lines: string) => `Lines without a reference, matched by amount and date: ${lines}.`,
-    skipped: (reason: string, rows: string) => `Skipped rows (${reason}): ${rows}`,
-    reasons: {
-      account: "another account",
-      currency: "another currency",
-      note: "not a transaction",
-      requested: "at your request",
-      total: "total",
-      unbooked: "not booked",
-      zero: "zero amount",
-    },
 
     readingOptions: "Reading options",
     settings: {
@@ -106,8 +96,11 @@ export const words = inBothLanguages(
       account: "Account number",
       sheet: "Worksheet",
       skip_rows: "Rows to skip",
+      hidden_rows: "Hidden rows",
+      encoding: "Encoding",
     },
     automatic: "Automatic",
+    ask: "Ask",
     choices: {
       dmy: "Day, month, year",
       mdy: "Month, day, year",
@@ -116,6 +109,8 @@ export const words = inBothLanguages(
       ",": "Comma: 1.234,50",
       positive: "Positive",
       negative: "Negative",
+      skip: "Leave out",
+      read: "Include",
     },
     columnsHow: "Columns: enter a heading, a number such as #3, or - to ignore the column",
     roles: {
@@ -133,7 +128,13 @@ export const words = inBothLanguages(
     },
     currencyName: (code: string) => `Name for ${code}`,
     meaningsHow: "Your bank's terms, separated by commas",
-    meanings: { credit: "Money in", debit: "Money out", booked: "Booked", unbooked: "Not booked" },
+    meanings: {
+      credit: "Money in",
+      debit: "Money out",
+      booked: "Booked",
+      unbooked: "Not booked",
+      ignore: "Ignore",
+    },
     saveProfile: "Save as a profile",
     loadProfile: "Load a profile",
     invalidProfile: (file: string) =>
@@ -213,16 +214,6 @@ export const words = inBothLanguages(
     timing: (movements, amount) => `银行跨期入账 ${movements} 笔，合计 ${amount}。`,
     linesOutside: (lines) => `文件中有 ${lines} 笔不在对账期间内。`,
     noReferences: (lines) => `${lines} 笔明细没有流水号，已按金额和日期匹配。`,
-    skipped: (reason, rows) => `已跳过的行（${reason}）：${rows}`,
-    reasons: {
-      account: "其他账户",
-      currency: "其他币种",
-      note: "非交易明细",
-      requested: "手动跳过",
-      total: "合计",
-      unbooked: "未入账",
-      zero: "金额为零",
-    },
 
     readingOptions: "读取选项",
     settings: {
@@ -234,8 +225,11 @@ export const words = inBothLanguages(
       account: "对账账号",
       sheet: "工作表",
       skip_rows: "跳过的行",
+      hidden_rows: "隐藏的行",
+      encoding: "文件编码",
     },
     automatic: "自动识别",
+    ask: "询问",
     choices: {
       dmy: "日、月、年",
       mdy: "月、日、年",
@@ -244,6 +238,8 @@ export const words = inBothLanguages(
       ",": "逗号：1.234,50",
       positive: "正数",
       negative: "负数",
+      skip: "跳过",
+      read: "读取",
     },
     columnsHow: "列：输入表头或列号（如 #3），输入 - 表示忽略该列",
     roles: {
@@ -261,7 +257,7 @@ export const words = inBothLanguages(
     },
     currencyName: (code) => `${code} 的币种名称`,
     meaningsHow: "银行用语，多个用逗号分隔",
-    meanings: { credit: "收入", debit: "支出", booked: "已入账", unbooked: "未入账" },
+    meanings: { credit: "收入", debit: "支出", booked: "已入账", unbooked: "未入账", ignore: "忽略" },
     saveProfile: "保存为模板",
     loadProfile: "载入模板",
     invalidProfile: (file) => `“${file}”不是模板。请选择通过“保存为模板”保存的文件。`,

@@ -1,0 +1,128 @@
+// Selects the booked credits of a bank's list of transfers (docs/reference/tables.md#deposits).
+import {
+  type Cell,
+  currencyNamed,
+  excerpt,
+  givenMeanings,
+  hasDigit,
+  type Layout,
+  looksLikeDate,
+  matches,
+  meaningOf,
+  mentionsTotal,
+  normalized,
+  orRefusal,
+  ownTexts,
+  Refusal,
+  type Row,
+  type Sheet,
+  type SkipReason,
+  type TableOptions,
+  wordKey,
+} from "circula/tables";
+
+/** The columns that decide whether a row is a deposit. They are not imported. */
+export const bookingRoles = ["status", "direction", "debit", "reversal"] as const;
+
+export interface Transfer {
+  readonly row: Row;
+  /** 0 if the cell is empty or invalid. */
+  amount: bigint;
+  debit: bigint;
+  currency: string;
+}
+
+/** Skips the totals and notes that have neither a reference nor a date, whatever their wording. */
+export function skipNonTransfers(sheet: Sheet, layout: Layout): void {
+  for (const row of sheet.rows) {
+    if (
+      sheet.reading.reasons.has(row.number) ||
+      matches("bare_reference", normalized(layout.cell(row, "reference").text)) ||
+      looksLikeDate(layout.cell(row, "value_date"))
+    )
+      continue;
+    const hasAmount = hasDigit(layout.cell(row, "amount"));
+    const hasMember = layout.cell(row, "member").text !== "";
+    if (mentionsTotal(row) && (hasAmount || !hasMember)) sheet.reading.skip("total", row.number);
+    else if (layout.has("reference") && ownTexts(sheet, row).length === 1 && !hasMember)
+      sheet.reading.skip(hasAmount ? "total" : "note", row.number);
+  }
+}
+
+/** Records the other transfers in `sheet.reading`, and returns the doubtful ones by row number. */
+export function selectDeposits(
+  sheet: Sheet,
+  layout: Layout,
+  transfers: readonly Transfer[],
+  options: TableOptions,
+): Map<number, Refusal> {
+  const used = new Set(Array.from(layout.columns.values(), ({ index }) => index));
+  const isIgnored = (role: string) => !layout.has(role) && role in (options.columns ?? {});
+  const lacks = (role: string) => !layout.has(role) && !isIgnored(role);
+  const isConfirmed = ({ text }: Cell) => givenMeanings(options, text).includes("booked");
+  const namesReversal = (cell: Cell) =>
+    (matches("reversal", normalized(cell.text)) || matches("returned", normalized(cell.text))) &&
+    !isConfirmed(cell);
+
+  // A reversal leaves the original row looking like any other credit.
+  const reversals = new Map<string, number>();
+  const key = ({ row, amount, debit }: Transfer, role: string) =>
+    `${String(amount || debit).replace("-", "")} ${role} ${wordKey(layout.cell(row, role).text)}`;
+  const addReversal = (one: Transfer, role: string) => {
+    if ((!role || layout.cell(one.row, role).text) && !reversals.has(key(one, role)))
+      reversals.set(key(one, role), one.row.number);
+  };
+  const addEvidentReversal = (one: Transfer) =>
+    addReversal(one, layout.cell(one.row, "member").text ? "member" : "");
+
+  function reasonToSkip(one: Transfer): SkipReason | undefined {
+    const { row, amount, debit } = one;
+    if (layout.isIgnored(row, options)) return "ignored";
+    const isMarked = namesReversal(layout.cell(row, "status")) || layout.isFlaggedReversal(row);
+    if (!isMarked && !layout.isBooked(row, options)) return "unbooked";
+    if (amount !== 0n && debit !== 0n) throw new Refusal("both_sides", { row: row.number });
+    const isDebit = !isMarked && (debit !== 0n || layout.isDebit(row, options));
+    if (!isMarked && !isDebit && amount >= 0n) return undefined;
+    // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
+    const isReversal =
+      isMarked ||
+      (!isDebit && (layout.has("direction") || layout.has("debit"))) ||
+      row.cells.some(namesReversal);
+    addReversal(one, "reference");
+    if (!isDebit) addReversal(one, "member");
+    if (isReversal) addEvidentReversal(one);
+    return isReversal ? "reversed" : "debit";
+  }
+
+  // A status, direction or currency may be under a heading that the vocabulary lacks.
+  function checkOtherCells(one: Transfer): undefined {
+    for (const [at, cell] of one.row.cells.entries()) {
+      const { text } = cell;
+      if (used.has(at) || !text || isConfirmed(cell)) continue;
+      const isForeign =
+        matches("currency_mention", normalized(text)) && !["", one.currency].includes(currencyNamed(text));
+      if (namesReversal(cell)) addEvidentReversal(one);
+      if (
+        namesReversal(cell) ||
+        (!isIgnored("status") && meaningOf(options, "statuses", text) === "unbooked") ||
+        (lacks("direction") && lacks("debit") && meaningOf(options, "directions", text) === "debit") ||
+        (lacks("currency") && isForeign)
+      )
+        throw new Refusal("not_credit", { row: one.row.number }, excerpt(text), one.currency);
+    }
+  }
+
+  const doubts = new Map<number, Refusal>();
+  const deposits = transfers.filter((one) => {
+    const reason = orRefusal(() => reasonToSkip(one) ?? checkOtherCells(one));
+    if (reason instanceof Refusal) doubts.set(one.row.number, reason);
+    else if (reason) sheet.reading.skip(reason, one.row.number);
+    return !reason;
+  });
+  for (const one of deposits) {
+    const [reversal] = ["reference", "member", ""].flatMap((role) => reversals.get(key(one, role)) ?? []);
+    if (reversal && one.amount !== 0n)
+      doubts.set(one.row.number, new Refusal("reversed", { row: one.row.number }, String(reversal)));
+  }
+  return doubts;
+}

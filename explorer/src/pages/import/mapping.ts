@@ -1,0 +1,64 @@
+// Which column of a file supplies each field.
+import {
+  checkVisible,
+  headingAt,
+  Layout,
+  orRefusal,
+  Refusal,
+  roleCandidates,
+  type Sheet,
+} from "circula/tables";
+import { columnNamed, columnsOf, type Kind } from "./definition.ts";
+import { bookingRoles } from "./deposit_selection.ts";
+import { matchColumns } from "./source.ts";
+
+export interface Mapping {
+  /** By column name or booking role: the position of its heading. It is undefined if the user ignores the column. */
+  readonly positions: Readonly<Record<string, number | undefined>>;
+  /** By column name: the value for its empty cells. */
+  readonly defaults: Readonly<Record<string, string>>;
+}
+
+/** The position of a column that the user has to choose, because it is ambiguous or hidden. */
+export const undecided = -1;
+
+export function suggestedMapping(kind: Kind, sheet: Sheet): Mapping {
+  const headings = sheet.headings.cells.map(({ text }) => text);
+  const visible = headings.map((text, at) => (sheet.hiddenColumns?.has(at) ? "" : text));
+  const amount = columnsOf(kind).find(({ type }) => type === "amount")?.name ?? "";
+  const positions: Record<string, number> = {};
+  // A hidden column is used only if no visible one matches.
+  for (const [name, [at = undecided, rival]] of [
+    ...matchColumns(kind, headings),
+    ...matchColumns(kind, visible),
+  ])
+    positions[name] =
+      rival !== undefined || (name === amount && sheet.hiddenColumns?.has(at)) ? undecided : at;
+  const amounts = positions[amount];
+  if (amounts === undefined) return { positions, defaults: {} };
+
+  const layout = importLayout(sheet, { positions, defaults: {} });
+  const suggest = (role: string, find: () => void) => {
+    const index = orRefusal(find) instanceof Refusal ? undecided : layout.columns.get(role)?.index;
+    if (index !== undefined) positions[role] = index;
+  };
+  const roles: readonly string[] = ["currency", ...(kind === "deposits" ? bookingRoles : [])];
+  for (const [role, columns] of roleCandidates(sheet.headings, {})) {
+    if (roles.includes(role) && !(role in positions))
+      suggest(role, () => layout.assign(sheet, new Map([[role, columns]]), {}));
+  }
+  const currency = columnNamed(kind, "currency")?.default ?? "";
+  const { currency: found } = positions;
+  if (found !== undecided) suggest("currency", () => layout.pairCurrency(sheet, amounts, currency, {}));
+  return { positions, defaults: {} };
+}
+
+export function importLayout(sheet: Sheet, { positions }: Mapping): Layout {
+  const layout = new Layout();
+  for (const [name, index = undecided] of Object.entries(positions)) {
+    if (index === undecided) continue;
+    layout.columns.set(name, { index, heading: headingAt(sheet.headings, index) });
+    checkVisible(sheet, index, false, false);
+  }
+  return layout;
+}

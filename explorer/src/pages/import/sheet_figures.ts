@@ -1,0 +1,263 @@
+// Applies to an import's amounts, percentages and counts what their sheet states about them.
+import { type JsonObject, plainAmount } from "circula";
+import {
+  type Addend,
+  AmountParser,
+  type Column,
+  captures,
+  cellAt,
+  countText,
+  excerpt,
+  type Figure,
+  FigureColumn,
+  figureCurrency,
+  type Layout,
+  matches,
+  meaningOf,
+  normalized,
+  orRefusal,
+  parseUnit,
+  Refusal,
+  type Row,
+  type Sheet,
+  sheetUnits,
+  shiftedDecimal,
+  splitHeading,
+  type TableOptions,
+  withoutUnit,
+  wrongTotals,
+} from "circula/tables";
+import {
+  columnNamed,
+  columnsOf,
+  type Kind,
+  pricingUnits,
+  type RowProblem,
+  rowProblem,
+  tableProblem,
+} from "./definition.ts";
+import { selectDeposits, type Transfer } from "./deposit_selection.ts";
+import type { Mapping } from "./mapping.ts";
+
+interface Context {
+  readonly kind: Kind;
+  readonly sheet: Sheet;
+  readonly layout: Layout;
+  readonly mapping: Mapping;
+  readonly options: TableOptions;
+}
+
+export interface InputRow {
+  readonly row: number;
+  readonly cells: JsonObject;
+  readonly problems: RowProblem[];
+}
+
+type RowPair = readonly [Row, InputRow];
+
+const countedBy: Readonly<Record<string, string>> = { rows: "row", size_bytes: "byte", persons: "person" };
+
+/**
+ * Writes amounts as 1234.50, fills in a stated currency or pricing unit, and adds problems to the rows. Records the rows
+ * to leave out in `sheet.reading`. Throws a `Refusal` for a fault that concerns several rows.
+ */
+export function readFigures(context: Context, inputs: readonly InputRow[]): void {
+  const { kind, sheet, layout, options } = context;
+  const byNumber = new Map(sheet.rows.map((row) => [row.number, row]));
+  const rows = inputs.flatMap((input): RowPair[] => {
+    const row = byNumber.get(input.row);
+    return row && !sheet.reading.reasons.has(row.number) ? [[row, input]] : [];
+  });
+  for (const { name, type } of columnsOf(kind)) {
+    if (type === "amount") new AmountReader(context, name, rows).read();
+    const column = layout.columns.get(name);
+    if (!column) continue;
+    if (type === "percent") readPercentages(sheet, name, column, rows);
+    if (name in countedBy) readCounts(context, name, column, rows);
+    for (const [row, { problems }] of rows) {
+      const { text, isError, isStruck } = cellAt(row, column.index);
+      const problem = isError ? "error_value" : "struck";
+      if (
+        (isError || (isStruck && options.hidden_rows !== "read")) &&
+        problems.every((one) => one.column !== name)
+      )
+        problems.push(tableProblem(name, problem, text, layout.refusal(problem, row, name)));
+    }
+  }
+}
+
+/** "2.5" under "Fee (%)" or "25" under "Fee (‰)". */
+function readPercentages(
+  sheet: Sheet,
+  name: string,
+  { index, heading }: Column,
+  rows: readonly RowPair[],
+): void {
+  for (const [row, { cells }] of rows) {
+    const { text, format } = cellAt(row, index);
+    const [number, own] = format?.isPercent ? [] : captures("rate", normalized(text));
+    const sign = own || format?.unit || splitHeading(heading).note;
+    if (!number || !["%", "‰"].includes(sign)) continue;
+    cells[name] = `${shiftedDecimal(number, sign === "%" ? 0 : -1)}%`;
+    if (!own) sheet.reading.add("unit", excerpt(sign), heading);
+  }
+}
+
+function readCounts(
+  { sheet, options }: Context,
+  name: string,
+  { index }: Column,
+  rows: readonly RowPair[],
+): void {
+  const units = sheetUnits(sheet, options).filter(({ unit }) => unit.counted === countedBy[name]);
+  const column = new FigureColumn(sheet, index, "count", units, options, false);
+  for (const [row, { cells, problems }] of rows) {
+    const { text } = cellAt(row, index);
+    if (!text) continue;
+    const count = orRefusal(() => {
+      const figure = column.read(row);
+      if (["", "item", countedBy[name]].includes(figure.measure)) return countText(figure);
+      throw new Refusal("unit_unknown", {}, excerpt(figure.measureText));
+    });
+    if (count instanceof Refusal) problems.push(tableProblem(name, "unit", text, count));
+    else if (count !== text) cells[name] = count;
+  }
+}
+
+class AmountReader {
+  readonly #context: Context;
+  readonly #name: string;
+  readonly #rows: readonly RowPair[];
+  /** The amount, and a deposit's debit. */
+  readonly #columns = new Map<string, FigureColumn>();
+  /** By currency. */
+  readonly #parsers = new Map<string, AmountParser>();
+
+  constructor(context: Context, name: string, rows: readonly RowPair[]) {
+    const { kind, sheet, layout, options } = context;
+    this.#context = context;
+    this.#name = name;
+    this.#rows = rows;
+    const units = layout.has(name) ? sheetUnits(sheet, options) : [];
+    for (const [role, { index }] of layout.columns) {
+      if (role !== name && role !== "debit") continue;
+      const column = new FigureColumn(sheet, index, kind === "deposits" ? "amount" : "price", units, options);
+      const unit = layout.columns.get("unit");
+      if (unit) column.addUnitColumn(unit.index);
+      this.#columns.set(role, column);
+    }
+  }
+
+  read(): void {
+    const { kind, sheet, layout, mapping, options } = this.#context;
+    const transfers = this.#rows.map(([row, input]) => this.#readRow(row, input));
+    if (!layout.has(this.#name)) return;
+    if (kind === "deposits") {
+      const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
+      const doubts = selectDeposits(sheet, layout, transfers, { ...options, columns });
+      for (const [{ number }, { problems }] of this.#rows) {
+        const doubt = doubts.get(number);
+        if (doubt) problems.push(tableProblem("", doubt.problem, "", doubt));
+      }
+    }
+    const [row] = wrongTotals(sheet, (one) => this.#addend(one));
+    const isInvalid = ([{ number }, { problems }]: RowPair) =>
+      !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
+    if (row && !this.#rows.some(isInvalid))
+      throw new Refusal("wrong_total", { row, column: layout.columns.get(this.#name)?.heading });
+  }
+
+  #addend(row: Row): Addend | undefined {
+    const { layout, options } = this.#context;
+    const amount = orRefusal(() => this.#minorUnits(row, this.#name));
+    if (amount instanceof Refusal) return undefined;
+    return {
+      amount,
+      isDebit:
+        amount < 0n || meaningOf(options, "directions", layout.cell(row, "direction").text) === "debit",
+    };
+  }
+
+  #givenCurrency(row: Row): string {
+    const { currency = "" } = this.#context.mapping.defaults;
+    return this.#context.layout.cell(row, "currency").text || currency;
+  }
+
+  /** Empty if it is absent, or unknown, which the planner reports. */
+  #statedCurrency(row: Row, figure?: Figure): string {
+    const given = this.#givenCurrency(row);
+    if (given) return meaningOf(this.#context.options, "currencies", given);
+    return figure ? figureCurrency(figure) : "";
+  }
+
+  #currencyOf(row: Row, figure?: Figure): string {
+    return this.#statedCurrency(row, figure) || (columnNamed(this.#context.kind, "currency")?.default ?? "");
+  }
+
+  #minorUnits(row: Row, role: string): bigint {
+    const { layout, options } = this.#context;
+    const column = this.#columns.get(role);
+    if (!column) return 0n;
+    const figure = column.read(row);
+    const currency = this.#currencyOf(row, figure);
+    const numbers = (one: string) => this.#rows.map(([other]) => withoutUnit(layout.cell(other, one)));
+    const parser =
+      this.#parsers.get(currency) ??
+      new AmountParser(currency, options.decimal_mark, [...this.#columns.keys()].flatMap(numbers));
+    this.#parsers.set(currency, parser);
+    return column.amount(figure, parser, layout.location(row, role));
+  }
+
+  /** What a price is for becomes the product's pricing unit. */
+  #applyMeasure(row: Row, { measure, measureText, exponent }: Figure, { cells }: InputRow): void {
+    const { kind, layout, mapping } = this.#context;
+    const { text } = layout.cell(row, "unit");
+    if (!columnNamed(kind, "unit") || !(parseUnit(text) ?? parseUnit(`/${text}`))) return;
+    const { unit: given = "" } = mapping.defaults;
+    if (!measure || measure === "item") {
+      if (text && exponent !== 0) Object.assign(cells, { unit: given });
+      return;
+    }
+    if (!pricingUnits.includes(measure)) throw new Refusal("unit_unknown", {}, excerpt(measureText));
+    const chosen = parseUnit(given);
+    if (!text && given && chosen?.per !== measure && chosen?.counted !== measure)
+      throw new Refusal("unit_conflict", {}, excerpt(measureText), excerpt(given));
+    Object.assign(cells, { unit: measure });
+  }
+
+  #readRow(row: Row, input: InputRow): Transfer {
+    const { sheet, layout, mapping, options } = this.#context;
+    const name = this.#name;
+    const transfer = { row, amount: 0n, debit: 0n, currency: this.#currencyOf(row) };
+    const { text } = cellAt(row, layout.columns.get(name)?.index ?? -1);
+    const written = text || (mapping.defaults[name] ?? "");
+    const refusal = orRefusal(() => {
+      if (layout.cell(row, "debit").text) transfer.debit = this.#minorUnits(row, "debit");
+      const figure = this.#columns.get(name)?.read(row);
+      const stated = this.#statedCurrency(row, figure);
+      transfer.currency = this.#currencyOf(row, figure);
+      if (stated) Object.assign(input.cells, { currency: stated });
+      if (stated && !this.#givenCurrency(row)) sheet.reading.add("currency", stated);
+      if (figure) this.#applyMeasure(row, figure, input);
+      if (!written) return;
+      // The sheet's unit does not apply to a default value.
+      const fallback = () =>
+        new AmountParser(transfer.currency, options.decimal_mark, [{ text: written }]).parse(
+          { text: written },
+          {},
+        );
+      if (!matches("free", normalized(written)))
+        transfer.amount = text ? this.#minorUnits(row, name) : fallback();
+      input.cells[name] = plainAmount(transfer.amount, transfer.currency);
+    });
+    if (!refusal) return transfer;
+    // Nothing says which of the rows the amount belongs to.
+    if (refusal.problem === "merged_amount") throw refusal;
+    input.problems.push(
+      refusal.problem === "amount"
+        ? rowProblem(name, "amount", written, transfer.currency)
+        : tableProblem(name, refusal.problem.startsWith("unit") ? "unit" : "amount", written, refusal),
+    );
+    return transfer;
+  }
+}
