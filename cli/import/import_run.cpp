@@ -114,7 +114,8 @@ class ImportRun {
     CIRCULA_TRY(review_rows(review, sheet_, result_.plan, rows));
     result_.reviews.push_back(review);
     if (options_.only_checks) return {};
-    CIRCULA_TRY(review_and_sign(importer_, findings() + review_text(review), drafts));
+    CIRCULA_TRY(review_and_sign(
+        importer_, findings() + review_text(review) + tables::reading_text(sheet_.reading, "  "), drafts));
     return send_stage(stage, batches, review.records);
   }
 
@@ -122,8 +123,7 @@ class ImportRun {
   [[nodiscard]] std::string findings() const {
     const Terminal& terminal = importer_.shell.terminal();
     if (terminal.style().yes) return {};
-    return tables::reading_text(sheet_.reading) +
-           finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::fixed) +
+    return finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::fixed) +
            finding_lines(terminal, sheet_, result_.plan, &imports::RowPlan::problems);
   }
 

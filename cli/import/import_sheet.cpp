@@ -86,12 +86,12 @@ Result<void> check_source(const SourceTable& source, const ColumnMatches& matche
   return {};
 }
 
-// An exported catalogue also contains listed products, which are not entries.
-void drop_listings(SourceTable& source) {
-  const auto listing =
-      static_cast<std::size_t>(std::ranges::find(source.headings, "listing") - source.headings.begin());
-  if (listing == source.headings.size() || std::ranges::count(source.headings, "@type") == 0) return;
-  std::erase_if(source.rows, [listing](const SourceRow& row) { return row.cells.contains(listing); });
+void note_json_omissions(const imports::Kind& kind, const SourceTable& source, tables::Reading& reading) {
+  for (const SourceRow& row : source.rows) {
+    if (row.skip_reason.empty() || (row.skip_reason == "listing" && kind.name != "catalogue")) continue;
+    if (reading.reason(row.number).empty()) reading.skipped[std::string(row.skip_reason)].insert(row.number);
+  }
+  if (source.portal_rows > source.rows.size()) reading.add({"partial", std::to_string(source.portal_rows)});
 }
 
 std::vector<std::string> ignored_headings(const std::vector<std::string>& headings,
@@ -200,6 +200,7 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
                        const SheetOptions& options) {
   tables::Sheet& sheet = source.sheet;
   if (sheet.headings.cells.empty()) add_json_sheet(source, amount_column(kind) != nullptr, options.table);
+  note_json_omissions(kind, source, sheet.reading);
   const tables::Layout layout = import_layout(kind, sheet, matches, options);
   InputSheet input;
   Positions positions;
@@ -247,7 +248,6 @@ Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,
            !tables::heading_role(text).empty();
   };
   CIRCULA_TRY(auto source, read_source(bytes, options.table, score, is_heading));
-  if (kind.name == "catalogue") drop_listings(source);
   const ColumnMatches matches = match_visible_columns(kind, source, options);
   CIRCULA_TRY(check_source(source, matches, options));
   try {

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <deque>
 
+#include "cli/client/node_client.h"
 #include "cli/import/source_table.h"
 #include "crypto/try.h"
 #include "ledger/format/json_text.h"
@@ -53,7 +54,12 @@ class JsonRows {
   std::map<std::string, std::size_t> positions_;
 };
 
-using Records = std::vector<std::pair<std::size_t, const boost::json::value*>>;  // with their row numbers
+struct Records {
+  void append(const boost::json::value& record) { numbered.emplace_back(numbered.size() + 1, &record); }
+
+  std::vector<std::pair<std::size_t, const boost::json::value*>> numbered;
+  std::uint64_t portal_rows = 0;
+};
 
 const boost::json::value* member_named(const boost::json::value& node, std::string_view name) {
   if (!node.is_object()) return nullptr;
@@ -88,12 +94,13 @@ Result<void> add_ckan_datasets(const boost::json::value& response, Records& reco
     return error(Code::E_FORMAT,
                  "the file contains an error from CKAN instead of datasets; repeat the request");
   const auto* page = member_named(*result, "results");
+  if (page != nullptr) records.portal_rows = number_at(result->get_object(), "count");
   for (const auto& dataset : one_or_many(page == nullptr ? *result : *page)) {
     if (dataset.is_string())
       return error(
           Code::E_FORMAT,
           "the file lists only the names of CKAN's datasets; save the response of package_search instead");
-    records.emplace_back(records.size() + 1, &dataset);
+    records.append(dataset);
   }
   return {};
 }
@@ -105,7 +112,7 @@ void add_datasets(const boost::json::value& document, Records& records) {
     if (found == nullptr || !found->is_structured()) continue;
     for (const auto& item : one_or_many(*found)) {
       if (key != "@graph" || has_type(item, "Dataset")) {
-        records.emplace_back(records.size() + 1, &item);
+        records.append(item);
       } else if (has_type(item, "Catalog")) {
         add_datasets(item, records);
       }
@@ -113,21 +120,35 @@ void add_datasets(const boost::json::value& document, Records& records) {
     return;
   }
   if (has_type(document, "Catalog")) return;
-  for (const auto& item : one_or_many(document)) records.emplace_back(records.size() + 1, &item);
+  for (const auto& item : one_or_many(document)) records.append(item);
+}
+
+std::string_view skip_reason(const boost::json::object& record) {
+  // An exported catalogue also contains listed products.
+  if (record.contains("@type") && record.contains("listing")) return "listing";
+  if (!record.contains("name") || !record.contains("title")) return {};
+  const std::string state = text_at(record, "state");
+  const bool is_private = record.contains("private") && record.at("private") == true;
+  return is_private || state == "draft" || state == "deleted" ? "unpublished" : "";
 }
 
 Result<SourceTable> rows_of_records(const Records& records) {
   JsonRows rows;
-  for (const auto& [number, record] : records) {
+  for (const auto& [number, record] : records.numbered) {
     if (is_bare_node(*record)) continue;
     CIRCULA_TRY(rows.add(number, *record));
+    rows.table.rows.back().skip_reason = skip_reason(record->get_object());
   }
+  rows.table.portal_rows = records.portal_rows;
   return std::move(rows.table);
 }
 
 }  // namespace
 
 Result<SourceTable> read_json_source(std::string_view text) {
+  if (text.substr(text.find_first_not_of(" \t\n")).starts_with("```"))
+    return error(Code::E_FORMAT,
+                 "the JSON is inside a Markdown code block; remove the lines that start with ```");
   Records records;
   const auto document = ledger::parse_json(text);
   if (document && is_ckan_response(*document)) {
@@ -146,7 +167,7 @@ Result<SourceTable> read_json_source(std::string_view text) {
     if (is_ckan_response(lines.emplace_back(std::move(*record)))) {
       CIRCULA_TRY(add_ckan_datasets(lines.back(), records));
     } else {
-      records.emplace_back(number, &lines.back());
+      records.numbered.emplace_back(number, &lines.back());
     }
   }
   return rows_of_records(records);

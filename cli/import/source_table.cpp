@@ -89,7 +89,7 @@ Result<SourceTable> read_source(std::string_view bytes, const tables::Options& o
       return error(
           Code::E_FORMAT,
           "the file is empty or in an unsupported format; save it as CSV, .xlsx, JSON Lines or data.json");
-    // The JSON parser also explains the comments and code fences that it refuses.
+    // The JSON reader also explains the comments and code fences that it refuses.
     for (const std::string_view opening : {"{", "[", "//", "```json"}) {
       if (text.compare(start, opening.size(), opening) == 0) return read_json_source(text);
     }

@@ -13,12 +13,14 @@ struct SourceRow {
   std::size_t number = 0;  // as a spreadsheet or editor counts, or the position in a JSON array
   std::map<std::size_t, boost::json::value> cells;  // by the position of their heading
   bool has_extra_cells = false;
+  std::string_view skip_reason = {};  // set by the JSON reader, from sdk/reconciliation/notes.json
 };
 
 struct SourceTable {
   std::vector<std::string> headings;
   std::vector<SourceRow> rows;
-  tables::Sheet sheet = {};  // the same rows with all that a table displays, and its notes and totals
+  tables::Sheet sheet = {};       // the same rows with all that a table displays, and its notes and totals
+  std::uint64_t portal_rows = 0;  // the number of datasets that a CKAN search has found, on all its pages
 };
 
 // The number of columns that a candidate heading row supplies.

@@ -94,6 +94,7 @@ test.each([
   ['{\n"dataset":[', "not valid JSON"],
   ['{"id":1}\n{"id"', "Row 2"],
   ["[{},1]", "Row 2"],
+  ["```json\n{}\n```", "Markdown"],
   ['{"success":true,"result":["river-levels"]}', "package_search"],
   ['{"success":false,"error":{}}', "error from CKAN"],
 ])("rejects an unusable file (%#)", (content, message) => {
@@ -125,6 +126,17 @@ test.each([
   expect(cellsOf("catalogue", content)).toEqual(
     Array(rows).fill({ code: "1", name: "River levels", summary: "Hourly", format: ["CSV"] }),
   );
+});
+
+test("reports CKAN's unpublished datasets and missing pages", () => {
+  const results = [{ ...river, private: true }, river, { ...river, state: "deleted" }];
+  const content = strToU8(JSON.stringify({ success: true, result: { count: 250, results } }));
+  const { rows, reading } = mapRows("catalogue", readSources("catalogue", content)[0], {
+    positions: { code: 0 },
+    defaults: {},
+  });
+  expect(rows.map(({ row }) => row)).toEqual([2]);
+  expect(reading.lines("en").join()).toMatch(/250 datasets.*deleted in CKAN\): 1, 3/);
 });
 
 test("skips JSON-LD nodes that only type a value", () => {

@@ -221,7 +221,7 @@ class NeverTwice(ImportChain):
             problems(self.load("bank", "catalogue", restored, expected=REJECTED)), {(2, "code", "rounded")}
         )
 
-    def test_api_is_registered_once_by_its_address(self):
+    def test_api_is_identified_by_its_address(self):
         address = "https://api.example.com/v1/roads"
         words = "--title", "Roads API", "--endpoint", "HTTPS://API.example.com:443/v1/roads/"
         asset = "asset/" + self.command("provider", "submit", "asset", *words)["id"]
@@ -446,12 +446,13 @@ class Catalogue(ImportChain):
         self.assertEqual((content["name"], content.get("summary", ""), content["format"]), ("N", "", "CSV"))
 
     def test_changes_to_text_are_shown_before_signing(self):
-        file = self.table([["Code", "Name", "Summary"], *([f"K{n}", "Roads", "a\n\n- b"] for n in range(3))])
+        file = self.table([["Code", "Name", "Summary"], *([f"K{n}", "Main  roads", "a\n\n- b"] for n in range(3))])
         process, shown, answer = self.at_prompt("merchant", "catalogue", file)
         answer("y")
         self.assertRegex(shown, 'rows 2.*, column "Summary": Line breaks were replaced')
         self.assertIn("Line breaks were replaced", process.communicate()[0])
-        self.assertIn((2, "summary", "line_breaks"), changes(self.load("merchant", "catalogue", file)))
+        reported = changes(self.load("merchant", "catalogue", file))
+        self.assertLessEqual({(2, "summary", "line_breaks"), (2, "name", "spaces")}, reported)
         enter = "submit", "catalogue", "enter", "--name", " Roads ", "--code"
         self.assertIn("in --summary were", self.command("merchant", *enter, "S1", "--summary", "a\nb", as_json=False))
         self.assertNotIn("replaced", self.command("merchant", *enter, "S2", "--summary", "a b\n", as_json=False))

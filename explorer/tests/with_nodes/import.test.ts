@@ -36,7 +36,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
         /^3Summary.*Remove it/,
         /^4Name.*300 bytes/,
         /^5Updates.*daily/,
-        /^6–7Ours"D" identifies more than one row/,
+        /^6-7Ours"D" identifies more than one row/,
       ].map((text) => expect.stringMatching(text)),
     );
     await page.getByText("Mask contact details").click();
@@ -46,7 +46,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     expect(await page.locator(".confirmation").count()).toBe(0);
     await page.getByText("Skip the rows").click();
     await page.locator(".record-summary", { hasText: "<b>Roads</b>" }).waitFor();
-    await page.locator(".facts div", { hasText: "Left out (With problems)Rows 5–7" }).waitFor();
+    await page.locator(".facts div", { hasText: "Left out (With problems)Rows 5-7" }).waitFor();
     await sees('"li@example.com" and any other personal data were replaced');
     expect(await barriers(page)).toEqual([]);
     await sign("Enter in the catalogue");

@@ -181,8 +181,24 @@ TEST(JsonCatalogues, ckan_supplies_titles_notes_and_resources) {
   EXPECT_NE(catalogue_cells(R"({"success":true,"result":["rivers"]})").find("package_search"),
             std::string::npos);
   EXPECT_NE(catalogue_cells(R"({"success":false,"error":{}})").find("error from CKAN"), std::string::npos);
+  EXPECT_NE(catalogue_cells("```json\n{}\n```").find("Markdown"), std::string::npos);
   // Elsewhere, notes are often internal.
   EXPECT_EQ(catalogue_cells("Name,Notes\nRivers,Do not publish"), R"({"name":"Rivers"})");
+}
+
+TEST(JsonCatalogues, rows_that_are_left_out_are_reported) {
+  const auto notes = [](const std::string& file) {
+    const auto sheet = read_sheet(*imports::definition().find("catalogue"), file, {}).value();
+    EXPECT_EQ(sheet.rows.size(), 1U);
+    return tables::reading_text(sheet.reading);
+  };
+  EXPECT_EQ(
+      notes(R"({"success":true,"result":{"count":250,"results":[{"name":"a","title":"A","private":true},
+                      {"name":"b","title":"B","private":false,"state":"active"},{"name":"c","title":"C","state":"deleted"}]}})"),
+      "The file contains only part of CKAN's 250 datasets. Add the other pages, one response per line.\n"
+      "Rows skipped (private, draft or deleted in CKAN): 1, 3\n");
+  EXPECT_EQ(notes(R"({"dataset":[{"title":"A"},{"@type":"dcat:Dataset","title":"B","listing":"ls-1"}]})"),
+            "Rows skipped (listed product): 2\n");
 }
 
 TEST(JsonCatalogues, nodes_that_only_type_a_value_are_not_rows) {

@@ -1,6 +1,6 @@
 // The problems and the status of each row.
 
-import { excerpt } from "circula/tables";
+import { excerpt, rowList } from "circula/tables";
 import type { ComponentChildren } from "preact";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -25,13 +25,6 @@ const numberColumn = (): Column<{ row: number }> => ({
   show: ({ row }) => row,
   csv: ({ row }) => String(row),
 });
-
-/** "2–5, 9" */
-export function rowRanges(numbers: readonly number[]): string {
-  const firsts = numbers.filter((number, at) => numbers[at - 1] !== number - 1);
-  const lasts = numbers.filter((number, at) => numbers[at + 1] !== number + 1);
-  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(", ");
-}
 
 interface ProblemProps {
   readonly rows: readonly PlannedRow[];
@@ -63,7 +56,7 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const found = [...lines.values()];
   if (found.length === 0) return null;
   const columns: Column<(typeof found)[number]>[] = [
-    textColumn(say.row, ({ numbers }) => rowRanges(numbers)),
+    textColumn(say.row, ({ numbers }) => rowList(numbers, numbers.length)),
     textColumn(say.column, ({ column }) => headingOf(column)),
     textColumn(say.details, ({ text }) => text),
   ];

@@ -1,11 +1,11 @@
 // The figures that a signer checks before signing a stage: its totals, and the rows that it leaves out.
 import { amountText, type LedgerRecord, type Shape } from "circula";
+import { rowList } from "circula/tables";
 import { Facts } from "../../components/Facts.tsx";
 import { bodyOf, offerIn } from "../../draft/requests.ts";
 import { subjectsWithIds } from "../../ledger/subjects_with_ids.ts";
 import { importWord } from "./definition.ts";
 import type { PlannedRow } from "./plan.ts";
-import { rowRanges } from "./RowTables.tsx";
 import { words } from "./words.ts";
 
 interface Amount {
@@ -63,7 +63,7 @@ export function Totals({ signed, rows }: { signed: SignedAmounts; rows: StageRow
   const prices =
     signed.deposits.length + signed.prices.length > 0 ? signed.prices : amountsIn(rows?.included);
   const omitted = Array.from(rows?.omitted ?? [], ([status, some]) => {
-    const numbers = rowRanges(some.map(({ row }) => row));
+    const numbers = rowList(some.map(({ row }) => row));
     return [
       say.leftOut(importWord("statuses", status)),
       say.rowsWith(numbers, totalText(amountsIn(some))),

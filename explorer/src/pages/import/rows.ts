@@ -47,6 +47,10 @@ export function mapRows(
 ): InputSheet {
   const sheet = sheetOf(source, options);
   const { reading } = sheet;
+  for (const { number, skipReason } of source.rows) {
+    if (skipReason && !reading.reasons.has(number)) reading.skip(skipReason, number);
+  }
+  if ((source.portalRows ?? 0) > source.rows.length) reading.add("partial", String(source.portalRows));
   const layout = importLayout(sheet, mapping);
   const used = Array.from(layout.columns.values(), ({ index }) => index);
   for (const row of sheet.rows) {

@@ -14,6 +14,7 @@ import {
   type Row,
   readTables,
   type Sheet,
+  type SkipReason,
   skipNotesAndTotals,
   splitHeading,
   type TableOptions,
@@ -30,6 +31,7 @@ export interface SourceRow {
   readonly number: number;
   readonly cells: readonly (Json | undefined)[];
   readonly hasExtraCells?: boolean;
+  readonly skipReason?: SkipReason | undefined;
 }
 
 export interface Source {
@@ -38,6 +40,8 @@ export interface Source {
   readonly rows: readonly SourceRow[];
   /** The same rows with all that a table displays, and its notes and totals. Absent for JSON. */
   readonly sheet?: Sheet;
+  /** The number of datasets that a CKAN search has found, on all its pages. */
+  readonly portalRows?: number;
   /** Why this sheet cannot be read with the present options. */
   readonly refusal?: Refusal;
 }

@@ -1,6 +1,6 @@
 // JSON Lines, JSON arrays, DCAT catalogues and responses of CKAN's API. Values stay JSON, for the planner to interpret.
 import { isJsonObject, type Json, type JsonObject, LedgerError, parseJson } from "circula";
-import { limits as tableLimits } from "circula/tables";
+import { type SkipReason, limits as tableLimits } from "circula/tables";
 import { datasetKeys, type Kind, UnusableFile } from "./definition.ts";
 import { words } from "./words.ts";
 
@@ -48,26 +48,43 @@ function parsed(text: string): Json | LedgerError {
   }
 }
 
-/** With their row numbers. */
-function jsonRecords(text: string): [number, Json][] {
+/** The records with their row numbers, and the number of datasets that a CKAN search has found on all its pages. */
+function jsonRecords(text: string) {
+  if (/^\s*```/.test(text)) throw new UnusableFile(words().codeBlock);
   const records: [number, Json][] = [];
+  let portalRows = 0;
   const append = (all: readonly Json[]) => {
     for (const record of all) records.push([records.length + 1, record]);
   };
+  const appendResponse = (response: Json) => {
+    append(ckanDatasets(response));
+    portalRows = Number(memberNamed(memberNamed(response, "result"), "count") ?? 0);
+  };
   const document = parsed(text);
   if (!(document instanceof LedgerError)) {
-    append(isCkanResponse(document) ? ckanDatasets(document) : datasetsIn(document));
-    return records;
+    if (isCkanResponse(document)) appendResponse(document);
+    else append(datasetsIn(document));
+    return { records, portalRows };
   }
   for (const [at, line] of text.split("\n").entries()) {
     if (!line.trim()) continue;
     const record = parsed(line);
     if (record instanceof LedgerError)
       throw new UnusableFile(at === 0 ? words().invalidJson(document.detail) : words().invalidRow(at + 1));
-    if (isCkanResponse(record)) append(ckanDatasets(record));
+    if (isCkanResponse(record)) appendResponse(record);
     else records.push([at + 1, record]);
   }
-  return records;
+  return { records, portalRows };
+}
+
+function skipReason(kind: Kind, record: JsonObject): SkipReason | undefined {
+  // An exported catalogue also contains listed products.
+  if ("@type" in record && "listing" in record) return kind === "catalogue" ? "listing" : undefined;
+  const { name, title, state, private: isPrivate } = record;
+  const isCkan = name !== undefined && title !== undefined;
+  return isCkan && (isPrivate === true || state === "draft" || state === "deleted")
+    ? "unpublished"
+    : undefined;
 }
 
 /** The members of a nested object also get headings, such as "publisher.name". */
@@ -78,12 +95,10 @@ export function jsonSource(kind: Kind, text: string) {
       throw new UnusableFile(words().tooManyKeys(tableLimits.columns));
     return headings.indexOf(heading);
   };
-  const rows = jsonRecords(text).flatMap(([number, record]) => {
+  const { records, portalRows } = jsonRecords(text);
+  const rows = records.flatMap(([number, record]) => {
     if (!isJsonObject(record)) throw new UnusableFile(words().invalidRow(number));
     if (isBareNode(record)) return [];
-    // An exported catalogue also contains listed products.
-    if (kind === "catalogue" && "@type" in record && Object.keys(record).map(localName).includes("listing"))
-      return [];
     const cells: Json[] = [];
     for (const [key, value = null] of Object.entries(record)) {
       cells[position(localName(key))] = value;
@@ -96,7 +111,7 @@ export function jsonSource(kind: Kind, text: string) {
         else cells[index] = [inner];
       }
     }
-    return { number, cells };
+    return { number, cells, skipReason: skipReason(kind, record) };
   });
-  return { headings, rows };
+  return { headings, rows, portalRows };
 }

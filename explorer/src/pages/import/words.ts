@@ -24,6 +24,7 @@ export const words = inBothLanguages(
       `The rows have more than ${limit} different keys. Remove the unused ones.`,
     invalidJson: (cause: string) => `The file is not valid JSON (${cause}). Correct it, or export it again.`,
     invalidRow: (row: number) => `Row ${row} is not a valid JSON object. Correct or remove it.`,
+    codeBlock: "The JSON is inside a Markdown code block. Remove the lines that start with ```.",
     ckanError: "The file contains an error from CKAN instead of datasets. Repeat the request.",
     ckanNames:
       "The file lists only the names of CKAN's datasets. Save the response of package_search instead.",
@@ -134,6 +135,7 @@ export const words = inBothLanguages(
     tooManyKeys: (limit) => `数据包含超过 ${limit} 个不同的键，请删除不用的键。`,
     invalidJson: (cause) => `文件不是有效的 JSON（${cause}），请更正或重新导出。`,
     invalidRow: (row) => `第 ${row} 行不是有效的 JSON 对象，请更正或删除。`,
+    codeBlock: "JSON 位于 Markdown 代码块中。请删除以 ``` 开头的行。",
     ckanError: "文件内容是 CKAN 返回的错误，而不是数据集。请重新请求。",
     ckanNames: "文件只列出了 CKAN 数据集的名称。请改为保存 package_search 的响应。",
 

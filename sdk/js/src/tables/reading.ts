@@ -12,7 +12,6 @@ export interface Note {
 }
 
 const notesMax = 100;
-const rangesMax = 20;
 
 /** The rows that were left out of a table, and the facts that were applied to the others. */
 export class Reading {
@@ -59,7 +58,7 @@ export class Reading {
 }
 
 /** "2, 5-9" for ascending numbers, shortened if necessary. */
-export function rowList(rows: readonly number[]): string {
+export function rowList(rows: readonly number[], rangesMax = 20): string {
   const firsts = rows.filter((row, at) => rows[at - 1] !== row - 1);
   const lasts = rows.filter((row, at) => rows[at + 1] !== row + 1);
   const ranges = firsts
