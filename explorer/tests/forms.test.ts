@@ -181,7 +181,8 @@ describe("reading a form", () => {
       readForm(formSpec("asset", { by }), { "description.title": "API", ...values });
     for (const [api_address, normal] of vectors) {
       const { record, errors } = await read({ api_address });
-      if (!normal) expect(Object.values(errors), api_address).toEqual([expect.stringMatching(/address/)]);
+      if (!normal)
+        expect(Object.values(errors), api_address).toEqual([expect.stringMatching(/address|Choose a file/)]);
       else
         expect(record?.fields, api_address).toMatchObject({
           description: { content: { digest: createHash("sha256").update(normal).digest("hex") } },

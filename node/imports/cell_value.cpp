@@ -195,8 +195,7 @@ Value read_industry(const CellCheck& cell, const std::string& text) {
   const std::string code = one_form(text);
   const bool is_valid = ledger::check_industry(cell.rules, code, {}).has_value();
   // 0131 is a kind of farming, but 131 is a kind of manufacturing.
-  if (is_valid && code.size() < 4 && code.front() >= '1' && code.front() <= '9')
-    cell.note("no_section", code);
+  if (is_valid && code.size() < 4 && code.find_first_of("123456789") == 0) cell.note("no_section", code);
   return cell.accept_if(is_valid, text, code);
 }
 

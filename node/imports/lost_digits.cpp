@@ -26,6 +26,8 @@ std::string with_thousands(std::string digits) {
 
 // "12345" for "12,345.00". Empty if the text is not a whole number.
 std::string unformatted_number(const std::string& text) {
+  constexpr std::size_t kBytesMax = 500;  // more than any number in a spreadsheet
+  if (text.size() > kBytesMax) return {};
   const std::size_t point = std::min(text.find('.'), text.size());
   const std::string whole = text.substr(0, point);
   std::string digits = whole;

@@ -35,8 +35,8 @@ export interface Traits {
   readonly sorted?: boolean;
   /** Optional, but displayed with the required inputs. */
   readonly prominent?: boolean;
-  /** Of an auxiliary input: the input after which it appears, instead of at the end. */
-  readonly follows?: string;
+  /** Of an auxiliary input: the full path of a required input that it follows and, if filled in, replaces. */
+  readonly replaces?: string;
   /** Fixed or computed. */
   readonly hidden?: boolean;
   /** The input exists only while this condition on its siblings holds. */

@@ -56,6 +56,8 @@ async function readGroup(
 ): Promise<JsonObject> {
   const parsed: JsonObject = {};
   for (const input of activeInputs(inputs, values)) {
+    const isReplaced = inputs.some(({ path, replaces }) => replaces === input.path && !isBlank(values[path]));
+    if (isReplaced && isBlank(values[input.path])) continue;
     const read = input.repeated ? readList : readOne;
     const json = await read(input, currentValue(input, values, context.by), prefix + input.path, context);
     if (json !== undefined) parsed[input.path] = json;

@@ -60,11 +60,8 @@ export function formSpec(kind: FormKind, options: FormOptions): FormSpec {
   }
   const all = [...inputs.values()];
   const ordered = all
-    .filter(({ follows }) => !follows)
-    .flatMap((input) => [
-      input,
-      ...all.filter(({ follows }) => follows && fullPath(prefix, follows) === input.path),
-    ]);
+    .filter(({ replaces }) => !replaces)
+    .flatMap((input) => [input, ...all.filter(({ replaces }) => replaces === input.path)]);
   const { by, currency, fixed } = options;
   return { form, adapter, prefix, by, currency, fixed, inputs: customised(ordered, options) };
 }

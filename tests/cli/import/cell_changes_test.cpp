@@ -56,7 +56,9 @@ TEST(CellChanges, every_change_to_a_text_is_reported) {
                   {{"a\nb", R"(["a","b"])"}, {"a;b  c;a", R"(["a","b c"] ~spaces ~repeated)"}});
   expect_outcomes("deposits", "reference", {{"T-17", "T-17"}, {"ｔ – 17", "T-17 ~normalised"}});
   expect_outcomes("products", "category", {{"Ports", "ports ~normalised"}});
-  expect_outcomes("assets", "industry", {{"A0131", "A0131"}, {"0131", "0131"}, {"131", "131 ~no_section"}});
+  expect_outcomes(
+      "assets", "industry",
+      {{"A0131", "A0131"}, {"0131", "0131"}, {"\u0600", " ~normalised"}, {"131", "131 ~no_section"}});
   expect_outcomes("catalogue", "modes", {{"库表", R"(["file"] ~approximated)"}});
   EXPECT_EQ(
       cell_outcome("catalogue", "landing_page", json::array{"https://a.example/路", "https://b.example"}),

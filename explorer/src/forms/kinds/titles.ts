@@ -15,29 +15,22 @@ const allRights = ["holding", "use", "operation"];
 const equalShare = (at: number, count: number) =>
   wholePpm / BigInt(count) + (at === 0 ? wholePpm % BigInt(count) : 0n);
 
-/** The data is a file, or an API's address. `at` is the path of the description within the operation. */
-const dataInputs = (at = "") => ({
-  [`${at}content`]: { required: false, prominent: true },
-  "/api_address": {
-    caption: words().apiAddress,
-    hint: words().apiAddressHint,
-    prominent: true,
-    follows: `${at}content`,
-  },
+const apiAddressInput = (replaces: string) => ({
+  "/api_address": { caption: words().apiAddress, hint: words().apiAddressHint, prominent: true, replaces },
 });
 
+/** The data is a file, or an API's address. `at` is the path of the description within the operation. */
 async function completeData(body: Completion, at = ""): Promise<void> {
   const typed = body.text("/api_address");
-  if (Boolean(typed) === Boolean(body.text(`${at}content`)))
-    body.refuse(`${at}content`, words().fileOrAddress);
   if (!typed) return body.fill(`${at}size_bytes`, () => body.file(`${at}content`)?.size);
+  if (body.text(`${at}content`)) body.refuse("/api_address", words().fileOrAddress);
   const address = normalApiAddress(typed) ?? body.refuse("/api_address", words().badAddress);
   body.set(`${at}content`, apiDigest(address, body.text("/salt")));
 }
 
 const application: Adapter = {
   inputs: () => ({
-    ...dataInputs(),
+    ...apiAddressInput("description.content"),
     "/salt": saltInput("description.content", (values) =>
       isPersonal(values["description.personal_information"]),
     ),
@@ -120,7 +113,7 @@ export const titleAdapters: Adapters = {
       body.fill("data", async () => (await body.state<Shape<"TitleState">>("with", "title")).data),
   },
   "certify adopt": {
-    inputs: () => dataInputs("description."),
+    inputs: () => apiAddressInput("adopt.description.content"),
     complete: (body) => completeData(body, "description."),
   },
   "licence grant": {

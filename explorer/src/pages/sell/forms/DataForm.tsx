@@ -18,6 +18,7 @@ export function DataForm({ seller, onSigned }: StageProps) {
     "description.title": { caption: say.dataName },
     "description.summary": { caption: say.description },
     "description.content": { caption: say.dataFile },
+    api_address: {},
     ...(hasBasis && {
       basis: { caption: say.origin, required: true, source: { list: () => Object.entries(say.origins) } },
       replaces_nothing: { when: ({ basis }) => basis === "published" },
