@@ -340,7 +340,7 @@ class MembersAndDeposits(ImportChain):
         account = f"account/avail/{self.settings('buyer')['oid']}@{self.settings('exchange-a')['oid']}/CNY"
         self.assertEqual(bank.json(f"/v1/subjects/{account}")["fields"]["balance_minor"], "200001325")
         rows[2][2] = "7.26"
-        rows.append(["T5", "@buyer", "-1", "2026-06-02"])
+        rows.append(["T5", "@buyer", "1.2.3", "2026-06-02"])
         self.assertEqual(
             problems(run(expected=REJECTED)),
             {(3, "reference", "reference_used"), (6, "amount", "amount"), (6, "value_date", "future")},
