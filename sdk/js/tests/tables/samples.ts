@@ -218,7 +218,12 @@ const encodingCases: [name: string, bytes: string, encoding: string, text?: stri
     "windows-1252",
     "Größe à 5 € – “Förderung” informação",
   ],
-  ["French spacing", "\xab\xa0\xe9t\xe9\xa0\xbb 1\xa0200\xa0\x80", "windows-1252", "« été » 1 200 €"],
+  [
+    "French spacing",
+    "\xab\xa0\xe9t\xe9\xa0\xbb 1\xa0200\xa0\x80",
+    "windows-1252",
+    "«\xa0été\xa0» 1\xa0200\xa0€",
+  ],
   ["GBK", "\xbd\xbb\xd2\xd7\xbd\xf0\xb6\xee\xa3\xa8\xd4\xaa\xa3\xa9", "gb18030", "交易金额（元）"],
   ["one Chinese character", "5\xb7\xd6", "gb18030", "5分"],
   [
@@ -248,10 +253,12 @@ const encodingCases: [name: string, bytes: string, encoding: string, text?: stri
   ],
   ["GBK cut inside a character", "\xbd\xbb\xd2\xd7\xbd\xf0\xb6,5", inDoubt],
 ];
+const cellLine = (written: string, text = written.replaceAll("\xa0", " ")): string =>
+  `1: ${JSON.stringify(text)}${text === written ? "" : ` lines=${JSON.stringify(written)}`}`;
 const encoded = encodingCases.map(([name, bytes, encoding, content]) => ({
   name,
   bytes: Buffer.from(bytes, "latin1"),
-  expected: content ? [`table ${encoding}`, `1: ${JSON.stringify(content)}`] : [encoding],
+  expected: content ? [`table ${encoding}`, cellLine(content)] : [encoding],
 }));
 
 const given = (name: string, bytes: string, encoding: string, ...expected: string[]): Sample => ({
