@@ -1,10 +1,11 @@
 // Gives the SDK's tests access to the binary's table readers (sdk/js/tests/tables/readers.ts).
 //
 // Each input line is a JSON object with a file's `hex` and its reading options. Each output line has the file's `tables`
-// and its `statement`, in the shapes of the SDK. A refusal is a string.
+// and its `statement` in the shapes of the SDK or, if the input has a `kind`, its rows to import. A refusal is a string.
 #include <boost/json.hpp>
 #include <iostream>
 
+#include "cli/import/import_sheet.h"
 #include "cli/reconcile/statement_file.h"
 #include "cli/tables/table_file.h"
 #include "crypto/encoding.h"
@@ -84,12 +85,25 @@ json::value statement_json(const bank::Statement& statement) {
   return result;
 }
 
+json::value import_json(const importing::InputSheet& sheet) {
+  const auto input_json = [](const importing::InputRow& row) -> json::value {
+    const auto names = array_of(row.problems, [](const auto& one) { return json::value(one.problem); });
+    return {{"row", row.number}, {"cells", row.cells}, {"problems", names}};
+  };
+  return {{"rows", array_of(sheet.rows, input_json)}, {"reading", tables::reading_text(sheet.reading)}};
+}
+
 json::value read_file(const json::object& request) {
   const crypto::Bytes file = crypto::from_hex(request.at("hex").as_string()).value();
   const std::string bytes(file.begin(), file.end());
   bank::ReadOptions options = bank::parse_profile(request.at("profile")).value();
   options.currency = request.at("currency").as_string();
   options.skip_rows = json::value_to<std::set<std::size_t>>(request.at("skipRows"));
+  if (const json::value* kind = request.if_contains("kind")) {
+    const auto sheet = importing::read_sheet(
+        *node::imports::definition().find(std::string(kind->as_string())), bytes, {options});
+    return sheet ? import_json(*sheet) : json::value(sheet.error().detail);
+  }
   const auto found = tables::read_tables(bytes, request.at("encoding").as_string());
   const auto statement = bank::read_statement(bytes, options);
   json::object result;

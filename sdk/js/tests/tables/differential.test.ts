@@ -4,13 +4,17 @@ import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { magicOf } from "../../src/tables/index.ts";
 import { program } from "../client/rehearsal.ts";
-import { Mutator } from "./mutations.ts";
-import { type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
+import { Mutator, seeds } from "./mutations.ts";
+import {
+  type Input,
+  inputText,
+  type Outcome,
+  readWithBinary,
+  readWithSdk,
+  withoutEscapes,
+} from "./readers.ts";
 import { samples } from "./samples.ts";
 import { fixture } from "./workbooks.ts";
-
-const { CIRCULA_TABLE_SEEDS: seedCount = "2" } = process.env;
-const seeds = Array.from({ length: Number(seedCount) }, (_, seed) => seed);
 
 function vectorsIn(name: string): Input[] {
   return fixture(name)
@@ -43,31 +47,24 @@ const isRefusal = (lines: readonly string[] = []) => lines[0]?.startsWith("!") ?
 const workbooks = inputs.filter((input) => isZip(input) && !isRefusal(readWithSdk([input])[0]?.tables));
 const texts = inputs.filter((input) => !isZip(input));
 
-/** The command escapes more characters than a page, labels camt entries differently, and appends its options. */
-function comparable(lines: readonly string[], length?: number): string[] {
-  return lines.map((line) =>
-    /^(!|fault) /.test(line)
-      ? line
-          .replace("! camt entry", "! entry")
-          .replaceAll(/"(?:[^"\\]|\\.)*"/gs, (quoted) =>
-            /[\\\p{C}\p{Zl}\p{Zp}\u00a0]| {2}/u.test(quoted) ? '"…"' : quoted,
-          )
-          .slice(0, line.startsWith("!") ? length : undefined)
-      : line,
-  );
+/** The command labels camt entries differently, and appends its options to a refusal. */
+function comparable(lines: readonly string[], sdkLines: readonly string[]): string[] {
+  return lines.map((line, at) => {
+    if (/^(\d|line )/.test(line)) return line;
+    const message = withoutEscapes(line.replace("! camt entry", "! entry"));
+    const ours = withoutEscapes(sdkLines[at] ?? "");
+    return ours.startsWith("!") && message.startsWith(ours) ? ours : message;
+  });
 }
 
 function expectAgreement(mutants: readonly Input[]): void {
   const fromBinary = readWithBinary(mutants);
   for (const [at, ours] of readWithSdk(mutants).entries()) {
     for (const part of ["tables", "statement"] satisfies (keyof Outcome)[]) {
-      const expected = comparable(ours[part]);
-      const found = comparable(fromBinary[at]?.[part] ?? [], expected[0]?.length);
-      if (found.join("\n") === expected.join("\n")) continue;
-      const { bytes = [], ...options } = mutants[at] ?? {};
-      expect
-        .soft(found, JSON.stringify({ ...options, base64: Buffer.from(bytes).toString("base64") }))
-        .toEqual(expected);
+      const expected = comparable(ours[part], []);
+      const found = comparable(fromBinary[at]?.[part] ?? [], ours[part]);
+      if (found.join("\n") !== expected.join("\n"))
+        expect.soft(found, inputText(mutants[at] as Input)).toEqual(expected);
     }
   }
 }

@@ -63,6 +63,9 @@ const attributeValues = [
   "4294967296",
 ];
 
+const { CIRCULA_TABLE_SEEDS: seedCount = "2" } = process.env;
+export const seeds = Array.from({ length: Number(seedCount) }, (_, seed) => seed);
+
 export class Mutator {
   #state: number;
 

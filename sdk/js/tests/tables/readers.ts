@@ -30,8 +30,8 @@ export const readWithSdk = (inputs: readonly Input[]): Outcome[] =>
     );
   });
 
-/** `read_tables` is built with the tests, from tests/tables. */
-export function readWithBinary(inputs: readonly Input[]): Outcome[] {
+/** `read_tables` is built with the tests, from tests/tables. Returns its JSON for each input. */
+export function binaryResults(inputs: readonly Input[]): string[] {
   const requests = inputs.map(({ bytes, ...options }) =>
     JSON.stringify({ ...defaults, ...options, hex: Buffer.from(bytes).toString("hex") }),
   );
@@ -41,16 +41,26 @@ export function readWithBinary(inputs: readonly Input[]): Outcome[] {
     env: { ...process.env, CIRCULA_LANG: "en" },
     maxBuffer: 2 ** 29,
   });
-  return output
-    .trimEnd()
-    .split("\n")
-    .map((line) => {
-      const { tables, statement } = JSON.parse(line, (key, value) =>
-        key === "reading" ? { lines: () => value.split("\n").filter(Boolean) } : value,
-      );
-      return outcome(tables, statement);
-    });
+  return output.trimEnd().split("\n");
 }
+
+export const readWithBinary = (inputs: readonly Input[]): Outcome[] =>
+  binaryResults(inputs).map((line) => {
+    const { tables, statement } = JSON.parse(line, (key, value) =>
+      key === "reading" ? { lines: () => value.split("\n").filter(Boolean) } : value,
+    );
+    return outcome(tables, statement);
+  });
+
+/** For messages: masks unusual quoted text, because the command escapes more characters than a page. */
+export const withoutEscapes = (message: string): string =>
+  message.replaceAll(/"(?:[^"\\]|\\.)*"/gs, (quoted) =>
+    /\\| {2}|[^ -~\u00c0-\u00ff\u4e00-\u9fa5\uff01-\uff5e]/.test(quoted) ? '"…"' : quoted,
+  );
+
+/** Reproduces a failure. */
+export const inputText = ({ bytes, ...options }: Input): string =>
+  JSON.stringify({ ...options, base64: Buffer.from(bytes).toString("base64") });
 
 function orRefusal<Result>(read: () => Result): Result | string {
   try {
