@@ -36,7 +36,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
         /^3Summary.*Remove it/,
         /^4Name.*300 bytes/,
         /^5Updates.*daily/,
-        /^6–7Ours"D" identifies more than one row/,
+        /^6-7Ours"D" identifies more than one row/,
       ].map((text) => expect.stringMatching(text)),
     );
     await page.getByText("Mask contact details").click();
