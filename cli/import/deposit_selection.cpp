@@ -103,12 +103,24 @@ class DepositSelector {
       const bool is_foreign = tables::matches("currency_mention", tables::normalized(cell.text)) &&
                               !tables::currency_named(cell.text).empty() &&
                               tables::currency_named(cell.text) != one.currency;
+      const bool is_unbooked = options_.meaning("statuses", cell.text) == "unbooked" ||
+                               tables::matches("failure", tables::normalized(cell.text));
       if (is_reversal) add_evident_reversal(one);
-      if (is_reversal || (!ignores_status && options_.meaning("statuses", cell.text) == "unbooked") ||
+      if (is_reversal || (!ignores_status && is_unbooked) ||
           (lacks("direction") && lacks("debit") && options_.meaning("directions", cell.text) == "debit") ||
           (lacks("currency") && is_foreign))
         throw tables::Refusal("not_credit", {one.row->number}, tables::excerpt(cell.text), one.currency);
+      check_not_net_amount(*one.row, at);
     }
+  }
+
+  // A fee may have been deducted from the transfer.
+  void check_not_net_amount(const tables::Row& row, std::size_t column) const {
+    const std::string& heading = sheet_.headings.at(column).text;
+    const std::string& text = row.cells[column].text;
+    if (text != layout_.cell(row, "amount").text &&
+        tables::matches("net_amount_heading", tables::normalized(heading)) && !options_.ignores(heading))
+      throw tables::Refusal("net_amount", {row.number}, tables::excerpt(heading), tables::excerpt(text));
   }
 
   tables::Sheet& sheet_;

@@ -5,6 +5,7 @@ import {
   excerpt,
   givenMeanings,
   hasDigit,
+  ignores,
   type Layout,
   looksLikeDate,
   matches,
@@ -101,15 +102,29 @@ export function selectDeposits(
       if (used.has(at) || !text || isConfirmed(cell)) continue;
       const isForeign =
         matches("currency_mention", normalized(text)) && !["", one.currency].includes(currencyNamed(text));
+      const isUnbooked =
+        meaningOf(options, "statuses", text) === "unbooked" || matches("failure", normalized(text));
       if (namesReversal(cell)) addEvidentReversal(one);
       if (
         namesReversal(cell) ||
-        (!isIgnored("status") && meaningOf(options, "statuses", text) === "unbooked") ||
+        (!isIgnored("status") && isUnbooked) ||
         (lacks("direction") && lacks("debit") && meaningOf(options, "directions", text) === "debit") ||
         (lacks("currency") && isForeign)
       )
         throw new Refusal("not_credit", { row: one.row.number }, excerpt(text), one.currency);
+      checkNotNetAmount(one.row, at, text);
     }
+  }
+
+  // A fee may have been deducted from the transfer.
+  function checkNotNetAmount(row: Row, column: number, text: string): void {
+    const heading = sheet.headings.cells[column]?.text ?? "";
+    if (
+      text !== layout.cell(row, "amount").text &&
+      matches("net_amount_heading", normalized(heading)) &&
+      !ignores(options, heading)
+    )
+      throw new Refusal("net_amount", { row: row.number }, excerpt(heading), excerpt(text));
   }
 
   const doubts = new Map<number, Refusal>();
