@@ -10,6 +10,7 @@
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
+#include "cli/records/tariff_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -20,7 +21,6 @@ namespace circula::cli {
 namespace {
 
 constexpr std::uint64_t kWholePpm = 1'000'000;
-constexpr std::uint64_t kDefaultTolerancePpm = 10'000;
 
 struct Input {
   std::string id;           // as-… or pd-…, whole

@@ -61,7 +61,6 @@ Result<void> share_budget(Names& names, const std::string& deal, std::vector<Mon
 
 Result<boost::json::object> tariff_option(Making& making, const boost::json::object& offer,
                                           std::uint64_t default_tolerance_ppm) {
-  constexpr std::size_t kTariffBytesMax = 1 << 20;
   const Arguments& arguments = making.arguments;
   const std::string path = arguments.text("tariff"),
                     typed = arguments.text("tolerance-ppm", std::to_string(default_tolerance_ppm));

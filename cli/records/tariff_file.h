@@ -9,6 +9,9 @@
 
 namespace circula::cli {
 
+inline constexpr std::size_t kTariffBytesMax = 1 << 20;
+inline constexpr std::uint32_t kDefaultTolerancePpm = 10'000;
+
 struct TariffFile {
   ledger::proto::Tariff tariff;
   tables::Reading reading;

@@ -52,8 +52,8 @@ std::span<const HelpTopic> help_topics() {
   static const HelpTopic topics[] = {
       {"Try Circula", {"demo", "up", "page"}, {"down", "clock"}},
       {"Register and trade data",
-       {"submit", "draft", "sign"},
-       {"import", "approval", "tasks", "digest", "revenue", "usage", "bill-run"}},
+       {"sell", "buy", "submit"},
+       {"draft", "sign", "import", "approval", "tasks", "digest", "revenue", "usage", "bill-run"}},
       {"Read the ledger",
        {"find", "title", "statement"},
        {"show", "history", "market", "overdue", "report", "tax-report", "feed"}},

@@ -48,7 +48,8 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
 
 // Its options and files are the user's own work, so there is no other copy to get.
 bool takes_typed_input(std::string_view command) {
-  static const RE2 typed(R"((submit|draft|decide|org|import|revenue)\s.+|up|reconcile|usage|bill-run)");
+  static const RE2 typed(
+      R"((submit|draft|decide|org|import|revenue)\s.+|up|sell|buy|reconcile|usage|bill-run)");
   return command != "draft show" && command != "draft merge" && RE2::FullMatch(command, typed);
 }
 

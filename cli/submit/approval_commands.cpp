@@ -15,6 +15,7 @@
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "cli/shell/typed_text.h"
+#include "cli/submit/approval_records.h"
 #include "cli/submit/drafting.h"
 #include "cli/submit/inbox.h"
 #include "cli/submit/submission.h"
@@ -111,46 +112,7 @@ Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile&
   return keys;
 }
 
-boost::json::array inbox_signatures(const Signatures& signatures) {
-  boost::json::array list;
-  for (const auto& [key, signature] : signatures)
-    list.push_back(boost::json::object{{"public_key", crypto::to_hex(key.view())},
-                                       {"signature", crypto::to_hex(signature.view())}});
-  return list;
-}
-
-// Reuses an identical record that an interrupted command left in the outbox.
-Result<OutboxEntry> approval_outbox_entry(InboxSession& session, const DraftFile& record) {
-  CIRCULA_TRY(const auto envelope, record.seal());
-  if (const auto path = find_in_outbox(session.home, envelope, session.chain_id)) {
-    for (const OutboxEntry& entry : read_outbox(session.home, session.chain_id).entries) {
-      if (entry.path == *path) return entry;
-    }
-  }
-  CIRCULA_TRY(check_before_sending(session.client, record, session.options));
-  return put_in_outbox(session.home, envelope, session.chain_id);
-}
-
-// Returns the submission of an APPROVAL record that is final and has succeeded.
-Result<boost::json::object> send_approval(InboxSession& session, const std::string& author,
-                                          std::string_view operation, const boost::json::object& fields) {
-  Names names(session.client, session.home);
-  RecordInput input{ledger::kRecordApproval, 1, {}, {"officer", "cdo"}};
-  input.body[operation] = fields;
-  DraftingOptions drafting;
-  drafting.author_key = author;
-  drafting.dry_run = false;
-  CIRCULA_TRY(auto record, draft_record(session.shell, session.client, names, input, drafting));
-  CIRCULA_TRY(sign_with_own_keys(session.shell, session.home, record.draft));
-  CIRCULA_TRY(const auto entry, approval_outbox_entry(session, record.draft));
-  CIRCULA_TRY(auto sent, send_entry(session.shell, session.client, session.home, entry, session.options));
-  close_entry(session.shell, entry, sent);
-  CIRCULA_TRY(outcome_of(sent.answer));
-  add_words(*entry.envelope, telling_of(names), sent.answer);
-  return std::move(sent.answer);
-}
-
-// `sent` is the result of send_approval(), or empty if there was no new signature.
+// `sent` is the submission of the APPROVAL record, or empty if there was no new signature.
 Result<int> report_waiting_draft(InboxSession& session, const DraftFile& draft, boost::json::object sent) {
   const std::string id = approval_text(draft);
   std::string text =
@@ -187,9 +149,7 @@ Result<int> run_approval_ask(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(check_lists_all_signers(session, *draft));
   CIRCULA_TRY(const auto keys, review_and_sign(session, *draft));
   if (draft->seal()) return submit_draft(shell, session.client, *draft, session.options);
-  CIRCULA_TRY(auto sent, send_approval(session, keys.front().name, "ask",
-                                       {{"draft", crypto::to_hex(draft->records.front())},
-                                        {"signatures", inbox_signatures(draft->signatures)}}));
+  CIRCULA_TRY(auto sent, ask_approval(shell, session.client, keys.front().name, *draft, session.options));
   return report_waiting_draft(session, *draft, std::move(sent));
 }
 
@@ -212,8 +172,8 @@ Result<int> run_approval_give(Shell& shell, const Arguments& arguments) {
   boost::json::object sent;
   if (!added.empty()) {
     const std::string id = approval_text(draft);
-    CIRCULA_TRY(sent, send_approval(session, crypto::to_hex(added.begin()->first.view()), "give",
-                                    {{"approval", id}, {"signatures", inbox_signatures(added)}}));
+    CIRCULA_TRY(sent, give_approval(shell, session.client, crypto::to_hex(added.begin()->first.view()), id,
+                                    added, session.options));
     // Others may have signed in the meantime.
     CIRCULA_TRY(auto latest, fetch_approval(session.client, session.chain_id, id));
     draft.signatures.merge(latest.draft.signatures);
@@ -231,8 +191,8 @@ Result<int> run_approval_decline(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(review_inbox_draft(shell, found.draft, tr("Decline this?")));
   CIRCULA_TRY(
       const auto sent,
-      send_approval(session, keys.empty() ? arguments.text("key") : keys.front().name, "decline",
-                    {{"approval", approval_text(found.draft)}, {"reason", arguments.text("reason")}}));
+      decline_approval(shell, session.client, keys.empty() ? arguments.text("key") : keys.front().name,
+                       approval_text(found.draft), arguments.text("reason"), session.options));
   shell.answer("submission", sent, submission_text(shell.terminal(), session.home, sent));
   return 0;
 }

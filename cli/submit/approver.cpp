@@ -26,6 +26,15 @@ std::string wanted_approver(const boost::json::object& dry_run) {
   return RE2::PartialMatch(detail, missing) ? detail : std::string();
 }
 
+std::optional<crypto::PublicKey> further_own_officer(const ApproverSearch& search) {
+  const auto keys = search.directory.find_all(search.own_oid, {"officer"});
+  if (!keys) return std::nullopt;
+  const auto further = std::ranges::find_if_not(*keys, search.is_signer);
+  return further == keys->end() ? std::nullopt : std::optional(*further);
+}
+
+}  // namespace
+
 Result<std::vector<std::string>> active_with_role(NodeClient& client, std::string_view role) {
   CIRCULA_TRY(const auto list, client.get_all("/v1/subjects?prefix=org/&view=1&limit=1000", "subjects"));
   std::vector<std::string> oids;
@@ -37,15 +46,6 @@ Result<std::vector<std::string>> active_with_role(NodeClient& client, std::strin
   }
   return oids;
 }
-
-std::optional<crypto::PublicKey> further_own_officer(const ApproverSearch& search) {
-  const auto keys = search.directory.find_all(search.own_oid, {"officer"});
-  if (!keys) return std::nullopt;
-  const auto further = std::ranges::find_if_not(*keys, search.is_signer);
-  return further == keys->end() ? std::nullopt : std::optional(*further);
-}
-
-}  // namespace
 
 std::optional<Error> predicted_refusal(const boost::json::object& dry_run) {
   const auto code = ledger::code_from_number(static_cast<std::uint16_t>(number_at(dry_run, "outcome")));

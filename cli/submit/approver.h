@@ -15,6 +15,9 @@ namespace circula::cli {
 // signature, so it can report E_OK for such a record.
 [[nodiscard]] std::optional<ledger::Error> predicted_refusal(const boost::json::object& dry_run);
 
+// The oids of the active organisations of one kind, such as "regulator".
+[[nodiscard]] Result<std::vector<std::string>> active_with_role(NodeClient& client, std::string_view role);
+
 struct ApproverSearch {
   Names& names;
   KeyDirectory& directory;

@@ -7,6 +7,21 @@
 #include "crypto/try.h"
 
 namespace circula::cli {
+namespace {
+
+Result<OutboxEntry> find_or_put_in_outbox(NodeClient& client, const Home& home, const DraftFile& draft,
+                                          const SubmitOptions& options) {
+  CIRCULA_TRY(const auto envelope, draft.seal());
+  if (const auto path = find_in_outbox(home, envelope, draft.chain_id)) {
+    for (const OutboxEntry& entry : read_outbox(home, draft.chain_id).entries) {
+      if (entry.path == *path) return entry;
+    }
+  }
+  CIRCULA_TRY(check_before_sending(client, draft, options));
+  return put_in_outbox(home, envelope, draft.chain_id);
+}
+
+}  // namespace
 
 Result<void> submit_quietly(Shell& shell, NodeClient& client, const Home& home, const DraftFile& draft) {
   CIRCULA_TRY(const auto envelope, draft.seal());
@@ -14,6 +29,18 @@ Result<void> submit_quietly(Shell& shell, NodeClient& client, const Home& home, 
   CIRCULA_TRY(const auto sent, send_entry(shell, client, home, entry, {}));
   close_entry(shell, entry, sent);
   return outcome_of(sent.answer);
+}
+
+Result<boost::json::object> submit_once(Shell& shell, NodeClient& client, const DraftFile& draft,
+                                        const SubmitOptions& options) {
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto entry, find_or_put_in_outbox(client, home, draft, options));
+  CIRCULA_TRY(auto sent, send_entry(shell, client, home, entry, options));
+  close_entry(shell, entry, sent);
+  CIRCULA_TRY(outcome_of(sent.answer));
+  Names names(client, home);
+  add_words(*entry.envelope, telling_of(names), sent.answer);
+  return std::move(sent.answer);
 }
 
 Result<void> move_clock(Shell& shell, NodeClient& client, const Home& home, const Digest& chain_id,

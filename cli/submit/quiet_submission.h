@@ -10,6 +10,13 @@ namespace circula::cli {
 [[nodiscard]] Result<void> submit_quietly(Shell& shell, NodeClient& client, const Home& home,
                                           const DraftFile& draft);
 
+struct SubmitOptions;
+
+// The same in the shell's home, but resends an identical record that an interrupted command left in the outbox. Returns
+// the submission of a record that has succeeded.
+[[nodiscard]] Result<boost::json::object> submit_once(Shell& shell, NodeClient& client,
+                                                      const DraftFile& draft, const SubmitOptions& options);
+
 // Ledger time advances by at most 40 days in one block.
 inline constexpr std::uint64_t kClockStepMaxMs = 40ULL * 24 * 3600 * 1000;
 

@@ -1,0 +1,451 @@
+// circula buy: purchase order, its acceptance, contract and holds.
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "cli/client/subject_path.h"
+#include "cli/records/deal_amount.h"
+#include "cli/sale/purchase_dates.h"
+#include "cli/sale/sale_commands.h"
+#include "cli/sale/sale_run.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/shell/typed_text.h"
+#include "cli/submit/approver.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+bool is_finished(const std::string& status) {
+  return status == "settled" || status == "closed" || status == "terminated";
+}
+
+std::vector<std::string> texts_at(const boost::json::object& object, std::string_view key) {
+  std::vector<std::string> texts;
+  for (const boost::json::value& item : array_at(object, key)) {
+    if (item.is_string()) texts.emplace_back(item.get_string());
+  }
+  return texts;
+}
+
+std::string comma_list(const std::vector<std::string>& texts) {
+  std::string list;
+  for (const std::string& text : texts) list += (list.empty() ? "" : ", ") + text;
+  return list;
+}
+
+// For an option: without separators or the currency.
+std::string bare_amount(std::int64_t minor, const std::string& currency) {
+  std::string text = amount_text(minor, currency);
+  std::erase(text, ',');
+  return text.substr(0, text.find(' '));
+}
+
+Result<std::vector<std::string>> products_titled(SaleRun& run, const std::string& title) {
+  CIRCULA_TRY(const auto found,
+              run.self().client.get_all("/v1/search?kind=product&q=" + percent_encoded(title), "found"));
+  std::vector<std::string> ids;
+  for (const boost::json::value& one : found) {
+    if (text_at(object_in(one), "kind") == "product" && text_at(object_in(one), "title") == title)
+      ids.push_back(text_at(object_in(one), "id"));
+  }
+  return ids;
+}
+
+Result<LedgerObject> listing_named(SaleRun& run, const std::string& typed) {
+  std::vector<std::string> products;
+  if (const std::string id = pasted_id(typed); id.starts_with("ls-") || id.starts_with("pd-")) {
+    CIRCULA_TRY(const auto whole, run.names().object(id));
+    if (whole.starts_with("ls-")) return run.read(whole);
+    products = {whole};
+  } else {
+    CIRCULA_TRY(products, products_titled(run, typed_name(typed)));
+  }
+  std::vector<LedgerObject> live;
+  std::vector<std::string> ids;
+  for (const std::string& product : products) {
+    CIRCULA_TRY(const auto listings, run.related("listing", "product/" + product));
+    for (const LedgerObject& listing : listings) {
+      if (!is_live_listing(listing, run.now())) continue;
+      live.push_back(listing);
+      ids.push_back(listing.id);
+    }
+  }
+  if (live.size() == 1) return live.front();
+  if (live.empty())
+    return error(
+        Code::E_NOT_FOUND,
+        fmt::format(
+            "no listed product has the title or id {}; search with `circula find`, and pass the listing's id",
+            quoted_text(typed)));
+  return error(Code::E_USAGE, fmt::format("{} matches several listings; pass one of {}", quoted_text(typed),
+                                          comma_list(ids)));
+}
+
+class Buying {
+ public:
+  Buying(SaleRun& run, const Arguments& arguments) : run_(run), arguments_(arguments), buyer_(run.self()) {}
+
+  // Reads the options and the ledger, and reports conflicts between them before anything is signed.
+  Result<void> prepare() {
+    CIRCULA_TRY(listing_, listing_named(run_, arguments_.text("LISTING")));
+    currency_ = listing_.text("currency");
+    CIRCULA_TRY(sellers_, run_.operators(listing_.text("product")));
+    CIRCULA_TRY(find_order());
+    CIRCULA_TRY(order_.exists() ? check_order() : prepare_order());
+    if (contract_.exists()) {
+      CIRCULA_TRY(const auto licence, run_.names().fields("licence/lc" + contract_.id.substr(2)));
+      modes_ = texts_at(object_at(licence, "terms"), "modes");
+    } else {
+      CIRCULA_TRY(prepare_contract());
+    }
+    const std::int64_t needed = contract_.exists() ? unfunded_minor() : order_.number("total_minor");
+    if (needed == 0) return {};
+    CIRCULA_TRY(const auto available, balance());
+    run_.plan(
+        tr("Reserve {} for {}. Your balance at {} is {}. Once delivery starts, you cannot release the money "
+           "yourself.",
+           money(needed), run_.names().titled(listing_.text("product")),
+           run_.described({listing_.text("exchange")}), money(available)));
+    return {};
+  }
+
+  Result<void> advance() {
+    for (const auto stage :
+         {&Buying::place_order, &Buying::accept_order, &Buying::sign_contract, &Buying::fund}) {
+      if (run_.is_waiting()) break;
+      CIRCULA_TRY((this->*stage)());
+    }
+    return {};
+  }
+
+  void answer() {
+    run_.answer("purchase",
+                {{"listing", tr("Listing"), listing_.id},
+                 {"order", tr("Purchase order"), order_.id},
+                 {"contract", tr("Contract"), contract_.id}},
+                run_.is_waiting() ? "" : conclusion());
+  }
+
+ private:
+  [[nodiscard]] std::string money(std::int64_t minor) const { return amount_text(minor, currency_); }
+  // A free order for a public purpose is not metered.
+  [[nodiscard]] bool is_metered() const {
+    return listing_.text("model") == "tiered" && order_.number("total_minor") != 0;
+  }
+
+  // Continues a purchase that is in progress. One that has ended is repeated only with --again.
+  Result<void> find_order() {
+    CIRCULA_TRY(const auto orders, run_.related("order", "org/" + buyer_.oid()));
+    std::optional<std::pair<LedgerObject, LedgerObject>> ended;
+    for (const LedgerObject& order : orders) {
+      if (order.text("listing") != listing_.id || order.text("buyer") != buyer_.oid()) continue;
+      const std::string status = order.text("status");
+      CIRCULA_TRY(const auto contract,
+                  status == "contracted" ? run_.read(order.text("contract")) : LedgerObject());
+      const bool is_open = contract.exists() ? !is_finished(contract.text("status"))
+                                             : (status == "open" || status == "accepted") &&
+                                                   run_.now() < order.number("open_until_s");
+      if (is_open) {
+        order_ = order;
+        contract_ = contract;
+        return {};
+      }
+      if (!ended) ended.emplace(order, contract);
+    }
+    if (!ended || arguments_.has("again")) return {};
+    std::tie(order_, contract_) = *ended;
+    if (contract_.exists() && contract_.text("status") != "terminated") return {};
+    if (order_.text("status") == "rejected") return rejection();
+    return error(
+        Code::E_STATE,
+        fmt::format("your earlier purchase {} expired or was cancelled; use --again to place a new order",
+                    contract_.exists() ? contract_.id : order_.id));
+  }
+
+  [[nodiscard]] Result<void> rejection() const {
+    CIRCULA_TRY(const auto history,
+                buyer_.client.get("/v1/history/order/" + order_.id + "?order=desc&limit=1"));
+    const boost::json::array& rows = array_at(history, "rows");
+    const std::string reason =
+        rows.empty() ? "" : text_at(object_at(object_in(rows.front()), "fields"), "reason");
+    return error(
+        Code::E_STATE,
+        fmt::format("the seller rejected your order {}, with the reason {}; use --again to place a new order",
+                    order_.id, quoted_text(reason)));
+  }
+
+  [[nodiscard]] Result<void> check_order() const {
+    bool differs = arguments_.has("purpose") && arguments_.text("purpose") != order_.text("purpose");
+    if (arguments_.has("budget")) {
+      CIRCULA_TRY(const auto budget, amount_of_deal(run_.names(), order_.id, arguments_.text("budget")));
+      differs = differs || !std::cmp_equal(budget, order_.number("total_minor"));
+    }
+    if (!differs || is_finished(contract_.text("status"))) return {};
+    return error(
+        Code::E_DUPLICATE,
+        fmt::format("your order {} is in progress, for {} and the purpose {}; continue with these terms, or "
+                    "place another with `circula submit order place`",
+                    order_.id, money(order_.number("total_minor")), quoted_text(order_.text("purpose"))));
+  }
+
+  Result<void> prepare_order() {
+    const std::vector<std::string> purposes = texts_at(listing_.fields, "purposes");
+    const std::string purpose = arguments_.text("purpose", purposes.size() == 1 ? purposes.front() : "");
+    if (!purposes.empty() && std::ranges::count(purposes, purpose) == 0)
+      return error(Code::E_USAGE,
+                   fmt::format("--purpose must be one of the listing's purposes: {}", comma_list(purposes)));
+    if (purpose.empty())
+      return error(Code::E_USAGE,
+                   "the purpose is missing; state how you will use the data, as in --purpose research");
+    const ledger::Seconds end = order_end(run_.now());
+    CIRCULA_TRY(placing_,
+                buyer_.record("order place", record_arguments({{"LISTING", listing_.id},
+                                                               {"purpose", purpose},
+                                                               {"budget", arguments_.text("budget")},
+                                                               {"through", ledger::format_time(end)}})));
+    // The review describes the record that is signed, even if the price has changed since the listing was read.
+    order_.fields = object_at(placing_.body, "place");
+    order_.fields["open_until_s"] = end;
+    const std::string product = run_.names().titled(listing_.text("product")),
+                      total = money(order_.number("total_minor"));
+    if (!is_metered()) {
+      run_.plan(tr("Order {} from {} for {}, for the purpose {}.", product, run_.described(sellers_), total,
+                   code_text(purpose)));
+      return {};
+    }
+    CIRCULA_TRY(const auto tariff, run_.tariff(listing_.id, order_.number("price_version")));
+    run_.plan(tr("Order {} from {} with a budget of {}, for the purpose {}. {}.", product,
+                 run_.described(sellers_), total, code_text(purpose),
+                 summary_phrase("tariff", ledger::json_view(tariff), {}, currency_)));
+    return {};
+  }
+
+  Result<std::vector<std::string>> offered_modes() const {
+    if (listing_.text("model") == "tiered") return std::vector<std::string>{"api"};
+    const auto details = run_.names().fields("listing_details/" + listing_.id);
+    if (!details && details.error().code != Code::E_NOT_FOUND) return details.error();
+    if (details && !array_at(*details, "modes").empty()) return texts_at(*details, "modes");
+    CIRCULA_TRY(const auto product, run_.read(listing_.text("product")));
+    return std::vector<std::string>{product.text("kind") == "api" ? "api" : "file"};
+  }
+
+  Result<std::string> forum() const {
+    if (arguments_.has("forum")) {
+      CIRCULA_TRY(auto oid, run_.names().oid(arguments_.text("forum")));
+      CIRCULA_TRY(run_.check_kind(oid, "arbitrator", "--forum"));
+      return oid;
+    }
+    CIRCULA_TRY(const auto arbitrators, active_with_role(buyer_.client, "arbitrator"));
+    if (arbitrators.size() == 1) return arbitrators.front();
+    if (arbitrators.empty())
+      return error(
+          Code::E_NOT_FOUND,
+          "a contract requires an arbitrator, but the chain has none; ask the consortium to admit one");
+    return error(Code::E_USAGE,
+                 fmt::format("the chain has several arbitrators; use --forum to select one of {}",
+                             run_.described(arbitrators)));
+  }
+
+  Result<void> prepare_contract() {
+    if (is_metered() && !arguments_.has("monthly"))
+      return error(Code::E_USAGE,
+                   fmt::format("the listing charges per call; specify the months, such as --monthly {}",
+                               ledger::month_key(run_.now())));
+    if (!is_metered() && arguments_.has("monthly"))
+      return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");
+    CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_.number("open_until_s"), run_.now()));
+    CIRCULA_TRY(const auto arbitrator, forum());
+    CIRCULA_TRY(modes_, offered_modes());
+    const std::string total = money(order_.number("total_minor"));
+    terms_ = record_arguments(
+        {{"through", ledger::format_time(dates.licence_end)},
+         {"acceptance-days", std::to_string(kAcceptanceDays)},
+         {"forum", arbitrator},
+         {"text", arguments_.text("text")},
+         {"monthly", arguments_.text("monthly")},
+         {"instalment", is_metered() ? "" : total + "@" + ledger::format_time(dates.delivery_due)}});
+    terms_.set("modes", modes_);
+    terms_.set("acts", arguments_.has("acts")
+                           ? arguments_.list("acts")
+                           : std::vector<std::string>{"view", "query", "download", "process"});
+    // An order cannot be withdrawn once it is accepted, so the contract's options are checked first.
+    CIRCULA_TRY(buyer_.check_options("contract sign", terms_, {"acts", "text"}));
+
+    if (order_.text("status") != "accepted") {
+      if (const Party* seller = seller_at_hand())
+        run_.plan(tr("As {}, accept the order.", run_.described({seller->oid()})));
+    }
+    run_.plan(
+        tr("Sign a contract for {}, with a non-exclusive licence through {}. Permitted acts: {}. Disputes go "
+           "to {}.",
+           total, last_valid_text(dates.licence_end), comma_list(terms_.list("acts")),
+           run_.described({arbitrator})));
+    run_.plan(is_metered()
+                  ? tr("The budget is divided equally among the months {}. A bill is accepted unless you "
+                       "contest it within {} days.",
+                       arguments_.text("monthly"), kAcceptanceDays)
+                  : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
+                       last_valid_text(dates.delivery_due), kAcceptanceDays));
+    run_.plan(arguments_.has("text")
+                  ? tr("The contract document is {}.", quoted_text(arguments_.text("text")))
+                  : tr("The listing's offer document, if any, applies."));
+    return {};
+  }
+
+  [[nodiscard]] Party* seller_at_hand() const {
+    for (const std::string& oid : sellers_) {
+      if (Party* seller = run_.party(oid); seller != nullptr && oid != buyer_.oid()) return seller;
+    }
+    return nullptr;
+  }
+
+  Result<void> place_order() {
+    if (order_.exists()) return {};
+    CIRCULA_TRY(order_.id,
+                run_.submit(buyer_, {"place_order", tr("Place the order"), placing_, {"/place/listing"}}));
+    order_.fields["status"] = "open";
+    return {};
+  }
+
+  Result<void> accept_order() {
+    if (order_.text("status") != "open") return {};
+    Party* seller = seller_at_hand();
+    if (seller == nullptr) {
+      run_.wait_for({"accept_order",
+                     sellers_,
+                     run_.advice(tr("{} must accept the order by {}:", run_.described(sellers_),
+                                    last_valid_text(order_.number("open_until_s")))),
+                     {"submit", "order", "accept", order_.id}});
+      return {};
+    }
+    CIRCULA_TRY(auto record, seller->record("order accept", record_arguments({{"ORDER", order_.id}})));
+    CIRCULA_TRY(
+        run_.submit(*seller, {"accept_order", tr("Accept the order"), std::move(record), {"/accept/order"}}));
+    return {};
+  }
+
+  Result<void> sign_contract() {
+    if (contract_.exists()) return {};
+    terms_.set("ORDER", {order_.id});
+    CIRCULA_TRY(auto record, buyer_.record("contract sign", terms_));
+    record.body["sign"].as_object().emplace("text", object_at(listing_.fields, "offer"));
+    CIRCULA_TRY(
+        const auto id,
+        run_.submit(buyer_, {"sign_contract", tr("Sign the contract"), std::move(record), {"/sign/order"}}));
+    if (run_.is_waiting()) return {};
+    CIRCULA_TRY(contract_, run_.read(id));
+    return {};
+  }
+
+  // A month that has passed unfunded had no calls.
+  [[nodiscard]] bool needs_hold(const boost::json::object& milestone) const {
+    return text_at(milestone, "status") == "signed" && signed_at(milestone, "amount_minor") != 0 &&
+           (!is_metered() || run_.now() <= signed_at(milestone, "due_s"));
+  }
+
+  [[nodiscard]] std::int64_t unfunded_minor() const {
+    std::int64_t total = 0;
+    for (const boost::json::value& milestone : array_at(contract_.fields, "milestones")) {
+      if (needs_hold(object_in(milestone))) total += signed_at(object_in(milestone), "amount_minor");
+    }
+    return total;
+  }
+
+  Result<std::int64_t> balance() const {
+    const auto account = run_.names().fields(
+        fmt::format("account/avail/{}@{}/{}", buyer_.oid(), listing_.text("exchange"), currency_));
+    if (!account && account.error().code != Code::E_NOT_FOUND) return account.error();
+    return account ? signed_at(*account, "balance_minor") : 0;
+  }
+
+  Result<void> wait_for_deposit(std::int64_t missing_minor) {
+    const std::string exchange = listing_.text("exchange");
+    CIRCULA_TRY(const auto bank, run_.names().fields(fmt::format("bank/{}/{}", exchange, currency_)));
+    const std::string oid = text_at(bank, "bank");
+    run_.wait_for({"deposit",
+                   {oid},
+                   run_.advice(tr("Your balance is {} short. Transfer that amount to the account of {} at "
+                                  "its settlement bank, {}. The bank then records the deposit:",
+                                  money(missing_minor), run_.described({exchange}), run_.described({oid}))),
+                   {"submit", "funds-in", buyer_.oid(), "--exchange", exchange, "--amount",
+                    bare_amount(missing_minor, currency_), "--currency", currency_, "--reference",
+                    "REFERENCE", "--value-date", "DATE"},
+                   {{"amount_minor", std::to_string(missing_minor)}, {"currency", currency_}}});
+    return {};
+  }
+
+  // Funds the milestones in order, as far as the balance allows.
+  Result<void> fund() {
+    const boost::json::array& milestones = array_at(contract_.fields, "milestones");
+    ledger::Seconds latest_due = 0;
+    for (const boost::json::value& milestone : milestones)
+      latest_due = std::max(latest_due, signed_at(object_in(milestone), "due_s"));
+    const std::string end =
+        ledger::format_time(hold_end(latest_due, contract_.number("acceptance_days"), run_.now()));
+    std::int64_t unfunded = unfunded_minor();
+    for (std::size_t at = 0; at < milestones.size() && !run_.is_waiting(); ++at) {
+      if (!needs_hold(object_in(milestones[at]))) continue;
+      const std::int64_t amount = signed_at(object_in(milestones[at]), "amount_minor");
+      CIRCULA_TRY(const auto available, balance());
+      if (available < amount) return wait_for_deposit(unfunded - available);
+      CIRCULA_TRY(auto record,
+                  buyer_.record("hold place", record_arguments({{"CONTRACT", contract_.id},
+                                                                {"milestone", std::to_string(at + 1)},
+                                                                {"amount", money(amount)},
+                                                                {"through", end}})));
+      CIRCULA_TRY(run_.submit(buyer_, {"fund",
+                                       tr("Reserve {} for milestone {}", money(amount), at + 1),
+                                       std::move(record),
+                                       {"/place/contract", "/place/milestone"}}));
+      unfunded -= amount;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string conclusion() const {
+    Shell& shell = buyer_.shell;
+    const std::string status = contract_.text("status"), id = short_id(contract_.id);
+    if (is_finished(status))
+      return run_.advice(tr("This deal is complete. To buy the product a second time, use --again."));
+    if (status == "accepted")
+      return run_.advice(tr("The delivery is accepted. {} must now settle it with `circula submit settle`.",
+                            run_.described({contract_.text("exchange")})));
+    std::string text;
+    if (std::ranges::count(modes_, "api") != 0)
+      text += run_.advice(tr("Create an API key:"), shell.next_command({"token", id}));
+    if (std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") != 0)
+      text += run_.advice(tr("Download the data once the seller has delivered it:"),
+                          shell.next_command({"download", id}));
+    if (is_metered()) return text;
+    return text + run_.advice(tr("Check the delivery and accept it, so that the seller is paid. Unless you "
+                                 "reject it, it is accepted after {} days:",
+                                 contract_.number("acceptance_days")),
+                              shell.next_command({"submit", "acceptance", "accept", id}));
+  }
+
+  SaleRun& run_;
+  const Arguments& arguments_;
+  Party& buyer_;
+  LedgerObject listing_, contract_;
+  LedgerObject order_;  // has the planned fields before it has an id
+  std::string currency_;
+  std::vector<std::string> sellers_, modes_;
+  RecordInput placing_;
+  Arguments terms_;  // of `contract sign`
+};
+
+}  // namespace
+
+Result<int> run_buy(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto run, SaleRun::open(shell, arguments));
+  Buying buying(run, arguments);
+  CIRCULA_TRY(buying.prepare());
+  CIRCULA_TRY(buying.advance());
+  buying.answer();
+  return 0;
+}
+
+}  // namespace circula::cli

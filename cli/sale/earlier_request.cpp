@@ -1,0 +1,68 @@
+#include "cli/sale/earlier_request.h"
+
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/message_view.h"
+
+namespace circula::cli {
+namespace {
+
+boost::json::array values_in_body(const ledger::proto::Record& record,
+                                  const std::vector<std::string_view>& pointers) {
+  const boost::json::value body = object_at(
+      ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body())), "fields");
+  boost::json::array values;
+  for (const std::string_view pointer : pointers) {
+    boost::system::error_code absent;
+    if (const auto* value = body.find_pointer(pointer, absent)) values.push_back(*value);
+  }
+  return values;
+}
+
+// All open requests, followed by the declined ones among the 100 newest.
+Result<boost::json::array> requests_of(Party& party) {
+  const std::string target = "/v1/related?kind=approval&to=org/" + party.oid();
+  CIRCULA_TRY(auto requests, party.client.get_all(target + "&open=1", "subjects"));
+  CIRCULA_TRY(const auto newest, party.client.get(target));
+  for (const boost::json::value& request : array_at(newest, "subjects")) {
+    if (text_at(object_at(object_in(request), "fields"), "status") == "declined") requests.push_back(request);
+  }
+  return requests;
+}
+
+}  // namespace
+
+bool is_same_step(const ledger::proto::Record& one, const ledger::proto::Record& other,
+                  const std::vector<std::string_view>& pointers) {
+  return one.type() == other.type() && values_in_body(one, pointers) == values_in_body(other, pointers);
+}
+
+Result<std::optional<EarlierRequest>> find_earlier_request(Party& party, const DraftFile& wanted,
+                                                           const std::vector<std::string_view>& pointers) {
+  CIRCULA_TRY(const auto records, wanted.decode());
+  const ledger::proto::Record& step = records.front();
+  CIRCULA_TRY(const auto requests, requests_of(party));
+  std::optional<EarlierRequest> other;
+  for (const boost::json::value& request : requests) {
+    const auto bytes = crypto::from_hex(text_at(object_at(object_in(request), "fields"), "draft"));
+    ledger::proto::Record record;
+    if (!bytes || !record.ParseFromString(std::string(crypto::as_text(*bytes))) ||
+        !is_same_step(record, step, pointers) || record.expires_at_ms() <= step.created_at_ms())
+      continue;
+    CIRCULA_TRY(auto inbox, fetch_approval(party.client, wanted.chain_id, text_at(object_in(request), "id")));
+    // This compares the verified draft, because it is signed without a review of its own.
+    CIRCULA_TRY(const auto verified, inbox.draft.decode());
+    const ledger::proto::Record& draft = verified.front();
+    const bool has_same_terms = draft.type() == step.type() && draft.version() == step.version() &&
+                                draft.body() == step.body() && draft.on_behalf().empty() &&
+                                !inbox.state.signers().empty() && inbox.state.signers(0).oid() == party.oid();
+    const bool is_open = inbox.state.status() == ledger::proto::APPROVAL_STATUS_OPEN;
+    if (has_same_terms && (is_open || !other)) return std::optional(EarlierRequest{std::move(inbox), true});
+    if (is_open && !other) other = EarlierRequest{std::move(inbox), false};
+  }
+  return other;
+}
+
+}  // namespace circula::cli

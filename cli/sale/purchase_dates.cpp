@@ -1,0 +1,72 @@
+#include "cli/sale/purchase_dates.h"
+
+#include <fmt/core.h>
+#include <re2/re2.h>
+#include <algorithm>
+
+#include "cli/shell/end_option.h"
+#include "cli/shell/end_text.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/try.h"
+#include "ledger/trade/contract_terms.h"
+
+namespace circula::cli {
+namespace {
+
+using ledger::Seconds;
+
+constexpr int kOrderDays = 30;
+constexpr int kDefaultLicenceDays = 365;
+constexpr int kHoldMarginDays = 5;
+
+Seconds end_of_day_after(Seconds time, std::int64_t days) {
+  return ledger::start_of_day(ledger::day_of(time) + 1) + days * ledger::kSecondsPerDay;
+}
+
+Result<Seconds> end_of_months(const std::string& text, Seconds now) {
+  static const RE2 form(R"((\d{4}-\d\d)(?:\.\.(\d{4}-\d\d))?)");
+  std::string from, to;
+  RE2::FullMatch(text, form, &from, &to);
+  const auto first = ledger::parse_period(from), last = ledger::parse_period(to.empty() ? from : to);
+  if (!first || !last || last->from < first->from)
+    return error(
+        Code::E_USAGE,
+        fmt::format("--monthly must have the form 2026-03 or 2026-03..2026-05, not {}", quoted_text(text)));
+  if (first->to <= now)
+    return error(Code::E_USAGE, fmt::format("--monthly starts in {}, which has ended; start in {} or later",
+                                            from, ledger::month_key(now)));
+  const ledger::CivilDate start = ledger::civil_date(ledger::day_of(first->from)),
+                          end = ledger::civil_date(ledger::day_of(last->to));
+  if ((end.year - start.year) * 12 + static_cast<int>(end.month) - static_cast<int>(start.month) >
+      ledger::kMilestonesMax)
+    return error(Code::E_USAGE, fmt::format("--monthly can name at most {} months", ledger::kMilestonesMax));
+  return last->to;
+}
+
+}  // namespace
+
+Seconds order_end(Seconds now) { return end_of_day_after(now, kOrderDays); }
+
+Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_end, Seconds now) {
+  Seconds earliest_end = end_of_day_after(now, 1);
+  Seconds end = order_end + (kDefaultLicenceDays - kOrderDays) * ledger::kSecondsPerDay;
+  if (arguments.has("monthly")) {
+    CIRCULA_TRY(end, end_of_months(arguments.text("monthly"), now));
+    earliest_end = end;
+  }
+  if (arguments.has("through")) {
+    const auto typed = end_after(arguments.text("through"));
+    if (!typed || *typed < earliest_end)
+      return error(Code::E_USAGE,
+                   fmt::format("--through must be a day no earlier than {}, not {}",
+                               last_valid_text(earliest_end), quoted_text(arguments.text("through"))));
+    end = *typed;
+  }
+  return ContractDates{end, std::min(order_end, end - ledger::kSecondsPerDay)};
+}
+
+Seconds hold_end(Seconds latest_due, std::int64_t acceptance_days, Seconds now) {
+  return end_of_day_after(std::max(latest_due - 1, now), acceptance_days + kHoldMarginDays);
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,26 @@
+// The dates of `circula buy`. A contract's dates follow from its order, so that every run drafts the same contract.
+// All ends are exclusive.
+#pragma once
+
+#include "cli/shell/command.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::cli {
+
+inline constexpr int kAcceptanceDays = 5;
+
+[[nodiscard]] ledger::Seconds order_end(ledger::Seconds now);
+
+struct ContractDates {
+  ledger::Seconds licence_end = 0;
+  ledger::Seconds delivery_due = 0;  // without --monthly
+};
+// Reads --through and --monthly. E_USAGE for dates that the ledger would refuse only after the order has been placed.
+[[nodiscard]] Result<ContractDates> contract_dates(const Arguments& arguments, ledger::Seconds order_end,
+                                                   ledger::Seconds now);
+
+// The end of the first day on which the ledger lets a hold expire.
+[[nodiscard]] ledger::Seconds hold_end(ledger::Seconds latest_due, std::int64_t acceptance_days,
+                                       ledger::Seconds now);
+
+}  // namespace circula::cli

@@ -1,0 +1,61 @@
+#include "cli/sale/sale_commands.h"
+
+#include "cli/sale/sale_run.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr Option kSellOptions[] = {
+    {"DATA", "", "Data file, URL of an API, or id of a registered asset or product", Take::kValue, true},
+    {"--title", "TEXT", "Name the product (required for a file or URL)"},
+    {"--price", "AMOUNT", "Price in yuan, or 0 for a free product"},
+    {"--tariff", "FILE", "Charge per call instead, with the monthly tiers in this CSV file or workbook"},
+    {"--share", "@ORG=PERCENT",
+     "Pay this share of the income after the commission, such as @vendor-b=30%. You receive the remainder",
+     Take::kList},
+    {"--commission", "PERCENT", "Pay the exchange this share of each sale, such as 2% (default: none)"},
+    {"--exchange", "@ORG", "List at this exchange (default: the one that admitted you)"},
+    {"--description", "TEXT", "Describe the product for buyers (default: the title)"},
+    {"--purposes", "CODES", "Permit only these purposes, such as research,traffic-planning", Take::kList},
+    {"--offer", "FILE", "Offer document, whose digest goes to the ledger (default: none)"},
+    {"--contact-url", "URL", "HTTPS link to the seller's contact page"},
+    kWith,
+    {"--again", "", "Apply again after a refusal, or propose terms that were declined", Take::kFlag},
+};
+
+constexpr Option kBuyOptions[] = {
+    {"LISTING", "", "Id of a listing or product, or the product's exact title", Take::kValue, true},
+    {"--purpose", "CODE", "Purpose of use, such as research (default: the listing's, if it has only one)"},
+    {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},
+    {"--monthly", "MONTHS", "Divide the budget equally among these months: 2026-03 or 2026-03..2026-05"},
+    {"--through", "DAY",
+     "Last day of the licence (default: 365 days after the order, or the end of the last month)"},
+    {"--acts", "ACTS", "Permitted acts (default: view,query,download,process)", Take::kList},
+    {"--forum", "@ORG", "Arbitrator for disputes (default: the chain's, if it has only one)"},
+    {"--text", "FILE", "Contract document, whose digest goes to the ledger (default: the listing's offer)"},
+    kWith,
+    {"--again", "", "Order again after a deal or order has ended, or propose terms that were declined",
+     Take::kFlag},
+};
+
+const Command kSaleCommands[] = {
+    {"sell", "Register a file or API, and list it for sale", kSellOptions, &run_sell,
+     "buses.csv --title \"Bus arrivals\" --price 1000.00 --share @vendor-b=30%",
+     "Registers an asset and a product, has both certified, agrees the revenue shares and lists the product. "
+     "You review the steps once. "
+     "The command stops when it needs a registrar or another signature, and prints who must act. Run it "
+     "again to continue; it repeats nothing.\n\n"
+     "A file or URL is declared to be your own data, of security grade 1 and without personal information. "
+     "Register other data with `circula submit asset`, and pass its id. Requires rules 3."},
+    {"buy", "Place an order, sign its contract and reserve the money", kBuyOptions, &run_buy,
+     "ls-6w4y8k --purpose research",
+     "You review the steps once. The command stops when it needs the seller, another signature or a deposit, "
+     "and prints who must act. Run it again to continue; it repeats nothing. It never accepts a delivery.\n\n"
+     "Anybody can choose a title, so scripts should pass an id. Requires rules 3."},
+};
+
+}  // namespace
+
+std::span<const Command> sale_commands() { return kSaleCommands; }
+
+}  // namespace circula::cli

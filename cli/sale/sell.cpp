@@ -1,0 +1,442 @@
+// circula sell: asset, certificate, product, certificate, revenue agreement and listing.
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "cli/records/tariff_file.h"
+#include "cli/sale/revenue_split.h"
+#include "cli/sale/sale_commands.h"
+#include "cli/sale/sale_run.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/shell/typed_text.h"
+#include "crypto/try.h"
+#include "ledger/agreements/agreement.pb.h"
+#include "ledger/format/canonical.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr std::string_view kSaleCurrency = "CNY";
+constexpr int kCertifiedDays = 3 * 365;
+constexpr std::uint32_t kAgreementRecord = 26;
+// The ledger requires the digests of a processing description and an offer.
+constexpr std::string_view kNoDocument = "none\n";
+
+bool is_same_terms(const boost::json::object& one, const boost::json::object& other) {
+  ledger::proto::AgreementTerms left, right;
+  return ledger::message_from_json(one, left) && ledger::message_from_json(other, right) &&
+         ledger::serialise_canonical(left) == ledger::serialise_canonical(right);
+}
+
+bool is_title_id(const std::string& text) {
+  return (text.starts_with("as-") || text.starts_with("pd-")) &&
+         text.find_first_of("./") == std::string::npos;
+}
+
+class Selling {
+ public:
+  Selling(SaleRun& run, const Arguments& arguments) : run_(run), arguments_(arguments), seller_(run.self()) {}
+
+  // Reads the options and the ledger, and reports conflicts between them before anything is signed.
+  Result<void> prepare() {
+    CIRCULA_TRY(exchange_, run_.names().exchange_of(arguments_.text("exchange"), seller_.oid()));
+    CIRCULA_TRY(run_.check_kind(exchange_, "exchange", "--exchange"));
+    CIRCULA_TRY(split_,
+                read_revenue_split(arguments_, seller_.oid(), exchange_,
+                                   [this](const std::string& typed) { return run_.names().oid(typed); }));
+    CIRCULA_TRY(seller_.check_options("listing list", arguments_, {"offer"}));
+    CIRCULA_TRY(find_data());
+    if (asset_.exists()) {
+      CIRCULA_TRY(find_product());
+    }
+    CIRCULA_TRY(read_price());
+    if (product_.exists()) {
+      CIRCULA_TRY(find_agreement());
+      CIRCULA_TRY(find_listing());
+    }
+    plan();
+    return {};
+  }
+
+  Result<void> advance() {
+    for (const auto stage : {&Selling::register_asset, &Selling::certify_asset, &Selling::register_product,
+                             &Selling::certify_product, &Selling::agree_shares, &Selling::list}) {
+      if (run_.is_waiting()) break;
+      CIRCULA_TRY((this->*stage)());
+    }
+    return {};
+  }
+
+  void answer() {
+    std::vector<std::string> buy{"buy", listing_, "--purpose", "CODE"};
+    if (arguments_.has("tariff")) buy.insert(buy.end(), {"--budget", "AMOUNT", "--monthly", "MONTHS"});
+    const std::string conclusion = run_.advice(
+        tr("{} is for sale at {}. A buyer runs:", quoted_text(title_), run_.described({exchange_})),
+        seller_.shell.terminal().command(buy));
+    run_.answer("sale",
+                {{"asset", tr("Asset"), asset_.id},
+                 {"product", tr("Product"), product_.id},
+                 {"agreement", tr("Revenue agreement"), agreement_},
+                 {"listing", tr("Listing"), listing_}},
+                conclusion);
+  }
+
+ private:
+  [[nodiscard]] bool is_api() const {
+    return product_.exists() ? product_.text("kind") == "api" : is_url_ || arguments_.has("tariff");
+  }
+
+  [[nodiscard]] bool has_ended(const LedgerObject& title) const {
+    const std::string status = title.text("status");
+    if (flag_at(title.fields, "retired")) return true;
+    return status == "certified" ? title.number("valid_to_s") <= run_.now()
+                                 : status != "applied" && status != "notice";
+  }
+
+  // The candidate that is still in progress or in force, if any.
+  Result<LedgerObject> current_of(const std::vector<LedgerObject>& candidates) const {
+    for (const LedgerObject& title : candidates) {
+      if (!has_ended(title)) return title;
+    }
+    if (candidates.empty() || arguments_.has("again")) return LedgerObject();
+    return error(Code::E_STATE, fmt::format("the earlier registration {} was refused or has ended; read its "
+                                            "history with `circula history`, or use --again to apply again",
+                                            candidates.front().id));
+  }
+
+  Result<void> find_data() {
+    const std::string data = arguments_.text("DATA");
+    title_ = typed_name(arguments_.text("title"));
+    if (const std::string id = pasted_id(data);
+        !exists(data) && data.find("://") == std::string::npos && is_title_id(id))
+      return find_by_id(id);
+    is_url_ = data.find("://") != std::string::npos;
+    if (title_.empty()) return error(Code::E_USAGE, "the title is missing; name the product with --title");
+    CIRCULA_TRY(application_,
+                seller_.record("asset", record_arguments(
+                                            {{"title", title_}, {is_url_ ? "endpoint" : "content", data}})));
+    const boost::json::object& applied = object_at(application_.body, "description");
+    if (!is_url_ && number_at(applied, "size_bytes") == 0)
+      return error(Code::E_FILE, fmt::format("{} is empty; choose the file that contains the data", data));
+    const std::string digest = text_at(object_at(applied, "content"), "digest");
+    CIRCULA_TRY(const auto assets, run_.related("asset", "org/" + seller_.oid()));
+    std::vector<LedgerObject> candidates;
+    for (const LedgerObject& asset : assets) {
+      if (asset.text("applicant") != seller_.oid()) continue;
+      const boost::json::object& description = object_at(asset.fields, "description");
+      const bool is_same_data = text_at(object_at(description, "content"), "digest") == digest;
+      const bool is_same_title = text_at(description, "title") == title_;
+      if (is_same_data && is_same_title) candidates.push_back(asset);
+      if (is_same_data == is_same_title || has_ended(asset)) continue;
+      return error(Code::E_DUPLICATE,
+                   is_same_data ? fmt::format("you have already registered this data as {}; use that title, "
+                                              "or pass the id {} to make another product from it",
+                                              quoted_text(text_at(description, "title")), asset.id)
+                                : fmt::format("you have already registered other data as {}; choose another "
+                                              "title, or pass the id {} to sell that data",
+                                              quoted_text(title_), asset.id));
+    }
+    CIRCULA_TRY(asset_, current_of(candidates));
+    return {};
+  }
+
+  Result<void> find_by_id(const std::string& typed) {
+    CIRCULA_TRY(const auto id, run_.names().object(typed));
+    CIRCULA_TRY(const auto title, run_.read(id));
+    if (has_ended(title))
+      return error(Code::E_STATE,
+                   fmt::format("{} was refused or has ended; read its history with `circula history`", id));
+    if (id.starts_with("as-")) {
+      asset_ = title;
+      if (title_.empty()) title_ = text_at(object_at(title.fields, "description"), "title");
+      return {};
+    }
+    if (!title_.empty() && title_ != title.text("title"))
+      return error(Code::E_USAGE, fmt::format("{} already has the title {}; omit --title", id,
+                                              quoted_text(title.text("title"))));
+    product_ = title;
+    title_ = title.text("title");
+    return {};
+  }
+
+  Result<void> find_product() {
+    CIRCULA_TRY(const auto versions, run_.related("product", "asset/" + asset_.id));
+    std::vector<LedgerObject> candidates;
+    for (const LedgerObject& version : versions) {
+      if (text_at(object_at(version.fields, "description"), "title") != title_) continue;
+      CIRCULA_TRY(auto product, run_.read(version.id.substr(0, version.id.find('/'))));
+      if (product.text("maker") == seller_.oid()) candidates.push_back(std::move(product));
+    }
+    CIRCULA_TRY(product_, current_of(candidates));
+    return {};
+  }
+
+  Result<void> read_price() {
+    if (arguments_.has("price")) {
+      CIRCULA_TRY(price_minor_, parse_amount(arguments_.text("price"), kSaleCurrency, /*allows_zero=*/true));
+      return {};
+    }
+    std::string unit = "call";
+    if (product_.exists()) {
+      CIRCULA_TRY(const auto version, run_.names().fields(fmt::format("product/{}/{}", product_.id,
+                                                                      product_.number("versions"))));
+      unit = text_at(object_at(version, "description"), "unit");
+    }
+    const std::string path = arguments_.text("tariff");
+    CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
+    const auto file = read_tariff(bytes, std::string(kSaleCurrency), unit);
+    if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
+    tariff_ = file->tariff;
+    tariff_.set_tolerance_ppm(kDefaultTolerancePpm);
+    return {};
+  }
+
+  // A product has one agreement in its lifetime.
+  Result<void> find_agreement() {
+    CIRCULA_TRY(const auto agreements, run_.related("agreement", "product/" + product_.id));
+    const auto found = std::ranges::find(agreements, product_.id,
+                                         [](const LedgerObject& one) { return one.text("product"); });
+    if (found == agreements.end()) return {};
+    agreement_ = found->id;
+    if (!arguments_.has("share") && !arguments_.has("commission")) return {};
+    const std::string version = fmt::format("{}/{}", agreement_, array_at(found->fields, "versions").size());
+    CIRCULA_TRY(auto state, run_.names().fields("agreement/" + version));
+    if (array_at(object_at(state, "terms"), "steps").empty()) {  // confidential
+      CIRCULA_TRY(state, run_.names().fields("terms/" + version));
+    }
+    if (is_same_terms(object_at(state, "terms"), split_.terms())) return {};
+    return error(Code::E_DUPLICATE,
+                 fmt::format("the product already has the revenue agreement {}, with other shares; omit "
+                             "--share and --commission, or change it with `circula draft agreement`",
+                             agreement_));
+  }
+
+  Result<void> find_listing() {
+    CIRCULA_TRY(const auto listings, run_.related("listing", "product/" + product_.id));
+    const auto found = std::ranges::find_if(listings, [this](const LedgerObject& one) {
+      return one.text("exchange") == exchange_ && is_live_listing(one, run_.now());
+    });
+    if (found == listings.end()) return {};
+    listing_ = found->id;
+    if (found->text("status") == "suspended")
+      return error(Code::E_STATE,
+                   fmt::format("the listing {} is suspended; resume it with `circula draft listing resume`",
+                               listing_));
+    ledger::proto::Tariff listed;
+    if (found->text("model") == "tiered") {
+      CIRCULA_TRY(listed, run_.tariff(listing_, found->number("price_version")));
+      listed.set_tolerance_ppm(tariff_.tolerance_ppm());
+    }
+    if (found->number("price_minor") == price_minor_ &&
+        ledger::serialise_canonical(listed) == ledger::serialise_canonical(tariff_))
+      return {};
+    return error(Code::E_DUPLICATE,
+                 fmt::format("the product is already listed as {}, at another price; change it with `circula "
+                             "draft listing price` or `circula draft listing tariff`",
+                             listing_));
+  }
+
+  [[nodiscard]] std::string certificate_end() const {
+    return ledger::day_key(run_.now() + kCertifiedDays * ledger::kSecondsPerDay);
+  }
+
+  void plan() {
+    const std::string title = quoted_text(title_);
+    if (!asset_.exists() && !product_.exists())
+      run_.plan(
+          tr("Register {} as the asset {}. You declare that it is your own data, of security grade 1 and "
+             "without personal information. Its title and digest become public permanently; the data stays "
+             "with you.",
+             quoted_text(arguments_.text("DATA")), title));
+    if (!product_.exists())
+      run_.plan(tr("Register the product {}, which is the asset without processing.", title));
+    if (Party* registrar = run_.registrar(); registrar != nullptr && product_.text("status") != "certified")
+      run_.plan(
+          tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
+             run_.described({registrar->oid()}), certificate_end()));
+    if (agreement_.empty()) {
+      std::string shares;
+      for (const RevenueSplit::Payee& payee : split_.payees)
+        shares += (shares.empty() ? "" : ", ") + run_.described({payee.oid}) + " " +
+                  summary_phrase("percent", payee.ppm);
+      if (split_.fee_ppm != 0)
+        run_.plan(tr("Pay {} a commission of {} on each sale, before sharing the income.",
+                     run_.described({exchange_}), summary_phrase("percent", split_.fee_ppm)));
+      run_.plan(
+          tr("Share the income: {}. The shares are public, and only a new version of the agreement can "
+             "change them.",
+             shares));
+    }
+    const std::string exchange = run_.described({exchange_});
+    if (tariff_.tiers().empty())
+      run_.plan(tr("List {} at {} for {}.", title, exchange, amount_text(price_minor_, kSaleCurrency)));
+    else
+      run_.plan(tr("List {} at {} with a tariff. {}.", title, exchange,
+                   summary_phrase("tariff", ledger::json_view(tariff_), {}, std::string(kSaleCurrency))));
+  }
+
+  Result<std::string> no_document() const {
+    std::string path = seller_.home.path("no-document.txt");
+    CIRCULA_TRY(write_text(path, kNoDocument));
+    return path;
+  }
+
+  Result<void> register_title(LedgerObject& title, const SaleStep& step) {
+    CIRCULA_TRY(const auto id, run_.submit(seller_, step));
+    if (run_.is_waiting()) return {};
+    CIRCULA_TRY(title, run_.read(id));
+    return {};
+  }
+
+  Result<void> register_asset() {
+    if (asset_.exists() || product_.exists()) return {};
+    return register_title(
+        asset_, {"register_asset", tr("Register the asset"), application_, {"/description/content/digest"}});
+  }
+
+  Result<void> register_product() {
+    if (product_.exists()) return {};
+    CIRCULA_TRY(const auto process, no_document());
+    const char* unit = arguments_.has("tariff") ? "call" : is_api() ? "seat" : "file";
+    CIRCULA_TRY(auto record,
+                seller_.record("product", record_arguments({{"title", title_},
+                                                            {"kind", is_api() ? "api" : "dataset"},
+                                                            {"unit", unit},
+                                                            {"input", asset_.id},
+                                                            {"process", process}})));
+    return register_title(
+        product_,
+        {"register_product", tr("Register the product"), std::move(record), {"/register/description/title"}});
+  }
+
+  Result<void> certify_asset() { return product_.exists() ? Result<void>() : certify(asset_); }
+  Result<void> certify_product() { return certify(product_); }
+
+  Result<void> certify(LedgerObject& title) {
+    if (title.text("status") == "applied") {
+      CIRCULA_TRY(give_notice(title));
+    }
+    return run_.is_waiting() || title.text("status") != "notice" ? Result<void>() : issue_certificate(title);
+  }
+
+  Result<void> give_notice(LedgerObject& title) {
+    Party* registrar = run_.registrar();
+    if (registrar == nullptr) {
+      run_.wait_for(
+          {"notice",
+           {},
+           run_.advice(tr("A registrar must examine the application {} and publish it:", short_id(title.id))),
+           {"submit", "certify", "notice", title.id}});
+      return {};
+    }
+    CIRCULA_TRY(auto record, registrar->record("certify notice", record_arguments({{"ASSET", title.id}})));
+    CIRCULA_TRY(run_.submit(
+        *registrar, {"notice", tr("Publish the application"), std::move(record), {"/notice/subject"}}));
+    CIRCULA_TRY(title, run_.read(title.id));
+    return {};
+  }
+
+  Result<void> issue_certificate(const LedgerObject& title) {
+    const std::string oid = title.text("registrar");
+    const std::string holders = title.text(title.id.starts_with("as-") ? "applicant" : "maker") + "=1000000";
+    const ledger::Seconds notice_end = title.number("notice_ends_s");
+    const bool is_in_notice = !flag_at(title.fields, "notice_over") && run_.now() < notice_end;
+    Party* registrar = run_.party(oid);
+    if (is_in_notice || registrar == nullptr) {
+      const std::string text =
+          is_in_notice
+              ? tr("The public notice of {} lasts until {}. After that, {} must issue the certificate:",
+                   short_id(title.id), end_instant_text(notice_end), run_.described({oid}))
+              : tr("{} must issue the certificate for {}:", run_.described({oid}), short_id(title.id));
+      run_.wait_for(
+          {"issue",
+           {oid},
+           run_.advice(text),
+           {"submit", "certify", "issue", title.id, "--holders", holders, "--through", certificate_end()},
+           {{"not_before", ledger::format_time(notice_end)}}});
+      return {};
+    }
+    CIRCULA_TRY(
+        auto record,
+        registrar->record(
+            "certify issue",
+            record_arguments({{"ASSET", title.id}, {"holders", holders}, {"through", certificate_end()}})));
+    CIRCULA_TRY(run_.submit(*registrar,
+                            {"issue", tr("Issue the certificate"), std::move(record), {"/issue/subject"}}));
+    return {};
+  }
+
+  Result<void> agree_shares() {
+    if (!agreement_.empty()) return {};
+    CIRCULA_TRY(const auto holders, run_.operators(product_.id));
+    for (const std::string& holder : holders) {
+      if (holder == seller_.oid() ||
+          std::ranges::count(split_.payees, holder, &RevenueSplit::Payee::oid) != 0)
+        continue;
+      return error(
+          Code::E_USAGE,
+          fmt::format(
+              "{} holds a share of the right to operate, but would receive no income; add it with --share",
+              run_.described({holder})));
+    }
+    const boost::json::object first{
+        {"version", 1}, {"product", product_.id}, {"currency", kSaleCurrency}, {"terms", split_.terms()}};
+    const RecordInput record{kAgreementRecord, 1, {{"register", first}}, {"cdo", "officer"}};
+    CIRCULA_TRY(agreement_,
+                run_.submit(seller_,
+                            {"agree_shares", tr("Agree the revenue shares"), record, {"/register/product"}}));
+    return {};
+  }
+
+  Result<void> list() {
+    if (!listing_.empty()) return {};
+    CIRCULA_TRY(const auto offer, arguments_.has("offer") ? arguments_.text("offer") : no_document());
+    Arguments listing = record_arguments({{"PRODUCT", product_.id},
+                                          {"exchange", exchange_},
+                                          {"agreement", agreement_},
+                                          {"offer", offer},
+                                          {"price", arguments_.text("price")},
+                                          {"tariff", arguments_.text("tariff")},
+                                          {"description", arguments_.text("description", title_)},
+                                          {"modes", is_api() || arguments_.has("tariff") ? "api" : "file"},
+                                          {"contact-url", arguments_.text("contact-url")}});
+    if (arguments_.has("purposes")) listing.set("purposes", arguments_.list("purposes"));
+    CIRCULA_TRY(auto record, seller_.record("listing list", listing));
+    CIRCULA_TRY(listing_, run_.submit(seller_, {"list",
+                                                tr("List the product"),
+                                                std::move(record),
+                                                {"/list/product", "/list/exchange", "/list/offer/product",
+                                                 "/list/offer/exchange"}}));
+    return {};
+  }
+
+  SaleRun& run_;
+  const Arguments& arguments_;
+  Party& seller_;
+  std::string title_, exchange_;
+  bool is_url_ = false;
+  RecordInput application_;
+  RevenueSplit split_;
+  std::int64_t price_minor_ = 0;
+  ledger::proto::Tariff tariff_;
+  LedgerObject asset_, product_;
+  std::string agreement_, listing_;
+};
+
+}  // namespace
+
+Result<int> run_sell(Shell& shell, const Arguments& arguments) {
+  if (arguments.has("price") == arguments.has("tariff"))
+    return error(Code::E_USAGE, "specify exactly one of --price AMOUNT and --tariff FILE");
+  CIRCULA_TRY(auto run, SaleRun::open(shell, arguments));
+  Selling selling(run, arguments);
+  CIRCULA_TRY(selling.prepare());
+  CIRCULA_TRY(selling.advance());
+  selling.answer();
+  return 0;
+}
+
+}  // namespace circula::cli
