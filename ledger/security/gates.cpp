@@ -107,7 +107,11 @@ MissingAttestations missing_for_provision(Execution& execution, const Target& ta
 MissingAttestations missing_for_delivery(Execution& execution, const Target& target) {
   GateCheck gates(execution, target);
   gates.check_deidentifications();
-  if (gates.needs_assessment()) {
+  if (!gates.needs_assessment()) return std::move(gates).missing();
+  if (!target.contract) {
+    gates.check_bases(target.purposes);
+    gates.check_export(target.provider, target.oid);
+  } else {
     const auto licence = execution.must_read<proto::LicenceState>(licence_key(must(target.contract)));
     const auto contract = execution.must_read<proto::ContractState>(contract_key(*target.contract));
     gates.check_bases({licence.terms().purposes().begin(), licence.terms().purposes().end()});

@@ -21,7 +21,7 @@ using MissingAttestations = std::vector<MissingAttestation>;
 [[nodiscard]] MissingAttestations missing_for_use(Execution& execution, const Target& target);
 // REQUIRES: Target::provided().
 [[nodiscard]] MissingAttestations missing_for_provision(Execution& execution, const Target& target);
-// REQUIRES: Target::under().
+// REQUIRES: Target::under() or, for a standalone licence, Target::provided().
 [[nodiscard]] MissingAttestations missing_for_delivery(Execution& execution, const Target& target);
 // For a new version, to which the product's standalone licences extend.
 [[nodiscard]] MissingAttestations missing_for_version(Execution& execution, const Target& target);

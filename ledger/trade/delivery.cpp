@@ -20,8 +20,6 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint16_t kEffectDeliverySuspended = 2002;
-constexpr std::uint16_t kEffectDeliveryCompleted = 2003;
-constexpr std::uint16_t kEffectDeliveryAcknowledged = 2004;
 constexpr std::uint16_t kEffectDeliveryTerminated = 2005;
 
 // What every operation is about.
@@ -200,7 +198,8 @@ Result<void> apply_delivery(Execution& execution, const proto::Delivery& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-constexpr RecordType kDeliveryRecords[] = {record_type<proto::Delivery, apply_delivery>(20, 1, "DELIVERY")};
+constexpr RecordType kDeliveryRecords[] = {
+    record_type<proto::Delivery, apply_delivery>(kRecordDelivery, 1, "DELIVERY")};
 constexpr EffectType kDeliveryEffects[] = {
     effect_type<proto::DeliveryStarted>(kEffectDeliveryStarted, "delivery started"),
     effect_type<proto::DeliverySuspended>(kEffectDeliverySuspended, "delivery suspended"),

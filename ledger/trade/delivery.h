@@ -13,7 +13,10 @@ namespace circula::ledger {
 
 extern const Family kDeliveryFamily;
 
+inline constexpr std::uint16_t kRecordDelivery = 20;
 inline constexpr std::uint16_t kEffectDeliveryStarted = 2001;
+inline constexpr std::uint16_t kEffectDeliveryCompleted = 2003;
+inline constexpr std::uint16_t kEffectDeliveryAcknowledged = 2004;
 inline constexpr std::size_t kProcessNameBytesMax = 64;
 
 }  // namespace circula::ledger

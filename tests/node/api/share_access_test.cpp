@@ -39,6 +39,31 @@ TEST_F(ShareAccess, is_denied_to_a_third_department_even_in_dry_runs) {
   }
 }
 
+TEST_F(ShareAccess, an_entitlement_tells_a_third_department_as_much_as_an_unknown_id) {
+  const auto id_text = [](const ledger::ShortId& id) {
+    return ledger::object_text(ledger::ObjectKind::kShare, id);
+  };
+  const std::string real = id_text(provided()),
+                    target = "/v1/entitlements?of=share/" + id_text(entry_) + ",share/" + real;
+  const auto own = get(target, "tax").json().at("entitlements");
+  EXPECT_EQ(own.at_pointer("/0/api/code"), "E_NOT_PARTY");
+  EXPECT_EQ(own.at_pointer("/1/api/allowed"), true);
+  EXPECT_EQ(own.at_pointer("/1/recipient").as_string(), chain.oid("tax"));
+  auto others = get(target, "buyer").json().at("entitlements").as_array();
+  for (auto& item : others) {
+    for (const char* name : {"subject", "id"}) item.as_object().erase(name);
+  }
+  EXPECT_EQ(others.at(0), others.at(1));
+
+  std::string many = target;
+  for (int n = 2; n < 25; ++n) many += ",share/" + real;
+  EXPECT_EQ(get(many, "tax").json().at("entitlements").as_array().size(), 25U);
+  for (const std::string& refused :
+       {many + ",share/" + real, "/v1/entitlements?of=share/" + real.substr(0, 9),
+        "/v1/entitlements?of=grant/" + real, target + "&keys=ab"})
+    EXPECT_EQ(get(refused, "tax").code(), "E_REQUEST") << refused;
+}
+
 TEST_F(ShareAccess, lists_each_duty_once_and_gives_others_no_pages_to_count) {
   for (int n = 0; n < 3; ++n) provided();
   for (const char* name : {"department", "tax", "regulator"}) {

@@ -1,0 +1,209 @@
+#include "ledger/entitlements.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/assets/registered.h"
+#include "ledger/chain_context.h"
+#include "ledger/market/tariff.h"
+#include "ledger/members/identity.h"
+#include "ledger/metering/usage.pb.h"
+#include "ledger/sharing/sharing_checks.h"
+#include "ledger/trade/hold.h"
+#include "ledger/trade/lending.pb.h"
+#include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
+
+namespace circula::ledger {
+namespace {
+
+using LicensedModes = google::protobuf::RepeatedField<int>;
+
+// Calls `permit` for files and for the API, each with the first of its modes that the terms allow.
+template <class Permit>
+void permit_by_mode(Entitlement& entitlement, const LicensedModes& modes, const Permit& permit) {
+  const auto first_of = [&](std::initializer_list<proto::DeliveryMode> wanted,
+                            const char* refusal) -> Result<Permission> {
+    const auto mode = std::ranges::find_first_of(wanted, modes);
+    if (mode == wanted.end()) return error(Code::E_SCOPE_EXCEEDS, refusal);
+    return permit(*mode);
+  };
+  entitlement.files = first_of({proto::DELIVERY_MODE_FILE, proto::DELIVERY_MODE_REPORT},
+                               "the terms do not allow delivery as a file");
+  entitlement.api = first_of({proto::DELIVERY_MODE_API}, "the terms do not allow delivery through an API");
+}
+
+Result<void> check_enforceable(Execution& execution, const Entitlement& entitlement,
+                               const proto::LicenceTerms& terms) {
+  CIRCULA_TRY(active_organisation(execution, entitlement.provider, {}));
+  CIRCULA_TRY(active_organisation(execution, entitlement.recipient, {}));
+  if (terms.uses_max() == 0) return {};
+  return error(Code::E_TERMS,
+               "the licence limits the number of uses, which a connector cannot count; agree another way of "
+               "delivery, or a licence without that limit");
+}
+
+bool lacks_funds(Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  const auto status = contract.state.milestones(static_cast<int>(n) - 1).status();
+  return !contract.is_free() && status <= proto::CONTRACT_STATUS_FUNDED &&
+         !live_hold(execution, contract.id, n);
+}
+
+Result<Permission> with_delivered_milestones(Execution& execution, const LiveContract& contract,
+                                             Seconds end_s) {
+  Permission permission{end_s};
+  bool is_funded = false;
+  for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.state.milestones()) {
+    if (has_standing_delivery(milestone)) permission.milestones.push_back(n);
+    is_funded = is_funded || (!has_ended(milestone) && !lacks_funds(execution, contract, n));
+    ++n;
+  }
+  if (!permission.milestones.empty()) return permission;
+  if (is_funded) return error(Code::E_NOT_DELIVERED, "the seller has not completed the delivery yet");
+  return error(Code::E_NOT_FUNDED, "the contract is not funded; the buyer must place a hold");
+}
+
+Result<Permission> permit_fixed_price_calls(Execution& execution, const LiveContract& contract,
+                                            Seconds end_s) {
+  for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.state.milestones()) {
+    if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED)
+      return error(Code::E_LICENCE_INACTIVE, fmt::format("milestone {} was terminated", n));
+    if (lacks_funds(execution, contract, n)) {
+      if (execution.time_s() >= milestone.due_s())
+        return error(Code::E_NOT_FUNDED,
+                     fmt::format("milestone {} is overdue; the buyer must place a hold", n));
+      end_s = std::min(end_s, milestone.due_s());
+    }
+    if (milestone.rejected() && !has_standing_delivery(milestone))
+      return error(Code::E_NOT_DELIVERED, fmt::format("the buyer has rejected milestone {}", n));
+    ++n;
+  }
+  return with_delivered_milestones(execution, contract, end_s);
+}
+
+Result<Permission> permit_metered_calls(Execution& execution, const LiveContract& contract, Seconds end_s) {
+  const Period month = month_around(execution.time_s());
+  const auto& milestones = contract.state.milestones();
+  const auto current =
+      std::ranges::find_if(milestones, [&](const auto& one) { return month.contains(one.due_s()); });
+  if (current == milestones.end() || current->status() > proto::CONTRACT_STATUS_DELIVERING)
+    return error(Code::E_LICENCE_INACTIVE,
+                 fmt::format("the contract has no running month {}", month_key(month.from)));
+  const auto n = static_cast<std::uint32_t>(current - milestones.begin()) + 1;
+  if (lacks_funds(execution, contract, n))
+    return error(Code::E_NOT_FUNDED, fmt::format("the month {} has no hold; the buyer must place one first",
+                                                 month_key(month.from)));
+  const auto usage = execution.read<proto::UsageState>(usage_key(contract.id, n));
+  if (!usage) return error(Code::E_NOT_DELIVERED, "the seller has not started to meter this month yet");
+  const auto tariff = must(tariff_of(execution, short_id(usage->listing()), usage->price_version()));
+  return Permission{std::min(end_s, month.to),
+                    {n},
+                    units_within(tariff, usage->budget_minor()),
+                    usage->seller_count().units()};
+}
+
+Result<Entitlement> contract_entitlement(Execution& execution, const ShortId& id) {
+  CIRCULA_TRY(const auto contract, live_contract(execution, std::string(id.text()), {}));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(id));
+  Entitlement entitlement{contract.state.seller(), contract.state.buyer(),
+                          must(read_registered(execution, short_id(licence.product()))).text(),
+                          licence.product_version()};
+  const bool metered = is_metered(contract.state.milestones(0));
+  permit_by_mode(entitlement, licence.terms().modes(), [&](proto::DeliveryMode mode) -> Result<Permission> {
+    const bool is_api = mode == proto::DELIVERY_MODE_API;
+    if (metered && !is_api) return error(Code::E_SCOPE_EXCEEDS, "a metered contract delivers no files");
+    CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms()));
+    CIRCULA_TRY(check_delivery(execution, id, mode, {}));
+    const auto permit = !is_api   ? with_delivered_milestones
+                        : metered ? permit_metered_calls
+                                  : permit_fixed_price_calls;
+    return permit(execution, contract, licence.terms().to_s());
+  });
+  return entitlement;
+}
+
+Result<Entitlement> grant_entitlement(Execution& execution, const ShortId& id) {
+  const auto grant = execution.must_read<proto::GrantState>(grant_key(id));
+  const proto::LicenceTerms& terms = grant.terms();
+  const auto title = must(read_registered(execution, short_id(grant.subject())));
+  Entitlement entitlement{grant.licensor(), grant.licensee(), title.text(),
+                          title.product() != nullptr ? title.product()->versions() : 0};
+  permit_by_mode(entitlement, terms.modes(), [&](proto::DeliveryMode) -> Result<Permission> {
+    CIRCULA_TRY(check_enforceable(execution, entitlement, terms));
+    if (grant.ended_at_s() != 0) return error(Code::E_LICENCE_INACTIVE, "the licence was terminated");
+    if (!Period{terms.from_s(), terms.to_s()}.contains(execution.time_s()))
+      return error(Code::E_LICENCE_INACTIVE,
+                   fmt::format("the licence is not in force; its term is {} to {} (exclusive)",
+                               format_time(terms.from_s()), format_time(terms.to_s())));
+    CIRCULA_TRY(execution.permit(
+        Action::kDeliver,
+        Target::newest(title.id())
+            .provided(grant.licensor(), grant.licensee(), {terms.purposes().begin(), terms.purposes().end()}),
+        {}));
+    return Permission{terms.to_s()};
+  });
+  return entitlement;
+}
+
+Result<Entitlement> share_entitlement(Execution& execution, const ShortId& id) {
+  const auto share = execution.must_read<proto::ShareState>(share_key(id));
+  const proto::ShareTerms& terms = share.granted_at_s() != 0 ? share.terms() : share.requested();
+  Entitlement entitlement{share.provider(), share.receiver(),
+                          object_text(ObjectKind::kCatalogue, short_id(share.catalogue()))};
+  permit_by_mode(entitlement, terms.modes(), [&](proto::DeliveryMode) -> Result<Permission> {
+    CIRCULA_TRY(check_share_departments(execution, share, {}));
+    if (share.status() == proto::SHARE_STATUS_SUSPENDED)
+      return error(Code::E_LICENCE_INACTIVE, "the sharing is suspended");
+    if (share.status() == proto::SHARE_STATUS_ENDED || execution.time_s() >= terms.to_s())
+      return error(Code::E_LICENCE_INACTIVE, "the sharing has ended");
+    if (share.status() != proto::SHARE_STATUS_GRANTED)
+      return error(Code::E_LICENCE_INACTIVE, "the request has not been granted");
+    if (share.provided_at_s() == 0) return error(Code::E_NOT_DELIVERED, "the data has not been provided yet");
+    return Permission{terms.to_s()};
+  });
+  return entitlement;
+}
+
+Result<Entitlement> subject_entitlement(Execution& execution, const SubjectKey& key) {
+  const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
+  if (!id || !execution.exists(key)) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
+  if (kind_of(key) == SubjectKind::kContract) return contract_entitlement(execution, *id);
+  return kind_of(key) == SubjectKind::kGrant ? grant_entitlement(execution, *id)
+                                             : share_entitlement(execution, *id);
+}
+
+Result<KeyEntitlement> key_entitlement(Execution& execution, const PublicKey& key) {
+  CIRCULA_TRY(const auto signer, active_signer(execution, key, {}));
+  if (signer.usage == proto::KEY_USAGE_AUDIT) return error(Code::E_ROLE, "an audit key cannot obtain data");
+  const Seconds end_s = execution.must_read<proto::KeyState>(key_key(key)).not_after_s();
+  return KeyEntitlement{signer.oid, end_s == 0 ? kTimeMax : end_s};
+}
+
+}  // namespace
+
+bool has_standing_delivery(const proto::MilestoneState& milestone) {
+  return milestone.delivered_at_s() != 0 && milestone.status() >= proto::CONTRACT_STATUS_DELIVERED &&
+         milestone.status() <= proto::CONTRACT_STATUS_CLOSED;
+}
+
+Result<Entitlements> find_entitlements(const Genesis& genesis, SubjectReader read, std::uint64_t time_ms,
+                                       std::span<const SubjectKey> subjects,
+                                       std::span<const PublicKey> keys) try {
+  BlockState state(std::move(read));
+  CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
+  const auto ask = [&](auto& answers, const auto& decide, const auto& question) {
+    Execution execution(state, chain, {.time_ms = time_ms});
+    if (contain("entitlements", [&] { answers.push_back(decide(execution, question)); }))
+      answers.push_back(rule_fault_error());
+  };
+  Entitlements found;
+  for (const SubjectKey& key : subjects) ask(found.subjects, subject_entitlement, key);
+  for (const PublicKey& key : keys) ask(found.keys, key_entitlement, key);
+  return found;
+} catch (const StorageFault& fault) {
+  return fault.error;
+}
+
+}  // namespace circula::ledger
