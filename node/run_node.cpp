@@ -25,6 +25,7 @@
 #include "node/reload.h"
 #include "node/runtime/allocator.h"
 #include "node/runtime/clock.h"
+#include "node/runtime/descriptor_limit.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/fault_log.h"
 #include "node/runtime/whole_file.h"
@@ -51,17 +52,6 @@ constexpr HttpLimits http_limits(rlim_t descriptors) {
 static_assert(http_limits(kDescriptorsWanted).descriptors() + kOwnDescriptors <= kDescriptorsWanted);
 static_assert(http_limits(kDescriptorsMin).descriptors() + kOwnDescriptors <= kDescriptorsMin);
 
-// The soft limit is ours to raise. Returns what there is.
-rlim_t raise_descriptor_limit() {
-  rlimit limit{};
-  if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return 0;
-  if (limit.rlim_cur >= kDescriptorsWanted) return limit.rlim_cur;
-  limit.rlim_cur = std::min(kDescriptorsWanted, limit.rlim_max);
-  (void)setrlimit(RLIMIT_NOFILE, &limit);
-  getrlimit(RLIMIT_NOFILE, &limit);
-  return limit.rlim_cur;
-}
-
 Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, const crypto::Digest& chain_id,
                                                api::Api& interface, const PageFiles& pages) {
   HttpOptions options;
@@ -71,7 +61,7 @@ Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, const c
   options.origin = config.http_origin;
   options.address_header = config.http_address_header;
   options.chain_id = crypto::to_hex(chain_id.view());
-  const rlim_t descriptors = raise_descriptor_limit();
+  const rlim_t descriptors = raise_descriptor_limit(kDescriptorsWanted);
   options.limits = http_limits(descriptors);
   if (descriptors < kDescriptorsWanted) {
     log_event(LogLevel::kWarn, "few_descriptors",
@@ -231,7 +221,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   pthread_sigmask(SIG_BLOCK, &signals.awaited, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
 
-  if (const rlim_t limit = raise_descriptor_limit(); limit < kDescriptorsMin)
+  if (const rlim_t limit = raise_descriptor_limit(kDescriptorsWanted); limit < kDescriptorsMin)
     return fail(error(Code::E_FILE, fmt::format("the limit on open files is {}, and a node requires at least "
                                                 "{}: raise it with `ulimit -n` or LimitNOFILE",
                                                 limit, kDescriptorsMin)));

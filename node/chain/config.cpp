@@ -1,13 +1,12 @@
 #include "node/chain/config.h"
 
 #include <fmt/core.h>
-#include <toml++/toml.h>
 #include <algorithm>
 
 #include "ledger/format/envelope.h"
-#include "ledger/values/nearest_name.h"
 #include "ledger/values/organisation_code.h"
 #include "node/chain/node_files.h"
+#include "node/chain/settings_reader.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -95,11 +94,10 @@ constexpr ConfigKey kKeys[] = {
      "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},
 };
 
-// Reads one file: what is wrong is noted, and the rest is read all the same.
-class ConfigReader {
+class ConfigReader : SettingsReader {
  public:
   ConfigReader(const toml::table& table, std::filesystem::path directory, ConfigReading& reading)
-      : table_(table), directory_(std::move(directory)), config_(reading.config), faults_(reading.faults) {}
+      : SettingsReader(table, std::move(directory), kKeys, reading.faults), config_(reading.config) {}
 
   void read() {
     check_keys(table_, "");
@@ -134,95 +132,11 @@ class ConfigReader {
     config_.snapshot_blocks_min = count_of("storage.snapshot_blocks", config_.snapshot_blocks_min);
     config_.scrub_bytes_per_second = count_of("storage.scrub_rate", config_.scrub_bytes_per_second);
     config_.subject_cache_bytes = count_of("storage.subject_cache_bytes", config_.subject_cache_bytes);
-    config_.log_level =
-        log_level(one_of("log.level", {"info", "debug", "warn", "error"})).value_or(LogLevel::kInfo);
-    config_.log_format =
-        one_of("log.format", {"json", "text"}) == "json" ? LogFormat::kJson : LogFormat::kText;
+    config_.log_level = chosen_log_level();
+    config_.log_format = chosen_log_format();
   }
 
  private:
-  void fault(std::string what, std::string_view key) {
-    // One is enough for each key.
-    if (std::ranges::find(faults_, key, &ledger::Error::field) == faults_.end())
-      faults_.push_back(error(Code::E_CONFIG, std::move(what), std::string(key)));
-  }
-
-  // Finds those that no row names.
-  void check_keys(const toml::table& table, const std::string& prefix) {
-    std::vector<std::string> names;
-    for (const ConfigKey& row : kKeys) names.emplace_back(row.name);
-    for (const auto& [key, value] : table) {
-      const std::string name = prefix + std::string(key.str());
-      const bool is_known = std::ranges::find(names, name) != names.end();
-      // TOML takes "listen.http" in quotes for one word, and not for http in the section listen.
-      if (key.str().find('.') != std::string_view::npos) {
-        fault(fmt::format("unknown setting \"{}\"", name) +
-                  (is_known ? "; " + fmt::format("write {} without quotes", name)
-                            : ledger::nearest_name_hint(name, names)),
-              name);
-        continue;
-      }
-      if (is_known) continue;
-      const bool is_section =
-          std::ranges::any_of(names, [&](const std::string& row) { return row.starts_with(name + "."); });
-      if (is_section && value.is_table()) {
-        check_keys(*value.as_table(), name + ".");
-        continue;
-      }
-      std::vector<std::string> known = names;
-      for (const std::string& row : names) {
-        if (const auto dot = row.find('.'); dot != std::string::npos)
-          known.push_back("[" + row.substr(0, dot) + "]");
-      }
-      fault(fmt::format("unknown setting {}", name) +
-                ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known),
-            name);
-    }
-  }
-
-  template <class T>
-  T value_of(std::string_view key, T fallback) {
-    const auto node = table_.at_path(key);
-    if (!node) return fallback;
-    if (const auto value = node.template value_exact<T>()) return *value;
-    fault(std::is_same_v<T, std::string> ? "expected a string in quotes"
-          : std::is_same_v<T, bool>      ? "expected true or false, without quotes"
-                                         : "expected a number without quotes",
-          key);
-    return fallback;
-  }
-
-  std::uint64_t count_of(std::string_view key, std::uint64_t fallback) {
-    const auto value = value_of<std::int64_t>(key, static_cast<std::int64_t>(fallback));
-    if (value >= 0) return static_cast<std::uint64_t>(value);
-    fault("the value must not be negative", key);
-    return fallback;
-  }
-
-  // Empty without one.
-  std::filesystem::path path_of(std::string_view key) {
-    const auto text = value_of<std::string>(key, "");
-    return text.empty() ? std::filesystem::path()
-                        : directory_ / text;  // an absolute right side stays as it is
-  }
-
-  HostPort address_of(std::string_view key) {
-    auto parsed = parse_host_port(value_of<std::string>(key, "127.0.0.1:0"), key);
-    if (parsed) return *parsed;
-    fault(parsed.error().detail, key);
-    return {"127.0.0.1", 0};
-  }
-
-  // The first of the names unless it says another one.
-  std::string one_of(std::string_view key, const std::vector<std::string>& names) {
-    auto text = value_of<std::string>(key, names.front());
-    if (std::ranges::find(names, text) != names.end()) return text;
-    std::string all;
-    for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-    fault(fmt::format("invalid value \"{}\"; expected one of {}", text, all), key);
-    return names.front();
-  }
-
   void read_peers() {
     const toml::array* list = table_["peers"].as_array();
     if (list == nullptr) {
@@ -360,22 +274,15 @@ class ConfigReader {
     }
   }
 
-  const toml::table& table_;
-  const std::filesystem::path directory_;
   NodeConfig& config_;
-  std::vector<ledger::Error>& faults_;
 };
 
 ConfigReading parse_text(std::string_view text, const std::filesystem::path& directory) {
   ConfigReading reading;
-  try {  // the library's only way to say that a file does not parse
-    const toml::table table = toml::parse(text);
-    ConfigReader(table, directory, reading).read();
-  } catch (const toml::parse_error& failed) {
-    reading.faults.push_back(
-        error(Code::E_CONFIG, fmt::format("the configuration is not valid TOML: line {}: {}",
-                                          failed.source().begin.line, failed.description())));
-  }
+  if (const auto table = parse_settings(text))
+    ConfigReader(*table, directory, reading).read();
+  else
+    reading.faults.push_back(table.error());
   return reading;
 }
 

@@ -1,6 +1,8 @@
-// Request headers whose values are lists: content negotiation and entity tags (RFC 9110).
+// Request headers whose values are lists: content negotiation, entity tags and ranges (RFC 9110).
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace circula::node {
@@ -11,5 +13,14 @@ namespace circula::node {
 
 // Whether If-None-Match is `*` or lists `tag`, by weak comparison (13.1.2). `tag` includes its quotes.
 [[nodiscard]] bool matches_entity_tag(std::string_view if_none_match, std::string_view tag);
+
+// Bytes [begin, end). It is empty if a request for it cannot be satisfied.
+struct ByteRange {
+  std::uint64_t begin = 0, end = 0;
+  friend bool operator==(const ByteRange&, const ByteRange&) = default;
+};
+// What a Range header selects of `size` bytes (14.1.2). Nothing if the header is to be ignored: it is absent or
+// malformed, or lists several ranges.
+[[nodiscard]] std::optional<ByteRange> selected_range(std::string_view header, std::uint64_t size);
 
 }  // namespace circula::node

@@ -264,7 +264,7 @@ std::unique_ptr<ResponseParser> HttpClient::State::make_parser(const Exchange& e
   parser->skip(exchange.is_head);
   parser->header_limit(kHeaderBytesMax);
   parser->body_limit(options.body_bytes_max);
-  if (exchange.is_stream) parser->body_limit(boost::none);  // lines are consumed as they arrive
+  if (exchange.is_stream) parser->body_limit(boost::none);  // pieces are consumed as they arrive
   return parser;
 }
 
@@ -364,8 +364,8 @@ ledger::Result<HttpReply> HttpClient::request(std::string_view method, std::stri
   return reply;
 }
 
-ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const HttpHeaders& headers,
-                                             const std::function<bool(std::string_view line)>& on_line) {
+ledger::Result<HttpReply> HttpClient::download(std::string_view target, const HttpHeaders& headers,
+                                               const OnPiece& on_piece) {
   State::Exchange exchange;
   exchange.bytes = state_->request_bytes("GET", target, "", "", headers);
   exchange.is_stream = true;
@@ -373,14 +373,12 @@ ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const Http
   if (auto done = state_->begin(exchange, timeout, true); done.has_error()) return done.error();
   ResponseParser& parser = *exchange.parser;
   std::string& body = parser.get().body();
+  const auto status = static_cast<std::uint16_t>(parser.get().result_int());
   bool more = true;
   while (more) {
-    std::size_t end = 0;
-    while (more && parser.get().result_int() == 200 && (end = body.find('\n')) != std::string::npos) {
-      std::string line = body.substr(0, end);
-      body.erase(0, end + 1);
-      if (line.ends_with('\r')) line.pop_back();
-      more = on_line(line);
+    if (status == 200 || status == 206) {
+      more = on_piece(status, body);
+      body.clear();
     }
     if (!more || parser.is_done()) break;
     if (body.size() > state_->options.body_bytes_max) {
@@ -399,6 +397,22 @@ ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const Http
   HttpReply reply = State::reply_of(parser);
   if (!keep) state_->disconnect();
   return reply;
+}
+
+ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const HttpHeaders& headers,
+                                             const std::function<bool(std::string_view line)>& on_line) {
+  std::string rest;
+  bool more = true;
+  auto reply = download(target, headers, [&](std::uint16_t, std::string_view piece) {
+    rest += piece;
+    for (std::size_t end = 0; more && (end = rest.find('\n')) != std::string::npos; rest.erase(0, end + 1))
+      more = on_line(std::string_view(rest).substr(0, end > 0 && rest[end - 1] == '\r' ? end - 1 : end));
+    return more && rest.size() <= state_->options.body_bytes_max;
+  });
+  if (!more || rest.size() <= state_->options.body_bytes_max) return reply;
+  State::Exchange exchange;
+  exchange.failure = State::Failure::kTooLarge;
+  return state_->failed(exchange);
 }
 
 }  // namespace circula::node

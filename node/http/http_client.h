@@ -55,6 +55,12 @@ class HttpClient {
                                                   const HttpHeaders& headers,
                                                   std::chrono::milliseconds timeout);
 
+  // Passes the body of a 200 or 206 response on while it comes, until `on_piece` answers false; the timeout counts
+  // from piece to piece. The reply has a body only with another status.
+  using OnPiece = std::function<bool(std::uint16_t status, std::string_view piece)>;
+  [[nodiscard]] ledger::Result<HttpReply> download(std::string_view target, const HttpHeaders& headers,
+                                                   const OnPiece& on_piece);
+
   // Reads a body line by line while it comes, such as an event stream, until `on_line` answers false or the
   // stream ends; the timeout counts from line to line. The reply has a body only when the status is not 200.
   [[nodiscard]] ledger::Result<HttpReply> stream(std::string_view target, const HttpHeaders& headers,

@@ -71,6 +71,7 @@ std::string header_of(const Response& response, bool keep_alive, bool chunked) {
   if (!response.content_type.empty()) add("Content-Type", response.content_type);
   const bool has_content = response.status != 204 && response.status != 304;  // RFC 9110, 8.6
   if (!response.stream && has_content) add("Content-Length", std::to_string(response.body.size()));
+  if (response.stream_bytes) add("Content-Length", std::to_string(*response.stream_bytes));
   if (chunked) add("Transfer-Encoding", "chunked");
   add("Connection", keep_alive ? "keep-alive" : "close");
   bool has_cache_rule = false;
@@ -351,16 +352,16 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
   count_status(response.status);
   if (request.from_app) expose_to_app(response);
   const bool head_only = request.method == "HEAD";
-  const bool chunked = response.stream && !request.http_1_0;
+  const bool chunked = response.stream && !response.stream_bytes && !request.http_1_0;
   std::string head = header_of(response, keep_alive, chunked);
   const bool in_one = !head_only && !response.stream && response.body.size() <= kOneWriteBytes;
   if (in_one) head += response.body;
   bool good = co_await write_all(connection, head);
   if (head_only || in_one || !good) co_return good;
   if (response.stream) {
-    const bool events = response.content_type == "text/event-stream";
-    ChunkSource source = std::move(response.stream);
-    good = co_await write_stream(shard, connection, std::move(source), chunked, events);
+    connection->is_withdrawn = std::move(response.is_withdrawn);
+    good = co_await write_stream(shard, connection, std::move(response), chunked);
+    connection->is_withdrawn = nullptr;
   } else {
     good = co_await write_all(connection, response.body);
   }
@@ -368,7 +369,9 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
 }
 
 asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConnectionPtr connection,
-                                                      ChunkSource source, bool chunked, bool events) {
+                                                      Response response, bool chunked) {
+  const bool events = response.content_type == "text/event-stream";
+  std::uint64_t sent = 0;
   // Shared with the source's callbacks; what comes after the client is gone is dropped.
   using Piece = std::optional<std::string>;
   auto mailbox = std::make_shared<Mailbox<Piece>>(
@@ -376,7 +379,7 @@ asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConn
   const MailboxOwner owner(mailbox);
   bool good = true, ended = false;
   while (good && !ended && !connection->closed) {
-    source([mailbox](Piece piece) { mailbox->put(std::move(piece)); });
+    response.stream([mailbox](Piece piece) { mailbox->put(std::move(piece)); });
     std::optional<Piece> piece = mailbox->take();
     while (!piece && good && !connection->closed) {
       connection->answered.expires_after(options.limits.heartbeat_interval);
@@ -389,7 +392,8 @@ asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConn
     if (!piece) continue;
     ended = !piece->has_value();
     std::string bytes;
-    if (!ended && !chunked) bytes = **piece;
+    if (!ended) sent += (*piece)->size();
+    if (!ended && !chunked) bytes = std::move(**piece);
     if (!ended && chunked && !(*piece)->empty()) {
       char size[20];
       std::snprintf(size, sizeof size, "%zx\r\n", (*piece)->size());
@@ -399,7 +403,7 @@ asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConn
     if (good && !bytes.empty()) good = co_await write_all(connection, bytes);
   }
   mailbox->detach();
-  co_return good&& ended;
+  co_return good&& ended&& sent == response.stream_bytes.value_or(sent);
 }
 
 asio::awaitable<bool> HttpServer::State::write_all(HttpConnectionPtr connection, std::string_view bytes) {

@@ -17,10 +17,11 @@ using ledger::Code;
 
 // A request without the proxy's header counts as the proxy's own.
 std::string client_address(const HttpConnection& connection, const Request& request,
-                           const std::string& header) {
+                           const std::string& header, bool has_proxy) {
   boost::system::error_code invalid;
   const auto named = boost::asio::ip::make_address(std::string(request.header(header)), invalid);
-  return counted_as(invalid ? connection.remote : named).to_string();
+  return counted_as(invalid || !(has_proxy || connection.remote.is_loopback()) ? connection.remote : named)
+      .to_string();
 }
 
 // W3C trace context: the client's trace id, else a new one.
@@ -224,7 +225,8 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
   Dispatched out;
   out.request.headers = std::move(arrived.headers);
   out.request.body = std::move(arrived.body);
-  out.request.remote = client_address(connection, out.request, options.address_header);
+  out.request.remote =
+      client_address(connection, out.request, options.address_header, options.origin.has_value());
   out.request.trace = trace_of(out.request);
   const AppRequest app = connection.on_operator_listener
                              ? AppRequest::kNone

@@ -77,7 +77,11 @@ Response Response::bytes(crypto::ByteView body) {
 }
 
 Response Response::problem(const ledger::Error& error, std::string_view trace) {
-  const ledger::OutcomeRow& row = ledger::outcome_row(error.code);
+  return problem(error, trace, ledger::outcome_row(error.code));
+}
+
+Response Response::problem(const ledger::Error& error, std::string_view trace,
+                           const ledger::OutcomeRow& row) {
   boost::json::array fields;
   if (!error.field.empty()) fields.emplace_back(ledger::shown_text(error.field));
   boost::json::object problem;

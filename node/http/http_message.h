@@ -57,12 +57,20 @@ struct Response {
   std::string body;
   std::vector<std::pair<std::string, std::string>> headers;
   ChunkSource stream;  // in place of `body`
+  std::optional<std::uint64_t> stream_bytes =
+      {};  // if known; a stream that ends earlier closes the connection
+  // Polled on the network thread while the response is written. If true, the connection is reset, which also
+  // discards what the kernel has not sent yet.
+  std::function<bool()> is_withdrawn = {};
 
   [[nodiscard]] static Response json(std::uint16_t status, std::string text);
   [[nodiscard]] static Response text(std::uint16_t status, std::string text);
   [[nodiscard]] static Response bytes(crypto::ByteView body);
   // RFC 9457 out of the outcome table; `trace` of the request. Details of storage errors go to the log instead.
   [[nodiscard]] static Response problem(const ledger::Error& error, std::string_view trace);
+  // With another status or remedy than the table's.
+  [[nodiscard]] static Response problem(const ledger::Error& error, std::string_view trace,
+                                        const ledger::OutcomeRow& row);
 };
 
 // The promise of an answer. Copies share it; the first answer counts. When the last copy goes without one,

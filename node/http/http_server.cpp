@@ -242,7 +242,7 @@ asio::awaitable<void> HttpServer::State::sweep(HttpShard& shard) {
     co_await shard.sweeper.async_wait(kAwait);
     const SteadyTime time = std::chrono::steady_clock::now();
     for (const HttpConnectionPtr& connection : shard.connections) {
-      if (time < connection->deadline) continue;
+      if (time < connection->deadline && !(connection->is_withdrawn && connection->is_withdrawn())) continue;
       connection->late = true;
       boost::system::error_code ignored;
       connection->stream->socket().cancel(ignored);

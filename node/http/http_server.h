@@ -82,8 +82,9 @@ struct HttpOptions {
   // Of a proxy in front of the public listener. It alone can tell its clients apart, so limits by address are
   // its own to set.
   std::optional<PublicOrigin> origin = std::nullopt;
-  std::string address_header = {};  // in which that proxy names the client, in lower case; empty: none
-  std::string chain_id;             // in hex; the signing app must name it. If empty, the app is refused
+  // In which that proxy, or one on this machine, names the client; in lower case. Empty: none.
+  std::string address_header = {};
+  std::string chain_id;  // in hex; the signing app must name it. If empty, the app is refused
   std::size_t threads = 2;
   HttpLimits limits;
   // Whose session a bearer token is. Any network thread.

@@ -86,8 +86,9 @@ struct HttpConnection {
   bool closed = false;
   std::string received;  // not parsed yet
   SteadyTime deadline = SteadyTime::max();
-  bool late = false;             // the deadline passed: what was under way was cancelled
-  std::size_t window_bytes = 0;  // moved since the rate window began
+  bool late = false;                   // the deadline passed: what was under way was cancelled
+  std::function<bool()> is_withdrawn;  // of the response that is being written
+  std::size_t window_bytes = 0;        // moved since the rate window began
 };
 using HttpConnectionPtr =
     std::shared_ptr<HttpConnection>;  // shared by its coroutine, its wake-ups and its shard
@@ -150,8 +151,8 @@ struct HttpServer::State {
                                 Request request);
   Awaitable<bool> write_response(HttpShard& shard, HttpConnectionPtr connection, Response response,
                                  const ArrivedRequest& request, bool keep_alive);
-  Awaitable<bool> write_stream(HttpShard& shard, HttpConnectionPtr connection, ChunkSource source,
-                               bool chunked, bool events);
+  Awaitable<bool> write_stream(HttpShard& shard, HttpConnectionPtr connection, Response response,
+                               bool chunked);
   Awaitable<bool> write_all(HttpConnectionPtr connection, std::string_view bytes);
   Awaitable<void> linger(HttpConnectionPtr connection);
   void begin_window(HttpConnection& connection) const;

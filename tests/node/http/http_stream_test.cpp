@@ -60,6 +60,40 @@ TEST_F(HttpServerTest, a_stream_request_that_is_refused_gives_the_problem) {
   EXPECT_EQ(lines, 0);
 }
 
+// Gives 3 bytes at each of its first `pieces` calls. It announces 6 or, if it can be withdrawn, 4 GiB.
+Response announced_stream(int pieces, std::function<bool()> is_withdrawn = {}) {
+  Response response;
+  response.stream_bytes = is_withdrawn ? UINT32_MAX : 6;
+  response.stream = [pieces](const Deliver& deliver) mutable {
+    deliver(pieces-- > 0 ? std::optional("abc"s) : std::nullopt);
+  };
+  response.is_withdrawn = std::move(is_withdrawn);
+  return response;
+}
+
+TEST_F(HttpServerTest, a_stream_of_known_length_keeps_its_connection_unless_it_ends_early) {
+  options.page = [](const Request& request) { return announced_stream(request.path == "/whole" ? 2 : 1); };
+  start();
+  HttpClient http = client();
+  for (int n = 0; n < 2; ++n) {
+    const HttpReply got = http.get("/whole").value();
+    EXPECT_EQ(got.headers.at("content-length") + got.body, "6abcabc");
+  }
+  EXPECT_EQ(server->counters().connections, 1u);
+  EXPECT_EQ(http.get("/short").error().code, Code::E_CONNECT);
+}
+
+TEST_F(HttpServerTest, a_withdrawn_stream_is_reset) {
+  const auto is_withdrawn = std::make_shared<std::atomic<bool>>(false);
+  options.page = [=](const Request&) {
+    return announced_stream(INT32_MAX, [=] { return is_withdrawn->load(); });
+  };
+  start();
+  const auto got =
+      client().download("/page", {}, [&](std::uint16_t, std::string_view) { return *is_withdrawn = true; });
+  EXPECT_EQ(got.error().code, Code::E_CONNECT);
+}
+
 TEST_F(HttpServerTest, stops_while_streams_are_open) {
   stay_open = true;
   start();

@@ -1,0 +1,127 @@
+// The base of the readers of TOML configurations. Include it in source files only: it brings toml++.
+#pragma once
+
+#include <fmt/core.h>
+#include <toml++/toml.h>
+#include <algorithm>
+
+#include "ledger/values/nearest_name.h"
+#include "node/chain/config.h"
+
+namespace circula::node {
+
+[[nodiscard]] inline ledger::Result<toml::table> parse_settings(std::string_view text) {
+  try {  // the library's only way to say that a file does not parse
+    return toml::parse(text);
+  } catch (const toml::parse_error& failed) {
+    return ledger::error(ledger::Code::E_CONFIG,
+                         fmt::format("the configuration is not valid TOML: line {}: {}",
+                                     failed.source().begin.line, failed.description()));
+  }
+}
+
+// Reads one file: what is wrong is noted, and the rest is read all the same.
+class SettingsReader {
+ protected:
+  SettingsReader(const toml::table& table, std::filesystem::path directory, std::span<const ConfigKey> keys,
+                 std::vector<ledger::Error>& faults)
+      : table_(table), directory_(std::move(directory)), keys_(keys), faults_(faults) {}
+
+  void fault(std::string what, std::string_view key) {
+    // One is enough for each key.
+    if (std::ranges::find(faults_, key, &ledger::Error::field) == faults_.end())
+      faults_.push_back(ledger::error(ledger::Code::E_CONFIG, std::move(what), std::string(key)));
+  }
+
+  // Finds those that no row names.
+  void check_keys(const toml::table& table, const std::string& prefix) {
+    std::vector<std::string> names;
+    for (const ConfigKey& row : keys_) names.emplace_back(row.name);
+    for (const auto& [key, value] : table) {
+      const std::string name = prefix + std::string(key.str());
+      const bool is_known = std::ranges::find(names, name) != names.end();
+      // TOML takes "listen.http" in quotes for one word, and not for http in the section listen.
+      if (key.str().find('.') != std::string_view::npos) {
+        fault(fmt::format("unknown setting \"{}\"", name) +
+                  (is_known ? "; " + fmt::format("write {} without quotes", name)
+                            : ledger::nearest_name_hint(name, names)),
+              name);
+        continue;
+      }
+      if (is_known) continue;
+      const bool is_section =
+          std::ranges::any_of(names, [&](const std::string& row) { return row.starts_with(name + "."); });
+      if (is_section && value.is_table()) {
+        check_keys(*value.as_table(), name + ".");
+        continue;
+      }
+      std::vector<std::string> known = names;
+      for (const std::string& row : names) {
+        if (const auto dot = row.find('.'); dot != std::string::npos)
+          known.push_back("[" + row.substr(0, dot) + "]");
+      }
+      fault(fmt::format("unknown setting {}", name) +
+                ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known),
+            name);
+    }
+  }
+
+  template <class T>
+  T value_of(std::string_view key, T fallback) {
+    const auto node = table_.at_path(key);
+    if (!node) return fallback;
+    if (const auto value = node.template value_exact<T>()) return *value;
+    fault(std::is_same_v<T, std::string> ? "expected a string in quotes"
+          : std::is_same_v<T, bool>      ? "expected true or false, without quotes"
+                                         : "expected a number without quotes",
+          key);
+    return fallback;
+  }
+
+  std::uint64_t count_of(std::string_view key, std::uint64_t fallback) {
+    const auto value = value_of<std::int64_t>(key, static_cast<std::int64_t>(fallback));
+    if (value >= 0) return static_cast<std::uint64_t>(value);
+    fault("the value must not be negative", key);
+    return fallback;
+  }
+
+  // Empty without one.
+  std::filesystem::path path_of(std::string_view key) {
+    const auto text = value_of<std::string>(key, "");
+    return text.empty() ? std::filesystem::path()
+                        : directory_ / text;  // an absolute right side stays as it is
+  }
+
+  HostPort address_of(std::string_view key, const std::string& fallback = "127.0.0.1:0") {
+    auto parsed = parse_host_port(value_of<std::string>(key, fallback), key);
+    if (parsed) return *parsed;
+    fault(parsed.error().detail, key);
+    return {"127.0.0.1", 0};
+  }
+
+  // The first of the names unless it says another one.
+  std::string one_of(std::string_view key, const std::vector<std::string>& names) {
+    auto text = value_of<std::string>(key, names.front());
+    if (std::ranges::find(names, text) != names.end()) return text;
+    std::string all;
+    for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
+    fault(fmt::format("invalid value \"{}\"; expected one of {}", text, all), key);
+    return names.front();
+  }
+
+  LogLevel chosen_log_level() {
+    return log_level(one_of("log.level", {"info", "debug", "warn", "error"})).value_or(LogLevel::kInfo);
+  }
+  LogFormat chosen_log_format() {
+    return one_of("log.format", {"json", "text"}) == "json" ? LogFormat::kJson : LogFormat::kText;
+  }
+
+  const toml::table& table_;
+  const std::filesystem::path directory_;
+
+ private:
+  std::span<const ConfigKey> keys_;
+  std::vector<ledger::Error>& faults_;
+};
+
+}  // namespace circula::node
