@@ -10,11 +10,15 @@ target_link_libraries(circula_cli INTERFACE circula_web)
 circula_precompile(circula_cli RARELY_HOT)
 # Alone: the commit in bench_report changes often, and the others need system headers of their own.
 list(FILTER sources EXCLUDE REGEX "/(bench_report|page_command|postgres)\\.cpp$")
-# Apart, so that a new file in one of them changes no groups of the other.
+# Apart, so that a new file in one of them changes no groups of the others.
 set(documents ${sources})
 list(FILTER documents INCLUDE REGEX "/cli/documents/")
 list(FILTER sources EXCLUDE REGEX "/cli/documents/")
+set(connector ${sources})
+list(FILTER connector INCLUDE REGEX "/cli/connector/")
+list(FILTER sources EXCLUDE REGEX "/cli/connector/")
 circula_together(circula_cli ${sources})
+circula_together(circula_cli ${connector})
 circula_together(circula_cli ${documents})
 target_compile_definitions(circula_cli PRIVATE CIRCULA_VERSION="${PROJECT_VERSION}")
 

@@ -137,11 +137,21 @@ Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
   return client;
 }
 
+NodeClient NodeClient::for_service(Shell& shell, std::chrono::milliseconds timeout) const {
+  NodeClient client(shell, home_);
+  client.urls_ = urls_;
+  client.tokens_.resize(urls_.size());
+  client.timeout_ = timeout;
+  client.session_usages_ = {"system"};
+  client.reads_signed_in_ = true;
+  return client;
+}
+
 Result<void> NodeClient::connect() {
   if (http_) return {};
   node::HttpClientOptions options;
   options.url = urls_[current_];
-  options.timeout = std::chrono::milliseconds(70'000);  // above the longest wait that the API allows
+  options.timeout = timeout_;
   CIRCULA_TRY(auto made, node::HttpClient::make(std::move(options)));
   http_.emplace(std::move(made));
   return {};
@@ -222,8 +232,7 @@ Result<void> NodeClient::open_session() {
 
 Result<void> NodeClient::sign_in() {
   tokens_[current_].clear();
-  const std::vector<std::string> usages(std::begin(kRecordUsages), std::end(kRecordUsages));
-  auto keys = keys_for(home_, usages);
+  auto keys = keys_for(home_, session_usages_);
   if (!keys) return error(Code::E_SESSION, keys.error().detail);
   // All keys of an organisation grant the same access, so avoid a PIN prompt if possible.
   std::stable_partition(keys->begin(), keys->end(),
@@ -273,9 +282,9 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   return {};
 }
 
-Result<std::string> NodeClient::get_text(const std::string& target) {
+Result<std::string> NodeClient::get_text(const std::string& target, Freshness freshness) {
   const std::string requested = with_required_witnesses(*shell_, target);
-  CIRCULA_TRY(auto reply, ask({"GET", requested}));
+  CIRCULA_TRY(auto reply, ask({"GET", requested, {}, freshness}));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);
   if (problem.code == Code::E_NO_ROUTE && target.starts_with("/v1/reports/"))
@@ -284,8 +293,8 @@ Result<std::string> NodeClient::get_text(const std::string& target) {
   return problem;
 }
 
-Result<boost::json::object> NodeClient::get(const std::string& target) {
-  CIRCULA_TRY(auto text, get_text(target));
+Result<boost::json::object> NodeClient::get(const std::string& target, Freshness freshness) {
+  CIRCULA_TRY(auto text, get_text(target, freshness));
   CIRCULA_TRY(auto answer, object_of(target, text));
   if (flag_at(answer, "incomplete"))
     shell_->terminal().complain(

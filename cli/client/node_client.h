@@ -36,10 +36,14 @@ class NodeClient {
   [[nodiscard]] static Result<NodeClient> make_for(Shell& shell, const std::string& url);
   // The keys of another home open the sessions.
   void use_keys_of(Home home) { home_ = std::move(home); }
+  // A new client of the same nodes, which always signs in with a system key, and asks the next node after `timeout`.
+  [[nodiscard]] NodeClient for_service(Shell& shell, std::chrono::milliseconds timeout) const;
   [[nodiscard]] Shell& shell() const { return *shell_; }
 
-  [[nodiscard]] Result<boost::json::object> get(const std::string& target);
-  [[nodiscard]] Result<std::string> get_text(const std::string& target);
+  [[nodiscard]] Result<boost::json::object> get(const std::string& target,
+                                                Freshness freshness = Freshness::kAny);
+  [[nodiscard]] Result<std::string> get_text(const std::string& target,
+                                             Freshness freshness = Freshness::kAny);
   [[nodiscard]] Result<boost::json::object> post_bytes(const std::string& target, crypto::ByteView body,
                                                        Freshness freshness = Freshness::kAny);
   // All pages of a list: the items of `list` of each, following `next`.
@@ -70,9 +74,11 @@ class NodeClient {
   Home home_;
   std::vector<std::string> urls_;
   std::size_t current_ = 0;
+  std::chrono::milliseconds timeout_{70'000};  // above the longest wait that the API allows
   std::optional<node::HttpClient> http_;
   std::vector<std::string> tokens_;  // one for each URL, because a session is valid on one node
-  bool reads_signed_in_ = false;     // after open_session()
+  std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
+  bool reads_signed_in_ = false;  // after open_session()
 };
 
 // The error that a problem document tells of.

@@ -62,6 +62,17 @@ ledger::Result<crypto::Digest> plain_digest(const std::string& path) {
 
 ledger::Result<crypto::Digest> salted_digest(const std::string& path, const std::string& salt_path) {
   CIRCULA_TRY(const auto salt, read_salt_file(salt_path));
+  return salted_digest(path, salt);
+}
+
+ledger::Result<crypto::Digest> kept_salt(const std::string& salt_path) {
+  if (!exists(salt_path)) {
+    CIRCULA_TRY(write_salt_file(salt_path));
+  }
+  return read_salt_file(salt_path);
+}
+
+ledger::Result<crypto::Digest> salted_digest(const std::string& path, const crypto::Digest& salt) {
   crypto::HmacSha256 digest(salt.view());
   auto read = read_parts(path, [&digest](crypto::ByteView part) { digest.update(part); });
   if (!read) return read.error();
@@ -87,10 +98,7 @@ ledger::Result<ApiDigest> api_digest(const std::string& address, bool is_salted)
   const crypto::Digest plain = crypto::sha256(*normal);
   if (!is_salted) return ApiDigest{plain, ""};
   const std::string path = fmt::format("api-{}.salt", crypto::to_hex(plain.view().first(kNameBytes)));
-  if (!exists(path)) {
-    CIRCULA_TRY(write_salt_file(path));
-  }
-  CIRCULA_TRY(const auto salt, read_salt_file(path));
+  CIRCULA_TRY(const auto salt, kept_salt(path));
   return ApiDigest{crypto::HmacSha256(salt.view()).update(crypto::as_bytes(*normal)).finish(), path};
 }
 

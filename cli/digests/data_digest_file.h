@@ -12,6 +12,10 @@ namespace circula::cli {
 // HMAC-SHA-256 of the file under the 32 bytes that stand in `salt_path` in hex.
 [[nodiscard]] ledger::Result<crypto::Digest> salted_digest(const std::string& path,
                                                            const std::string& salt_path);
+[[nodiscard]] ledger::Result<crypto::Digest> salted_digest(const std::string& path,
+                                                           const crypto::Digest& salt);
+// The salt in the file, which is created if missing.
+[[nodiscard]] ledger::Result<crypto::Digest> kept_salt(const std::string& salt_path);
 // Makes the salt's file, for its owner only.
 [[nodiscard]] ledger::Result<crypto::Digest> make_salted_digest(const std::string& path,
                                                                 const std::string& salt_path);

@@ -10,6 +10,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
+#include "ledger/metering/usage.h"
 
 namespace circula::cli {
 namespace {
@@ -25,9 +26,16 @@ Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const>
   ledger::proto::Record& record = model.front();
   draft.records.clear();
   for (const ContractStep* step : steps) {
-    for (const Bytes& body : step->bodies) {
+    for (std::uint64_t earlier = 0; const Bytes& body : step->bodies) {
       record.set_nonce(std::string(crypto::random_fixed<ledger::ShortId>().text()));
       record.set_body(std::string(crypto::as_text(body)));
+      record.clear_expects();
+      if (step->expected_version) {
+        CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, step->contract.id));
+        ledger::proto::Expectation& expected = *record.add_expects();
+        expected.set_subject(ledger::contract_key(id));
+        expected.set_version(*step->expected_version + earlier++);
+      }
       draft.records.push_back(ledger::serialise_canonical(record));
     }
   }
@@ -75,9 +83,10 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
   return {};
 }
 
-Result<void> send_steps(Names& names, const Arguments& arguments, ContractBatch& batch, BatchPass pass) {
+Result<void> send_steps(Names& names, const Arguments& arguments, const RecordInput& record,
+                        std::span<ContractStep> all, BatchPass pass) {
   std::vector<ContractStep*> pending;
-  for (ContractStep& step : batch.steps) {
+  for (ContractStep& step : all) {
     if (is_pending_step(step)) pending.push_back(&step);
   }
   if (pending.empty()) return {};
@@ -87,7 +96,7 @@ Result<void> send_steps(Names& names, const Arguments& arguments, ContractBatch&
   options.lifetime_ms = 3'600'000;  // a delayed total would replace a newer one
   options.dry_run = false;
   NodeClient& client = names.client();
-  CIRCULA_TRY(const auto model, draft_record(client.shell(), client, names, batch.record, options));
+  CIRCULA_TRY(const auto model, draft_record(client.shell(), client, names, record, options));
   const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
   for (std::size_t at = 0; at < pending.size(); at += size) {
     const auto steps = std::span(pending).subspan(at, std::min(size, pending.size() - at));
@@ -136,11 +145,37 @@ boost::json::object step_json(const ContractStep& step, bool is_dry_run) {
 
 }  // namespace
 
+RecordInput count_record() {
+  return {
+      ledger::kRecordUsage, 1, {{"count", boost::json::object()}}, {"system", "finance", "cdo", "officer"}};
+}
+
+Result<void> add_count(ContractStep& step, std::uint64_t units, const std::optional<Digest>& log) {
+  CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, step.contract.id));
+  ledger::proto::Usage body;
+  ledger::proto::UsageCount& count = *body.mutable_count();
+  count.set_contract(std::string(id.text()));
+  count.set_milestone(step.contract.milestone);
+  count.set_units(units);
+  if (log) {
+    count.set_final(true);
+    count.mutable_log()->set_suite(1);
+    count.mutable_log()->set_digest(std::string(log->text()));
+  }
+  step.bodies.push_back(ledger::serialise_canonical(body));
+  return {};
+}
+
+Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps) {
+  CIRCULA_TRY(send_steps(names, {}, record, steps, BatchPass::kDryRun));
+  return send_steps(names, {}, record, steps, BatchPass::kSubmit);
+}
+
 Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch) {
   constexpr int kExitRefused = 4;
   Shell& shell = names.client().shell();
   CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(send_steps(names, arguments, batch, BatchPass::kDryRun));
+  CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kDryRun));
   bool is_dry_run = arguments.has("dry-run");
   if (!is_dry_run && !batch.question.empty() && shell.terminal().has_person() &&
       std::ranges::any_of(batch.steps, is_pending_step)) {
@@ -149,7 +184,7 @@ Result<int> run_contract_batch(Names& names, const Arguments& arguments, Contrac
     is_dry_run = !agrees;
   }
   if (!is_dry_run) {
-    CIRCULA_TRY(send_steps(names, arguments, batch, BatchPass::kSubmit));
+    CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kSubmit));
   }
   boost::json::array& rows = batch.facts["contracts"].emplace_array();
   std::map<std::string, std::size_t> by_status;

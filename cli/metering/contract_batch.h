@@ -24,11 +24,19 @@ struct ContractStep {
   boost::json::object facts = {};  // for --json
   std::vector<Bytes> bodies = {};  // at most 2; none if the ledger is up to date
   std::optional<Error> refusal = {};
+  // Makes the records fail if the contract has another version. Each of them must have one effect on it.
+  std::optional<std::uint64_t> expected_version = {};
 };
 
 [[nodiscard]] inline bool is_pending_step(const ContractStep& step) {
   return !step.refusal && !step.bodies.empty();
 }
+
+// The record of a count, with a placeholder body.
+[[nodiscard]] RecordInput count_record();
+// Appends a running total or, with the digest of the log, a final count.
+[[nodiscard]] Result<void> add_count(ContractStep& step, std::uint64_t units,
+                                     const std::optional<Digest>& log = {});
 
 struct ContractBatch {
   RecordInput record;  // with a placeholder body
@@ -38,6 +46,10 @@ struct ContractBatch {
   std::string question = {};  // asked on a terminal, if the records cannot be taken back
   std::vector<ContractStep> steps = {};
 };
+
+// Sends the steps that pass a dry run, with the author's signature alone, and notes each refusal in its step.
+[[nodiscard]] Result<void> submit_steps(Names& names, const RecordInput& record,
+                                        std::span<ContractStep> steps);
 
 // Sends the steps that pass a dry run, and prints the answer. Returns the exit code.
 [[nodiscard]] Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch);

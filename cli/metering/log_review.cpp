@@ -57,18 +57,24 @@ LogReview::LogReview(const CallCounts& counts, const CountingRules& rules, ledge
   gaps_ = find_log_gaps(counts.logs, period);
 }
 
-void LogReview::compare_total(const std::string& contract, const ContractCalls& counted, std::uint64_t total,
-                              ledger::Seconds submitted_at) {
+std::optional<std::string> missing_calls(const std::string& contract, const ContractCalls& counted,
+                                         ledger::Period month, std::uint64_t total,
+                                         ledger::Seconds submitted_at) {
   constexpr ledger::Seconds kClockSkewMax = 300;
-  const ledger::Seconds days = std::clamp<ledger::Seconds>(
-      (submitted_at + kClockSkewMax - rules_.month.from) / ledger::kSecondsPerDay + 1, 0,
-      std::ssize(counted.by_day));
+  const ledger::Seconds days =
+      std::clamp<ledger::Seconds>((submitted_at + kClockSkewMax - month.from) / ledger::kSecondsPerDay + 1, 0,
+                                  std::ssize(counted.by_day));
   const std::uint64_t by_then =
       std::accumulate(counted.by_day.begin(), counted.by_day.begin() + days, std::uint64_t{0});
-  if (by_then < total)
-    gaps_.push_back(
-        fmt::format("the running total of {} was {} on {}, but the logs contain {} calls up to that day",
-                    short_id(contract), total, ledger::day_key(submitted_at), by_then));
+  if (by_then >= total) return std::nullopt;
+  return fmt::format("the running total of {} was {} on {}, but the logs contain {} calls up to that day",
+                     short_id(contract), total, ledger::day_key(submitted_at), by_then);
+}
+
+void LogReview::compare_total(const std::string& contract, const ContractCalls& counted, std::uint64_t total,
+                              ledger::Seconds submitted_at) {
+  if (auto gap = missing_calls(contract, counted, rules_.month, total, submitted_at))
+    gaps_.push_back(std::move(*gap));
 }
 
 Result<void> LogReview::check_attributed(bool skips_unknown) const {

@@ -7,12 +7,17 @@
 
 namespace circula::cli {
 
+// Describes the gap if the logs lack calls that a running total on the ledger included.
+[[nodiscard]] std::optional<std::string> missing_calls(const std::string& contract,
+                                                       const ContractCalls& counted, ledger::Period month,
+                                                       std::uint64_t total, ledger::Seconds submitted_at);
+
 class LogReview {
  public:
   // `period` is the part of the month that the logs must cover. Keeps the references.
   LogReview(const CallCounts& counts, const CountingRules& rules, ledger::Period period);
 
-  // Notes a gap if the logs lack calls that a running total on the ledger included.
+  // Notes missing_calls() as a gap.
   void compare_total(const std::string& contract, const ContractCalls& counted, std::uint64_t total,
                      ledger::Seconds submitted_at);
 

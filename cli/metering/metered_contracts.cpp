@@ -41,9 +41,24 @@ std::optional<MeteredContract> metered_in(const boost::json::object& subject, le
     if (text_at(milestone, "trigger") == "usage" && month.contains(signed_at(milestone, "due_s")))
       return MeteredContract{text_at(subject, "id"),       n,
                              text_at(milestone, "status"), text_at(fields, "seller"),
-                             text_at(fields, "buyer"),     signed_at(fields, "signed_at_s")};
+                             text_at(fields, "buyer"),     signed_at(fields, "signed_at_s"),
+                             text_at(fields, "product")};
   }
   return std::nullopt;
+}
+
+Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
+                                                           ledger::Period month) {
+  std::vector<MeteredContract> contracts;
+  for (std::string next = "/v1/related?kind=contract&limit=1000&to=org/" + own; !next.empty();) {
+    CIRCULA_TRY(const auto page, client.get(next));
+    for (const boost::json::value& subject : array_at(page, "subjects")) {
+      const auto contract = metered_in(object_in(subject), month);
+      if (contract && (contract->seller == own || contract->buyer == own)) contracts.push_back(*contract);
+    }
+    next = text_at(page, "next");
+  }
+  return contracts;
 }
 
 }  // namespace circula::cli

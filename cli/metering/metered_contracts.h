@@ -9,9 +9,10 @@ namespace circula::cli {
 struct MeteredContract {
   std::string id;
   std::uint32_t milestone = 0;
-  std::string status;  // of the milestone, as stored
-  std::string seller, buyer;
+  std::string status = {};  // of the milestone, as stored
+  std::string seller = {}, buyer = {};
   ledger::Seconds signed_at = 0;
+  std::string product = {};
 
   // The path of the month's subject of this kind, such as "usage".
   [[nodiscard]] std::string path(std::string_view kind) const;
@@ -26,5 +27,10 @@ struct MeteredContract {
 // The metered milestone of a listed contract that falls due in the month.
 [[nodiscard]] std::optional<MeteredContract> metered_in(const boost::json::object& subject,
                                                         ledger::Period month);
+
+// Includes closed contracts, whose calls would otherwise look unknown. The client must be signed in.
+[[nodiscard]] Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client,
+                                                                         const std::string& own,
+                                                                         ledger::Period month);
 
 }  // namespace circula::cli

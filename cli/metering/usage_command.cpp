@@ -13,29 +13,9 @@
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/format/canonical.h"
-#include "ledger/metering/usage.h"
 
 namespace circula::cli {
 namespace {
-
-// Includes closed contracts, whose calls would otherwise look unknown.
-Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
-                                                           ledger::Period month) {
-  std::vector<MeteredContract> contracts;
-  CIRCULA_TRY(client.open_session());
-  for (std::string next = "/v1/related?kind=contract&limit=1000&to=org/" + own; !next.empty();) {
-    CIRCULA_TRY(const auto page, client.get(next));
-    for (const boost::json::value& subject : array_at(page, "subjects")) {
-      const auto contract = metered_in(object_in(subject), month);
-      if (contract && (contract->seller == own || contract->buyer == own)) contracts.push_back(*contract);
-    }
-    next = text_at(page, "next");
-  }
-  if (!contracts.empty()) return contracts;
-  return error(Code::E_NOT_FOUND, fmt::format("you have no metered contract for {}; check --month and --home",
-                                              ledger::month_key(month.from)));
-}
 
 Result<ContractsByKey> contracts_by_key(const Arguments& arguments,
                                         std::span<const MeteredContract> contracts) {
@@ -128,25 +108,18 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
   if (!step.refusal && !was_final && !arguments.has("allow-lower"))
     review.compare_total(contract.id, counted, before, signed_at(previous, "counted_at_s"));
 
-  CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
-  ledger::proto::Usage body;
-  ledger::proto::UsageCount& count = *body.mutable_count();
-  count.set_contract(std::string(id.text()));
-  count.set_milestone(contract.milestone);
-  count.set_units(counted.calls);
-  if (!is_final || (is_seller && !usage)) step.bodies.push_back(ledger::serialise_canonical(body));
-  if (!is_final) return step;
-  count.set_final(true);
-  count.mutable_log()->set_suite(1);
-  count.mutable_log()->set_digest(std::string(log.text()));
-  step.bodies.push_back(ledger::serialise_canonical(body));
+  if (!is_final || (is_seller && !usage)) {
+    CIRCULA_TRY(add_count(step, counted.calls));
+  }
+  if (is_final) {
+    CIRCULA_TRY(add_count(step, counted.calls, log));
+  }
   return step;
 }
 
 ContractBatch counting_batch(const CountingRules& rules, const LogReview& review) {
   const std::string month = ledger::month_key(rules.month.from);
-  ContractBatch batch{{ledger::kRecordUsage, 1, {}, {"system", "finance", "cdo", "officer"}}, "usage"};
-  batch.record.body["count"].emplace_object();
+  ContractBatch batch{count_record(), "usage"};
   batch.facts = {{"month", month}, {"final", rules.is_final}};
   review.add_facts(batch.facts);
   batch.summary = review.text();
@@ -172,7 +145,12 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home);
   CIRCULA_TRY(auto rules, counting_rules(names, arguments));
+  CIRCULA_TRY(client.open_session());
   CIRCULA_TRY(auto contracts, own_metered_contracts(client, home.settings.oid, rules.month));
+  if (contracts.empty())
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("you have no metered contract for {}; check --month and --home",
+                             ledger::month_key(rules.month.from)));
   CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
   CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));

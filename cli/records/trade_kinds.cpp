@@ -2,6 +2,8 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/connector/deal.h"
+#include "cli/records/asset_description.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
@@ -104,6 +106,13 @@ Result<void> say_what_was_delivered(Making& making) {
   if (arguments.has("endpoint")) return {};
   CIRCULA_TRY(const auto size_bytes, file_bytes(arguments.text("content")));
   making.body["size_bytes"] = size_bytes;
+  CIRCULA_TRY(const auto contract, making.names.object(arguments.id("CONTRACT"), "contract"));
+  CIRCULA_TRY(const auto licence, making.names.fields("licence/" + contract));
+  CIRCULA_TRY(const auto product, ledger::parse_object_name(text_at(licence, "product")));
+  CIRCULA_TRY(const bool is_personal, connector::is_personal_title(
+                                          making.names.client(), product.id,
+                                          static_cast<std::uint32_t>(number_at(licence, "product_version"))));
+  CIRCULA_TRY(making.body["content"], digest_data_file(making, arguments.text("content"), is_personal));
   return {};
 }
 
@@ -177,7 +186,9 @@ constexpr Field kMilestoneFields[] = {kTheContract, kTheMilestone};
 constexpr Field kCompleteFields[] = {
     kTheContract,
     kTheMilestone,
-    {"--content", "FILE", "Delivered file; the ledger stores only its digest", "content", Form::kFile},
+    {"--content", "FILE",
+     "Delivered file; the ledger stores only its digest, which for personal data is salted with FILE.salt",
+     "content", Form::kFile},
     {"--endpoint", "TEXT",
      "Access address instead of a file, as text or file:PATH; the ledger stores only its digest", "endpoint",
      Form::kAddress},

@@ -101,6 +101,9 @@ struct Command {
 [[nodiscard]] std::span<const Command> sign_commands();
 [[nodiscard]] std::span<const Command> approval_commands();
 [[nodiscard]] std::span<const Command> usage_commands();
+[[nodiscard]] std::span<const Command> connector_commands();
+[[nodiscard]] std::span<const Command> download_commands();
+[[nodiscard]] std::span<const Command> token_commands();
 [[nodiscard]] std::span<const Command> bill_run_commands();
 [[nodiscard]] std::span<const Command> up_commands();
 [[nodiscard]] std::span<const Command> demo_commands();

@@ -2,6 +2,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include "cli/connector/config.h"
 #include "cli/shell/command_index.h"
 #include "node/chain/config.h"
 #include "tests/ledger/kept_text.h"
@@ -150,17 +151,24 @@ TEST(Reference, of_error_codes_is_current) {
 }
 
 TEST(Reference, of_settings_is_current) {
-  std::string text =
+  const auto table = [](std::span<const node::ConfigKey> keys) {
+    std::string text = "| Key | Type | Default | Meaning |\n|---|---|---|---|\n";
+    for (const node::ConfigKey& key : keys) {
+      EXPECT_FALSE(key.meaning.empty()) << key.name;
+      text += fmt::format("| `{}` | {} | {} | {} |\n", key.name, key.kind,
+                          key.fallback.empty() ? "" : fmt::format("`{}`", key.fallback),
+                          markdown_cell(key.meaning));
+    }
+    return text;
+  };
+  expect_reference(
+      "settings.md",
       "# Settings\n\n"
-      "These are the keys of `node.toml`. [Installation](../operations/install.md) explains the file.\n\n"
-      "| Key | Type | Default | Meaning |\n|---|---|---|---|\n";
-  for (const node::ConfigKey& key : node::config_keys()) {
-    EXPECT_FALSE(key.meaning.empty()) << key.name;
-    text += fmt::format("| `{}` | {} | {} | {} |\n", key.name, key.kind,
-                        key.fallback.empty() ? "" : fmt::format("`{}`", key.fallback),
-                        markdown_cell(key.meaning));
-  }
-  expect_reference("settings.md", text);
+      "These are the keys of `node.toml`. [Installation](../operations/install.md) explains the file.\n\n" +
+          table(node::config_keys()) +
+          "\n## Connector\n\nThese are the keys of a [connector's](../guides/delivery.md) `connector.toml`. "
+          "Paths are relative to the file.\n\n" +
+          table(connector::config_keys()));
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ def call(port, key, path="/now", method="GET"):
 
 
 def guide_block(language):
-    return re.search(rf"```{language}\n(.*?)```", GUIDE, re.S)[1]
+    return re.findall(rf"```{language}\n(.*?)```", GUIDE, re.S)[-1]
 
 
 def serve_calls(directory, first, second, custom_format):

@@ -19,7 +19,7 @@ foreach(source ${fuzz_sources})
   # A fixed seed and number of inputs, so that the result does not depend on the machine's speed.
   add_test(NAME ${target}.brief COMMAND ${target} -seed=1 -runs=20000)
   set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
-  if(target MATCHES "^(table|xml|log)_fuzz$")  # the part `sanitizers` does not build the command line
+  if(target MATCHES "^(table|xml|log|token|range)_fuzz$")  # the part `sanitizers` does not build the command line
     target_link_libraries(${target} PRIVATE circula_cli)
   else()
     circula_part(sanitized ${target})
@@ -27,3 +27,4 @@ foreach(source ${fuzz_sources})
   endif()
 endforeach()
 target_sources(frame_fuzz PRIVATE ${CMAKE_SOURCE_DIR}/node/peers/frame.cpp)
+target_sources(range_fuzz PRIVATE ${CMAKE_SOURCE_DIR}/node/http/header_fields.cpp)

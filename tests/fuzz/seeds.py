@@ -52,6 +52,14 @@ def logs():
     return [*lines, gzip.compress(log, mtime=0), bz2.compress(log), lzma.compress(log), log.decode().encode("utf-16")]
 
 
+def tokens():
+    """The key is that of the seed of zeros."""
+    key = "3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29"
+    header = json.dumps({"alg": "EdDSA", "typ": "circula-access+jwt", "kid": key})
+    claims = {"aud": "0" * 64, "sub": "ct-" + "0" * 26, "iat": 1800000000, "exp": 1800000060, "before": 1, "nbf": 1}
+    return [f"{header}\n{json.dumps({**claims, 'scope': scope})}".encode() for scope in ("access", "link", "revoke")]
+
+
 def zero_key():
     pkcs8 = base64.b64encode(bytes.fromhex("302e020100300506032b657004220420") + bytes(32))
     return b"-----BEGIN %s-----\n%s\n-----END %s-----\n" % (b"PRIVATE KEY", pkcs8, b"PRIVATE KEY")
@@ -67,12 +75,14 @@ SEEDS = {
     "log_fuzz": logs,
     "note_fuzz": lambda: files("*/*policy.txt", "proofs/checkpoint.txt"),
     "proof_file_fuzz": lambda: [kind + file for file in files("proofs/*.json") for kind in (b"\2", b"\3")],
+    "range_fuzz": lambda: [b"bytes=0-499", b"bytes=-500", b"bytes=18446744073709551615-"],
     "table_fuzz": lambda: [
         *statements("tables.txt"),
         *statements("cells.txt"),
         *files("*/may*", "*/display.*"),
         *catalogues(),
     ],
+    "token_fuzz": tokens,
     "xml_fuzz": lambda: [*statements("camt.txt"), workbook_parts()],
 }
 

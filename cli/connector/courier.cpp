@@ -1,0 +1,265 @@
+#include "cli/connector/courier.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/connector/address.h"
+#include "cli/digests/typed_reference.h"
+#include "crypto/try.h"
+#include "ledger/entitlements.h"
+#include "ledger/format/canonical.h"
+#include "ledger/trade/delivery.h"
+#include "ledger/trade/monthly.h"
+#include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
+
+namespace circula::cli::connector {
+namespace {
+
+namespace proto = ledger::proto;
+
+// How long before its deadline a later milestone's missing file becomes a problem.
+constexpr Seconds kMissingFileNotice = 3 * ledger::kSecondsPerDay;
+// A seller with thousands of open contracts polls less often, to stay within its budget at the node.
+constexpr std::uint64_t kRestPerListingMs = 10;
+
+// Nobody must be charged for a delivery that the connector would then refuse to serve.
+bool would_serve(const boost::json::object& permission) {
+  const auto allowed = check_allowed(permission);
+  return allowed || allowed.error().code == Code::E_NOT_DELIVERED;
+}
+
+void set_digest(proto::DataDigest& target, const crypto::Digest& digest, bool is_salted) {
+  target.set_suite(1);
+  target.set_salted(is_salted);
+  target.set_digest(std::string(digest.text()));
+}
+
+ContractStep delivery_step(const Deal& deal, std::uint32_t n, const proto::DeliveryComplete& complete,
+                           const std::string& process) {
+  ContractStep step{{deal.id, n}};
+  step.expected_version = deal.version;
+  proto::Delivery body = deal.delivery_body(n);
+  // Starting again records the current address, and after a rejection the new mode.
+  if (deal.milestone(n)->status() != proto::CONTRACT_STATUS_DELIVERING || deal.milestone(n)->rejected()) {
+    proto::DeliveryStart& start = *body.mutable_start();
+    start.set_mode(complete.has_content() ? deal.file_mode : proto::DELIVERY_MODE_API);
+    start.set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
+    start.set_provider_process(process);
+    start.set_consumer_process("token");
+    step.bodies.push_back(ledger::serialise_canonical(body));
+  }
+  *body.mutable_complete() = complete;
+  step.bodies.push_back(ledger::serialise_canonical(body));
+  return step;
+}
+
+Result<void> add_month(std::vector<ContractStep>& months, const std::string& contract, std::uint32_t n) {
+  if (std::ranges::any_of(months, [&](const ContractStep& step) {
+        return step.contract.id == contract && step.contract.milestone == n;
+      }))
+    return {};
+  months.push_back({{contract, n}});
+  return add_count(months.back(), 0);
+}
+
+bool is_metered_api(const ApiConfig* api) { return api != nullptr && !api->logs.empty(); }
+
+}  // namespace
+
+std::optional<Publication> file_for_milestone(const Deal& deal, std::uint32_t n,
+                                              const Publications& for_contract,
+                                              const Publications& for_title) {
+  // The deadline is exclusive.
+  const std::string month = ledger::month_key(deal.milestone(n)->due_s() - 1);
+  const auto of_month = [&](std::string_view wanted) {
+    return newest_matching(for_title, [&](const Publication& one) {
+      return one.version == deal.title_version && one.month == wanted;
+    });
+  };
+  auto file = newest_matching(for_contract, [&](const Publication& one) { return one.milestone == n; });
+  if (!file) file = of_month(month);
+  if (!file && n == 1) file = of_month("");
+  const auto earlier = deal.deliveries.find(n);
+  const bool was_rejected = file && earlier != deal.deliveries.end() &&
+                            earlier->second.complete.content().digest() == file->digest.text();
+  return was_rejected ? std::nullopt : file;
+}
+
+Courier::Courier(Site& site, std::string process, std::atomic<std::uint64_t>& delivered)
+    : site_(site),
+      process_(std::move(process)),
+      uplink_(site, kWorkTimeout),
+      delivered_(delivered),
+      worker_(
+          "courier", [this] { poll(); }, kPollInterval) {
+  worker_.post([] {});
+}
+
+void Courier::poll() {
+  if (node::mono_ms() < rest_until_ms_) return;
+  Round round;
+  const auto done = work(round);
+  site_.problems.report("courier", ProblemKind::kLedger, "", done);
+  if (!done) return;
+  site_.problems.report("deliveries", std::move(round.problems));
+  deals_ = std::move(round.deals);
+}
+
+Result<void> Courier::work(Round& round) {
+  CIRCULA_TRY(round.now_s, billing_time(uplink_.names));
+  CIRCULA_TRY(const auto jobs, find_jobs(round));
+  CIRCULA_TRY(find_new_months(round));
+  CIRCULA_TRY(submit(count_record(), round.months, round));
+  started_month_s_ = ledger::month_around(round.now_s).from;
+  for (std::size_t first = 0; first < jobs.size(); first += ledger::kEntitlementQuestionsMax) {
+    const auto batch =
+        std::span(jobs).subspan(first, std::min(ledger::kEntitlementQuestionsMax, jobs.size() - first));
+    std::vector<std::string> ids;
+    for (const Job& job : batch) ids.push_back(job.contract);
+    CIRCULA_TRY(const auto answer, ask_entitlements(uplink_.client, ids, {}, Freshness::kAny));
+    for (std::size_t at = 0; at < batch.size(); ++at) {
+      const auto planned = plan(batch[at], object_in(array_at(answer, "entitlements")[at]), round);
+      if (planned) continue;
+      const bool is_local = planned.error().code == Code::E_DIGEST || planned.error().code == Code::E_FILE;
+      round.problems.push_back({is_local ? ProblemKind::kDamagedStore : ProblemKind::kUnproven,
+                                batch[at].contract, planned.error()});
+    }
+  }
+  return submit(delivery_record(), round.deliveries, round);
+}
+
+// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
+Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
+  const std::uint64_t began_ms = node::mono_ms();
+  CIRCULA_TRY(const auto subjects,
+              uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + site_.home.settings.oid,
+                                     "subjects"));
+  rest_until_ms_ =
+      began_ms + std::min<std::uint64_t>((node::mono_ms() - began_ms) * kRestPerListingMs, 30'000);
+  std::vector<Job> jobs;
+  for (const boost::json::value& item : subjects) {
+    const boost::json::object& subject = object_in(item);
+    Job job{text_at(subject, "id"), text_at(object_at(subject, "fields"), "product"), {}};
+    const ApiConfig* api = site_.config.api_for(job.title);
+    for (const boost::json::value& listed : array_at(subject, "tasks")) {
+      const boost::json::object& task = object_in(listed);
+      const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
+      const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
+      if (action == "deliver" || action == "deliver_again" || action == "finish") job.milestones.push_back(n);
+      if (action != "start_metering" || api == nullptr) continue;
+      if (!is_metered_api(api))
+        round.problems.push_back(
+            {ProblemKind::kUncounted, job.contract,
+             error(Code::E_CONFIG,
+                   fmt::format("the API of {} has no logs to count; add the setting logs", job.title))});
+      // An earlier month had no service, so it stays the buyer's to release.
+      else if (ledger::month_around(round.now_s)
+                   .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
+        CIRCULA_TRY(add_month(round.months, job.contract, n));
+      }
+    }
+    if (!job.milestones.empty() &&
+        (api != nullptr || site_.store.knows(job.title) || site_.store.knows(job.contract)))
+      jobs.push_back(std::move(job));
+  }
+  return jobs;
+}
+
+// Tasks follow ledger time, which an idle chain does not advance into the new month.
+Result<void> Courier::find_new_months(Round& round) {
+  const ledger::Period month = ledger::month_around(round.now_s);
+  if (month.from == started_month_s_ || site_.config.apis.empty()) return {};
+  CIRCULA_TRY(const auto contracts, own_metered_contracts(uplink_.client, site_.home.settings.oid, month));
+  for (const MeteredContract& contract : contracts) {
+    if (contract.seller != site_.home.settings.oid || contract.status != "funded" ||
+        !is_metered_api(site_.config.api_for(contract.product)))
+      continue;
+    CIRCULA_TRY(add_month(round.months, contract.id, contract.milestone));
+  }
+  return {};
+}
+
+// Plans at most one milestone, because each record expects the contract's version.
+Result<void> Courier::plan(const Job& job, const boost::json::object& entitlement, Round& round) {
+  const bool files = would_serve(object_at(entitlement, "files"));
+  const bool api = would_serve(object_at(entitlement, "api")) && site_.config.api_for(job.title) != nullptr;
+  if (!files && !api) {
+    const auto refusal =
+        check_allowed(object_at(entitlement, site_.config.api_for(job.title) != nullptr ? "api" : "files"));
+    round.problems.push_back({ProblemKind::kRefused, job.contract, refusal.error()});
+    return {};
+  }
+  Deal& deal = round.deals[job.contract] = deals_[job.contract];
+  if (deal.version == 0 || deal.version < number_at(entitlement, "version")) {
+    CIRCULA_TRY(deal, prove_deal(uplink_.client, job.contract));
+  }
+  CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));
+  if (deal.provider != site_.home.settings.oid || deal.title != title.id)
+    return ledger::proof_error("the proofs contradict the node's entitlement; use another node");
+  for (const std::uint32_t n : job.milestones) {
+    const proto::MilestoneState* milestone = deal.milestone(n);
+    if (milestone == nullptr || milestone->status() > proto::CONTRACT_STATUS_DELIVERING ||
+        milestone->suspended())
+      continue;
+    const auto begun = deal.deliveries.find(n);
+    if (begun != deal.deliveries.end() && !origin_in_process(begun->second.start.provider_process()))
+      continue;  // by a person
+    CIRCULA_TRY(const auto complete, consignment(deal, job, n, files, api, round));
+    if (!complete) continue;
+    round.deliveries.push_back(delivery_step(deal, n, *complete, process_));
+    break;
+  }
+  return {};
+}
+
+Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& deal, const Job& job,
+                                                                    std::uint32_t n, bool files, bool api,
+                                                                    Round& round) {
+  const proto::MilestoneState& milestone = *deal.milestone(n);
+  std::optional<proto::DeliveryComplete> complete;
+  CIRCULA_TRY(const auto for_contract, site_.store.publications(job.contract));
+  CIRCULA_TRY(const auto for_title, site_.store.publications(job.title));
+  if (const auto file = files ? file_for_milestone(deal, n, for_contract, for_title) : std::nullopt) {
+    CIRCULA_TRY(site_.store.open(*file));
+    set_digest(*complete.emplace().mutable_content(), file->digest, file->salt.has_value());
+    complete->set_size_bytes(file->size_bytes);
+  } else if (api && !milestone.rejected()) {
+    if (n > 1 && round.now_s < deal.milestone(n - 1)->due_s()) return complete;
+    CIRCULA_TRY(const auto digest, address_digest(site_.config.api_for(job.title)->url));
+    set_digest(*complete.emplace().mutable_endpoint(), digest, false);
+  } else if (milestone.rejected()) {
+    round.problems.push_back(
+        {ProblemKind::kNoFile, deal.id,
+         error(
+             Code::E_NOT_FOUND,
+             fmt::format(
+                 "the buyer has rejected milestone {}; publish a corrected file, or deliver it again by hand",
+                 n))});
+  } else if (n == 1 || round.now_s + kMissingFileNotice >= milestone.due_s()) {
+    round.problems.push_back(
+        {ProblemKind::kNoFile, deal.id,
+         error(Code::E_NOT_FOUND, fmt::format("no file is published for milestone {}; run `circula connector "
+                                              "publish FILE --for {} --milestone {}`",
+                                              n, deal.id, n))});
+  }
+  return complete;
+}
+
+// The dry run refuses what needs a person's signature, such as important data.
+Result<void> Courier::submit(const RecordInput& record, std::vector<ContractStep>& steps, Round& round) {
+  CIRCULA_TRY(uplink_.submit(record, steps));
+  for (const ContractStep& step : steps) {
+    if (step.refusal) {
+      round.problems.push_back({ProblemKind::kRefused, step.contract.id, *step.refusal});
+      continue;
+    }
+    ++delivered_;
+    node::log_event(node::LogLevel::kInfo,
+                    record.type == ledger::kRecordDelivery ? "delivered" : "metering_started",
+                    {{"contract", step.contract.id}, {"milestone", step.contract.milestone}});
+  }
+  return {};
+}
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,58 @@
+// Records the delivery of each funded milestone for which the connector has the data, and starts metered months.
+//
+// It keeps nothing: each round derives its work from the ledger and the store, and its records expect the contract's
+// version. A kill therefore neither repeats nor loses a delivery.
+// Thread rule: it runs on a thread of its own.
+#pragma once
+
+#include <atomic>
+
+#include "cli/connector/site.h"
+#include "cli/connector/token.h"
+#include "node/runtime/worker.h"
+
+namespace circula::cli::connector {
+
+// The file for a milestone: its own, else that of its due month, else for milestone 1 that of the licensed version.
+[[nodiscard]] std::optional<Publication> file_for_milestone(const Deal& deal, std::uint32_t n,
+                                                            const Publications& for_contract,
+                                                            const Publications& for_title);
+
+class Courier {
+ public:
+  // `process` names this connector in its deliveries, which it counts in `delivered`.
+  Courier(Site& site, std::string process, std::atomic<std::uint64_t>& delivered);
+
+ private:
+  struct Job {
+    std::string contract, title;
+    std::vector<std::uint32_t> milestones;  // ascending
+  };
+  struct Round {
+    Seconds now_s = 0;
+    std::vector<ContractStep> deliveries = {}, months = {};
+    std::vector<Problem> problems = {};
+    std::map<std::string, Deal> deals = {};
+  };
+
+  void poll();
+  [[nodiscard]] Result<void> work(Round& round);
+  [[nodiscard]] Result<std::vector<Job>> find_jobs(Round& round);
+  [[nodiscard]] Result<void> find_new_months(Round& round);
+  [[nodiscard]] Result<void> plan(const Job& job, const boost::json::object& entitlement, Round& round);
+  [[nodiscard]] Result<std::optional<ledger::proto::DeliveryComplete>> consignment(
+      const Deal& deal, const Job& job, std::uint32_t n, bool files, bool api, Round& round);
+  [[nodiscard]] Result<void> submit(const RecordInput& record, std::vector<ContractStep>& steps,
+                                    Round& round);
+
+  Site& site_;
+  const std::string process_;
+  Uplink uplink_;
+  std::map<std::string, Deal> deals_;  // of the previous round
+  Seconds started_month_s_ = 0;
+  std::uint64_t rest_until_ms_ = 0;
+  std::atomic<std::uint64_t>& delivered_;
+  node::Worker worker_;
+};
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,98 @@
+#include "cli/connector/publish.h"
+
+#include <fmt/core.h>
+#include <filesystem>
+
+#include "cli/connector/proven_fields.h"
+#include "cli/digests/data_digest_file.h"
+#include "cli/metering/metered_contracts.h"
+#include "cli/shell/local_file.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/trade/monthly.h"
+
+namespace circula::cli::connector {
+namespace {
+
+using ledger::ObjectKind;
+
+// Each of these completes the publication, and returns whether its data is personal.
+Result<bool> aim_at_contract(NodeClient& client, const PublishTarget& target, Publication& publication) {
+  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto deal, prove_deal(client, target.id));
+  if (deal.provider != home.settings.oid)
+    return error(Code::E_ROLE,
+                 fmt::format("you are not the seller of {}; select the seller's home", target.id));
+  if (!deal.allows_files() || ledger::is_metered(*deal.milestone(1)))
+    return error(Code::E_SCOPE_EXCEEDS, "the terms do not allow delivery as a file");
+  publication.milestone = target.milestone == 0 && deal.milestone(2) == nullptr ? 1 : target.milestone;
+  if (deal.milestone(publication.milestone) == nullptr)
+    return error(Code::E_USAGE, fmt::format("{} has the milestones 1 to {}; choose one with --milestone",
+                                            target.id, deal.contract.milestones_size()));
+  return is_personal_title(client, deal.title, deal.title_version);
+}
+
+Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, const PublishTarget& target,
+                            Publication& publication) {
+  CIRCULA_TRY(const auto product,
+              proven_fields<ledger::proto::ProductState>(client, ledger::product_key(id)));
+  if (!product) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", target.id));
+  if (target.version > product->versions())
+    return error(Code::E_USAGE, fmt::format("{} has the versions 1 to {}; choose one with --product-version",
+                                            target.id, product->versions()));
+  publication.version = target.version == 0 ? product->versions() : target.version;
+  return is_personal_title(client, id, publication.version);
+}
+
+Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) {
+  const bool is_title = kind == ObjectKind::kProduct || kind == ObjectKind::kAsset;
+  if (!is_title && kind != ObjectKind::kCatalogue && kind != ObjectKind::kContract)
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "a file cannot be published for {}; name a product, an asset, a catalogue entry or a contract",
+            target.id));
+  const char* const misplaced = target.version != 0 && kind != ObjectKind::kProduct      ? "--product-version"
+                                : target.milestone != 0 && kind != ObjectKind::kContract ? "--milestone"
+                                : !target.month.empty() && !is_title                     ? "--month"
+                                                                                         : nullptr;
+  if (misplaced == nullptr) return {};
+  return error(Code::E_USAGE, fmt::format("{} does not apply to {}; leave it out", misplaced, target.id));
+}
+
+}  // namespace
+
+Result<Publication> publish_file(Names& names, Store& store, const std::string& path,
+                                 const PublishTarget& target) {
+  CIRCULA_TRY(const auto name, ledger::parse_object_name(target.id));
+  CIRCULA_TRY(check_target_options(name.kind, target));
+  if (std::filesystem::is_directory(path))
+    return error(Code::E_FILE,
+                 fmt::format("{} is a directory; publish an archive of it, such as a .zip file", path));
+  CIRCULA_TRY(const auto size_bytes, file_bytes(path));
+  if (size_bytes == 0)
+    return error(Code::E_FILE, fmt::format("{} is empty; check the export that wrote it", path));
+  Publication publication{std::filesystem::path(path).filename()};
+  if (!target.month.empty()) {
+    CIRCULA_TRY(const auto month, billing_month(names, target.month));
+    publication.month = ledger::month_key(month.from);
+  }
+  NodeClient& client = names.client();
+  // The digest of shared data never reaches the ledger.
+  Result<bool> is_personal = false;
+  if (name.kind == ObjectKind::kContract) {
+    is_personal = aim_at_contract(client, target, publication);
+  } else if (name.kind == ObjectKind::kProduct) {
+    is_personal = aim_at_product(client, name.id, target, publication);
+  } else {
+    CIRCULA_TRY(const auto kind, subject_kind(target.id));
+    CIRCULA_TRY(names.subject(kind + "/" + target.id));
+    if (name.kind == ObjectKind::kAsset) is_personal = is_personal_title(client, name.id, 0);
+  }
+  if (!is_personal) return is_personal.error();
+  if (*is_personal) {
+    CIRCULA_TRY(publication.salt, kept_salt(path + ".salt"));
+  }
+  return store.publish(path, target.id, std::move(publication));
+}
+
+}  // namespace circula::cli::connector

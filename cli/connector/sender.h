@@ -1,0 +1,41 @@
+// Streams stored files, with byte ranges, and logs each transfer.
+//
+// Thread rule: send() from any thread. Whatever may wait for the disk runs on the sender's own threads.
+#pragma once
+
+#include <atomic>
+
+#include "cli/connector/gate.h"
+#include "node/http/http_message.h"
+
+namespace circula::cli::connector {
+
+// A Content-Disposition with the exact name, and one in ASCII for older clients (RFC 6266).
+[[nodiscard]] std::string attachment_named(std::string_view name);
+
+class Sender {
+ public:
+  using Answered = std::function<void(Result<node::Response>)>;
+
+  Sender(Site& site, Gate& gate) : site_(site), gate_(gate) {}
+
+  // The response is withdrawn as soon as the pass no longer entitles to this file. E_QUOTA, E_UNAVAILABLE.
+  void send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file, Answered done);
+
+  [[nodiscard]] std::size_t downloads() const;
+  [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
+
+ private:
+  class Transfer;
+  [[nodiscard]] Result<node::Response> begin(const node::Request& request, const Gate::Pass& pass,
+                                             const OfferedFile& file);
+
+  Site& site_;
+  Gate& gate_;
+  mutable node::Mutex mutex_;
+  std::map<std::string, std::size_t> downloads_ CIRCULA_GUARDED_BY(mutex_);  // by deal
+  std::atomic<std::uint64_t> bytes_sent_ = 0;
+  node::Worker logger_{"transfers"}, reader_{"read"}, opener_{"open"};
+};
+
+}  // namespace circula::cli::connector

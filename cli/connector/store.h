@@ -1,0 +1,74 @@
+// The connector's directory:
+//   files/SHA256          published data, read-only
+//   published/ID.json     the publications for one title or contract, oldest first
+//   revocations/ID        the time before which that deal's tokens are invalid
+//   transfers.log         one JSON line for each transfer
+//
+// Invariants: 1. paths consist of digests and parsed ids, never of a request's text; 2. a file is durable before a
+// publication names it, and each is replaced atomically, so a crash or a running connector sees all or nothing.
+// Thread rule: any thread and process, but one writer of revocations.
+#pragma once
+
+#include <algorithm>
+#include <map>
+
+#include "cli/connector/deal.h"
+#include "ledger/storage/durable_file.h"
+#include "node/runtime/mutex.h"
+
+namespace circula::cli::connector {
+
+inline constexpr std::size_t kFileNameBytesMax = 200;
+
+struct Publication {
+  std::string name;
+  std::uint32_t version = 0;    // of a product
+  std::string month = {};       // in which its milestones are due; empty for the version's own file
+  std::uint32_t milestone = 0;  // of a contract
+  std::uint64_t size_bytes = 0;
+  crypto::Digest sha256{};
+  crypto::Digest digest{};  // for the ledger: `sha256`, unless there is a salt
+  std::optional<crypto::Digest> salt = {};
+};
+using Publications = std::vector<Publication>;
+
+[[nodiscard]] std::optional<Publication> newest_matching(const Publications& publications,
+                                                         const auto& matches) {
+  const auto found = std::find_if(publications.rbegin(), publications.rend(), matches);
+  return found == publications.rend() ? std::nullopt : std::optional(*found);
+}
+
+// E_FORMAT unless a recipient can safely save a file under this name.
+[[nodiscard]] Result<void> check_file_name(std::string_view name);
+
+class Store {
+ public:
+  explicit Store(std::string directory) : directory_(std::move(directory)) {}
+
+  // Copies the file, and fills in its size and digests.
+  [[nodiscard]] Result<Publication> publish(const std::string& path, const std::string& id,
+                                            Publication publication);
+  [[nodiscard]] Result<Publications> publications(const std::string& id) const;
+  [[nodiscard]] bool knows(const std::string& id) const;
+  // Hashes the file again if its size or modification time has changed. E_DIGEST if it is missing or differs.
+  [[nodiscard]] Result<ledger::Descriptor> open(const Publication& publication);
+
+  [[nodiscard]] Result<std::map<std::string, ledger::Seconds>> revocations() const;
+  [[nodiscard]] Result<void> save_revocation(const std::string& id, ledger::Seconds before_s);
+  [[nodiscard]] Result<void> log_transfer(const boost::json::object& transfer);
+
+ private:
+  struct Rehashed {
+    std::pair<std::int64_t, std::int64_t> changed;  // the file's ctime
+    bool is_intact = false;
+  };
+  [[nodiscard]] std::string file_path(const crypto::Digest& sha256) const;
+  [[nodiscard]] std::string list_path(const std::string& id) const;
+  [[nodiscard]] Result<void> copy_in(const std::string& path, Publication& publication);
+
+  std::string directory_;
+  node::Mutex mutex_;
+  std::map<crypto::Digest, Rehashed> rehashed_ CIRCULA_GUARDED_BY(mutex_);
+};
+
+}  // namespace circula::cli::connector
