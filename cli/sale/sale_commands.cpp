@@ -41,17 +41,16 @@ constexpr Option kBuyOptions[] = {
 const Command kSaleCommands[] = {
     {"sell", "Register a file or API, and list it for sale", kSellOptions, &run_sell,
      "buses.csv --title \"Bus arrivals\" --price 1000.00 --share @vendor-b=30%",
-     "Registers an asset and a product, has both certified, agrees the revenue shares and lists the product. "
-     "You review the steps once. "
-     "The command stops when it needs a registrar or another signature, and prints who must act. Run it "
-     "again to continue; it repeats nothing.\n\n"
-     "A file or URL is declared to be your own data, of security grade 1 and without personal information. "
-     "Register other data with `circula submit asset`, and pass its id. Requires rules 3."},
+     "Registers an asset and a product, has both certified, copies a file into the connector's store, agrees "
+     "the revenue shares and lists the product. You review the steps once. The command stops when it needs a "
+     "registrar or another signature, and prints who must act. Run it again to continue; it repeats "
+     "nothing.\n\nA file or URL is declared to be your own data, of security grade 1 and without personal "
+     "information. Register other data with `circula submit asset`, and pass its id. Requires rules 3."},
     {"buy", "Place an order, sign its contract and reserve the money", kBuyOptions, &run_buy,
      "ls-6w4y8k --purpose research",
      "You review the steps once. The command stops when it needs the seller, another signature or a deposit, "
-     "and prints who must act. Run it again to continue; it repeats nothing. It never accepts a delivery.\n\n"
-     "Anybody can choose a title, so scripts should pass an id. Requires rules 3."},
+     "and prints who must act. Run it again to continue; it repeats nothing. It never accepts a "
+     "delivery.\n\nAnybody can choose a title, so scripts should pass an id. Requires rules 3."},
 };
 
 }  // namespace

@@ -1,7 +1,10 @@
-// circula sell: asset, certificate, product, certificate, revenue agreement and listing.
+// circula sell: asset, certificate, product, certificate, the connector's copy, revenue agreement and listing.
 #include <fmt/core.h>
 #include <algorithm>
+#include <filesystem>
 
+#include "cli/connector/config.h"
+#include "cli/connector/publish.h"
 #include "cli/records/tariff_file.h"
 #include "cli/sale/revenue_split.h"
 #include "cli/sale/sale_commands.h"
@@ -57,13 +60,15 @@ class Selling {
       CIRCULA_TRY(find_agreement());
       CIRCULA_TRY(find_listing());
     }
+    CIRCULA_TRY(prepare_publication());
     plan();
     return {};
   }
 
   Result<void> advance() {
-    for (const auto stage : {&Selling::register_asset, &Selling::certify_asset, &Selling::register_product,
-                             &Selling::certify_product, &Selling::agree_shares, &Selling::list}) {
+    for (const auto stage :
+         {&Selling::register_asset, &Selling::certify_asset, &Selling::register_product,
+          &Selling::certify_product, &Selling::publish, &Selling::agree_shares, &Selling::list}) {
       if (run_.is_waiting()) break;
       CIRCULA_TRY((this->*stage)());
     }
@@ -73,9 +78,10 @@ class Selling {
   void answer() {
     std::vector<std::string> buy{"buy", listing_, "--purpose", "CODE"};
     if (arguments_.has("tariff")) buy.insert(buy.end(), {"--budget", "AMOUNT", "--monthly", "MONTHS"});
-    const std::string conclusion = run_.advice(
-        tr("{} is for sale at {}. A buyer runs:", quoted_text(title_), run_.described({exchange_})),
-        seller_.shell.terminal().command(buy));
+    const std::string conclusion = run_.advice(tr("{} is for sale at {}. A buyer runs:", quoted_text(title_),
+                                                  run_.described({exchange_})),
+                                               seller_.shell.terminal().command(buy)) +
+                                   delivery_advice();
     run_.answer("sale",
                 {{"asset", tr("Asset"), asset_.id},
                  {"product", tr("Product"), product_.id},
@@ -239,6 +245,16 @@ class Selling {
                              listing_));
   }
 
+  // A file that the seller has published since then is never replaced.
+  Result<void> prepare_publication() {
+    if (application_.body.empty() || is_url_ || is_api() || product_.number("versions") > 1) return {};
+    CIRCULA_TRY(const auto config, connector::read_config(seller_.home, ""));
+    store_ = config.store;
+    needs_publication_ = !product_.exists() || !connector::Store(store_).knows(product_.id);
+    if (!needs_publication_) return {};
+    return connector::check_file_name(std::filesystem::path(arguments_.text("DATA")).filename().string());
+  }
+
   [[nodiscard]] std::string certificate_end() const {
     return ledger::day_key(run_.now() + kCertifiedDays * ledger::kSecondsPerDay);
   }
@@ -257,6 +273,8 @@ class Selling {
       run_.plan(
           tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
              run_.described({registrar->oid()}), certificate_end()));
+    if (needs_publication_)
+      run_.plan(tr("Copy the file into the connector's store, {}, for delivery to buyers.", store_));
     if (agreement_.empty()) {
       std::string shares;
       for (const RevenueSplit::Payee& payee : split_.payees)
@@ -369,6 +387,30 @@ class Selling {
     return {};
   }
 
+  Result<void> publish() {
+    if (!needs_publication_) return {};
+    connector::Store store(store_);
+    CIRCULA_TRY(connector::publish_file(run_.names(), store, arguments_.text("DATA"), {product_.id}));
+    if (Terminal& terminal = seller_.shell.terminal(); !seller_.shell.json())
+      terminal.note(terminal.good() + " " + tr("Copy the file into the connector's store"));
+    return {};
+  }
+
+  // The seller's remaining part in delivery.
+  [[nodiscard]] std::string delivery_advice() const {
+    Shell& shell = seller_.shell;
+    if (is_api())
+      return run_.advice(
+          tr("To authorise calls, add the API to connector.toml and run the connector. See "
+             "docs/guides/delivery.md."));
+    if (store_.empty())
+      return run_.advice(
+          tr("Unless you have done so, publish the file that buyers receive:"),
+          shell.next_command({"connector", "publish", "FILE", "--for", short_id(product_.id)}));
+    return run_.advice(tr("Keep the connector running, so that it delivers the file from {}:", store_),
+                       shell.next_command({"connector", "run"}));
+  }
+
   Result<void> agree_shares() {
     if (!agreement_.empty()) return {};
     CIRCULA_TRY(const auto holders, run_.operators(product_.id));
@@ -418,6 +460,8 @@ class Selling {
   Party& seller_;
   std::string title_, exchange_;
   bool is_url_ = false;
+  std::string store_;  // empty unless the product is delivered as the given file
+  bool needs_publication_ = false;
   RecordInput application_;
   RevenueSplit split_;
   std::int64_t price_minor_ = 0;

@@ -7,6 +7,7 @@ output of the commands before it, with … for any text. Blocks that call script
 import os
 import re
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
@@ -17,6 +18,7 @@ PAGES = [
     "README.zh.md",
     "docs/quick-start.md",
     "docs/zh/quick-start.md",
+    "docs/guides/selling.md",
     "docs/guides/trading.md",
     "docs/guides/metered-use.md",
     "docs/guides/disputes.md",
@@ -33,6 +35,7 @@ PAGES = [
     "docs/zh/operation.md",
 ]
 END = "-- end of block --"
+FIRST_SALE_COMMANDS_MAX = 12
 
 
 def run_script(script, directory):
@@ -47,7 +50,7 @@ def run_script(script, directory):
     try:
         with log.open("a") as out:
             done = subprocess.run(
-                ["bash", "-euc", script],
+                ["bash", "-euc", "trap 'jobs -p | xargs -r kill; wait' EXIT\n" + script],
                 cwd=directory,
                 env=environment,
                 stdin=subprocess.DEVNULL,
@@ -62,14 +65,32 @@ def run_script(script, directory):
     return output
 
 
+def check_first_sale(text, script, output, directory):
+    """Counts every command from `up` to the vendor's statement, including assignments and substitutions."""
+    path = re.search(r"(?ms)^circula up$.*?^circula statement --income --recompute .*?$", script)[0]
+    lines = [line for line in path.replace("\\\n", "").splitlines() if END not in line]
+    count = sum(len(re.split(r";|&&|\|+|\$\(|`|&\s+\S", line)) for line in lines)
+    assert count <= FIRST_SALE_COMMANDS_MAX, f"a first sale takes {count} commands"
+    assert re.search(rf"\b{len(lines)} (commands|条命令)", text), f"the page does not state its {len(lines)} commands"
+    assert "{" not in path, "a first sale needs no JSON"
+    statement = output.split(END)[script[: script.index(path) + len(path)].count(END)]
+    assert re.search(r"([\d,.]+) CNY", statement)[1] == "300.00", statement
+    work = directory / "circula-quick-start"
+    assert (work / "bought.csv").read_bytes() == (work / "buses.csv").read_bytes()
+
+
 def check_page(page, directory):
-    blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```", (ROOT / page).read_text(encoding="utf-8"))
+    source = (ROOT / page).read_text(encoding="utf-8")
+    blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```", source)
     assert all(kind in ("sh", "text") for kind, _ in blocks), f"{page} has a block that would not be tested"
     blocks = [(kind, text) for kind, text in blocks if not text.startswith("scripts/")]
     script = "".join(f"{text}echo '{END}'\n" for kind, text in blocks if kind == "sh")
     commands = len(re.findall(r"(?m)^circula ", script))
     assert commands > 0, f"{page} has no commands"
-    outputs = iter(run_script(script, directory).split(END))
+    printed = run_script(script, directory)
+    if page.endswith("quick-start.md"):
+        check_first_sale(source, script, printed, directory)
+    outputs = iter(printed.split(END))
     for kind, text in blocks:
         if kind == "sh":
             output = next(outputs)
@@ -82,6 +103,6 @@ def check_page(page, directory):
 
 
 if __name__ == "__main__":
-    for name in PAGES:
+    for name in sys.argv[1:] or PAGES:
         with tempfile.TemporaryDirectory() as scratch:
             check_page(name, Path(scratch))

@@ -66,6 +66,8 @@ class SellAndBuy(unittest.TestCase):
         certification = ["notice registrar", "issue registrar"]
         self.assertEqual(awaited, 2 * certification + ["sign_draft exchange-a vendor-b", "sign_draft exchange-a"])
 
+        (stored,) = self.directory.glob("net/homes/provider/**/files/*")
+        self.assertEqual(stored.read_bytes(), data.read_bytes())
         self.assertIn("at another price", self.refusal("provider", "sell", sale["product"], "--price", 999))
         self.assertIn("with other shares", self.refusal("provider", *sell[:-1], "3%"))
         self.assertIn('this data as "Buses"', self.refusal("provider", *sell[:3], "Trams", *sell[4:]))
@@ -104,7 +106,7 @@ class SellAndBuy(unittest.TestCase):
         self.assertIn(
             "0.01 CNY without a limit", " ".join(self.text("merchant", *buy, expected=2).replace("+", "").split())
         )
-        self.assertEqual(self.call("provider", "tasks")["subjects"], [])
+        self.assertNotIn(sale["listing"], self.text("provider", "tasks", "--json"))  # no order was placed
 
         # The policy requires a key in a colleague's home.
         self.call("merchant", "key", "move", "finance-2", self.directory / "net/homes/colleague")
