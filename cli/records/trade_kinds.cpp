@@ -107,7 +107,7 @@ Result<void> say_what_was_delivered(Making& making) {
   CIRCULA_TRY(const auto size_bytes, file_bytes(arguments.text("content")));
   making.body["size_bytes"] = size_bytes;
   CIRCULA_TRY(const auto contract, making.names.object(arguments.id("CONTRACT"), "contract"));
-  CIRCULA_TRY(const auto licence, making.names.fields("licence/" + contract));
+  CIRCULA_TRY(const auto licence, making.names.fields("licence/lc" + contract.substr(2)));
   CIRCULA_TRY(const auto product, ledger::parse_object_name(text_at(licence, "product")));
   CIRCULA_TRY(const bool is_personal, connector::is_personal_title(
                                           making.names.client(), product.id,
