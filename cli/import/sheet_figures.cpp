@@ -6,6 +6,7 @@
 #include "cli/import/deposit_selection.h"
 #include "cli/tables/figure_column.h"
 #include "cli/tables/row_kind.h"
+#include "cli/tables/unread_text.h"
 #include "cli/tables/vocabulary.h"
 #include "ledger/values/currency.h"
 
@@ -38,6 +39,7 @@ class FigureReader {
       if (column.type == "percent") read_percentages(column.name);
       if (column.type == "number" || column.name == "persons") read_counts(column.name);
       for (const auto& [row, input] : rows_) check_cell(column, *row, *input);
+      report_guards(column.name);
     }
   }
 
@@ -62,6 +64,14 @@ class FigureReader {
       return;
     const std::string problem = cell.is_error ? "error_value" : "struck";
     add_refusal(input, column.name, problem, cell.text, layout_.refusal(problem, row, column.name));
+  }
+
+  void report_guards(const std::string& name) {
+    std::set<std::size_t> rows;
+    for (const auto& [row, input] : rows_) {
+      if (row->at(position(name)).was_guarded) rows.insert(row->number);
+    }
+    if (!rows.empty()) sheet_.reading.add({"guard", tables::row_list(rows), sheet_.heading(position(name))});
   }
 
   // "2.5" under "Fee (%)" or "25" under "Fee (‰)".
@@ -96,7 +106,9 @@ class FigureReader {
         const tables::Figure figure = column.read(*row);
         if (!figure.measure.empty() && figure.measure != measure && figure.measure != "item")
           throw tables::Refusal("unit_unknown", {}, tables::excerpt(figure.measure_text));
-        if (const std::string text = tables::count_text(figure); text != cell.text) input->cells[name] = text;
+        const auto text = tables::count_text(figure);
+        if (!text) input->problems.push_back({name, "number", cell.text});
+        if (text && *text != cell.text) input->cells[name] = *text;
       } catch (const tables::Refusal& refusal) {
         add_refusal(*input, name, "unit", cell.text, refusal);
       }
@@ -125,6 +137,26 @@ class FigureReader {
     }
     if (const auto wrong = tables::wrong_totals(sheet_, addend); !wrong.empty() && !has_invalid_amount(name))
       throw tables::Refusal("wrong_total", {*wrong.begin(), sheet_.heading(position(name))});
+    check_unread(is_deposit);
+  }
+
+  void check_unread(bool is_deposit) {
+    const auto texts = tables::unread_texts(sheet_);
+    for (const tables::UnreadText& one : texts) {
+      if (!is_deposit && one.row != 0 && tables::matches("price_terms", one.rest))
+        throw tables::Refusal("price_terms", {one.row}, tables::excerpt(one.text));
+    }
+    tables::report_unread_texts(sheet_, texts);
+    const char* pattern = is_deposit ? "changes_deposit" : "changes_price";
+    for (const auto& [row, input] : rows_) {
+      auto at = tables::doubtful_column(sheet_, layout_, *row, pattern, options_.table);
+      if (!at && !input->cells.contains("currency"))
+        at = tables::doubtful_column(sheet_, layout_, *row, "exchange_rate", options_.table);
+      if (at)
+        add_refusal(*input, "", "other_column", "",
+                    tables::Refusal("other_column", {row->number}, tables::excerpt(sheet_.heading(*at)),
+                                    tables::excerpt(row->cells[*at].text)));
+    }
   }
 
   [[nodiscard]] bool has_invalid_amount(const std::string& name) const {
@@ -190,7 +222,7 @@ class FigureReader {
       return;
     }
     if (std::ranges::count(unit->choices.values, figure.measure) == 0)
-      throw tables::Refusal("unit_unknown", {}, tables::excerpt(figure.measure_text));
+      throw tables::Refusal("unit_pricing", {}, tables::excerpt(figure.measure_text));
     const tables::Unit chosen = tables::parse_unit(given).value_or(tables::Unit{});
     if (cell.empty() && !given.empty() && chosen.per != figure.measure && chosen.counted != figure.measure)
       throw tables::Refusal("unit_conflict", {}, tables::excerpt(figure.measure_text),

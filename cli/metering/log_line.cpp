@@ -25,15 +25,16 @@ using LogFields = std::function<std::optional<std::string>(std::string_view name
 // The names in nginx's variables, and in the JSON of APISIX, Caddy, Envoy, Kong and Traefik.
 constexpr std::string_view kLogTimeNames[] = {"time", "timestamp", "@timestamp", "time_iso8601", "time_local",
                                               "msec", "ts",        "started_at", "start_time",   "StartUTC"};
-constexpr std::string_view kLogStatusNames[] = {"status", "response.status", "status_code", "response_code",
-                                                "DownstreamStatus"};
+constexpr std::string_view kLogStatusNames[] = {"status",        "response.status",  "status_code",
+                                                "response_code", "DownstreamStatus", "statusCode"};
 constexpr std::string_view kLogUserNames[] = {"remote_user", "user", "user_id", "consumer.username",
                                               "ClientUsername"};
 constexpr std::string_view kLogTargetNames[] = {
     "request_uri", "request",      "request.uri", "uri",
     "path",        "request_line", "RequestPath", "x-envoy-origin-path"};
 constexpr std::string_view kLogMethodNames[] = {
-    "method", "request_method", "request.method", "http_method", "RequestMethod", "request", "request_line"};
+    "method",        "request_method", "request.method", "http_method", "RequestMethod",
+    "requestMethod", "httpMethod",     "verb",           "request",     "request_line"};
 constexpr std::string_view kLogRequestIdNames[] = {"request_id",       "request.id",   "req_id",
                                                    "requestId",        "x-request-id", "kong_request_id",
                                                    "apisix_request_id"};

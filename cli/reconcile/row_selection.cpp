@@ -116,8 +116,11 @@ class RowSelector {
 
   // Why a row without a date is skipped; empty if it has to be read as data.
   std::string undated_reason(const tables::Row& row, bool has_reference) {
-    // WeChat Pay ends with a second table: a row of headings and a row of totals.
-    if (label_of(row) == "summary") summary_row_ = row.number + 1;
+    // A statement can end with a second table: a row of headings and a row of totals.
+    const auto names_total = [](const tables::Cell& cell) { return tables::mentions_total({0, {cell}}); };
+    if (std::ranges::count_if(row.cells, names_total) > 1 &&
+        std::ranges::none_of(row.cells, tables::has_digit))
+      summary_row_ = row.number + 1;
     if (row.number == summary_row_) return "total";
     if (tables::matches("data_start", tables::normalized(layout_.cell(row, "date").text)) ||
         tables::matches("data_start", row.at(0).text))
@@ -142,6 +145,8 @@ class RowSelector {
     } else if (layout_.has("member")) {
       const std::string member = tables::normalized(layout_.cell(row, "member").text);
       if (member.empty() || tables::matches("member_total", member)) reason = "total";
+    } else if (label == "subtotal") {
+      reason = "total";
     } else if (balance == nullptr && !tables::looks_like_date(layout_.cell(row, "date"))) {
       reason = undated_reason(row, has_reference);
     }
@@ -172,6 +177,22 @@ class RowSelector {
            layout_.is_booked(row, options_);
   }
 
+  // A status or currency may be under a heading that the vocabulary lacks.
+  void check_other_cells(const tables::Row& row) const {
+    const bool lacks_status = !layout_.has("status") && !options_.columns.contains("status");
+    const bool lacks_currency = currency_.empty() && !options_.columns.contains("currency");
+    for (std::size_t at = 0; at < row.cells.size() && (lacks_status || lacks_currency); ++at) {
+      const std::string& text = row.cells[at].text;
+      if (text.empty() || std::ranges::count(used_columns_, at) > 0) continue;
+      const std::string status = options_.meaning("statuses", text), code = tables::currency_named(text);
+      const bool is_foreign = !code.empty() && code != options_.currency &&
+                              tables::matches("currency_mention", tables::normalized(text));
+      if ((lacks_status && status == "unbooked") || (lacks_currency && is_foreign && status != "booked"))
+        throw tables::Refusal("not_booked", {row.number, sheet_.heading(at)}, tables::excerpt(text),
+                              options_.currency);
+    }
+  }
+
   void filter() {
     const auto is_foreign = [this](const std::string& code) {
       return !code.empty() && code != options_.currency;
@@ -197,6 +218,7 @@ class RowSelector {
       } else if (one.selected.label.empty() && !is_booked(row)) {
         skipped_["unbooked"].insert(row.number);
       } else {
+        if (one.selected.label.empty() && !layout_.has("member")) check_other_cells(row);
         selection_.rows.push_back(std::move(one.selected));
       }
     }

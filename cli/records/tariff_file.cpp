@@ -4,12 +4,14 @@
 #include <re2/re2.h>
 #include <algorithm>
 
+#include "cli/records/tier_range.h"
 #include "cli/shell/command.h"
 #include "cli/tables/figure_column.h"
 #include "cli/tables/headings.h"
 #include "cli/tables/layout.h"
 #include "cli/tables/row_kind.h"
 #include "cli/tables/table_file.h"
+#include "cli/tables/unread_text.h"
 #include "cli/tables/vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -19,13 +21,20 @@
 namespace circula::cli {
 namespace {
 
-// "end" is a tier's upper end, and "size" its number of units.
+// "start" and "end" are a tier's bounds, "range" states both, and "size" is its number of units.
 std::string tariff_role(const std::string& heading) {
-  static const RE2 ends("UPTO|上限"), sizes("SIZE|本档用量"), prices("(UNIT)?PRICE|单价");
+  static const RE2 starts("FROM|(?:月?(?:调用|用)量)?下限"), ends("UPTO|(?:月?(?:调用|用)量)?上限"),
+      ranges("(?:MONTHLY)?(?:CALLS|VOLUME)|每?月?(?:调用量|调用次数|用量)(?:区间|范围)?|阶梯区间"),
+      sizes("SIZE|本档用量"),
+      prices(R"((?:UNIT)?PRICE(?:PER\d.*)?|(?:含税)?单价|(?:每[百千万]?[次条])?价格)");
   const std::string name = tables::word_key(tables::split_heading(heading).name);
-  if (RE2::FullMatch(name, ends)) return "end";
-  if (RE2::FullMatch(name, sizes)) return "size";
-  if (RE2::FullMatch(name, prices)) return "price";
+  for (const auto& [role, names] : {std::pair("start", &starts),
+                                    {"end", &ends},
+                                    {"range", &ranges},
+                                    {"size", &sizes},
+                                    {"price", &prices}}) {
+    if (RE2::FullMatch(name, *names)) return role;
+  }
   return tables::heading_role(heading) == "currency" ? "currency" : "";
 }
 
@@ -35,6 +44,7 @@ tables::Candidates tariff_columns(const tables::Row& headings) {
     found[tariff_role(headings.cells[at].text)].push_back({at, headings.cells[at].text});
   found.erase("");
   if (found.contains("end")) found.erase("size");
+  if (found.contains("end") || found.contains("size")) found.erase("range");
   return found;
 }
 
@@ -42,7 +52,8 @@ std::optional<tables::Headings> tariff_headings(const tables::Sheet& sheet) {
   const auto is_heading = [](const std::string& text) { return !tariff_role(text).empty(); };
   for (tables::Headings& headings : tables::heading_candidates(sheet, is_heading)) {
     const tables::Candidates found = tariff_columns(headings.row);
-    if (found.contains("price") && (found.contains("end") || found.contains("size")))
+    if (found.contains("price") &&
+        (found.contains("end") || found.contains("size") || found.contains("range")))
       return std::move(headings);
   }
   return std::nullopt;
@@ -56,8 +67,7 @@ class TariffReader {
 
   Result<ledger::proto::Tariff> read() {
     CIRCULA_TRY(find_columns());
-    tables::skip_notes_and_totals(sheet_);
-    CIRCULA_TRY(check_other_terms());
+    skip_notes();
     const auto units = tables::sheet_units(sheet_, options_);
     const tables::FigureColumn prices(sheet_, price_, tables::FigureKind::kPrice, units, options_);
     const tables::FigureColumn bounds(sheet_, bound_, tables::FigureKind::kCount, units, options_);
@@ -68,7 +78,7 @@ class TariffReader {
       if (sheet_.reading.reason(row.number).empty()) rows.push_back(&row);
     }
     observe_prices(rows);
-    static const RE2 on_request("(?i)|on request|面议");
+    static const RE2 on_request("(?i)|on request|contact (?:us|sales)|面议|议价|联系(?:商务|销售|客服)");
     for (const tables::Row* row : rows) {
       // An unquoted 50,000 or 0,5 would otherwise be read as two different numbers.
       if (sheet_.sheet.empty() && !row->at(sheet_.headings.cells.size()).text.empty())
@@ -76,10 +86,14 @@ class TariffReader {
             Code::E_FORMAT,
             fmt::format("row {} has more cells than the heading row; remove the commas from its numbers",
                         row->number));
-      if (row == rows.back() && RE2::FullMatch(row->at(price_).text, on_request)) break;
+      if (row == rows.back() && RE2::FullMatch(row->at(price_).text, on_request)) {
+        sheet_.reading.skipped["unpriced"].insert(row->number);
+        break;
+      }
       if (auto added = add_tier(*row, prices, bounds, units); !added)
         return error(Code::E_FORMAT, fmt::format("tariff row {}: {}", row->number, added.error().detail));
     }
+    CIRCULA_TRY(check_other_terms(rows));
     CIRCULA_TRY(ledger::check_tariff(tariff_, "tariff"));
     return tariff_;
   }
@@ -99,28 +113,80 @@ class TariffReader {
       layout_.columns[role] = columns[0];
     }
     price_ = layout_.columns.at("price").index;
-    bound_ = layout_.columns.at(layout_.has("end") ? "end" : "size").index;
+    for (const char* role : {"end", "size", "range"}) {
+      if (layout_.has(role)) bound_ = layout_.columns.at(role).index;
+    }
     return {};
   }
 
-  // The ledger stores only tiers, so a discount or a fixed fee would be lost.
-  [[nodiscard]] Result<void> check_other_terms() const {
-    std::vector<std::string> texts;
-    for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
-      const auto has_figure = [at](const tables::Row& row) { return tables::has_digit(row.at(at)); };
-      if (std::ranges::any_of(sheet_.rows, has_figure)) texts.push_back(sheet_.headings.cells[at].text);
-    }
+  // A row with a single text is a remark, whatever its wording.
+  void skip_notes() {
+    tables::skip_notes_and_totals(sheet_);
     for (const tables::Row& row : sheet_.rows) {
-      if (sheet_.reading.reason(row.number) != "note") continue;
-      for (const tables::Cell& cell : row.cells) texts.push_back(cell.text);
+      const auto texts = sheet_.own_texts(row);
+      if (texts.size() == 1 && row.at(price_).text.empty() && !is_count(texts[0]) && !tier_range(texts[0]))
+        sheet_.reading.skipped["note"].insert(row.number);
     }
-    for (const std::string& text : texts) {
-      if (tables::matches("price_terms", tables::normalized(text)))
+  }
+
+  static bool is_count(const std::string& text) {
+    return tables::matches("plain_decimal", tables::without_unit({text}).text);
+  }
+
+  [[nodiscard]] bool has_role(std::size_t column) const {
+    return std::ranges::any_of(layout_.columns,
+                               [column](const auto& role) { return role.second.index == column; });
+  }
+
+  static Error other_term(const std::string& text) {
+    return error(Code::E_FORMAT,
+                 fmt::format("a tariff has only tiers, so {} cannot be applied; include it in the tiers' "
+                             "prices, and remove it",
+                             tables::excerpt(text)));
+  }
+
+  // A tier's label or remark, or the heading of a figure.
+  void add_other_cells(const tables::Row& row, bool is_free, std::vector<tables::UnreadText>& texts) const {
+    static const RE2 free("(?i)free|免费|赠");
+    for (std::size_t at = 0; at < row.cells.size(); ++at) {
+      const std::string& text = row.cells[at].text;
+      if (!has_role(at) && !tier_range(text) && !(is_free && RE2::PartialMatch(text, free)))
+        tables::add_unread_text(texts, row.number, is_count(text) ? sheet_.heading(at) : text);
+    }
+  }
+
+  // Rows for different products, or packages with a price each, would be read as tiers.
+  [[nodiscard]] Result<void> check_one_product(const std::vector<const tables::Row*>& rows) const {
+    static const RE2 products(
+        "(?:接口|产品|服务|套餐|资源包|API|PRODUCT|SERVICE|PLAN|PACKAGE)(?:名称|NAME)?");
+    for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
+      std::set<std::string> names;
+      for (const tables::Row* row : rows) names.insert(row->at(at).text);
+      names.erase("");
+      if (names.size() > 1 && RE2::FullMatch(tables::word_key(sheet_.heading(at)), products))
         return error(Code::E_FORMAT,
-                     fmt::format("a tariff has only tiers, so {} cannot be applied; include it in the tiers' "
-                                 "prices, and remove it",
-                                 tables::excerpt(text)));
+                     fmt::format("the column {} names several products or packages; keep the tiers of one "
+                                 "product, each with the price of a single call",
+                                 tables::excerpt(sheet_.heading(at))));
     }
+    return {};
+  }
+
+  // The ledger stores only tiers, so a discount or a fixed fee would be lost. Other texts are reported.
+  Result<void> check_other_terms(const std::vector<const tables::Row*>& rows) {
+    CIRCULA_TRY(check_one_product(rows));
+    auto texts = tables::unread_texts(sheet_);
+    for (int tier = 0; tier < tariff_.tiers_size(); ++tier) {
+      const tables::Row& row = *rows[static_cast<std::size_t>(tier)];
+      if (const auto at = tables::doubtful_column(sheet_, layout_, row, "changes_price", options_))
+        return other_term(sheet_.heading(*at));
+      add_other_cells(row, tariff_.tiers(tier).price_micros() == 0, texts);
+    }
+    for (const tables::UnreadText& one : texts) {
+      if (tables::matches("price_terms", one.rest) || tables::matches("tariff_terms", one.rest))
+        return other_term(one.text);
+    }
+    tables::report_unread_texts(sheet_, texts);
     return {};
   }
 
@@ -172,21 +238,69 @@ class TariffReader {
                     tables::excerpt(row.at(price_).text)));
   }
 
-  // 0 for an empty cell, which leaves the tier open.
-  static Result<std::uint64_t> tier_units(std::string text) {
-    static const RE2 number(R"([1-9]\d{0,15}|[1-9]\d{0,2}(,\d{3}){1,5})");
-    if (text.empty()) return 0;
-    if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2);
-    if (!RE2::FullMatch(text, number))
+  // 0 for an empty cell.
+  [[nodiscard]] Result<std::uint64_t> units_in(const tables::Figure& figure,
+                                               const std::string& written) const {
+    static const RE2 number(R"((0|[1-9]\d{0,15}|[1-9]\d{0,2}(?:,\d{3}){1,5})(?:\.0)?)");
+    CIRCULA_TRY(check_measure(figure));
+    if (figure.number.text.empty()) return 0;
+    std::string digits;
+    if (!RE2::FullMatch(tables::count_text(figure).value_or(""), number, &digits))
+      return not_a_count(written);
+    std::erase(digits, ',');
+    return crypto::u64_from_decimal(digits).value();
+  }
+
+  static Error not_a_count(const std::string& written) {
+    return error(Code::E_FORMAT,
+                 fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(written)));
+  }
+
+  [[nodiscard]] std::uint64_t previous_end() const {
+    return tariff_.tiers().empty() ? 0 : tariff_.tiers().rbegin()->up_to_units();
+  }
+
+  // Price lists start a tier either at the end of the previous one, or one call later.
+  [[nodiscard]] Result<void> check_start(const tables::Figure& figure, const std::string& written) const {
+    CIRCULA_TRY(const std::uint64_t start, units_in(figure, written));
+    if (figure.number.text.empty() || start == previous_end() || start == previous_end() + 1) return {};
+    return error(Code::E_FORMAT,
+                 fmt::format("the tier {} starts at {}, but must start at {}; correct its bounds",
+                             tables::excerpt(written), start, previous_end() + 1));
+  }
+
+  // 0 if the tier is open.
+  [[nodiscard]] Result<std::uint64_t> tier_end(const tables::Row& row,
+                                               const tables::FigureColumn& bounds) const {
+    const tables::Cell& cell = row.at(bound_);
+    const auto range = tier_range(cell.text);
+    if (!range && layout_.has("range"))
       return error(Code::E_FORMAT,
-                   fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(text)));
-    std::erase(text, ',');
-    return crypto::u64_from_decimal(text).value();
+                   fmt::format("expected a range such as 1-50000, found {}; if it is the tier's last call, "
+                               "rename the column to up_to",
+                               tables::excerpt(cell.text)));
+    const auto part = [&](const std::string& text) {
+      return bounds.read({.text = text, .is_struck = cell.is_struck}, row.number);
+    };
+    if (range) {
+      CIRCULA_TRY(check_start(part(range->from), cell.text));
+    }
+    const tables::Figure figure = range ? part(range->to) : bounds.read(row);
+    CIRCULA_TRY(const std::uint64_t units, units_in(figure, cell.text));
+    if (units == 0 && !figure.number.text.empty()) return not_a_count(cell.text);
+    const bool is_size = layout_.has("size") && units != 0 && (!range || range->from.empty());
+    return is_size ? previous_end() + units : units;
   }
 
   Result<void> add_tier(const tables::Row& row, const tables::FigureColumn& prices,
                         const tables::FigureColumn& bounds, const std::vector<tables::StatedUnit>& units) {
-    const tables::Figure price = prices.read(row), bound = bounds.read(row);
+    const tables::Figure price = prices.read(row);
+    // 价格 is also the price of a whole package.
+    if (price.measure.empty() && tables::split_heading(sheet_.heading(price_)).name == "价格")
+      return error(Code::E_FORMAT,
+                   fmt::format("the column {} has no pricing unit; if it is the price of one call, rename it "
+                               "to price",
+                               tables::excerpt(sheet_.heading(price_))));
     for (const tables::StatedUnit& one : units) {
       // "In thousands" and "单位：万次" could describe either column, or both.
       const tables::Unit& unit = one.unit.value();
@@ -199,17 +313,19 @@ class TariffReader {
                         tables::excerpt(one.text)));
     }
     for (std::size_t at = 0; at < row.cells.size(); ++at) {
-      if (at != price_ && at != bound_ && !prices.is_unit_column(at) &&
+      if (!has_role(at) && !prices.is_unit_column(at) &&
           tables::hints_at_unit(tables::normalized(row.cells[at].text)))
         throw tables::Refusal("unit_unknown", {row.number, sheet_.heading(at)},
                               tables::excerpt(row.cells[at].text));
     }
     CIRCULA_TRY(check_measure(price));
-    CIRCULA_TRY(check_measure(bound));
     CIRCULA_TRY(const std::int64_t micros, price_micros(row, prices, price));
-    CIRCULA_TRY(auto end, tier_units(tables::count_text(bound)));
-    if (layout_.has("size") && end != 0 && !tariff_.tiers().empty())
-      end += tariff_.tiers().rbegin()->up_to_units();
+    if (layout_.has("start")) {
+      const std::size_t at = layout_.columns.at("start").index;
+      const tables::FigureColumn starts(sheet_, at, tables::FigureKind::kCount, units, options_);
+      CIRCULA_TRY(check_start(starts.read(row), row.at(at).text));
+    }
+    CIRCULA_TRY(const std::uint64_t end, tier_end(row, bounds));
     ledger::proto::TariffTier& tier = *tariff_.add_tiers();
     tier.set_up_to_units(end);
     tier.set_price_micros(micros);

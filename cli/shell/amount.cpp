@@ -57,7 +57,9 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   };
   std::string_view number = text;
   if (const auto space = number.find(' '); space != std::string_view::npos) {
-    if (number.substr(space + 1) != currency) return refuse(fmt::format("the currency must be {}", currency));
+    const std::string_view code = number.substr(space + 1);
+    if (code.find_first_of("0123456789") != std::string_view::npos) return refuse("not a number");
+    if (code != currency) return refuse(fmt::format("the currency must be {}", currency));
     number = number.substr(0, space);
   }
   const auto point = number.find('.');

@@ -50,7 +50,9 @@ std::int64_t AmountParser::parse(const Cell& cell, const Location& where, int ex
   if (sign == 0) throw refusal("amount");
   const std::string& number = parts[1];
   char mark = '.';
-  if (!cell.is_number && number.find_first_of(".,") != std::string::npos) {
+  // Chinese has no decimal comma.
+  const bool has_point = given_mark_.empty() && observed_marks_.empty() && matches("chinese", where.column);
+  if (!cell.is_number && !has_point && number.find_first_of(".,") != std::string::npos) {
     if (given_mark_.empty() && observed_marks_.size() != 1) throw refusal("decimal_mark");
     mark = given_mark_.empty() ? *observed_marks_.begin() : given_mark_.front();
   }

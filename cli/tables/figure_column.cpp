@@ -56,7 +56,15 @@ FigureColumn::FigureColumn(Sheet& sheet, std::size_t column, FigureKind kind,
 std::vector<StatedUnit> FigureColumn::row_units(const Row& row) const {
   constexpr std::size_t kUnitBytesMax = 60;
   std::vector<StatedUnit> units;
-  for (std::size_t at = 0; at < row.cells.size() && kind_ != FigureKind::kCount; ++at) {
+  if (kind_ == FigureKind::kCount) {
+    // A bare "Unit" belongs to the count before it.
+    const auto next = unit_columns_.find(column_ + 1);
+    if (next == unit_columns_.end() || next->second) return units;
+    const std::string& text = row.at(column_ + 1).text;
+    if (const auto unit = parse_unit(text); unit && !unit->counted.empty()) units.push_back({text, unit});
+    return units;
+  }
+  for (std::size_t at = 0; at < row.cells.size(); ++at) {
     const std::string& text = row.cells[at].text;
     const auto column = unit_columns_.find(at);
     if (at == column_ || text.empty() || text.size() > kUnitBytesMax) continue;
@@ -178,9 +186,10 @@ std::int64_t FigureColumn::amount(const Figure& figure, const AmountParser& pars
 
 Cell without_unit(const Cell& cell) { return split_cell(cell).number; }
 
-std::string count_text(const Figure& figure) {
-  std::string text = figure.number.text;
-  if (figure.exponent == 0 || !matches("plain_decimal", text)) return text;
+std::optional<std::string> count_text(const Figure& figure) {
+  if (figure.exponent == 0) return figure.number.text;
+  std::string text = normalized(figure.number.text);
+  if (!matches("plain_decimal", text)) return std::nullopt;
   std::erase(text, ',');
   return shifted_decimal(text, figure.exponent);
 }

@@ -54,7 +54,7 @@ class FigureColumn {
 
 // "1.5" for "1.5万元", and any other cell unchanged.
 [[nodiscard]] Cell without_unit(const Cell& cell);
-// A count in plain digits, if it is scaled; otherwise as written.
-[[nodiscard]] std::string count_text(const Figure& figure);
+// A count in plain digits, if it is scaled; otherwise as written. Empty if it cannot be scaled.
+[[nodiscard]] std::optional<std::string> count_text(const Figure& figure);
 
 }  // namespace circula::cli::tables

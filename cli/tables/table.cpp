@@ -58,6 +58,7 @@ Cell text_cell(std::string_view text, std::size_t row) {
   Cell cell{typed_name(text)};
   if (const auto guarded = captures("guarded", cell.text); !guarded.empty()) {
     cell.text = typed_name(guarded[0] + guarded[1] + guarded[2]);
+    cell.was_guarded = true;
   } else if (!cell.text.empty() && (text.find_first_of("\r\n") != std::string_view::npos ||
                                     text.find(cell.text) == std::string_view::npos)) {
     cell.lines = unix_lines(text);

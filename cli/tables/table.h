@@ -34,6 +34,7 @@ struct Cell {
   bool is_struck = false;  // some or all of the text is struck through
   // An error value such as #REF!, also in CSV. A formula without a stored result has the text #N/A.
   bool is_error = false;
+  bool was_guarded = false;  // written as '007 or ="007"
 };
 
 struct Row {

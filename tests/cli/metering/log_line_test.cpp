@@ -137,6 +137,8 @@ TEST(LogLines, default_json_formats_are_read) {
       parsed_call(
           R"({"ClientUsername":"anna","DownstreamStatus":204,"OriginStatus":0,"RequestMethod":"PUT","RequestPath":"/a","StartUTC":"2026-02-28T16:00:03.1Z","level":"info","msg":""})"),
       "3|PUT|204|anna|");
+  EXPECT_EQ(parsed_call(R"({"time":"2026-02-28T16:00:03Z","httpMethod":"OPTIONS","statusCode":204})"),
+            "3|OPTIONS|204||");
   EXPECT_EQ(
       parsed_call(
           R"({"start_time":"2026-02-28T16:00:04.120Z","method":"GET","x-envoy-origin-path":"/a?k=b","response_code":200,"x-request-id":"7"})",

@@ -64,6 +64,36 @@ TEST(TariffFile, converts_stated_units_to_single_calls) {
   EXPECT_EQ(tiers_in("up_to,price\n10.0,1.5E-06\n,4e-08"), "10@150 0@4 ");
 }
 
+TEST(TariffFile, reads_tiers_as_price_lists_write_them) {
+  for (const char* file :
+       {"月调用量,单价\n0-10000,0.05\n10000以上,0.03", "调用量,单价\n1万次（含）以下,0.05\n超出部分,0.03",
+        "调用量（万次）,每千次价格\n0~1,50\n＞1,30", "调用量,价格（元/次）\n0＜X≤1万,0.05\nX＞1万,0.03",
+        "Volume,Price\n1 - 10K,0.05\n\"10,001+\",0.03",
+        "调用量下限,调用量上限,单价\n1,10000,0.05\n10001,—,0.03", "上限,单价\n≤10000,0.05\n不限,0.03",
+        "本档用量,单价\n1万,0.05\n无上限,0.03"})
+    EXPECT_EQ(tiers_in(file), "10000@5000000 0@3000000 ") << file;
+  EXPECT_EQ(tiers_in("上限,单价,说明\n1000,0,每月免费1000次\n,0.03,"), "1000@0 0@3000000 ");
+}
+
+TEST(TariffFile, reports_the_texts_that_it_does_not_apply) {
+  const auto read = read_tariff(
+      "Weather API\nUnit: CNY\nup_to,price,QPS\n10,1,5\n20,contact sales,\nAsk Wang\nValid in 2026", "CNY",
+      "call");
+  EXPECT_EQ(tables::reading_text(read.value().reading),
+            "Only units are read from titles and remarks. Check the rest: \"Ask Wang\", \"Valid in 2026\", "
+            "\"Weather API\", \"QPS\"\nRows skipped (note or heading): 6-7\nRows skipped (tier without a "
+            "price): 5\n");
+}
+
+TEST(TariffFile, refuses_terms_that_tiers_cannot_express) {
+  for (const char* file :
+       {"每月赠送1000次调用\n上限,单价\n10,1", "阶梯按自然年累计\n上限,单价\n10,1",
+        "上限,单价\n10,1\n不足1000次按1000次计", "上限,单价\n10,1\n超出部分八折",
+        "上限,单价,备注\n10,1,每月保底300元", "上限,单价,月费\n10,0,300", "上限,单价,会员价\n10,1,0.8",
+        "up_to,price\n10,1\nPrices exclude VAT", "up_to,price\n10,1\nFirst 500 calls are on us"})
+    EXPECT_THAT(tiers_in(file), ::testing::HasSubstr("only tiers")) << file;
+}
+
 TEST(TariffFile, reads_the_visible_sheet_with_all_its_digits) {
   EXPECT_EQ(tiers_in(read_text(paths::source("tests/vectors/tables/tariff.xlsx")).value()),
             "10000000@150 0@40 ");
@@ -94,6 +124,12 @@ TEST(TariffFile, refuses_what_could_be_misread) {
         {"上限,单价,备注\n10,1,每千次调用的价格", "cannot be applied"},
         {"上限,单价,折扣\n10,1,0.8", "\"折扣\" cannot be applied"},
         {"上限,单价\n10,1\n注：每月前5万次免费", "only tiers"},
+        {"下限,上限,单价\n0,10,1\n21,,1", "starts at 21, but must start at 11"},
+        {"调用量,单价\n1万以上,1", "starts at 10000, but must start at 1"},
+        {"调用量,单价\n10000,1", "expected a range"},
+        {"调用量,单价\n0-1万（不含）,1", "expected a range"},
+        {"上限,价格\n10000,500", "has no pricing unit"},
+        {"Plan,up_to,price\nBasic,10,500\nPro,20,900", "several products or packages"},
         {"up_to,price,price\n10,1,2", "both the columns"},
         {"up_to,price\n10,\n20,0.1", "row 2: expected a unit price"},
         {"up_to,price\n0,0.1", "row 2: expected a number"},

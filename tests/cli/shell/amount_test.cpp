@@ -51,6 +51,8 @@ TEST(Amount, isRefusedWithAnExampleWhenItIsMalformed) {
     EXPECT_TRUE(amount.error().detail.ends_with(amount_text(*parse_amount("12500", currency), currency)))
         << amount.error().detail;
   }
+  EXPECT_TRUE(
+      parse_amount("6 000", "CNY").error().detail.starts_with(R"(invalid amount "6 000": not a number)"));
 }
 
 TEST(Amount, mustBeInRangeAndInAKnownCurrency) {

@@ -7,10 +7,12 @@ import {
   captures,
   cellAt,
   countText,
+  doubtfulColumn,
   excerpt,
   type Figure,
   FigureColumn,
   figureCurrency,
+  headingAt,
   type Layout,
   matches,
   meaningOf,
@@ -19,11 +21,14 @@ import {
   parseUnit,
   Refusal,
   type Row,
+  reportUnreadTexts,
+  rowList,
   type Sheet,
   sheetUnits,
   shiftedDecimal,
   splitHeading,
   type TableOptions,
+  unreadTexts,
   withoutUnit,
   wrongTotals,
 } from "circula/tables";
@@ -83,6 +88,8 @@ export function readFigures(context: Context, inputs: readonly InputRow[]): void
       )
         problems.push(tableProblem(name, problem, text, layout.refusal(problem, row, name)));
     }
+    const guarded = rows.flatMap(([row]) => (cellAt(row, column.index).wasGuarded ? row.number : []));
+    if (guarded.length > 0) sheet.reading.add("guard", rowList(guarded), column.heading);
   }
 }
 
@@ -120,6 +127,7 @@ function readCounts(
       throw new Refusal("unit_unknown", {}, excerpt(figure.measureText));
     });
     if (count instanceof Refusal) problems.push(tableProblem(name, "unit", text, count));
+    else if (count === undefined) problems.push(rowProblem(name, "number", text));
     else if (count !== text) cells[name] = count;
   }
 }
@@ -165,6 +173,23 @@ class AmountReader {
       !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
     if (row && !this.#rows.some(isInvalid))
       throw new Refusal("wrong_total", { row, column: layout.columns.get(this.#name)?.heading });
+    this.#checkUnread(kind === "deposits");
+  }
+
+  #checkUnread(isDeposit: boolean): void {
+    const { sheet, layout, options } = this.#context;
+    const texts = unreadTexts(sheet);
+    const terms = texts.find(({ row, rest }) => !isDeposit && row !== 0 && matches("price_terms", rest));
+    if (terms) throw new Refusal("price_terms", { row: terms.row }, excerpt(terms.text));
+    reportUnreadTexts(sheet, texts);
+    for (const [row, { cells, problems }] of this.#rows) {
+      let at = doubtfulColumn(sheet, layout, row, isDeposit ? "changes_deposit" : "changes_price", options);
+      if (at < 0 && !("currency" in cells)) at = doubtfulColumn(sheet, layout, row, "exchange_rate", options);
+      if (at < 0) continue;
+      const [heading, text] = [headingAt(sheet.headings, at), cellAt(row, at).text];
+      const doubt = new Refusal("other_column", { row: row.number }, excerpt(heading), excerpt(text));
+      problems.push(tableProblem("", doubt.problem, "", doubt));
+    }
   }
 
   #addend(row: Row): Addend | undefined {
@@ -218,7 +243,7 @@ class AmountReader {
       if (text && exponent !== 0) Object.assign(cells, { unit: given });
       return;
     }
-    if (!pricingUnits.includes(measure)) throw new Refusal("unit_unknown", {}, excerpt(measureText));
+    if (!pricingUnits.includes(measure)) throw new Refusal("unit_pricing", {}, excerpt(measureText));
     const chosen = parseUnit(given);
     if (!text && given && chosen?.per !== measure && chosen?.counted !== measure)
       throw new Refusal("unit_conflict", {}, excerpt(measureText), excerpt(given));

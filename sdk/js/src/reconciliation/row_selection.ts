@@ -5,7 +5,7 @@ import { meaningOf } from "../tables/options.ts";
 import type { SkipReason } from "../tables/reading.ts";
 import { excerpt, type Location, Refusal } from "../tables/refusal.ts";
 import { isContinuation, mentionsTotal } from "../tables/row_kind.ts";
-import type { Sheet } from "../tables/sheet.ts";
+import { headingAt, type Sheet } from "../tables/sheet.ts";
 import { type Cell, cellAt, type Row } from "../tables/table.ts";
 import { splitHeading } from "../tables/unit.ts";
 import {
@@ -138,8 +138,9 @@ export class RowSelection {
 
   /** Why a row without a date is skipped; undefined if it has to be read as data. */
   #undatedReason(row: Row, hasReference: boolean): SkipReason | undefined {
-    // WeChat Pay ends with a second table: a row of headings and a row of totals.
-    if (this.#labelOf(row) === "summary") this.#summaryRow = row.number + 1;
+    // A statement can end with a second table: a row of headings and a row of totals.
+    if (row.cells.filter((cell) => mentionsTotal({ cells: [cell] })).length > 1 && !row.cells.some(hasDigit))
+      this.#summaryRow = row.number + 1;
     if (row.number === this.#summaryRow) return "total";
     const starts = [normalized(this.#layout.cell(row, "date").text), cellAt(row, 0).text];
     if (starts.some((text) => matches("data_start", text))) return undefined;
@@ -157,6 +158,7 @@ export class RowSelection {
     const value = isBalanceLabel(label) ? this.#figure(row, ["balance", "amount", "credit"]) : undefined;
     let reason: SkipReason | undefined;
     if (isContinuation(this.#sheet, row, this.#usedColumns)) reason = "merged";
+    else if (label === "subtotal") reason = "total";
     else if (!value && !looksLikeDate(date)) reason = this.#undatedReason(row, hasReference);
     if (reason) {
       this.#sheet.reading.skip(reason, row.number);
@@ -187,6 +189,23 @@ export class RowSelection {
     );
   }
 
+  /** A status or currency may be under a heading that the vocabulary lacks. */
+  #checkOtherCells(row: Row): void {
+    const { currency, columns = {} } = this.#options;
+    const lacksStatus = !this.#layout.has("status") && !("status" in columns);
+    const lacksCurrency = !this.#currency && !("currency" in columns);
+    for (const [at, { text }] of row.cells.entries()) {
+      if (!text || this.#usedColumns.includes(at)) continue;
+      const status = meaningOf(this.#options, "statuses", text);
+      const isForeign =
+        !["", currency].includes(currencyNamed(text)) && matches("currency_mention", normalized(text));
+      if ((lacksStatus && status === "unbooked") || (lacksCurrency && isForeign && status !== "booked")) {
+        const where = { row: row.number, column: headingAt(this.#sheet.headings, at) };
+        throw new Refusal("not_booked", where, excerpt(text), currency);
+      }
+    }
+  }
+
   #filter(): void {
     const wanted = this.#options.currency;
     const isForeign = (code: string): boolean => code !== "" && code !== wanted;
@@ -205,8 +224,11 @@ export class RowSelection {
         this.#sheet.reading.skip("account", row.number);
       else if (balance) this.balances.push(balance);
       else if (this.#layout.isIgnored(row, this.#options)) this.#sheet.reading.skip("ignored", row.number);
-      else if (this.#isBooked(row)) this.rows.push(row);
-      else this.#sheet.reading.skip("unbooked", row.number);
+      else if (!this.#isBooked(row)) this.#sheet.reading.skip("unbooked", row.number);
+      else {
+        this.#checkOtherCells(row);
+        this.rows.push(row);
+      }
     }
     if (accounts.length === 0 && isForeign(this.#currency)) throw new Refusal("other_currency", {}, wanted);
   }

@@ -21,7 +21,9 @@ export class AmountParser {
     const [prefix = "", number, suffix = ""] = captures("amount", normalized(cell.text));
     const sign = this.#signOf(prefix, suffix);
     if (!number || !sign) throw refusal("amount");
-    const [mark, rival] = cell.isNumber || !/[.,]/.test(number) ? ["."] : this.#marks;
+    // Chinese has no decimal comma.
+    const hasPoint = this.#marks.length === 0 && matches("chinese", where.column ?? "");
+    const [mark, rival] = cell.isNumber || hasPoint || !/[.,]/.test(number) ? ["."] : this.#marks;
     if (!mark || rival) throw refusal("decimal_mark");
     const [whole = "", fraction = "", extra] = number.split(mark);
     if (!matches("grouped_digits", whole) || /\D/.test(fraction) || extra !== undefined)

@@ -64,11 +64,12 @@ export const figureCurrency = ({ currencies }: Figure): string =>
   currencies.map(({ unit, isMention }) => (isMention ? "" : currencyNamed(unit.currency))).find(Boolean) ??
   "";
 
-/** A count in plain digits, if it is scaled; otherwise as written. */
-export const countText = ({ number: { text }, exponent }: Figure): string =>
-  exponent !== 0 && matches("plain_decimal", text)
-    ? shiftedDecimal(text.replaceAll(",", ""), exponent)
-    : text;
+/** A count in plain digits, if it is scaled; otherwise as written. Undefined if it cannot be scaled. */
+export function countText({ number: { text }, exponent }: Figure): string | undefined {
+  if (exponent === 0) return text;
+  const form = normalized(text);
+  return matches("plain_decimal", form) ? shiftedDecimal(form.replaceAll(",", ""), exponent) : undefined;
+}
 
 /** Its methods throw a `Refusal`. */
 export class FigureColumn {
@@ -114,7 +115,7 @@ export class FigureColumn {
   /** Notes in the sheet's `reading` which units it has applied. */
   read(row: Row): Figure {
     const cell = cellAt(row, this.#column);
-    if (this.#kind === "count") return this.readCell(cell, row.number);
+    if (this.#kind === "count") return this.readCell(cell, row.number, this.#countUnits(row));
     if (isMerged(this.#sheet, row, this.#column))
       throw new Refusal("merged_amount", { row: row.number, column: this.#heading }, excerpt(cell.text));
     return this.readCell(
@@ -177,6 +178,13 @@ export class FigureColumn {
         throw new Refusal("unit_currency", where, excerpt(text), currency);
     }
     return parser.parse(number, where, exponent);
+  }
+
+  /** A bare "Unit" belongs to the count before it. */
+  #countUnits(row: Row): StatedUnit[] {
+    const { text } = cellAt(row, this.#column + 1);
+    const unit = this.#unitColumns.get(this.#column + 1) === false ? parseUnit(text) : undefined;
+    return unit?.counted ? [{ text, unit }] : [];
   }
 
   #unitBeside(row: Row, at: number): StatedUnit | [] {

@@ -17,4 +17,5 @@ export * from "./table_csv.ts";
 export * from "./table_file.ts";
 export * from "./table_xlsx.ts";
 export * from "./unit.ts";
+export * from "./unread_text.ts";
 export * from "./vocabulary.ts";

@@ -36,6 +36,8 @@ export interface Cell {
   readonly isStruck?: boolean;
   /** An error value such as #REF!, also in CSV. A formula without a stored result has the text #N/A. */
   readonly isError?: boolean;
+  /** Written as '007 or ="007". */
+  readonly wasGuarded?: boolean;
 }
 
 export interface Row {
@@ -102,6 +104,7 @@ export function textCell(original: string, row: number): Cell {
     guarded.length === 0 && text !== "" && (/[\r\n]/.test(original) || !original.includes(text));
   return {
     text,
+    ...(guarded.length > 0 && { wasGuarded: true }),
     ...(hasLines && { lines: unixLines(original) }),
     ...(matches("error_value", text) && { isError: true }),
   };
