@@ -136,7 +136,7 @@ test("reports CKAN's unpublished datasets and missing pages", () => {
     defaults: {},
   });
   expect(rows.map(({ row }) => row)).toEqual([2]);
-  expect(reading.lines("en").join()).toMatch(/250 datasets.*deleted in CKAN\): 1, 3/);
+  expect(reading.lines("en").join()).toMatch(/250 datasets.*deleted in CKAN\): row 1, 3/);
 });
 
 test("skips JSON-LD nodes that only type a value", () => {

@@ -290,7 +290,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     expect(await barriers(page)).toEqual([]);
     await press("Check rows");
     await sees("was applied to column");
-    await sees("Rows skipped (not booked): 5");
+    await sees("Skipped (not booked): row 5");
     await sees("15,500.00");
     await sign("Record deposits");
     await shows("Up to date", "2");

@@ -198,9 +198,9 @@ TEST(JsonCatalogues, rows_that_are_left_out_are_reported) {
       notes(R"({"success":true,"result":{"count":250,"results":[{"name":"a","title":"A","private":true},
                       {"name":"b","title":"B","private":false,"state":"active"},{"name":"c","title":"C","state":"deleted"}]}})"),
       "The file contains only part of CKAN's 250 datasets. Add the other pages, one response per line.\n"
-      "Rows skipped (private, draft or deleted in CKAN): 1, 3\n");
+      "Skipped (private, draft or deleted in CKAN): row 1, 3\n");
   EXPECT_EQ(notes(R"({"dataset":[{"title":"A"},{"@type":"dcat:Dataset","title":"B","listing":"ls-1"}]})"),
-            "Rows skipped (listed product): 2\n");
+            "Skipped (listed product): row 2\n");
 }
 
 TEST(JsonCatalogues, nodes_that_only_type_a_value_are_not_rows) {

@@ -80,9 +80,10 @@ TEST(TariffFile, reports_the_texts_that_it_does_not_apply) {
       "Weather API\nUnit: CNY\nup_to,price,QPS\n10,1,5\n20,contact sales,\nAsk Wang\nValid in 2026", "CNY",
       "call");
   EXPECT_EQ(tables::reading_text(read.value().reading),
-            "Only units are read from titles and remarks. Check the rest: \"Ask Wang\", \"Valid in 2026\", "
-            "\"Weather API\", \"QPS\"\nRows skipped (note or heading): 6-7\nRows skipped (tier without a "
-            "price): 5\n");
+            "Only units are read from titles and remarks. Check the rest: "
+            "\"Ask Wang\", \"Valid in 2026\", \"Weather API\", \"QPS\"\n"
+            "Skipped (note or heading): row 6-7\n"
+            "Skipped (tier without a price): row 5\n");
 }
 
 TEST(TariffFile, refuses_terms_that_tiers_cannot_express) {

@@ -67,7 +67,7 @@ export const tableProblem = (
   column,
   problem,
   value,
-  detail: refusal.reason[language()] + settingHint(refusal),
+  detail: refusal.reason[language()] + settingHint(refusal, "resolveInImport"),
   cause: "table",
 });
 

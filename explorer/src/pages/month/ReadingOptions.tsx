@@ -28,10 +28,14 @@ const profileBytesMax = 65_536;
 const lists = { ...choices, encoding: encodings };
 
 /** Names the field that resolves a refusal, if there is one. */
-export function settingHint({ setting = "" }: Refusal): string {
+export function settingHint(
+  { problem, setting = "" }: Refusal,
+  wording: "resolveWith" | "resolveInImport" = "resolveWith",
+): string {
   const say = words();
+  if (problem === "other_column") return say.ignoreColumn;
   const labels: Readonly<Record<string, string>> = say.settings;
-  return labels[setting] ? say.resolveWith(labels[setting]) : "";
+  return labels[setting] ? say[wording](labels[setting]) : "";
 }
 
 /** The reading options of `circula reconcile` and `circula import`, as a form. */

@@ -13,6 +13,10 @@ export const words = inBothLanguages(
       "Or drop it here: CSV, .xlsx or camt XML, up to 64 MiB, with a date and an amount on each line, and preferably a reference and a balance. The file is not uploaded.",
     unreadable: (file: string, cause: string) => `“${file}” cannot be read: ${cause}`,
     resolveWith: (option: string) => ` Set “${option}” below, or correct the file.`,
+    resolveInImport: (option: string) =>
+      ` Correct the file, or choose Edit columns and set “${option}” under Reading options.`,
+    ignoreColumn:
+      " Correct or skip the row. To disregard the column, choose Edit columns, and enter its heading in “Ignore” under Reading options.",
     balanceOn: (day: string) => `Bank balance on ${day}`,
     balanceHint: "If the file contains no balance, type it and press Enter.",
     invalidAmount: (example: string) => `Enter an amount such as ${example}.`,
@@ -148,6 +152,9 @@ export const words = inBothLanguages(
       "也可拖放到此处。支持 CSV、.xlsx 和 camt XML，最大 64 MiB。须含日期和金额，建议包含流水号和余额。文件不会上传。",
     unreadable: (file, cause) => `无法读取“${file}”。${cause}`,
     resolveWith: (option) => `请在下方设置“${option}”，或更正文件。`,
+    resolveInImport: (option) => `请更正文件，或点击“修改列设置”，在“读取选项”中设置“${option}”。`,
+    ignoreColumn:
+      "请更正或跳过该行。如该列与导入无关，请点击“修改列设置”，在“读取选项”的“忽略”中填写其表头。",
     balanceOn: (day) => `${day}银行余额`,
     balanceHint: "如文件不含余额，请输入后按回车键。",
     invalidAmount: (example) => `金额无效，请按 ${example} 的格式输入。`,
