@@ -41,7 +41,7 @@ Result<void> prepare_system_key(Shell& shell, const Home& home) {
 Result<int> run_connector(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(auto config, read_config(home, arguments.text("config")));
-  if (config.origin.empty() && home.settings.profile == "production")
+  if (config.origin.empty() && home.settings.profile == "production" && home.settings.clock != "scripted")
     return error(Code::E_CONFIG,
                  "a delivery would record an address that no buyer can reach; set the connector's public URL",
                  "http.origin");

@@ -6,6 +6,7 @@
 #include "cli/demo/demo_acknowledged.h"
 #include "cli/demo/demo_load.h"
 #include "cli/demo/demo_report.h"
+#include "cli/demo/demo_seller.h"
 
 namespace circula::cli {
 
@@ -33,6 +34,8 @@ void check_governance(DemoSubject& demo);      // attestations, controls, duties
 void check_refusals(DemoSubject& demo);        // a transfer by a non-holder, wrong keys
 void check_receipt(DemoSubject& demo);         // offline; with one bit changed
 void check_kill(DemoSubject& demo);
+// Returns the seller, which goes on serving; null if it has not started.
+[[nodiscard]] std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo);
 void check_audit(DemoSubject& demo);  // stops the last node
 
 }  // namespace circula::cli

@@ -134,7 +134,7 @@ Result<GeneratorTruth> read_truth(const Cluster& cluster) {
   return truth_from_json(*document);
 }
 
-void run_checks(DemoSubject& demo) {
+std::unique_ptr<DemoSeller> run_checks(DemoSubject& demo) {
   check_load(demo);
   check_same_root(demo);
   check_every_record(demo);
@@ -146,7 +146,9 @@ void run_checks(DemoSubject& demo) {
   check_refusals(demo);
   check_receipt(demo);
   check_kill(demo);
+  auto seller = check_delivery(demo);
   check_audit(demo);
+  return seller;
 }
 
 // The audit stopped the regulator's node. If it does not come back, the regulator's link shows the error.
@@ -158,11 +160,11 @@ void restart_learner(const Cluster& cluster) {
     std::this_thread::sleep_for(kRunPoll);
 }
 
-void stay(Shell& shell, const Cluster& cluster, const GeneratorTruth& truth) {
+void stay(Shell& shell, const Cluster& cluster, const GeneratorTruth& truth, const std::string& bought) {
   restart_learner(cluster);
   Terminal& terminal = shell.terminal();
   terminal.note("\n" + demo_links(cluster));
-  terminal.note(demo_suggestions(terminal, cluster, truth));
+  terminal.note(demo_suggestions(terminal, cluster, truth, bought));
   terminal.note(tr("Press Ctrl-C to stop the demo."));
   while (!interrupted()) std::this_thread::sleep_for(kRunPoll);
 }
@@ -195,10 +197,10 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   shell.terminal().note(tr("Checking the ledger against the expected results..."));
   DemoReport report(shell, plan.once);
   DemoSubject demo{shell, *cluster, *truth, *acknowledged, *load, report};
-  run_checks(demo);
+  const auto seller = run_checks(demo);
   if (interrupted()) return kInterrupted;
   report.answer();
-  if (!plan.once) stay(shell, *cluster, *truth);
+  if (!plan.once) stay(shell, *cluster, *truth, seller ? seller->product() : "");
   return report.failed() == 0 ? 0 : 1;
 }
 

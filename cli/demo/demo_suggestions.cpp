@@ -52,13 +52,16 @@ std::string demo_links(const Cluster& cluster) {
   return lines;
 }
 
-std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, const GeneratorTruth& truth) {
+std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, const GeneratorTruth& truth,
+                             const std::string& bought) {
   const auto most = std::ranges::max_element(truth.moves, {}, [](const auto& row) { return row.second; });
   const auto& [asset, right] = most->first;
   const std::pair<std::string, CommandWords> commands[] = {
       {tr("In another terminal, show a chain of title:"),
        {"history", ledger::object_text(ledger::ObjectKind::kAsset, asset), "--right", std::string(1, right),
         "--home", cluster.home("provider")}},
+      {tr("Get a download link for the file that the buyer has bought:"),
+       {"token", bought, "--link", "--home", cluster.home("buyer")}},
       {tr("Show the vendor's income for a month:"),
        {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
       {tr("Trace a vendor's income to the calls of a weather API:"),

@@ -12,8 +12,9 @@ namespace circula::cli {
 // A link to the web UI for each role, with the task that awaits it.
 [[nodiscard]] std::string demo_links(const Cluster& cluster);
 
-// Commands to paste, each indented by two under a line that describes it.
+// Commands to paste, each indented by two under a line that describes it. `bought` is the product that the
+// connector delivers.
 [[nodiscard]] std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster,
-                                           const GeneratorTruth& truth);
+                                           const GeneratorTruth& truth, const std::string& bought);
 
 }  // namespace circula::cli

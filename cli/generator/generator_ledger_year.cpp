@@ -10,6 +10,7 @@
 #include "cli/generator/generator_clearing.h"
 #include "cli/generator/generator_controls.h"
 #include "cli/generator/generator_deals.h"
+#include "cli/generator/generator_delivery.h"
 #include "cli/generator/generator_diary.h"
 #include "cli/generator/generator_disputes.h"
 #include "cli/generator/generator_metering.h"
@@ -244,7 +245,10 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   plan_tasks(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
-  if (has_feature(plan.rules, ledger::Feature::kMeteredUse)) plan_metering(year);
+  if (has_feature(plan.rules, ledger::Feature::kMeteredUse)) {
+    plan_metering(year);
+    plan_deliverable_product(year);
+  }
   if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
   if (has_feature(plan.rules, ledger::Feature::kOperations)) plan_operation(year);
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);

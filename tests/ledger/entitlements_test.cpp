@@ -137,8 +137,11 @@ TEST_F(Entitled, to_an_api_at_a_fixed_price_until_a_milestone_is_unpaid_or_termi
   EXPECT_EQ(now(due_s - chain.now_s()), "[1]/E_NOT_FUNDED");
   hold(2);
   EXPECT_EQ(api().end_s, chain.milestone(id, 3).due_s());
-  chain.must(chain.accept_spec("buyer", id, 1));
-  chain.must(chain.terminate_spec({"provider", "buyer", "exchange"}, id));
+  const RecordSpec delivery = chain.start_spec("provider", id, 2);
+  chain.must(delivery);
+  auto abandonment = parse_canonical<proto::Delivery>(delivery.body).value();
+  abandonment.mutable_terminate();
+  chain.must(chain.delivery_spec("provider", abandonment));
   EXPECT_EQ(now(), "[1]/E_LICENCE_INACTIVE");
 }
 

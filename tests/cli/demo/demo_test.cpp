@@ -74,7 +74,7 @@ TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
   Streams streams{in, out, err};
   streams.program = "build/my release/circula";
 
-  std::istringstream lines(demo_suggestions(Terminal(streams), cluster, truth));
+  std::istringstream lines(demo_suggestions(Terminal(streams), cluster, truth, "pd-3c9x2m"));
   std::vector<std::string_view> paths;
   for (std::string purpose, line; std::getline(lines, purpose) && std::getline(lines, line);) {
     ASSERT_TRUE(line.starts_with("  ")) << line;
@@ -87,9 +87,9 @@ TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
     const std::string where = parsed->arguments.text("home", parsed->arguments.text("FILE"));
     EXPECT_TRUE(where.starts_with(cluster.directory + "/")) << line;
   }
-  EXPECT_EQ(paths,
-            (std::vector<std::string_view>{"history", "statement", "statement", "overdue", "report sharing",
-                                           "report assets", "verify", "page", "clock advance"}));
+  EXPECT_EQ(paths, (std::vector<std::string_view>{"history", "token", "statement", "statement", "overdue",
+                                                  "report sharing", "report assets", "verify", "page",
+                                                  "clock advance"}));
 }
 
 }  // namespace

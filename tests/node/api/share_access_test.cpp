@@ -45,6 +45,9 @@ TEST_F(ShareAccess, an_entitlement_tells_a_third_department_as_much_as_an_unknow
   };
   const std::string real = id_text(provided()),
                     target = "/v1/entitlements?of=share/" + id_text(entry_) + ",share/" + real;
+  EXPECT_EQ(get(target, "tax").json().at("entitlements").at_pointer("/1/api/code"), "E_LICENCE_INACTIVE")
+      << "by the node's clock";
+  now_ms = chain.time_ms();
   const auto own = get(target, "tax").json().at("entitlements");
   EXPECT_EQ(own.at_pointer("/0/api/code"), "E_NOT_PARTY");
   EXPECT_EQ(own.at_pointer("/1/api/allowed"), true);
