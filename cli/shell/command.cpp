@@ -8,8 +8,6 @@
 
 namespace circula::cli {
 
-std::span<const Command> sale_commands();
-
 namespace {
 
 constexpr Option kGlobalOptions[] = {

@@ -101,6 +101,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> sign_commands();
 [[nodiscard]] std::span<const Command> approval_commands();
 [[nodiscard]] std::span<const Command> usage_commands();
+[[nodiscard]] std::span<const Command> sale_commands();
 [[nodiscard]] std::span<const Command> connector_commands();
 [[nodiscard]] std::span<const Command> download_commands();
 [[nodiscard]] std::span<const Command> token_commands();

@@ -55,7 +55,7 @@ std::span<const HelpTopic> help_topics() {
       {"Register and trade data",
        {"sell", "buy", "submit"},
        {"draft", "sign", "import", "approval", "tasks", "digest", "revenue", "usage", "bill-run"}},
-      {"Deliver and obtain data", {"connector", "download"}, {"token"}},
+      {"Deliver and obtain data", {}, {"connector", "download", "token"}},
       {"Read the ledger",
        {"find", "title", "statement"},
        {"show", "history", "market", "overdue", "report", "tax-report", "feed"}},
