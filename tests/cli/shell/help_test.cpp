@@ -76,7 +76,7 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
       "(Abandon|Accept|Accredit|Acknowledge|Add|Admit|Advance|Agree|Apply|Appoint|Approve|Assemble|Attest|"
       "Back|Calculate|"
       "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Count|Create|Decide|Decline|Double|Download|"
-      "Draft|"
+      "Deliver|Draft|"
       "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
       "Copy|Join|Leave|Measure|"
       "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
