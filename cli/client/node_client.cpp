@@ -21,8 +21,9 @@ constexpr std::uint16_t kUnauthorised = 401;
 constexpr std::uint16_t kTooManyRequests = 429;
 constexpr std::uint16_t kStorageError = 500;
 constexpr std::uint16_t kNoViews = 501;
-constexpr std::uint16_t kUnavailable = 503;  // also with a full disk
-constexpr std::size_t kPagesMax = 100'000;   // of 1,000 items; a list that never ends is a node's fault
+constexpr std::uint16_t kUnavailable = 503;                        // also with a full disk
+constexpr std::uint16_t kBadGateway = 502, kGatewayTimeout = 504;  // from a node's reverse proxy
+constexpr std::size_t kPagesMax = 100'000;  // of 1,000 items; a list that never ends is a node's fault
 
 Result<boost::json::object> object_of(const std::string& target, const std::string& body) {
   boost::system::error_code failed;
@@ -59,12 +60,12 @@ std::string own_node_hint(const Shell& shell, const Home& home, const std::strin
 }
 
 bool another_node_may_serve(std::string_view method, std::uint16_t status) {
-  return status == kUnavailable || status == kNoViews ||
+  return status == kUnavailable || status == kNoViews || status == kBadGateway || status == kGatewayTimeout ||
          (method == "GET" && (status == kTooManyRequests || status == kStorageError));
 }
 
 bool another_node_may_serve(const Error& failure) {
-  return failure.code == Code::E_CONNECT || failure.code == Code::E_TIMEOUT ||
+  return failure.code == Code::E_CONNECT ||
          another_node_may_serve("GET", ledger::outcome_row(failure.code).http_status);
 }
 

@@ -10,7 +10,7 @@ namespace circula::cli::connector {
 ledger::Result<std::uint64_t> Allowances::left(const std::string& contract, const ledger::Permission& month) {
   if (!logged_)
     return ledger::error(ledger::Code::E_UNAVAILABLE, "the connector has not counted this month's calls yet");
-  const std::uint64_t used = std::max((*logged_)[contract], month.units) + admitted_[contract];
+  const std::uint64_t used = std::max((*logged_)[contract].billed, month.units) + unlogged_[contract];
   return *month.units_max - std::min(used, *month.units_max);
 }
 
@@ -24,23 +24,29 @@ ledger::Result<void> Allowances::take(const std::string& contract, const ledger:
   const node::Lock lock(mutex_);
   CIRCULA_TRY(const auto calls, left(contract, month));
   if (calls != 0) {
-    ++admitted_[contract];
+    ++unlogged_[contract];
     return {};
   }
-  wants_scan_ = wants_scan_ || admitted_[contract] != 0;
+  wants_scan_ = wants_scan_ || unlogged_[contract] != 0;
   return ledger::error(ledger::Code::E_EXCEEDS_HOLD,
                        fmt::format("this month's budget of {} calls is used up", *month.units_max));
 }
 
-Allowances::Calls Allowances::begin_scan() {
+Allowances::Calls Allowances::unlogged() const {
   const node::Lock lock(mutex_);
-  return admitted_;
+  return unlogged_;
 }
 
-void Allowances::finish_scan(const Calls& admitted_before, Calls logged) {
+void Allowances::finish_scan(Scan scan) {
+  const auto lines = [](const Logged& logged) { return logged.billed + logged.unbilled; };
   const node::Lock lock(mutex_);
-  for (const auto& [contract, calls] : admitted_before) admitted_[contract] -= calls;
-  logged_ = std::move(logged);
+  if (logged_) {
+    for (auto& [contract, calls] : unlogged_) {
+      const std::uint64_t before = lines((*logged_)[contract]), now = lines(scan[contract]);
+      calls -= std::min(calls, now - std::min(now, before));
+    }
+  }
+  logged_ = std::move(scan);
   wants_scan_ = false;
 }
 

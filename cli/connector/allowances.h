@@ -1,5 +1,5 @@
-// The calls that each metered contract has used: those in the last scan of the logs, plus those admitted since that
-// scan began. Only the logs are billed, so a failed call is released by the next scan.
+// The calls that each metered contract has used: the billable ones in the last scan of the logs, plus the admitted ones
+// that no scan has found yet. Only the log releases a failed call, so keeping calls open gains a buyer nothing.
 //
 // Thread rule: any thread.
 #pragma once
@@ -15,16 +15,20 @@ namespace circula::cli::connector {
 // For one API and month.
 class Allowances {
  public:
-  using Calls = std::map<std::string, std::uint64_t, std::less<>>;  // by contract
+  struct Logged {
+    std::uint64_t billed = 0, unbilled = 0;
+  };
+  using Calls = std::map<std::string, std::uint64_t>;  // by contract
+  using Scan = std::map<std::string, Logged>;
 
   // Counts one call. E_EXCEEDS_HOLD; E_UNAVAILABLE before the first scan.
   [[nodiscard]] ledger::Result<void> take(const std::string& contract, const ledger::Permission& month);
   [[nodiscard]] ledger::Result<std::uint64_t> remaining(const std::string& contract,
                                                         const ledger::Permission& month);
 
-  // The calls admitted so far, which a scan that starts now replaces.
-  [[nodiscard]] Calls begin_scan();
-  void finish_scan(const Calls& admitted_before, Calls logged);
+  // The admitted calls that no scan has found yet.
+  [[nodiscard]] Calls unlogged() const;
+  void finish_scan(Scan scan);
   [[nodiscard]] bool is_scanned() const;
   // Whether a call was refused that a scan might admit.
   [[nodiscard]] bool wants_scan() const;
@@ -34,8 +38,8 @@ class Allowances {
                                                    const ledger::Permission& month) CIRCULA_REQUIRES(mutex_);
 
   mutable node::Mutex mutex_;
-  std::optional<Calls> logged_ CIRCULA_GUARDED_BY(mutex_);
-  Calls admitted_ CIRCULA_GUARDED_BY(mutex_);
+  std::optional<Scan> logged_ CIRCULA_GUARDED_BY(mutex_);
+  Calls unlogged_ CIRCULA_GUARDED_BY(mutex_);
   bool wants_scan_ CIRCULA_GUARDED_BY(mutex_) = false;
 };
 

@@ -195,8 +195,7 @@ Result<void> Courier::plan(const Job& job, const boost::json::object& entitlemen
     CIRCULA_TRY(deal, prove_deal(uplink_.client, job.contract));
   }
   CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));
-  if (deal.provider != site_.home.settings.oid || deal.title != title.id)
-    return ledger::proof_error("the proofs contradict the node's entitlement; use another node");
+  if (deal.provider != site_.home.settings.oid || deal.title != title.id) return contradicted_node();
   for (const std::uint32_t n : job.milestones) {
     const proto::MilestoneState* milestone = deal.milestone(n);
     if (milestone == nullptr || milestone->status() > proto::CONTRACT_STATUS_DELIVERING ||

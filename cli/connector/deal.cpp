@@ -187,7 +187,8 @@ Result<boost::json::object> ask_entitlements(NodeClient& client, std::span<const
 
 Result<void> check_allowed(const boost::json::object& permission) {
   if (flag_at(permission, "allowed")) return {};
-  return error(ledger::code_from_name(text_at(permission, "code")).value_or(Code::E_UNAVAILABLE),
+  const Code code = ledger::code_from_name(text_at(permission, "code")).value_or(Code::E_OK);
+  return error(code == Code::E_OK ? Code::E_UNAVAILABLE : code,
                ledger::shown_text(text_at(permission, "detail")));
 }
 

@@ -35,7 +35,8 @@ Result<Permission> proven_permission(const Decision& decision, const boost::json
                                      bool is_in_terms, Seconds key_end_s) {
   CIRCULA_TRY(check_allowed(reported));
   const Deal& deal = *decision.deal;
-  Permission permission{std::min({signed_at(reported, "end_s"), deal.end_s, key_end_s})};
+  Permission permission{
+      std::clamp<Seconds>(std::min(signed_at(reported, "end_s"), key_end_s), 0, deal.end_s)};
   for (const boost::json::value& n : array_at(reported, "milestones")) {
     if (n.is_int64() && is_proven_milestone(deal, static_cast<std::uint32_t>(n.get_int64()), decision.time_s))
       permission.milestones.push_back(static_cast<std::uint32_t>(n.get_int64()));
@@ -74,7 +75,7 @@ Result<void> Judge::identify(const Question& question, const boost::json::object
     CIRCULA_TRY(const auto owner,
                 decision.deal ? deal.recipient : prove_key_owner(uplink_.client, question.claimant.key));
     if (deal.provider == own && deal.recipient == owner) return deal;
-    return ledger::proof_error("the proofs contradict the node's entitlement; use another node");
+    return contradicted_node();
   };
   auto proven = prove();
   site_.problems.report("proofs", ProblemKind::kUnproven, question.claimant.subject, proven);
@@ -127,7 +128,7 @@ Result<std::vector<DecisionPtr>> Judge::decide(std::span<const Question> questio
     Decision decision;
     decision.asked_ms = asked_ms;
     decision.time_s = std::min(static_cast<Seconds>(number_at(answer, "time_ms") / 1000), ledger::kTimeMax);
-    decision.is_scripted = text_at(answer, "clock") == "scripted" && site_.home.settings.clock != "wall";
+    decision.is_scripted = text_at(answer, "clock") == "scripted" && site_.home.settings.clock == "scripted";
     decision.title = text_at(entitlement, "title");
     decision.key = identify(questions[at], entitlement, key, node::mono_ms() < prove_until_ms, decision);
     const auto title = ledger::parse_object_name(decision.title);

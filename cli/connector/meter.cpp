@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <boost/json.hpp>
 
+#include "cli/connector/proven_fields.h"
 #include "cli/metering/log_review.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"
@@ -53,6 +54,28 @@ Result<CallCounts> scan_logs(const ApiConfig& api, const CountingRules& rules) {
   CIRCULA_TRY(const auto after, find_logs(api));
   if (before.inodes == after.inodes) return counts;
   return error(Code::E_FILE, "the logs were rotated while they were counted");
+}
+
+Result<void> check_logged(const Allowances::Calls& admitted, const CallCounts& counts) {
+  const bool has_admitted = std::ranges::any_of(admitted, [](const auto& one) { return one.second != 0; });
+  if (has_admitted && counts.by_contract.empty() &&
+      counts.not_billable.count + counts.other_methods.count == 0)
+    return error(Code::E_FORMAT,
+                 "calls were admitted, but the logs contain none with a contract; check the gateway's access "
+                 "log and its format");
+  return {};
+}
+
+// Otherwise a node could obtain a final count of 0 for another product's contract, or for another month.
+Result<void> prove_month(NodeClient& client, const MeteredContract& contract, ledger::Period month) {
+  CIRCULA_TRY(const auto key, deal_key(contract.id));
+  CIRCULA_TRY(const auto title, ledger::parse_object_name(contract.product));
+  CIRCULA_TRY(const auto state, proven_fields<ledger::proto::ContractState>(client, key));
+  const int at = static_cast<int>(contract.milestone) - 1;
+  if (state && state->product() == title.id.text() && at < state->milestones_size() &&
+      month.contains(state->milestones(at).due_s()))
+    return {};
+  return contradicted_node();
 }
 
 // The defaults of `circula usage`, so that it reproduces each count and its digest.
@@ -124,21 +147,17 @@ Result<void> Meter::count_running(const ApiConfig& api, Seconds now_s, bool subm
                                   std::vector<Problem>& problems) {
   const auto running = allowances(api.title, now_s);
   const ledger::Period month = ledger::month_around(now_s);
-  const Allowances::Calls admitted = running->begin_scan();
+  const Allowances::Calls admitted = running->unlogged();
   CIRCULA_TRY(find_logs(api));
   CIRCULA_TRY(const auto contracts, running_contracts(api, month));
   CIRCULA_TRY(auto rules, connector_rules(contracts, month, false));
   for (const auto& [contract, calls] : admitted) rules.contracts[contract] = contract;
   CIRCULA_TRY(auto counts, scan_logs(api, rules));
-  const bool has_admitted = std::ranges::any_of(admitted, [](const auto& one) { return one.second != 0; });
-  if (has_admitted && counts.by_contract.empty() &&
-      counts.not_billable.count + counts.other_methods.count == 0)
-    return error(Code::E_FORMAT,
-                 "calls were admitted, but the logs contain none with a contract; check the gateway's access "
-                 "log and its format");
-  Allowances::Calls logged;
-  for (const auto& [contract, calls] : counts.by_contract) logged[contract] = calls.calls;
-  running->finish_scan(admitted, std::move(logged));
+  CIRCULA_TRY(check_logged(admitted, counts));
+  Allowances::Scan scan;
+  for (const auto& [contract, calls] : counts.by_contract) scan[contract].billed = calls.calls;
+  for (const auto& [contract, calls] : counts.unbilled) scan[contract].unbilled = calls;
+  running->finish_scan(std::move(scan));
   return submits ? submit_counts(contracts, counts, rules, problems) : Result<void>();
 }
 
@@ -147,10 +166,18 @@ Result<void> Meter::close_previous(const ApiConfig& api, Seconds now_s, std::vec
   const Seconds month_s = ledger::month_around(now_s).from;
   if (now_s < month_s + kHour) return {};
   const ledger::Period month = ledger::month_around(month_s - 1);
-  CIRCULA_TRY(const auto contracts, running_contracts(api, month));
+  CIRCULA_TRY(const auto listed, running_contracts(api, month));
+  std::vector<MeteredContract> contracts;
+  for (const MeteredContract& contract : listed) {
+    if (const auto proven = prove_month(uplink_.client, contract, month))
+      contracts.push_back(contract);
+    else
+      problems.push_back({ProblemKind::kUnproven, contract.id, proven.error()});
+  }
   if (contracts.empty()) return {};
   CIRCULA_TRY(const auto rules, connector_rules(contracts, month, true));
   CIRCULA_TRY(auto counts, scan_logs(api, rules));
+  CIRCULA_TRY(check_logged(allowances(api.title, month.from)->unlogged(), counts));
   return submit_counts(contracts, counts, rules, problems);
 }
 

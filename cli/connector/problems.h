@@ -29,6 +29,10 @@ struct Problem {
   return error(Code::E_UNAVAILABLE, "the seller's copy of the file is missing or damaged");
 }
 
+[[nodiscard]] inline Error contradicted_node() {
+  return ledger::proof_error("the proofs contradict the node's entitlement; use another node");
+}
+
 class Problems {
  public:
   // Replaces what `source` has reported before.

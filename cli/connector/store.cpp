@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 #include <boost/json.hpp>
 #include <fstream>
 
@@ -121,6 +122,11 @@ Result<void> Store::copy_in(const std::string& path, Publication& publication) {
 Result<Publication> Store::publish(const std::string& path, const std::string& id, Publication publication) {
   CIRCULA_TRY(ledger::parse_object_name(id));
   CIRCULA_TRY(check_file_name(publication.name));
+  // The connector could not read what another user writes, and would take it for unpublished.
+  if (struct stat status{}; ::stat(directory_.c_str(), &status) == 0 && status.st_uid != ::geteuid())
+    return error(Code::E_FILE,
+                 fmt::format("the store {} belongs to another user; publish as that user, with `sudo -u`",
+                             directory_));
   const std::string lists = directory_ + "/published";
   CIRCULA_TRY(ledger::create_directory(system_disk(), directory_ + "/files"));
   CIRCULA_TRY(ledger::create_directory(system_disk(), lists));

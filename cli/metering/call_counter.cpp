@@ -129,16 +129,22 @@ class CallCounter {
     return add_call(line, call);
   }
 
+  Result<void> note_unbilled(NotedLines& lines, const LogLine& line, const LoggedCall& call) {
+    if (const auto [id, differs_in_case] = keys_.find(call.key); !id.empty())
+      ++counts_.unbilled[std::string(id)];
+    return note(lines, line);
+  }
+
   Result<void> add_call(const LogLine& line, const LoggedCall& call) {
     const std::size_t hash = std::hash<std::string_view>()(line.text);
     files_.back().checksum += hash;
     if (!rules_.month.contains(call.time)) return note(counts_.other_months, line);
-    if (!rules_.billable.test(call.status)) return note(counts_.not_billable, line);
+    if (!rules_.billable.test(call.status)) return note_unbilled(counts_.not_billable, line, call);
     if (call.method.empty() && !rules_.methods.empty())
       return error(Code::E_FORMAT, "the line has no HTTP method, so --method cannot be applied");
     if (rules_.methods.empty() ? call.method == "OPTIONS"
                                : std::ranges::count(rules_.methods, call.method) == 0)
-      return note(counts_.other_methods, line);
+      return note_unbilled(counts_.other_methods, line, call);
     (call.key.empty() ? files_.back().lacks_keys : has_keys_)[call.is_json] = true;
     const auto [id, differs_in_case] = keys_.find(call.key);
     if (id.empty()) return note(call.key.empty() ? counts_.without_key : counts_.unknown_key, line, call.key);

@@ -49,6 +49,7 @@ struct NotedLines {
 
 struct CallCounts {
   std::map<std::string, ContractCalls, std::less<>> by_contract;
+  std::map<std::string, std::uint64_t> unbilled;  // by contract: its calls with other statuses or methods
   NotedLines other_months, not_billable, other_methods, without_key, unknown_key, unreadable, diagnostics,
       holes;
   NotedLines other_case;  // counted, unlike the above

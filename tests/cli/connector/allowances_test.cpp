@@ -14,25 +14,26 @@ TEST(Allowances, admit_the_budget_across_scans_and_release_failed_calls) {
     return admitted;
   };
   EXPECT_EQ(allowances.take("a", month).error().code, ledger::Code::E_UNAVAILABLE);
-  allowances.finish_scan(allowances.begin_scan(), {{"a", 4}});
-  EXPECT_EQ(take(3), 3);
+  allowances.finish_scan({{"a", {4, 1}}});
+  EXPECT_EQ(take(5), 5);
 
-  // One of the 3 failed, and 2 more are admitted during the scan.
-  const Allowances::Calls before = allowances.begin_scan();
-  EXPECT_EQ(take(2), 2);
-  allowances.finish_scan(before, {{"a", 6}});
+  // Of the 5 calls, 2 succeeded, 1 failed and 2 are in progress.
+  allowances.finish_scan({{"a", {6, 2}}});
   EXPECT_EQ(allowances.remaining("a", month).value(), 2U);
   EXPECT_EQ(allowances.remaining("b", month).value(), 10U);
   EXPECT_FALSE(allowances.wants_scan());
   EXPECT_EQ(take(5), 2);
   EXPECT_TRUE(allowances.wants_scan());
 
-  allowances.finish_scan(allowances.begin_scan(), {{"a", 10}});
+  allowances.finish_scan({{"a", {6, 2}}});
+  EXPECT_EQ(take(1), 0) << "calls that are kept open must not be released";
+
+  allowances.finish_scan({{"a", {10, 2}}});
   EXPECT_EQ(allowances.take("a", month).error().code, ledger::Code::E_EXCEEDS_HOLD);
   EXPECT_FALSE(allowances.wants_scan()) << "a buyer whose budget is really used up must not cause scans";
 
   month.units = 9;
-  allowances.finish_scan(allowances.begin_scan(), {});
+  allowances.finish_scan({});
   EXPECT_EQ(take(5), 1) << "losing the logs must not renew the budget";
 }
 
