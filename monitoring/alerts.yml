@@ -3,7 +3,7 @@ groups:
   - name: circula-chain
     rules:
       - alert: CirculaNodeDown
-        expr: up{job=~"circula.*"} == 0
+        expr: up{job=~"circula.*", job!~"circula-connector.*"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -188,3 +188,43 @@ groups:
         annotations:
           summary: Witness {{ $labels.witness }} reports a log that conflicts with {{ $labels.instance }}
           description: Either the log has forked or the witness is faulty. Obtain the witness's checkpoint and compare.
+
+  - name: circula-connector
+    rules:
+      - alert: CirculaConnectorDown
+        expr: up{job=~"circula-connector.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus cannot scrape the connector at {{ $labels.instance }}
+          description: Buyers may have no access. Check the connector's service and its listen.operator setting.
+
+      - alert: CirculaConnectorNotReady
+        expr: circula_connector_ready == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The connector at {{ $labels.instance }} refuses all requests, because no node answers
+          description: Check its setting nodes, and that its system key is valid.
+
+      - alert: CirculaConnectorStoreDamaged
+        expr: circula_connector_problems{kind="damaged_store"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The connector at {{ $labels.instance }} has a damaged file, or cannot write to its store
+          description: GET /v1/problems on its operator port names the file. Publish it again, or repair the disk.
+
+      - alert: CirculaConnectorProblem
+        expr: circula_connector_problems{kind!="damaged_store"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The connector at {{ $labels.instance }} has a problem of the kind {{ $labels.kind }}
+          description: GET /v1/problems on its operator port names the deal and the cause.
+
+      - alert: CirculaConnectorCertificateExpiring
+        expr: circula_connector_certificate_end_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The HTTPS certificate of the connector at {{ $labels.instance }} expires within 14 days
+          description: Renew http.certificate. The connector loads it without a restart.

@@ -1,4 +1,4 @@
-# What is installed, and the Debian packages made of it: `circula` has the program, its manual and its service,
+# What is installed, and the Debian packages made of it: `circula` has the program, its manual and its services,
 # `circula-dev` the verifier for other C++ programs.
 include(GNUInstallDirs)
 
@@ -19,7 +19,9 @@ install(FILES ${generated}/circula.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fis
 install(FILES ${CMAKE_BINARY_DIR}/web/files/verify.html ${CMAKE_BINARY_DIR}/web/files/circula.html
         DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
-install(FILES scripts/packaging/circula.service DESTINATION lib/systemd/system COMPONENT program)
+install(FILES scripts/packaging/connector-nginx.conf DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
+install(FILES scripts/packaging/circula.service scripts/packaging/circula-connector.service
+        DESTINATION lib/systemd/system COMPONENT program)
 set(notices scripts/packaging/copyright ${generated}/changelog.gz)
 install(FILES ${notices} DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT program)
 install(FILES ${notices} DESTINATION ${CMAKE_INSTALL_DOCDIR}-dev COMPONENT verifier)
@@ -48,7 +50,7 @@ file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/shlibs CONTENT
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "permissioned ledger for data markets")
 set(CPACK_DEBIAN_PROGRAM_DESCRIPTION "Circula records data ownership, trades and income. This package contains
-the node, the command line, the web UI and the manual.")
+the node, the connector, the command line, the web UI and the manual.")
 set(CPACK_DEBIAN_VERIFIER_DESCRIPTION "This package contains the C++ library and header for verifying Circula's
 proofs offline.")
 include(CPack)

@@ -70,3 +70,33 @@ tests:
         exp_samples:
           - {labels: '{alertname="CirculaWitnessLagging", instance="a", witness="stopped"}', value: 1}
       - {expr: *firing, eval_time: 20m, exp_samples: []}
+
+  - name: a healthy connector, a restart and a brief problem raise no alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="circula-connector", instance="c"}', values: 1x9 0 1x20}
+      - {series: 'circula_connector_ready{instance="c"}', values: 1x10 0 1x19}
+      - {series: 'circula_connector_problems{instance="c", kind="no_file"}', values: 0 1x8 0x20}
+      - {series: 'circula_connector_problems{instance="c", kind="damaged_store"}', values: 0x30}
+      - {series: 'circula_connector_certificate_end_seconds{instance="c"}', values: 1296000x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[30m])', eval_time: 30m, exp_samples: []}
+
+  - name: each connector has another fault, and recovers
+    interval: 1m
+    input_series:
+      - {series: 'up{job="circula-connector", instance="a"}', values: 0x10 1}
+      - {series: 'circula_connector_ready{instance="b"}', values: 0x10 1}
+      - {series: 'circula_connector_problems{instance="c", kind="damaged_store"}', values: 1x10 0}
+      - {series: 'circula_connector_problems{instance="d", kind="uncounted"}', values: 2x10 0}
+      - {series: 'circula_connector_certificate_end_seconds{instance="e"}', values: 1200000x10 9000000}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="CirculaConnectorDown", instance="a"}', value: 1}
+          - {labels: '{alertname="CirculaConnectorNotReady", instance="b"}', value: 1}
+          - {labels: '{alertname="CirculaConnectorStoreDamaged", instance="c"}', value: 1}
+          - {labels: '{alertname="CirculaConnectorProblem", instance="d"}', value: 1}
+          - {labels: '{alertname="CirculaConnectorCertificateExpiring", instance="e"}', value: 1}
+      - {expr: *firing, eval_time: 11m, exp_samples: []}

@@ -10,7 +10,7 @@ circula verify --page --quiet -o verify.html
 circula page --app --quiet -o circula.html
 for page in verify.html circula.html; do cmp "$page" "$share/circula/$page"; done
 for file in man/man1/circula.1.gz doc/circula/{docs/quick-start.md,licences/{libcli11-dev,npm/preact}.txt} \
-  circula/monitoring/{alerts.yml,dashboard.json}; do
+  circula/{connector-nginx.conf,monitoring/{alerts.yml,dashboard.json}}; do
   [[ -s "$share/$file" ]]
 done
 
