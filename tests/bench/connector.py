@@ -73,7 +73,7 @@ def peak_megabytes(connector: Connector, tokens: list[str], name: str, size: int
 
 
 def seconds_to_cut(seller: Seller, connector: Connector, offer: Offer, token: str, name: str) -> float:
-    """From the start of the regulator's command. It follows a refresh at once, which is the worst case."""
+    """From the start of the regulator's command. Rounds start just after a refresh, which is the worst case."""
     download = connector.begin_download(token, name)
     assert download.status == 200
     began = time.monotonic()

@@ -176,9 +176,9 @@ class Seller:
 class Connector:
     """In a home that has only a system key. It is not running yet."""
 
-    def __init__(self, seller: Seller, tls: bool = False) -> None:
+    def __init__(self, seller: Seller, tls: bool = False, owner: str = "provider") -> None:
         self.home = seller.folder() / "circula-connector"
-        seller.market.run("provider", "key", "move", seller.new_key("provider"), self.home)
+        seller.market.run(owner, "key", "move", seller.new_key(owner), self.home)
         self.store, self.log = self.home / "connector", self.home / "connector.log"
         self.port, self.operator_port = free_port(), free_port()
         self.host = TLS_HOST if tls else "127.0.0.1"
@@ -319,8 +319,8 @@ class ConnectorTest(unittest.TestCase):
         self.market = self.seller.market
         self.connector = self.new_connector()
 
-    def new_connector(self, tls: bool = False) -> Connector:
-        connector = Connector(self.seller, tls)
+    def new_connector(self, tls: bool = False, owner: str = "provider") -> Connector:
+        connector = Connector(self.seller, tls, owner)
         self.addCleanup(self.check_logs, connector)
         self.addCleanup(connector.kill)
         return connector
@@ -335,12 +335,14 @@ class ConnectorTest(unittest.TestCase):
         self.connector.publish(file, offer.product)
         contract = self.seller.contract(offer, *terms)
         self.connector.start()
-        self.seller.await_status(contract, "delivered")
+        await_value(lambda: self.connector.metric("deliveries_total"), 1)
         return offer, contract
 
     def download(self, deal: str, *options: object, who: str = "buyer", **variables: str) -> Path:
         words = "download", deal, "-o", self.seller.folder(), *options, "--json", "--quiet"
-        return Path(json.loads(self.seller.command(who, *words, **variables))["file"])
+        printed = self.seller.command(who, *words, **variables)
+        self.assertEqual(printed.count("\n"), 1, printed)  # no warning
+        return Path(json.loads(printed)["file"])
 
     def link(self, deal: str) -> str:
         return self.market.run("buyer", "token", deal, "--link")["link"]
