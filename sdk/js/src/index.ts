@@ -23,6 +23,18 @@ export { marketReport, taxReport } from "./client/reports.ts";
 export { openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { listDuties, listTasks } from "./client/tasks.ts";
+export { connectorOrigin, connectorPath, findConnector } from "./connector/address.ts";
+export {
+  type ConnectorClient,
+  type DataAccess,
+  type DataFile,
+  downloadLink,
+  fetchAccess,
+  fileUrl,
+  revokeTokens,
+} from "./connector/client.ts";
+export { listEntitlements } from "./connector/entitlements.ts";
+export { accessToken, type Recipient, tokenLifetimes } from "./connector/token.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
 export {
   type Cutoff,

@@ -8,6 +8,7 @@ import protobuf from "protobufjs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { policyFile, readGenesis } from "../../src/finality/genesis.ts";
 import { program, rehearse } from "../client/rehearsal.ts";
+import { openMarket, startConnector } from "../connector/provider.ts";
 import { pemOf } from "../key_pem.ts";
 import {
   compileExamples,
@@ -107,6 +108,19 @@ describe("the README's code", () => {
     write("deal.json", JSON.stringify(unsigned));
     expect(await example("sign")).toMatch(/\n1 more must sign$/);
     expect(signatures).toContainEqual(JSON.parse(read("deal.json")).signatures[0]);
+  });
+
+  it.skipIf(!program)("gets data from a connector (needs CIRCULA_BIN)", async () => {
+    const market = openMarket();
+    onTestFinished(market.end);
+    symlinkSync(market.directory, join(folder, "D"));
+    market.write("trips.csv", "north,12\n");
+    const asset = market.certify(market.submit("provider", "asset --title Trips --content trips.csv"));
+    market.cli("provider", `connector publish trips.csv --for ${asset}`);
+    const connector = await startConnector(market, "provider");
+    onTestFinished(connector.stop);
+    const [link = ""] = (await example("data", market.license(asset), connector.url)).split("\n");
+    expect(await (await fetch(link)).text()).toBe("north,12\n");
   });
 
   /** Runs events.ts until it has printed and saved one event, and returns that event's index. */
