@@ -64,7 +64,7 @@ describe.skipIf(!program || !chromiumPath)(
       run("vendor-b", `approval give ${json("provider", "approval ask draft.json --yes").id} --yes`);
       run(
         "bank",
-        "submit funds-in @buyer --exchange @exchange-a --amount 1500.00 --reference T-1 --value-date 2026-03-02 --yes",
+        "submit funds-in @buyer --exchange @exchange-a --amount 2500.00 --reference T-1 --value-date 2026-03-02 --yes",
       );
       seller = await signIn("provider");
       buyer = await signIn("buyer");
@@ -143,6 +143,7 @@ describe.skipIf(!program || !chromiumPath)(
       run("provider", `submit usage count ${contract} --units 1000000 --yes`);
       await openPage(buyer, `#/deal/${contract}`);
       await row(buyer, /March\s2026.*1,000,000.*665\.00.*835\.00\s*1,670,000 calls/);
+      await buyer.getByText("1,000,000 of 2,670,000, as last recorded").waitFor();
       await buyer.locator(".proof-matches").waitFor();
 
       run("exchange-a", "clock advance --by 30d");
@@ -161,13 +162,32 @@ describe.skipIf(!program || !chromiumPath)(
     test("a vendor traces its payment to the calls, and reads nothing else of the deal", async () => {
       const [{ event }] = json("vendor-b", "statement --calls").calls;
       const vendor = await signIn("vendor-b");
-      await openPage(vendor, `#/sale/${event}`);
+      await openPage(vendor, "#/statements");
+      await vendor.getByRole("link", { name: /^April\s2026$/ }).click();
+      await vendor.getByRole("link", { name: "Lines", exact: true }).click();
+      await vendor.locator(`a[href^='#/sale/${event}']`).click();
       await row(vendor, /1,000,001 or more.*985,000\s*492\.50/);
+      await row(vendor, /Total\s*1,985,000\s*1,157\.50/);
+      await vendor.locator(".facts div", { hasText: /^Billed amount1,157\.50\sCNY$/ }).waitFor();
       await vendor.getByLabel("Check the call log").setInputFiles(textFile("calls.log", "1985000.log"));
       await vendor.getByText("This is the log of the count").waitFor();
       for (const key of [`usage/${contract}/1`, `bill/${contract}/2`, `bill/${contract}/3`])
         expect(() => run("vendor-b", `show ${key}`)).toThrow("E_NOT_PARTY");
       expect(() => run("merchant", `show bill/${contract}/1`)).toThrow("E_NOT_PARTY");
+    });
+
+    test("a vendor sees that the budget has limited a bill", async () => {
+      const month = `${contract} --milestone 2 --yes`;
+      run("buyer", `submit hold place ${month} --expires 2026-07-01`);
+      run("provider", `submit usage count ${month} --units 0`);
+      run("exchange-a", "clock advance --by 30d");
+      for (const member of ["provider", "buyer"])
+        run(member, `submit usage count ${month} --units 3000000 --final --log policy.txt`);
+      const { id } = json("exchange-a", `submit settle ${month} --amount 1000.00 --invoice split.json`);
+      const vendor = await signIn("vendor-b");
+      await openPage(vendor, `#/sale/${id}`);
+      await row(vendor, /Total\s*3,000,000\s*1,665\.00/);
+      await vendor.locator("dd", { hasText: /^1,000\.00\sCNYThe month's budget limits the bill/ }).waitFor();
     });
   },
 );

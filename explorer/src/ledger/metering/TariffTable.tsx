@@ -1,6 +1,6 @@
 import { count, share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
-import { type Tariff, type Tier, tiersOf } from "./tariff.ts";
+import { callsInTier, costMicros, type Tariff, type Tier, tiersOf } from "./tariff.ts";
 import { unitPrice } from "./unit_price.ts";
 import { words } from "./words.ts";
 
@@ -28,16 +28,21 @@ export function TariffTable({ of: tariff, currency, calls }: Props) {
     },
   ];
   if (calls !== undefined) {
-    const beyond = (end: bigint) => (calls > end ? calls - end : 0n);
-    const within = ({ after, upTo = calls }: Tier) => beyond(after) - beyond(upTo);
+    const within = (tier: Tier) => callsInTier(calls, tier);
     columns.push(
       { title: say.calls, figures: true, show: (tier) => count(within(tier)) },
       { title: say.cost, figures: true, show: (tier) => unitPrice(within(tier) * tier.micros, currency) },
     );
   }
+  const total = calls !== undefined && [
+    say.total,
+    "",
+    count(calls),
+    unitPrice(costMicros(tariff, calls), currency),
+  ];
   return (
     <>
-      <Table caption={say.tariff} columns={columns} rows={tiers} />
+      <Table caption={say.tariff} columns={columns} rows={tiers} {...(total && { total })} />
       <p class="quiet">
         {say.tariffNote(share(tariff.tolerance_ppm ?? 0))}
         {limit !== undefined && say.limit(count(limit))}

@@ -16,6 +16,16 @@ export const tiersOf = ({ tiers = [] }: Tariff) =>
 
 export type Tier = ReturnType<typeof tiersOf>[number];
 
+/** The calls of a month that fall into a tier. */
+export function callsInTier(calls: bigint, { after, upTo = calls }: Tier): bigint {
+  const beyond = (end: bigint) => (calls > end ? calls - end : 0n);
+  return beyond(after) - beyond(upTo);
+}
+
+/** In millionths of a minor unit, before the month's budget caps it. */
+export const costMicros = (tariff: Tariff, calls: bigint) =>
+  tiersOf(tariff).reduce((sum, tier) => sum + callsInTier(calls, tier) * tier.micros, 0n);
+
 /** The number of calls that a month's budget pays for, or undefined if there is no limit. */
 export function callsWithin(tariff: Tariff, budgetMinor: bigint): bigint | undefined {
   let left = budgetMinor * 1_000_000n;

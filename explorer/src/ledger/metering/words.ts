@@ -9,6 +9,7 @@ export const words = inBothLanguages(
     free: "Free",
     calls: "Calls",
     cost: "Cost",
+    total: "Total",
     tariffNote: (tolerance: string) =>
       `Each call costs the price of its own tier, and a month never costs more than its budget. The buyer's count is billed if it is at most ${tolerance} below the seller's.`,
     limit: (calls: string) => ` The monthly limit is ${calls} calls.`,
@@ -29,6 +30,10 @@ export const words = inBothLanguages(
     callsLeft: (calls: string) => `${calls} calls`,
     notStarted: "The counts appear once the buyer has funded a month and the seller has started metering.",
     callsBehind: "Calls behind this payment",
+    billed: "Billed amount",
+    capped: "The month's budget limits the bill, so it is lower than the cost by the tariff.",
+    replaced: "This amount replaces the cost by the tariff.",
+    unproven: "The node did not prove this sale's bill or tariff. Try again, or use another node.",
     billedBy: "Basis of the bill",
     bases: {
       unspecified: "Not billed",
@@ -54,6 +59,7 @@ export const words = inBothLanguages(
     free: "免费",
     calls: "调用量",
     cost: "费用",
+    total: "合计",
     tariffNote: (tolerance) =>
       `按阶梯分段计价，每月费用不超过当月预算。买方计量低于卖方不超过 ${tolerance} 的，按买方计量计费。`,
     limit: (calls) => `每月限 ${calls} 次。`,
@@ -73,6 +79,10 @@ export const words = inBothLanguages(
     callsLeft: (calls) => `${calls} 次`,
     notStarted: "买方预留当月款项且卖方开始计量后，此处显示调用量。",
     callsBehind: "本笔款项对应的调用量",
+    billed: "计费金额",
+    capped: "计费金额以当月预算为限，因此低于按资费计算的费用。",
+    replaced: "此金额取代按资费计算的费用。",
+    unproven: "节点未能证明本笔销售的账单或资费。请重试，或改用其他节点。",
     billedBy: "计费依据",
     bases: {
       unspecified: "未计费",

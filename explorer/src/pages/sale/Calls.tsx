@@ -1,37 +1,54 @@
 import { objectId, type Shape, toHex } from "circula";
-import { count } from "../../amount.ts";
+import { count, money } from "../../amount.ts";
 import { askForText } from "../../api.ts";
+import { Banner } from "../../components/Banner.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { FileCheck } from "../../components/FileCheck.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { ifReadable } from "../../ledger/access.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
+import { costMicros } from "../../ledger/metering/tariff.ts";
 import { words } from "../../ledger/metering/words.ts";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { checkProof } from "../../proof/check.ts";
 import type { ProvenSale } from "../../proof/sale.ts";
 import { month } from "../../time.ts";
 
-async function provenFields<Fields>(key: string, signal: AbortSignal) {
+/** Undefined if the node's proof is invalid. */
+async function prove(key: string, signal: AbortSignal) {
   const { proven } = await checkProof(await askForText(`/v1/proofs/${key}`, { signal }));
-  return proven?.subject === key ? (proven.fields as Fields | undefined) : undefined;
+  return proven?.subject === key ? proven : undefined;
 }
 
 async function loadCalls(billKey: string, grossMinor: bigint, signal: AbortSignal) {
-  const { metered, priced_by, amount_minor } =
-    (await provenFields<Shape<"BillState">>(billKey, signal)) ?? {};
-  // An old proof could show the bill before the buyer's count or a ruling replaced it.
-  if (!metered?.listing || amount_minor !== String(grossMinor)) return undefined;
+  const bill = await prove(billKey, signal);
+  if (!bill) return "unproven";
+  const { metered, priced_by, amount_minor } = (bill.fields ?? {}) as Shape<"BillState">;
+  if (!metered?.listing) return undefined;
   const key = `tariff/${toHex(objectId("listing", metered.listing))}/${metered.price_version}`;
-  return { ...metered, priced_by, tariff: (await provenFields<Shape<"TariffState">>(key, signal))?.tariff };
+  const { tariff } = ((await prove(key, signal))?.fields ?? {}) as Shape<"TariffState">;
+  // An old proof could show the bill before the buyer's count or a ruling replaced it.
+  return tariff && amount_minor === String(grossMinor) ? { ...metered, priced_by, tariff } : "unproven";
 }
 
 /** The count and tariff of a metered sale. It displays only proven values, and nothing for other sales. */
 export function Calls({ of: { contract, milestone, gross_minor, currency } }: { of: ProvenSale["settled"] }) {
   const key = `bill/${toHex(contract)}/${milestone}`;
-  const { value } = useLoaded((signal) => loadCalls(key, gross_minor, signal), [key]);
-  if (!value) return null;
-  const { units = "0", log, priced_by = "unspecified", tariff } = value;
+  const { value, problem, again } = useLoaded(
+    (signal) => ifFound(ifReadable(loadCalls(key, gross_minor, signal))),
+    [key],
+  );
   const say = words();
+  if (problem) return <Problem problem={problem} again={again} />;
+  if (!value) return null;
+  if (value === "unproven") return <Banner tone="warning">{say.unproven}</Banner>;
+  const { units = "0", log, priced_by = "unspecified", tariff } = value;
+  const isCounted = priced_by === "seller_count" || priced_by === "buyer_count";
+  // Rounding accounts for up to half a minor unit.
+  const isCapped = costMicros(tariff, BigInt(units)) - gross_minor * 1_000_000n > 500_000n;
+  const note = isCounted ? isCapped && say.capped : say.replaced;
   return (
     <>
       <Section title={say.callsBehind}>
@@ -40,6 +57,7 @@ export function Calls({ of: { contract, milestone, gross_minor, currency } }: { 
             [say.month, month(value.month ?? "")],
             [say.calls, count(units)],
             [say.billedBy, say.bases[priced_by]],
+            [say.billed, [money(gross_minor, currency), note && <div class="quiet">{note}</div>]],
           ]}
         />
         {log?.digest && !log.salted && (
@@ -51,7 +69,7 @@ export function Calls({ of: { contract, milestone, gross_minor, currency } }: { 
           />
         )}
       </Section>
-      {tariff && <TariffTable of={tariff} currency={currency} calls={BigInt(units)} />}
+      <TariffTable of={tariff} currency={currency} calls={BigInt(units)} />
     </>
   );
 }
