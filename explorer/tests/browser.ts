@@ -91,6 +91,7 @@ interface ServedPages extends Pages {
 
 const defaults: Answers = {
   "/v1/restrictions": { restrictions: [] },
+  "/v1/entitlements": { entitlements: [] },
   "/v1/tasks": { subjects: [] },
   "/v1/duties": { duties: [], recipients: [] },
   "/v1/subjects?prefix=recall/&view=1&limit=1000": { subjects: [] },

@@ -1,12 +1,15 @@
 import { readFileSync } from "node:fs";
 import { ledgerTerms } from "circula";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { forms } from "../src/forms/catalogue.ts";
+import { formSpec } from "../src/forms/spec.ts";
 import type { Item } from "../src/pages/tasks/form/items.ts";
 import { responsesTo } from "../src/pages/tasks/form/responses.ts";
 import { toTask } from "../src/pages/tasks/task.ts";
 import { nodes, recoveryTask, status, subject, task } from "./answers.ts";
 import { type Answers, barriers, describePages, type View, waitMs } from "./browser.ts";
+
+vi.stubGlobal("localStorage", { "circula-language": "en" });
 
 /** Responses for a buyer with deals in every state, on 4 May 2026 at 9:00. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/tasks.json", import.meta.url), "utf8"));
@@ -54,7 +57,7 @@ test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedAct
       const fields = forms.get(kind)?.fields ?? [];
       const used = [...Object.keys({ ...fixed, ...initial }), ...shared, ...each, ...more];
       expect(
-        fields.map(({ path }) => path),
+        formSpec(kind, { by: "" }).inputs.map(({ path }) => path),
         kind,
       ).toEqual(expect.arrayContaining(used));
       expect(

@@ -14,15 +14,18 @@ interface Props {
   /** The message for each expected SHA-256 digest, in hex. */
   readonly matches: ReadonlyMap<string, string>;
   readonly mismatch: string;
+  /** In hex, if the digests are salted. */
+  readonly salt?: string;
   readonly onChecked?: (matches: boolean) => void;
 }
 
 /** Compares a local file with digests from the ledger. */
-export function FileCheck({ label, hint, matches, mismatch, onChecked }: Props) {
+export function FileCheck({ label, hint, matches, mismatch, salt = "", onChecked }: Props) {
   const [file, setFile] = useState<File>();
   const { value: result } = useLoaded(
-    async (signal) => file && { file, digest: await fileDigest(file, { signal }).catch(() => undefined) },
-    [file],
+    async (signal) =>
+      file && { file, digest: await fileDigest(file, { salt, signal }).catch(() => undefined) },
+    [file, salt],
   );
   const match = result?.digest && matches.get(result.digest);
   useEffect(() => result && onChecked?.(Boolean(match)), [result]);

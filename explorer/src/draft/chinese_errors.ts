@@ -1,7 +1,10 @@
 import { translator } from "./messages.ts";
 
 const catalogues = import.meta.glob<Record<string, string>>(
-  ["../../../cli/locale/zh/ledger*.json", "!**/ledger-{audit,format,proof,runs,storage}.json"],
+  [
+    "../../../cli/locale/zh/{ledger*,cli-connector}.json",
+    "!**/ledger-{audit,format,proof,runs,storage}.json",
+  ],
   { eager: true, import: "default" },
 );
 

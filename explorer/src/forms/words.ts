@@ -33,6 +33,13 @@ export const words = inBothLanguages(
     characterLimit: (most: string) => `Up to ${most} characters.`,
     salt: "Salt file",
     createSalt: "Create and download",
+    deliverySalt:
+      "The product contains personal data, so its digest is salted. Keep this file, and send the buyer a copy with the data: the ledger does not store it, and nobody can check the delivery without it.",
+    connector: "Connector address",
+    connectorHint:
+      "If you run a connector, buyers get the data from this address. It is published as the listing's contact page.",
+    badConnector: "Enter an HTTPS address with a domain name, such as https://data.example.com.",
+    connectorOrContact: "A listing has one contact page. Remove either that link or the connector address.",
     accountDetails: "Account holder and number",
     bankAccount: "Bank account",
     flattened: "Line breaks, tabs and wide or repeated spaces will be recorded as single spaces.",
@@ -153,6 +160,12 @@ export const words = inBothLanguages(
     characterLimit: (most) => `最多 ${most} 个字符。`,
     salt: "盐值文件",
     createSalt: "生成并下载",
+    deliverySalt:
+      "产品含个人信息，其摘要须加盐。请妥善保管此文件，并随数据向买方发送一份副本：账本不保存盐值，缺少盐值则无法核对交付内容。",
+    connector: "连接器地址",
+    connectorHint: "如您运行连接器，买方将从此地址获取数据。该地址将作为挂牌的联系页面公开。",
+    badConnector: "请填写使用域名的 HTTPS 地址，例如 https://data.example.com。",
+    connectorOrContact: "挂牌只有一个联系页面，请删除联系页面链接或连接器地址。",
     accountDetails: "户名和账号",
     bankAccount: "银行账户",
     flattened: "换行、制表符、全角空格和连续空格将记录为单个空格。",

@@ -1,4 +1,4 @@
-import type { Shape } from "circula";
+import { connectorPath, type Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
@@ -6,7 +6,7 @@ import { subjectKey } from "../../ledger/subject_address.ts";
 import { lookUp } from "../lookup.ts";
 import { objects } from "../sources.ts";
 import { words } from "../words.ts";
-import { type Adapter, type Adapters, type Completion, computed, sum } from "./completion.ts";
+import { type Adapter, type Adapters, type Completion, computed, prominent, sum } from "./completion.ts";
 import {
   asMonth,
   budgetInputs,
@@ -16,6 +16,7 @@ import {
   monthlyInputs,
   tariffInputs,
 } from "./metering.ts";
+import { saltInput } from "./security.ts";
 
 /** A product has at most one agreement. Others can refer to it for royalties. */
 async function agreementOf(product: string) {
@@ -30,12 +31,31 @@ async function saleTerms(product: string): Promise<object> {
   return { agreement: found?.id, currency: found?.fields.currency };
 }
 
+const connectorInput = () => ({
+  connector: { ...prominent, caption: words().connector, hint: words().connectorHint },
+});
+
+/** A listing announces its connector through its contact link, for which the ledger requires a domain name. */
+function completeConnector(body: Completion): void {
+  const typed = body.text("connector").normalize("NFKC").toLowerCase().replace(connectorPath, "");
+  if (!typed) return;
+  const [, host] = /^(?:https:\/\/)?((?:[a-z\d-]+\.)+[a-z][a-z\d-]*(?::\d{1,5})?)\/?$/.exec(typed) ?? [];
+  if (!host) body.refuse("connector", words().badConnector);
+  const contact = body.text("details.contact_url");
+  if (contact && !contact.endsWith(connectorPath)) body.refuse("connector", words().connectorOrContact);
+  body.set("details.contact_url", `https://${host}${connectorPath}`);
+}
+
 const listing = (prefix: "" | "offer."): Adapter => ({
-  inputs: () => ({ [`${prefix}product`]: { source: objects("product") }, ...(prefix && tariffInputs()) }),
+  inputs: () => ({
+    [`${prefix}product`]: { source: objects("product") },
+    ...(prefix && { ...tariffInputs(), ...connectorInput() }),
+  }),
   prefill: async (id) => (prefix ? { offer: await saleTerms(id) } : saleTerms(id)),
   async complete(body) {
     body.set(`${prefix}model`, Number(body.text(`${prefix}price_minor`)) ? "fixed" : "free");
     if (body.text("metered")) body.set(`${prefix}model`, "tiered");
+    completeConnector(body);
     await body.fill(
       `${prefix}product_version`,
       async () => (await body.state<Shape<"ProductState">>(`${prefix}product`)).versions,
@@ -65,12 +85,39 @@ const fillMilestoneAmount = (body: Completion) =>
     return BigInt(milestone?.amount_minor ?? body.refuse("milestone", words().noMilestone));
   });
 
+async function deliversPersonalData(contract: string): Promise<boolean> {
+  const licence = await lookUp<Shape<"LicenceState">>(`licence/${contract.replace("ct-", "lc-")}`);
+  const key = `protection/${licence?.product}/${licence?.product_version}`;
+  return Boolean(licence && (await lookUp<Shape<"ProtectionState">>(key))?.assets?.length);
+}
+
+const delivery: Adapter = {
+  inputs: () => ({
+    personal: { ...computed, kind: "flag" },
+    "/salt": {
+      ...saltInput("complete.content", (values) =>
+        Boolean(values["complete.personal"] && values["complete.content"]),
+      ),
+      hint: words().deliverySalt,
+    },
+  }),
+  prefill: async (id) => ({ personal: await deliversPersonalData(id) }),
+  async complete(body) {
+    if (!body.text("content") && !body.text("endpoint")) body.refuse("content", words().requiredFile);
+    await body.fill("size_bytes", () => body.file("content")?.size);
+  },
+};
+
 export const tradeAdapters: Adapters = {
   agreement,
   "AgreementV2.register": agreement,
   "listing list": listing(""),
   "DetailedListing.list": listing("offer."),
-  "listing describe": { prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`) }) },
+  "listing describe": {
+    inputs: connectorInput,
+    prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`) }),
+    complete: completeConnector,
+  },
   "order place": {
     inputs: () => ({ price_version: computed, total_minor: computed, ...budgetInputs() }),
     prefill: async (id) => ({ metered: await hasTariff(id) }),
@@ -122,11 +169,6 @@ export const tradeAdapters: Adapters = {
       completeSchedule(body);
     },
   },
-  "delivery complete": {
-    async complete(body) {
-      if (!body.text("content") && !body.text("endpoint")) body.refuse("content", words().requiredFile);
-      await body.fill("size_bytes", () => body.file("content")?.size);
-    },
-  },
+  "delivery complete": delivery,
   "hold place": { inputs: () => ({ amount_minor: computed }), complete: fillMilestoneAmount },
 };

@@ -8,6 +8,7 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
+import { GetData } from "../../delivery/GetData.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { quantityText } from "../../ledger/deal/quantity.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
@@ -43,10 +44,14 @@ export default function Deal({ path: [id = ""], who }: PageProps) {
       </>
     );
   }
-  return <Answer of={loaded}>{(deal) => <Content deal={deal} reader={who?.oid ?? ""} />}</Answer>;
+  return (
+    <Answer of={loaded}>
+      {(deal) => <Content deal={deal} reader={who?.oid ?? ""} reload={loaded.again} />}
+    </Answer>
+  );
 }
 
-function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
+function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; reload: () => void }) {
   const { order, contract, licence, terms, tasks, milestones, histories } = deal;
   const say = words();
   const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
@@ -112,6 +117,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
             proofs={proofs.map(({ href }) => href)}
           />
         ))}
+        {contract && licence && terms.buyer === reader && <GetData of={contract} onOutdated={reload} />}
         <Summary deal={deal} />
         {deal.metering && <Usage of={deal.metering} currency={terms.currency} />}
         {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}

@@ -10,6 +10,7 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { GetData } from "../../delivery/GetData.tsx";
 import { ifReadable } from "../../ledger/access.ts";
 import { attestationIn, revocationAddress } from "../../ledger/attestation_forms.ts";
 import { type SubjectFields, subjectName } from "../../ledger/describe.ts";
@@ -90,6 +91,7 @@ export default function ObjectPage({ path, who }: PageProps) {
             />
             <Columns side={hasHistory && <History subject={subject.subject} currency={currency} />}>
               <OpenTasks subject={subject.subject} reader={who?.oid} />
+              {kind === "grant" && who && fields.licensee === who.oid && <GetData of={subject} />}
               <Section title={say.overview}>
                 <div>
                   <Facts

@@ -12,6 +12,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { GetData } from "../../delivery/GetData.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import type { Duty } from "../../ledger/security/duties.ts";
@@ -28,7 +29,7 @@ export default membersOnly(Request);
 
 function Request({ path: [id = ""], who }: MemberPageProps) {
   const loaded = useLoaded((signal) => load(id, signal), [id]);
-  return <Answer of={loaded}>{(value) => <Details {...value} who={who} />}</Answer>;
+  return <Answer of={loaded}>{(value) => <Details {...value} who={who} reload={loaded.again} />}</Answer>;
 }
 
 async function load(id: string, signal: AbortSignal) {
@@ -44,7 +45,9 @@ async function load(id: string, signal: AbortSignal) {
 /** At most one of these is offered at a time. */
 const nextSteps: readonly Operation[] = ["grant", "complete", "provided", "corrected"];
 
-function Details({ request, duties, nowMs, who }: Awaited<ReturnType<typeof load>> & { who: Who }) {
+type DetailsProps = Awaited<ReturnType<typeof load>> & { who: Who; reload: () => void };
+
+function Details({ request, duties, nowMs, who, reload }: DetailsProps) {
   const say = words();
   const { id, fields } = request;
   const { name = "", catalogue = "", provider = "", receiver = "", decided_by } = fields;
@@ -78,7 +81,7 @@ function Details({ request, duties, nowMs, who }: Awaited<ReturnType<typeof load
         title={<UserText text={name} />}
         status={<RequestStatus of={fields} nowMs={nowMs} />}
         actions={actions}
-        proof={<SubjectProof of={request} covers={say.requestCovers} />}
+        proof={<SubjectProof key={request.version} of={request} covers={say.requestCovers} />}
       />
       <Table<Partial<Duty>>
         caption={say.deadlines}
@@ -87,6 +90,7 @@ function Details({ request, duties, nowMs, who }: Awaited<ReturnType<typeof load
         empty={say.noDeadlines}
       />
       <Columns side={history}>
+        {receiver === who.oid && timeMs(fields.granted_at_s) && <GetData of={request} onOutdated={reload} />}
         <Section title={say.request}>
           <Facts
             rows={[

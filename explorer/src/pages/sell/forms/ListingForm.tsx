@@ -46,7 +46,11 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
       }),
       [path("purposes")]: { caption: say.purposes, hint: say.purposesHint },
       [path("offer")]: { caption: say.terms, hint: say.termsHint },
-      ...(hasDetails && { "list.details.sample_url": {}, "list.details.contact_url": {} }),
+      ...(hasDetails && {
+        "list.details.sample_url": {},
+        "list.connector": {},
+        "list.details.contact_url": {},
+      }),
     },
   );
   // An earlier request saves retyping, but its version and dates may be out of date.

@@ -2,10 +2,16 @@ import { addressDigest, LedgerError, type Shape, toHex } from "circula";
 import { useState } from "preact/hooks";
 import { count } from "../../../amount.ts";
 import { Banner } from "../../../components/Banner.tsx";
+import { FileButton } from "../../../components/Button.tsx";
 import { Facts } from "../../../components/Facts.tsx";
 import { Field } from "../../../components/Field.tsx";
 import { FileCheck } from "../../../components/FileCheck.tsx";
+import { UserText } from "../../../components/UserText.tsx";
+import { words as formWords } from "../../../forms/words.ts";
+import { readText } from "../../../identity/input.ts";
 import { words } from "./words.ts";
+
+const saltFileBytes = 1024;
 
 interface Props {
   readonly of: Shape<"DeliveryComplete">;
@@ -16,6 +22,7 @@ interface Props {
 /** The ledger stores only a delivery's digest, so the buyer compares it with the file or address received. */
 export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarning }: Props) {
   const say = words().delivery;
+  const [salt, setSalt] = useState("");
   return (
     <>
       <h3>{content ? say.file : say.access}</h3>
@@ -26,9 +33,11 @@ export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarni
           [say.rows, rows && count(rows)],
         ]}
       />
-      {(content?.salted || endpoint?.salted) && <p class="quiet">{say.salted}</p>}
-      {content?.digest && !content.salted && (
+      {endpoint?.salted && <p class="quiet">{say.salted}</p>}
+      {content?.salted && <SaltField onSalt={setSalt} />}
+      {content?.digest && (salt || !content.salted) && (
         <FileCheck
+          salt={salt}
           label={say.checkFile}
           hint={say.checkFileHint}
           matches={new Map([[content.digest, say.fileMatches]])}
@@ -40,6 +49,26 @@ export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarni
         <AddressCheck digest={endpoint.digest} onWarning={onWarning} />
       )}
     </>
+  );
+}
+
+function SaltField({ onSalt }: { onSalt: (hex: string) => void }) {
+  const say = formWords();
+  const [chosen, setChosen] = useState<{ name: string; salt: string | undefined }>();
+  const choose = async (file: File) => {
+    const [salt] = /^[0-9a-f]{64}$/.exec((await readText(file, saltFileBytes))?.trim() ?? "") ?? [];
+    setChosen({ name: file.name, salt });
+    onSalt(salt ?? "");
+  };
+  return (
+    <Field
+      label={say.salt}
+      hint={words().delivery.saltHint}
+      error={chosen && !chosen.salt ? say.badSalt : undefined}
+    >
+      <FileButton onFiles={([file]) => choose(file)}>{say.chooseFile}</FileButton>
+      {chosen && <UserText text={chosen.name} most={60} />}
+    </Field>
   );
 }
 

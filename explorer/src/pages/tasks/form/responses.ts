@@ -116,7 +116,12 @@ const startDelivery: Responder = (item) => {
 
 const finishDelivery: Responder = (item) => {
   const responses: TaskResponse[] = [
-    { name: "deliverFile", kind: "delivery complete", fixed: milestone(item), each: ["complete.content"] },
+    {
+      name: "deliverFile",
+      kind: "delivery complete",
+      fixed: milestone(item),
+      each: ["complete.content", "salt"],
+    },
     { name: "deliverAccess", kind: "delivery complete", fixed: milestone(item), each: ["complete.endpoint"] },
   ];
   const mode = milestoneState(item)?.mode;

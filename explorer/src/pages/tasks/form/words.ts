@@ -64,10 +64,12 @@ export const words = inBothLanguages(
       file: "Delivered file",
       access: "Delivered access address",
       where:
-        "The seller sends it to you directly; the ledger stores only its digest. If you have not received it, ask the seller or reject the delivery before the deadline.",
+        "Get it from the deal's page if the seller runs a connector, or else directly from the seller. The ledger stores only its digest. If you have not received it, ask the seller or reject the delivery before the deadline.",
       size: "Size (bytes)",
       rows: "Rows",
       salted: "The delivery has a salted digest, so this page cannot check it.",
+      saltHint:
+        "The digest of personal data is salted. To check the file, choose the salt file that came with it.",
       checkFile: "Check the received file",
       checkFileHint: "The file is not uploaded.",
       fileMatches: "This file matches the recorded delivery.",
@@ -270,10 +272,12 @@ export const words = inBothLanguages(
     delivery: {
       file: "交付的文件",
       access: "交付的接入地址",
-      where: "由卖方直接发送给您，账本只保存其哈希值。如未收到，请在期限前联系卖方或拒收。",
+      where:
+        "卖方运行连接器的，请在交易页面获取；否则由卖方直接发送。账本只保存其哈希值。如未收到，请在期限前联系卖方或拒收。",
       size: "大小（字节）",
       rows: "行数",
       salted: "交付哈希值已加盐，无法在本页比对。",
+      saltHint: "个人信息的哈希值已加盐。如需比对文件，请选择随文件收到的盐值文件。",
       checkFile: "比对收到的文件",
       checkFileHint: "文件不会上传。",
       fileMatches: "此文件与交付记录一致。",

@@ -1,0 +1,27 @@
+import { Facts } from "../components/Facts.tsx";
+import { nodeUrl } from "../connection.ts";
+import { accessRows, type PanelProps } from "./rows.tsx";
+import { words } from "./words.ts";
+
+/** For served pages, which never receive a key and can connect only to their node. */
+export function Commands({ of: entitlement, proven }: PanelProps) {
+  const { id, files } = entitlement;
+  const say = words();
+  const command = (name: string, option = "") => (
+    <code>{`circula ${name} ${id}${option}${proven ? "" : " --connector URL"}`}</code>
+  );
+  return (
+    <>
+      {!proven && <p>{say.noConnector}</p>}
+      <Facts rows={[[say.connector, proven && <code>{proven}</code>], ...accessRows(entitlement)]} />
+      <p>{say.needsApp(<code>{nodeUrl()}</code>)}</p>
+      <Facts
+        rows={[
+          [say.commands.download, files.allowed && command("download")],
+          [say.commands.link, files.allowed && command("token", " --link")],
+          [say.commands.key, command("token")],
+        ]}
+      />
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+// The node's report decides what the panel offers. The connector is contacted only when the user presses a button.
+import { type Answer, findConnector } from "circula";
+import { useEffect } from "preact/hooks";
+import { ask, hasCode } from "../api.ts";
+import type { Subject } from "../api_types.ts";
+import { Section } from "../components/Layout.tsx";
+import { Problem } from "../components/Problem.tsx";
+import { isSigningApp } from "../connection.ts";
+import { subjectKey } from "../ledger/subject_address.ts";
+import { useLoaded } from "../loaded.ts";
+import { FromProofs } from "../proof/FromProofs.tsx";
+import { Commands } from "./Commands.tsx";
+import { Connector } from "./Connector.tsx";
+import { Denied } from "./Denied.tsx";
+import { words } from "./words.ts";
+
+const refreshMs = 5000;
+
+/** Undefined if the node is too old to report it. */
+async function loadEntitlement(subject: string, signal: AbortSignal) {
+  try {
+    const path = `/v1/entitlements?of=${subjectKey(subject)}`;
+    return (await ask<Answer<"listEntitlements">>(path, { signal })).entitlements[0];
+  } catch (fault) {
+    if (hasCode(fault, "E_NO_ROUTE")) return undefined;
+    throw fault;
+  }
+}
+
+interface Props {
+  readonly of: Pick<Subject<unknown>, "id" | "version">;
+  /** Called when the node reports another version than the page shows. */
+  readonly onOutdated?: () => void;
+}
+
+export default function Panel({ of: { id: subject, version }, onOutdated }: Props) {
+  const { value, problem, again } = useLoaded((signal) => loadEntitlement(subject, signal), [subject], {
+    everyMs: refreshMs,
+  });
+  useEffect(() => {
+    if (value?.version && value.version !== version) onOutdated?.();
+  }, [value?.version]);
+  const modes = value ? [value.files, value.api].filter(({ code }) => code !== "E_SCOPE_EXCEEDS") : [];
+  if (modes.length === 0 && !problem) return null;
+  const refused = modes.find(({ allowed }) => !allowed);
+  // A leaked key must be revocable before a freeze is lifted.
+  const hasActions = modes.some(({ allowed }) => allowed) || (isSigningApp && refused?.code === "E_FROZEN");
+  return (
+    <Section title={words().title}>
+      {problem && <Problem problem={problem} again={again} />}
+      {refused && <Denied {...refused} />}
+      {value && hasActions && (
+        // Each delivery can name another connector.
+        <FromProofs
+          key={`${subject} ${modes.map(({ milestones }) => milestones)}`}
+          first={subjectKey(subject)}
+          compute={async (node, policy) => ({ url: await findConnector(node, policy, subject) })}
+        >
+          {({ url }) =>
+            isSigningApp ? <Connector of={value} proven={url} /> : <Commands of={value} proven={url} />
+          }
+        </FromProofs>
+      )}
+    </Section>
+  );
+}

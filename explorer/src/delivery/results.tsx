@@ -1,0 +1,111 @@
+// The results of the panel's buttons.
+import { type DataFile, tokenLifetimes } from "circula";
+import { Copy } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { count } from "../amount.ts";
+import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
+import { UserText } from "../components/UserText.tsx";
+import { downloadText } from "../download.ts";
+import { moment } from "../time.ts";
+import { words } from "./words.ts";
+
+/** Uses another tab, so that a page from the connector can never replace the signing app. */
+export function startDownload(link: string): void {
+  open(link, "_blank", "noopener,noreferrer");
+}
+
+/** False if the browser refuses, as some do after a slow request. */
+export const copy = (text: string) =>
+  navigator.clipboard.writeText(text).then(
+    () => true,
+    () => false,
+  );
+
+function FileFacts({ file: { name, size_bytes, salt } }: { file: DataFile }) {
+  const say = words();
+  return (
+    <>
+      <p>{say.fileFacts(<UserText text={name} />, count(size_bytes))}</p>
+      {salt && (
+        <p>
+          {say.salted}{" "}
+          <Button
+            kind="link"
+            onClick={() => downloadText(`${name}.salt`, "application/octet-stream", `${salt}\n`)}
+          >
+            {say.saveSalt}
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function Started({ file, link }: { file: DataFile; link: string }) {
+  const say = words();
+  // A browser may block the tab if the connector was slow to respond.
+  const retry = <Button onClick={() => startDownload(link)}>{say.retry}</Button>;
+  return (
+    <Banner tone="valid" title={say.started} actions={retry}>
+      <FileFacts file={file} />
+    </Banner>
+  );
+}
+
+interface LinkProps {
+  readonly file: DataFile;
+  readonly link: string;
+  readonly createdMs: number;
+  readonly isCopied: boolean;
+}
+
+export function LinkCreated({ file, link, createdMs, isCopied }: LinkProps) {
+  const say = words();
+  return (
+    <Banner tone="valid" title={isCopied ? say.linkCopied : say.linkCreated}>
+      <FileFacts file={file} />
+      <p>{say.linkWarning(moment(createdMs + tokenLifetimes.link * 1000))}</p>
+      {!isCopied && [<p>{say.notCopied}</p>, <pre class="secret">{link}</pre>]}
+    </Banner>
+  );
+}
+
+export interface NewKeyFacts {
+  readonly key: string;
+  readonly keyFile: string;
+  readonly issuedS: number;
+  readonly expiresS: number;
+  readonly remaining: string | undefined;
+  readonly example: string | undefined;
+}
+
+export function NewKey({ of, onDone }: { of: NewKeyFacts; onDone: () => void }) {
+  const { key, keyFile, expiresS, remaining, example } = of;
+  const say = words();
+  const [outcome, setOutcome] = useState("");
+  const copyButton = (label: string, text: string) => (
+    <Button icon={Copy} onClick={async () => setOutcome((await copy(text)) ? say.copied : say.notCopied)}>
+      {label}
+    </Button>
+  );
+  return (
+    <Banner tone="valid" title={say.newKey}>
+      <div class="stack">
+        <div>
+          <p>{say.shownOnce}</p>
+          <p>{say.keyEnds(moment(expiresS * 1000), <UserText text={keyFile} />)}</p>
+          {remaining && <p>{say.remaining(count(remaining))}</p>}
+        </div>
+        <pre class="secret">{key}</pre>
+        {example && [<h3>{say.example}</h3>, <pre class="secret">{example}</pre>]}
+        <div class="actions">
+          {copyButton(say.copyKey, key)}
+          {example && copyButton(say.copyExample, example)}
+          <Button onClick={onDone}>{say.done}</Button>
+          <span>{outcome}</span>
+        </div>
+      </div>
+    </Banner>
+  );
+}

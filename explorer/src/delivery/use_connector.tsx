@@ -1,0 +1,57 @@
+import { type ConnectorClient, fromHex, LedgerError } from "circula";
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { answerTimeoutMs } from "../api.ts";
+import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
+import { Loading } from "../components/Loading.tsx";
+import { pinnedChainId } from "../connection.ts";
+import { unlockedKeys } from "../identity/keys.ts";
+import { UnlockKeys } from "../identity/UnlockKeys.tsx";
+import { Denied } from "./Denied.tsx";
+import { words } from "./words.ts";
+
+/** Returns the notice to display. `keyFile` names the key that signs. */
+type Action = (client: ConnectorClient, keyFile: string) => Promise<ComponentChildren>;
+
+/** Runs one action at a time against the connector. If no key is unlocked, it asks for one first. */
+export function useConnector(url: string, subject: string) {
+  const say = words();
+  const [notice, setNotice] = useState<ComponentChildren>();
+  const [isBusy, setBusy] = useState(false);
+
+  async function run(action: Action): Promise<void> {
+    const signer = unlockedKeys().find(({ usage }) => usage !== "audit");
+    if (!signer) {
+      const cancel = <Button onClick={() => setNotice(undefined)}>{say.cancel}</Button>;
+      return setNotice([
+        <p>{say.needsKey}</p>,
+        <UnlockKeys actions={cancel} onUnlocked={() => run(action)} />,
+      ]);
+    }
+    const chainId = fromHex(pinnedChainId() ?? "") ?? new Uint8Array();
+    const signal = AbortSignal.timeout(answerTimeoutMs);
+    setNotice(<Loading />);
+    setBusy(true);
+    try {
+      const client = { url, subject, chainId, signal, key: signer.seedFor(chainId) };
+      setNotice(await action(client, signer.fileName));
+    } catch (fault) {
+      if (fault instanceof LedgerError && fault.code !== "E_CONNECT") {
+        setNotice(<Denied code={fault.code} detail={fault.detail} isFinal />);
+      } else if (fault instanceof LedgerError || signal.aborted) {
+        setNotice(
+          <Banner tone="down" title={say.unreachable}>
+            {say.unreachableWhy(new URL(url).host)}
+          </Banner>,
+        );
+      } else {
+        throw fault;
+      }
+    } finally {
+      setBusy(false);
+    }
+  }
+
+  return { run, isBusy, notice, setNotice };
+}
