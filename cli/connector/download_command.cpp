@@ -184,14 +184,15 @@ Result<void> keep_salt(const WantedFile& wanted) {
 }
 
 // Returns whether the ledger has the acknowledgement. The download has succeeded even if it has not.
-bool acknowledge(Names& names, const Deal& deal, std::uint32_t n) {
+bool acknowledge(Names& names, const Recipient& recipient, std::uint32_t n) {
+  const Deal& deal = recipient.deal();
   if (n == 0 || deal.deliveries.at(n).is_acknowledged || ledger::has_ended(*deal.milestone(n)))
     return n != 0 && deal.deliveries.at(n).is_acknowledged;
   ledger::proto::Delivery body = deal.delivery_body(n);
   body.mutable_acknowledge();
   ContractStep step{{deal.id, n}};
   step.bodies.push_back(ledger::serialise_canonical(body));
-  auto sent = submit_steps(names, delivery_record(), {&step, 1});
+  auto sent = submit_steps(names, delivery_record(), {&step, 1}, recipient.key());
   if (sent && step.refusal) sent = *step.refusal;
   if (!sent)
     names.client().shell().terminal().complain(tr("warning: the receipt was not acknowledged: {}\n",
@@ -240,7 +241,7 @@ Result<int> download_file(Shell& shell, const Arguments& arguments) {
                 {"digest", crypto::to_hex(wanted.digest.view())},
                 {"salted", wanted.salt.has_value()},
                 {"proven", wanted.milestone != 0},
-                {"acknowledged", acknowledge(names, deal, wanted.milestone)}},
+                {"acknowledged", acknowledge(names, recipient, wanted.milestone)}},
                download_text(shell, deal, wanted));
   return 0;
 }

@@ -32,6 +32,7 @@ class Recipient {
                                               const Arguments& arguments);
 
   [[nodiscard]] const Deal& deal() const { return deal_; }
+  [[nodiscard]] crypto::PublicKey key() const { return key_.public_key(); }
   [[nodiscard]] Result<std::string> token(Scope scope, Seconds lifetime_s, Seconds before_s = 0) const;
 
   // These find the connector at their first use.

@@ -166,9 +166,12 @@ Result<void> add_count(ContractStep& step, std::uint64_t units, const std::optio
   return {};
 }
 
-Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps) {
-  CIRCULA_TRY(send_steps(names, {}, record, steps, BatchPass::kDryRun));
-  return send_steps(names, {}, record, steps, BatchPass::kSubmit);
+Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps,
+                          const std::optional<PublicKey>& author) {
+  Arguments arguments;
+  if (author) arguments.set("key", {crypto::to_hex(author->view())});
+  CIRCULA_TRY(send_steps(names, arguments, record, steps, BatchPass::kDryRun));
+  return send_steps(names, arguments, record, steps, BatchPass::kSubmit);
 }
 
 Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch) {

@@ -49,7 +49,8 @@ struct ContractBatch {
 
 // Sends the steps that pass a dry run, with the author's signature alone, and notes each refusal in its step.
 [[nodiscard]] Result<void> submit_steps(Names& names, const RecordInput& record,
-                                        std::span<ContractStep> steps);
+                                        std::span<ContractStep> steps,
+                                        const std::optional<PublicKey>& author = {});
 
 // Sends the steps that pass a dry run, and prints the answer. Returns the exit code.
 [[nodiscard]] Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch);

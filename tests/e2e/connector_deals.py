@@ -94,6 +94,8 @@ class Deals(ConnectorTest):
             self.assertIn(salted(file), self.history(contract))
             for secret in sha256(file), Path(f"{file}.salt").read_text().strip():
                 self.assertNotIn(secret, self.history(contract))
+        self.market.submit("provider", "attest", "revoke", "basis", offer.asset, "--reason", "consent withdrawn")
+        self.connector.await_access(self.seller.token(automatic), "403 E_NO_BASIS")
 
     def test_an_approval_policy_leaves_a_delivery_to_people_and_delays_no_other(self) -> None:
         self.market.submit("provider", "approval-policy", "set", "--rule", "delivery:grade4:cdo")

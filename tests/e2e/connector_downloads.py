@@ -9,8 +9,9 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from api_client import KeyFile
-from connector_market import ENVIRONMENT, ConnectorTest, await_reset, await_value, base64url, sha256, tool
+from connector_market import ENVIRONMENT, TLS_HOST, ConnectorTest, await_reset, await_value, base64url, sha256, tool
 from one_node import PATIENCE, eventually
+from reverse_proxy import free_port, nginx
 
 LARGE = 64 << 20  # more than the sockets' buffers hold
 
@@ -61,6 +62,22 @@ class Downloads(ConnectorTest):
         self.assertTrue(running.read(LARGE // 4) == file.read_bytes()[: LARGE // 4])
         self.seller.freeze(offer.product)
         await_reset(running)
+
+    def test_behind_a_reverse_proxy(self) -> None:
+        keys, port, file = self.new_connector(tls=True).home, free_port(), self.large_file()
+        site = f"""server {{
+            listen {TLS_HOST}:{port} ssl; ssl_protocols TLSv1.3;
+            ssl_certificate {keys}/fullchain.pem; ssl_certificate_key {keys}/key.pem;
+            location / {{
+                proxy_set_header Host $http_host; proxy_set_header X-Real-IP $remote_addr; proxy_buffering off;
+                proxy_pass {self.connector.origin};
+            }}
+        }}"""
+        self.enterContext(nginx(self.seller.folder(), site))
+        self.connector.origin = f"https://{TLS_HOST}:{port}"
+        self.connector.configure(f'http.origin = "{self.connector.origin}"')
+        _, contract = self.sell(file)
+        self.assertEqual(sha256(self.download(contract, SSL_CERT_FILE=f"{keys}/fullchain.pem")), sha256(file))
 
     def test_a_freeze_interrupts_a_slow_download_which_resumes_after_it(self) -> None:
         file, saved = self.large_file(), self.seller.folder() / "data.bin"
@@ -176,7 +193,7 @@ class Downloads(ConnectorTest):
         self.market.submit("buyer", "key", "revoke", KeyFile(self.seller.homes / f"buyer/keys/{key}.pem").public.hex())
         await_reset(running)
         self.assertRegex(self.connector.access(new), "403 E_KEY_")
-        self.assertEqual(self.connector.access(self.seller.token(contract)), "200")
+        self.assertEqual(self.download(contract).stat().st_size, LARGE)  # the revoked key is still in the home
 
     def test_one_deal_cannot_take_all_downloads(self) -> None:
         offer, contract = self.sell(self.large_file())

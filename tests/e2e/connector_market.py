@@ -31,6 +31,7 @@ TLS_HOST = "127.0.0.2"  # a recorded 127.0.0.1 means plain HTTP
 class Offer(NamedTuple):
     product: str
     listing: str
+    asset: str = ""
 
 
 class Reply(NamedTuple):
@@ -105,7 +106,8 @@ class Seller:
 
     def offer(self, *asset_options: object) -> Offer:
         """A product at 100.00."""
-        inputs = "--input", self.asset(*asset_options), "--process", self.document()
+        asset = self.asset(*asset_options)
+        inputs = "--input", asset, "--process", self.document()
         product = self.market.submit("provider", "product", "--title", "Routes", "--kind", "dataset", *inputs)
         self.market.certify(product)
         steps = [{"split": {"payees": [{"party": "@provider", "share_ppm": 1_000_000}]}}]
@@ -113,7 +115,9 @@ class Seller:
         body = {"register": {"version": 1, "product": product, "currency": "CNY", "terms": terms}}
         agreement = self.market.submit("provider", "agreement", self.market.file(body))
         details = *EXCHANGE, "--agreement", agreement, "--price", "100.00", "--offer", self.document()
-        return Offer(product, self.market.agree(["provider", "exchange-a"], "listing", "list", product, *details))
+        return Offer(
+            product, self.market.agree(["provider", "exchange-a"], "listing", "list", product, *details), asset
+        )
 
     def metered_offer(self) -> Offer:
         listing = self.market.list_api()
@@ -298,9 +302,9 @@ def is_listening(port: int) -> bool:
 
 
 @contextlib.contextmanager
-def selling(voters: int = 1) -> Iterator[Seller]:
+def selling() -> Iterator[Seller]:
     os.environ["PATH"] += ":/usr/sbin"  # for nginx
-    with metered_market(voters) as market:
+    with metered_market(voters=1) as market:
         market.directory.chmod(0o711)  # nginx's workers run as another user
         yield Seller(market)
 
@@ -308,12 +312,11 @@ def selling(voters: int = 1) -> Iterator[Seller]:
 class ConnectorTest(unittest.TestCase):
     """The tests of a class share a chain. Each has a connector of its own, whose logs must contain no token."""
 
-    voters = 1
     seller: Seller
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.seller = cls.enterClassContext(selling(cls.voters))
+        cls.seller = cls.enterClassContext(selling())
 
     def setUp(self) -> None:
         self.market = self.seller.market

@@ -8,6 +8,7 @@ import queue
 import threading
 import unittest
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from typing import Any
 
 from api_client import Client, KeyFile
@@ -131,6 +132,26 @@ class Nodes(MockedTest):
         self.mock.respond = self.mock.relay
         self.connector.await_access(known)
         await_value(lambda: (self.connector.get("/readyz").status, self.connector.problems()), (200, []))
+
+    def test_a_flood_of_new_tokens_is_refused_only_to_its_sender(self) -> None:
+        self.connector.configure(self.only_mock, "cache_seconds = 3600")
+        _, contract = self.sell(self.seller.file("a.csv", b"1"))
+        known, new = self.seller.token(contract), self.seller.token(contract, key="finance")
+        self.connector.await_access(known)
+        flood = [self.seller.token(f"ct-{n:02}{'0' * 24}", "vendor-b") for n in range(40)]
+
+        def is_busy(token: str, address: str = "192.0.2.1") -> bool:
+            return b"too many new tokens" in self.connector.get("/v1/access", token, X_Real_IP=address).body
+
+        def others_during_flood() -> object:
+            answers = [pool.submit(is_busy, token) for token in flood]
+            if any(answer.result() for answer in as_completed(answers)):
+                return is_busy(new, "192.0.2.2"), self.connector.access(known)
+            return None
+
+        self.mock.respond = self.mock.hang
+        with ThreadPoolExecutor(len(flood)) as pool:
+            await_value(others_during_flood, (False, "200"))
 
     def test_a_node_cannot_invent_a_contract_a_buyer_or_a_payment(self) -> None:
         offer, paid = self.sell(self.seller.file("a.csv", b"secret"))
