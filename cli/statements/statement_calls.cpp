@@ -9,8 +9,11 @@
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "cli/summaries/summary.h"
+#include "cli/summaries/telling.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
+#include "ledger/market/tariff.h"
 #include "ledger/trade/bill.h"
 #include "ledger/trade/settlement.h"
 
@@ -37,10 +40,30 @@ Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, c
       line.reference, line.product, fmt::format("bill/{}/{}", line.contract, sale.milestone()), {}};
   if (bills.rows.empty()) return income;
   CIRCULA_TRY(income.bill, effect_in_row<ledger::proto::BillState>(bills.rows.back(), ledger::kEffectBilled));
+  if (!income.bill.has_metered()) return income;
+  const ledger::proto::BilledUsage& usage = income.bill.metered();
+  if (usage.listing().size() != ledger::ShortId::kSize)
+    return error(Code::E_PROOF, fmt::format("{} has no tariff", income.bill_key));
+  CIRCULA_TRY(
+      const auto tariffs,
+      proven_rows(client, ledger::tariff_key(ledger::short_id(usage.listing()), usage.price_version()), {},
+                  policy));
+  if (tariffs.rows.empty()) return error(Code::E_PROOF, fmt::format("{} has no tariff", income.bill_key));
+  CIRCULA_TRY(const auto state,
+              effect_in_row<ledger::proto::TariffState>(tariffs.rows.back(), ledger::kEffectTariffSet));
+  CIRCULA_TRY(ledger::check_tariff(state.tariff(), {}));
+  income.tariff = state.tariff();
   return income;
 }
 
-std::string bill_basis_text(ledger::proto::BillBasis basis) {
+std::int64_t price_by_tariff(const MeteredIncome& income) {
+  return ledger::tariff_price(income.tariff, income.bill.metered().units());
+}
+
+std::string bill_basis_text(const MeteredIncome& income) {
+  const ledger::proto::BillBasis basis = income.bill.priced_by();
+  if (basis <= ledger::proto::BILL_BASIS_BUYER_COUNT && income.bill.amount_minor() < price_by_tariff(income))
+    return tr("the month's budget");
   if (basis == ledger::proto::BILL_BASIS_SELLER_COUNT) return tr("the seller's count");
   if (basis == ledger::proto::BILL_BASIS_BUYER_COUNT) return tr("the buyer's count");
   return basis == ledger::proto::BILL_BASIS_RULING ? tr("a ruling") : tr("an agreed price");
@@ -70,7 +93,9 @@ boost::json::array metered_income_json(std::span<const MeteredIncome> events) {
     all.push_back(boost::json::object{{"event", one.event},
                                       {"income_minor", std::to_string(one.income_minor)},
                                       {"subject", one.bill_key},
-                                      {"bill", ledger::json_view(one.bill)}});
+                                      {"bill", ledger::json_view(one.bill)},
+                                      {"tariff", ledger::json_view(one.tariff)},
+                                      {"tariff_price_minor", std::to_string(price_by_tariff(one))}});
   }
   return all;
 }
@@ -87,11 +112,13 @@ std::string metered_income_text(std::span<const MeteredIncome> events, const Nam
         {tr("Metered use"), tr("{} calls in {}", usage.units(), code_text(usage.month()))},
         {tr("Tariff"),
          fmt::format("tariff/{}/{}", short_id(text_at(shown, "listing")), usage.price_version())},
-        {tr("Bill"), tr("{}, based on {}", amount_text(one.bill.amount_minor(), currency),
-                        bill_basis_text(one.bill.priced_by()))},
+        {tr("Price by the tariff"), amount_text(price_by_tariff(one), currency)},
+        {tr("Bill"),
+         tr("{}, based on {}", amount_text(one.bill.amount_minor(), currency), bill_basis_text(one))},
         {tr("Income"), amount_text(one.income_minor, currency)},
         {tr("Log digest"), text_at(object_at(shown, "log"), "digest")},
     });
+    text += "  " + summary_phrase("tariff", ledger::json_view(one.tariff), {}, currency) + "\n";
   }
   return text;
 }

@@ -1,9 +1,10 @@
-// The calls behind the income of a statement: from each revenue event to its bill and the count that the bill contains.
+// The calls behind the income of a statement: from each revenue event to its bill, its count and its tariff.
 #pragma once
 
 #include <boost/json/array.hpp>
 
 #include "cli/statements/proven_statement.h"
+#include "ledger/market/tariff.pb.h"
 #include "ledger/trade/bill.pb.h"
 
 namespace circula::cli {
@@ -13,10 +14,11 @@ struct MeteredIncome {
   std::string product;
   std::string bill_key;  // bill/ct-…/<n>
   ledger::proto::BillState bill;
+  ledger::proto::Tariff tariff = {};
   std::int64_t income_minor = 0;  // the statement's lines of this event
 };
 
-// Reads two histories per revenue event, and verifies them if there is a policy. Omits events without a count.
+// Reads three histories per revenue event, and verifies them if there is a policy. Omits events without a count.
 [[nodiscard]] Result<std::vector<MeteredIncome>> metered_income(NodeClient& client,
                                                                 const StatementSheet& sheet,
                                                                 const crypto::Policy* policy);
