@@ -118,7 +118,7 @@ Result<node::Response> Sender::begin(const node::Request& request, const Gate::P
 
   const std::uint64_t size = publication.size_bytes;
   const bool is_same_file = !request.headers.contains("if-range") || request.header("if-range") == tag;
-  const auto wanted = is_same_file ? node::selected_range(request.header("range"), size) : std::nullopt;
+  const auto wanted = node::selected_range(is_same_file ? request.header("range") : "", size);
   node::Response response;
   response.headers = {{"Accept-Ranges", "bytes"}, {"ETag", tag}};
   if (wanted && wanted->begin == wanted->end) {
