@@ -90,6 +90,7 @@ Result<int> publish_for_connector(Shell& shell, const Arguments& arguments) {
   std::string text = tr("{} Published {} for {}\n  Size: {} bytes\n  Digest: {}\n", shell.terminal().good(),
                         quoted_text(publication.name), audience_text(target.id, publication),
                         publication.size_bytes, digest);
+  text += tr("  Store: {}\n", config.store);
   if (publication.salt)
     text += tr("  This is personal data, so the digest is salted with {}.\n", path + ".salt");
   shell.answer("publication",

@@ -182,6 +182,7 @@ Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& 
   }
   Response response;
   response.status = 204;
+  response.is_bare = true;
   response.headers = {
       {"Circula-Contract", pass.token.subject},
       {"Circula-Time", ledger::format_time(std::min(decision.now_s(), decision.api->end_s - 1))}};

@@ -49,7 +49,7 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
 // Its options and files are the user's own work, so there is no other copy to get.
 bool takes_typed_input(std::string_view command) {
   static const RE2 typed(
-      R"((submit|draft|decide|org|import|revenue)\s.+|up|sell|buy|reconcile|usage|bill-run)");
+      R"((submit|draft|decide|org|import|revenue)\s.+|up|sell|buy|reconcile|usage|bill-run|connector publish)");
   return command != "draft show" && command != "draft merge" && RE2::FullMatch(command, typed);
 }
 
@@ -85,6 +85,8 @@ std::string fitting_remedy(const ledger::Error& error, std::string_view command)
   if (std::ranges::count(kAlwaysAdvised, error.code) == 0 && !fix_in_detail(error.detail).empty()) return {};
   if (error.code == Code::E_FORMAT && takes_typed_input(command))
     return fmt::format("Correct the reported value. See `circula {} --help`.", command);
+  if (error.code == Code::E_CONFIG && command.starts_with("connector"))
+    return "Correct the setting in the connector's configuration. See docs/reference/settings.md.";
   if (error.code == Code::E_NOT_FOUND && works_without_chain(command)) return "Check the spelling.";
   const auto* borrowed = std::ranges::find_if(kBorrowedRemedies, [&](const BorrowedRemedy& row) {
     return row.code == error.code && error.detail.find(row.in_detail) != std::string::npos;

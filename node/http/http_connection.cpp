@@ -67,6 +67,10 @@ std::string header_of(const Response& response, bool keep_alive, bool chunked) {
     if (!is_header_safe(name) || !is_header_safe(value)) return;  // text of ours that holds a client's words
     head.append(name).append(": ").append(value).append("\r\n");
   };
+  if (response.is_bare && keep_alive) {
+    for (const auto& [name, value] : response.headers) add(name, value);
+    return head + "\r\n";
+  }
   add("Date", http_date());
   if (!response.content_type.empty()) add("Content-Type", response.content_type);
   const bool has_content = response.status != 204 && response.status != 304;  // RFC 9110, 8.6
@@ -243,7 +247,8 @@ asio::awaitable<bool> HttpServer::State::serve_one(HttpShard& shard, HttpConnect
       answer_share.grow_to(response.body.size()) > options.limits.answers_bytes)
     response = Response::problem(ledger::error(Code::E_CONNECTIONS, "too many large responses are under way"),
                                  trace);
-  response.headers.emplace_back("Trace-Id", trace);
+  response.is_bare = response.is_bare && !arrived.http_1_0;
+  if (!response.is_bare) response.headers.emplace_back("Trace-Id", trace);
   // Who may not listen would otherwise wait among those who ask, and take their room.
   const bool keep_alive = arrived.keep_alive && !lacks_room && !(response.stream && arrived.http_1_0);
   const bool written = co_await write_response(shard, connection, std::move(response), arrived, keep_alive);

@@ -62,6 +62,8 @@ struct Response {
   // Polled on the network thread while the response is written. If true, the connection is reset, which also
   // discards what the kernel has not sent yet.
   std::function<bool()> is_withdrawn = {};
+  // A 204 with `headers` alone, for a gateway that parses one for each call.
+  bool is_bare = false;
 
   [[nodiscard]] static Response json(std::uint16_t status, std::string text);
   [[nodiscard]] static Response text(std::uint16_t status, std::string text);

@@ -210,7 +210,8 @@ asio::awaitable<void> HttpServer::State::accept_connections(tcp::acceptor& accep
   HttpShard& own = *shards.front();
   asio::steady_timer pause(own.io);
   while (!own.stopping) {
-    HttpShard& shard = *shards[next_shard++ % shards.size()];
+    // A gateway's many short requests cost fewer wake-ups on one thread.
+    HttpShard& shard = is_operator ? *shards.back() : *shards[next_shard++ % shards.size()];
     auto [failed, socket] = co_await acceptor.async_accept(shard.io, kAwait);
     if (own.stopping) co_return;
     if (failed) {
