@@ -26,7 +26,10 @@ using LogFields = std::function<std::optional<std::string>(std::string_view name
 constexpr std::string_view kLogTimeNames[] = {"time", "timestamp", "@timestamp", "time_iso8601", "time_local",
                                               "msec", "ts",        "started_at", "start_time",   "StartUTC"};
 constexpr std::string_view kLogStatusNames[] = {"status",        "response.status",  "status_code",
-                                                "response_code", "DownstreamStatus", "statusCode"};
+                                                "response_code", "DownstreamStatus", "statusCode",
+                                                "http_status",   "httpStatus"};
+constexpr std::string_view kLogCountNames[] = {"count",    "calls",         "hits",
+                                               "requests", "request_count", "doc_count"};
 constexpr std::string_view kLogUserNames[] = {"remote_user", "user", "user_id", "consumer.username",
                                               "ClientUsername"};
 constexpr std::string_view kLogTargetNames[] = {
@@ -129,6 +132,28 @@ std::string key_in_fields(const LogFields& fields, const ContractKey& key) {
   return std::string(key_in_request(target, key));
 }
 
+// An application may log its own result as "status", beside the HTTP status.
+Result<void> check_one_status(const LogFields& fields, unsigned status) {
+  for (const std::string_view name : kLogStatusNames) {
+    if (const auto other = logged_number(fields(name).value_or("")); other && *other != status)
+      return error(Code::E_FORMAT, fmt::format("the line has the status {}, but its field {} is {}; choose "
+                                               "the HTTP status with --status-field",
+                                               status, name, *other));
+  }
+  return {};
+}
+
+Result<void> check_one_call(const LogFields& fields) {
+  for (const std::string_view name : kLogCountNames) {
+    if (const auto count = logged_number(fields(name).value_or("")); count && *count != 1)
+      return error(Code::E_FORMAT,
+                   fmt::format("the field {} is {}, so the line may not be a single call; use a log with one "
+                               "line per call, and add a request_id or remove this field",
+                               name, *count));
+  }
+  return {};
+}
+
 // `time` is that of a prefix, if the fields lack one.
 ParsedLogLine call_in_fields(const LogFields& fields, const LogLayout& layout, bool is_json,
                              std::optional<ledger::Seconds> time = {}) {
@@ -136,13 +161,20 @@ ParsedLogLine call_in_fields(const LogFields& fields, const LogLayout& layout, b
   if (status.empty())
     return error(Code::E_FORMAT, "the line has no HTTP status; specify its field with --status-field");
   CIRCULA_TRY(const auto code, logged_status(status));
+  if (layout.status_field.empty()) {
+    CIRCULA_TRY(check_one_status(fields, code));
+  }
+  std::string request_id = logged_text(logged_field(fields, kLogRequestIdNames));
+  if (request_id.empty()) {
+    CIRCULA_TRY(check_one_call(fields));
+  }
   if (const std::string text = logged_field(fields, kLogTimeNames, layout.time_field); !text.empty()) {
     CIRCULA_TRY(time, parse_log_time(text, layout.time_zone));
   }
   if (!time) return error(Code::E_FORMAT, "the line has no time; specify its field with --time-field");
   return std::optional(LoggedCall{*time, code, logged_text(key_in_fields(fields, layout.key)),
-                                  logged_method(logged_field(fields, kLogMethodNames)),
-                                  logged_text(logged_field(fields, kLogRequestIdNames)), is_json});
+                                  logged_method(logged_field(fields, kLogMethodNames)), std::move(request_id),
+                                  is_json});
 }
 
 // A list, such as a header in Caddy, is joined. A caller that sends two keys thus matches neither.

@@ -1,6 +1,7 @@
 #include "cli/metering/log_time.h"
 
 #include <fmt/core.h>
+#include <ctime>
 
 #include "cli/metering/log_text.h"
 #include "cli/shell/quoted_text.h"
@@ -45,6 +46,13 @@ std::optional<ledger::Seconds> cut_logged_clock(std::string_view& text) {
   return time ? std::optional(*time) : std::nullopt;
 }
 
+// 2026031010 is an hour of 2026, or a Unix time in 2034. Until then, it cannot be the latter.
+bool is_compact_hour(std::string_view digits, ledger::Seconds as_unix_time) {
+  return digits.size() == 10 && digits.starts_with('2') && as_unix_time > std::time(nullptr) &&
+         ledger::parse_time(fmt::format("{}-{}-{}T{}:00:00Z", digits.substr(0, 4), digits.substr(4, 2),
+                                        digits.substr(6, 2), digits.substr(8)));
+}
+
 }  // namespace
 
 Result<ledger::Seconds> parse_time_zone(std::string_view text) {
@@ -56,8 +64,15 @@ Result<ledger::Seconds> parse_time_zone(std::string_view text) {
 Result<ledger::Seconds> parse_log_time(std::string_view text, std::optional<ledger::Seconds> zone) {
   constexpr std::size_t kQuotedMax = 40;
   if (const std::string_view whole = text.substr(0, text.find('.'));
-      whole.size() >= 10 && whole.size() % 3 == 1 && logged_number(whole))
-    return static_cast<ledger::Seconds>(logged_number(whole.substr(0, 10)).value_or(0));
+      whole.size() >= 10 && whole.size() % 3 == 1 && logged_number(whole)) {
+    const auto time = static_cast<ledger::Seconds>(logged_number(whole.substr(0, 10)).value_or(0));
+    if (!is_compact_hour(whole, time)) return time;
+    return error(
+        Code::E_FORMAT,
+        fmt::format(
+            "{} is a date and an hour, not a Unix time; choose a field with the full time with --time-field",
+            quoted_text(whole)));
+  }
   std::string_view rest = text;
   const auto clock = cut_logged_clock(rest);
   // An abbreviation such as CST is ambiguous, and so is no offset.

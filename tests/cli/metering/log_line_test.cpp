@@ -151,6 +151,18 @@ TEST(LogLines, default_json_formats_are_read) {
   EXPECT_EQ(logged_key(R"({"ts":1772294400,"status":200,"contract":"","user":"unauthenticated"})", ""), "");
 }
 
+TEST(LogLines, ambiguous_fields_are_refused) {
+  const auto with = [](const std::string& fields) { return R"({"ts":1772294400,)" + fields + "}"; };
+  EXPECT_THAT(parsed_call(with(R"("status":200,"count":50)")), HasSubstr("count is 50"));
+  EXPECT_EQ(parsed_call(with(R"("status":200,"count":1)")), "0||200||");
+  EXPECT_EQ(parsed_call(with(R"("status":200,"count":50,"request_id":"r")")), "0||200||r");
+  const std::string two_statuses = with(R"("status":0,"http_status":200)");
+  EXPECT_THAT(parsed_call(two_statuses), HasSubstr("http_status is 200"));
+  EXPECT_EQ(parse_log_line(two_statuses, {.status_field = "http_status"}).value().value().status, 200U);
+  EXPECT_THAT(parsed_call(R"({"time":2926031010,"status":200})"), HasSubstr("not a Unix time"));
+  EXPECT_TRUE(parse_log_line(R"({"time":2926139999,"status":200})", {}));
+}
+
 TEST(LogLines, a_prefix_is_not_part_of_the_user) {
   for (const std::string prefix :
        {"api.example:443 ", "Mar  1 00:00:00 gw nginx[71]: ", "web-1  | ", "2026-02-28T16:00:00.1Z ",
