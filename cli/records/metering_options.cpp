@@ -75,10 +75,7 @@ Result<boost::json::object> tariff_option(Making& making, const boost::json::obj
       read_tariff(bytes, text_at(offer, "currency"), text_at(object_at(product, "description"), "unit"),
                   arguments.text("encoding"));
   if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
-  if (std::string notes = tables::reading_text(file->reading); !notes.empty() && !making.shell.json()) {
-    notes.pop_back();
-    making.shell.terminal().note(notes);
-  }
+  making.record.report = report_tariff(making.shell, *file);
   boost::json::array tiers;
   for (const ledger::proto::TariffTier& tier : file->tariff.tiers())
     tiers.push_back(

@@ -71,10 +71,11 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
 }
 
 Result<Drafted> draft_of(Shell& shell, const RecordKind& kind, const Arguments& arguments, NodeClient& client,
-                         bool adds_approver) {
+                         bool adds_approver, boost::json::object& report) {
   CIRCULA_TRY(const auto home, shell.home());
   Names names(client, home);
   CIRCULA_TRY(const auto input, make_record(shell, names, kind, arguments));
+  report = input.report;
   auto options = drafting_options(arguments);
   CIRCULA_TRY(const auto lifetime, parse_duration_ms(arguments.text("expires-in")));
   options.lifetime_ms = lifetime;
@@ -96,13 +97,14 @@ std::map<std::string, std::string> typed_texts(const RecordKind& kind, const Arg
 Result<int> begin_draft(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
   CIRCULA_TRY(check_spellings(kind, arguments));
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client, /*adds_approver=*/true));
+  boost::json::object report;
+  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client, /*adds_approver=*/true, report));
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(const auto records, drafted.draft.decode());
   Names names(client, home);
   Telling telling = telling_of(names);
   telling.texts = typed_texts(kind, arguments);
-  DraftIntro intro{rows_of(records, telling, shell.terminal().width()), {}};
+  DraftIntro intro{rows_of(records, telling, shell.terminal().width()), std::move(report)};
   if (const std::string says = words_of(records.front(), telling).says; !says.empty())
     intro.more["says"] = says;
   std::string usual = std::string(kind.path) + ".draft.json";
@@ -115,8 +117,9 @@ Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& a
   CIRCULA_TRY(check_spellings(kind, arguments));
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client, /*adds_approver=*/false));
   CIRCULA_TRY(auto options, submit_options(arguments));
+  CIRCULA_TRY(auto drafted,
+              draft_of(shell, kind, arguments, client, /*adds_approver=*/false, options.report));
   options.typed = typed_texts(kind, arguments);
   Names names(client, home);
   Telling telling = telling_of(names);

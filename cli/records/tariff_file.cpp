@@ -6,6 +6,7 @@
 
 #include "cli/records/tier_range.h"
 #include "cli/shell/command.h"
+#include "cli/shell/shell.h"
 #include "cli/tables/figure_column.h"
 #include "cli/tables/headings.h"
 #include "cli/tables/layout.h"
@@ -377,6 +378,17 @@ Result<TariffFile> read_tariff(std::string_view bytes, const std::string& curren
   } catch (const tables::Refusal& refusal) {
     return error(Code::E_FORMAT, refusal.without_options().what());
   }
+}
+
+boost::json::object report_tariff(Shell& shell, const TariffFile& file) {
+  boost::json::object report;
+  if (shell.json()) {
+    tables::add_reading_json(report, file.reading);
+  } else if (std::string notes = tables::reading_text(file.reading); !notes.empty()) {
+    notes.pop_back();
+    shell.terminal().note(notes);
+  }
+  return report;
 }
 
 }  // namespace circula::cli

@@ -1,6 +1,7 @@
 // Tariffs in CSV files and workbooks: a heading row, then one row per tier (docs/guides/metered-use.md).
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <string_view>
 
 #include "cli/tables/reading.h"
@@ -8,6 +9,8 @@
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
+
+class Shell;
 
 inline constexpr std::size_t kTariffBytesMax = 1 << 20;
 inline constexpr std::uint32_t kDefaultTolerancePpm = 10'000;
@@ -21,5 +24,8 @@ struct TariffFile {
 // as "call". E_FORMAT names the row.
 [[nodiscard]] ledger::Result<TariffFile> read_tariff(std::string_view bytes, const std::string& currency,
                                                      std::string_view unit, std::string_view encoding = {});
+
+// Prints what was applied or left out. With --json, returns it instead, as fields for the command's output.
+[[nodiscard]] boost::json::object report_tariff(Shell& shell, const TariffFile& file);
 
 }  // namespace circula::cli

@@ -239,8 +239,10 @@ std::string SaleRun::advice(const std::string& sentence, const std::string& comm
          (command.empty() ? "" : "  " + command + "\n");
 }
 
-void SaleRun::answer(std::string_view schema, const std::vector<Row>& rows, const std::string& conclusion) {
+void SaleRun::answer(std::string_view schema, const std::vector<Row>& rows, const std::string& conclusion,
+                     const boost::json::object& more) {
   boost::json::object object{{"status", awaited_ ? "waiting" : "done"}};
+  object.insert(more.begin(), more.end());
   std::vector<std::vector<std::string>> table;
   for (const Row& row : rows) {
     if (row.id.empty()) continue;

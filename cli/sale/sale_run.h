@@ -86,7 +86,8 @@ class SaleRun {
     std::string_view key;
     std::string label, id;
   };
-  void answer(std::string_view schema, const std::vector<Row>& rows, const std::string& conclusion);
+  void answer(std::string_view schema, const std::vector<Row>& rows, const std::string& conclusion,
+              const boost::json::object& more = {});
   // A wrapped sentence, and below it a command to paste.
   [[nodiscard]] std::string advice(const std::string& sentence, const std::string& command = {}) const;
 

@@ -87,7 +87,7 @@ class Selling {
                  {"product", tr("Product"), product_.id},
                  {"agreement", tr("Revenue agreement"), agreement_},
                  {"listing", tr("Listing"), listing_}},
-                conclusion);
+                conclusion, tariff_report_);
   }
 
  private:
@@ -195,6 +195,7 @@ class Selling {
     CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
     const auto file = read_tariff(bytes, std::string(kSaleCurrency), unit);
     if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
+    tariff_report_ = report_tariff(seller_.shell, *file);
     tariff_ = file->tariff;
     tariff_.set_tolerance_ppm(kDefaultTolerancePpm);
     return {};
@@ -466,6 +467,7 @@ class Selling {
   RevenueSplit split_;
   std::int64_t price_minor_ = 0;
   ledger::proto::Tariff tariff_;
+  boost::json::object tariff_report_;
   LedgerObject asset_, product_;
   std::string agreement_, listing_;
 };

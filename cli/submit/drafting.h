@@ -24,6 +24,7 @@ struct RecordInput {
   boost::json::object body;                // as ledger/format/json_view.h reads it
   std::vector<std::string> author_usages;  // which of one's own keys should be the author's, in order
   std::vector<std::string> signer_usages = {"cdo", "officer"};  // the same of further signers
+  boost::json::object report = {};  // added to the JSON output: how the input files were read
 };
 
 struct DraftingOptions {

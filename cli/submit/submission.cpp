@@ -362,6 +362,7 @@ Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draf
   telling.texts = options.typed;
   add_words(*entry.envelope, telling, sent.answer);
   const std::string text = submission_text(shell.terminal(), home, sent.answer);
+  sent.answer.insert(options.report.begin(), options.report.end());
   const bool told = shell.tell("submission", sent.answer, text);
   auto outcome = outcome_of(sent.answer);
   if (told || !outcome) close_entry(shell, entry, sent);  // what changed nothing may be tried again

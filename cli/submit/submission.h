@@ -38,6 +38,7 @@ struct SubmitOptions {
   std::map<std::string, std::string> typed = {};  // texts of which the record has the digests, by these
   // For large envelopes. The receipt proves that the envelope is final; the other outcomes stay unverified.
   bool last_receipt_only = false;
+  boost::json::object report = {};  // added to the JSON output
 };
 
 struct Sent {

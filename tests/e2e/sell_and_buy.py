@@ -96,9 +96,10 @@ class SellAndBuy(unittest.TestCase):
         self.assertIn('"sold out"', self.refusal("buyer", *buy))
 
     def test_an_api_is_bought_by_the_month(self) -> None:
-        tariff = self.file("tariff.csv", "up_to,price\n100,0\n,0.01\n")
+        tariff = self.file("tariff.csv", "up_to,price (CNY per 100 calls)\n100,0\n,1\n")
         sell = "sell", "https://api.example.com/weather", "--title", "Weather", "--tariff", tariff
         sale, _ = self.complete("provider", *sell, "--purposes", "logistics")
+        self.assertEqual([note["note"] for note in sale["notes"]], ["unit"])
         buy = "buy", sale["listing"], "--budget", "300.01", "--monthly", "2027-01..2027-02"
         self.assertIn("--monthly", self.refusal("merchant", *buy[:-2], expected=2))
         self.assertIn("--forum", self.refusal("merchant", *buy, "--forum", "@bank", expected=5))
