@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/import/deposit_selection.h"
+#include "cli/import/deposit_checks.h"
 #include "cli/tables/figure_column.h"
 #include "cli/tables/row_kind.h"
 #include "cli/tables/unread_text.h"
@@ -41,6 +41,7 @@ class FigureReader {
       for (const auto& [row, input] : rows_) check_cell(column, *row, *input);
       report_guards(column.name);
     }
+    check_uniform(kind_.name == "deposits");
   }
 
  private:
@@ -102,6 +103,7 @@ class FigureReader {
     for (const auto& [row, input] : rows_) {
       const tables::Cell& cell = row->at(position(name));
       if (cell.text.empty()) continue;
+      const std::size_t notes = sheet_.reading.notes.size();
       try {
         const tables::Figure figure = column.read(*row);
         if (!figure.measure.empty() && figure.measure != measure && figure.measure != "item")
@@ -110,6 +112,7 @@ class FigureReader {
         if (!text) input->problems.push_back({name, "number", cell.text});
         if (text && *text != cell.text) input->cells[name] = *text;
       } catch (const tables::Refusal& refusal) {
+        sheet_.reading.notes.resize(notes);
         add_refusal(*input, name, "unit", cell.text, refusal);
       }
     }
@@ -129,15 +132,54 @@ class FigureReader {
     std::vector<Transfer> transfers;
     for (const auto& [row, input] : rows_) transfers.push_back(read_amount(name, *row, *input));
     if (!layout_.has(name)) return;
-    const auto addend = [&](const tables::Row& row) { return addend_in(row, name); };
+    // The checks read figures that are not imported, whose units must not be reported as applied.
+    const std::size_t notes = sheet_.reading.notes.size();
     if (is_deposit) {
       tables::Options chosen = options_.table;
       chosen.columns.insert(options_.headings.begin(), options_.headings.end());
       add_doubts(select_deposits(sheet_, layout_, transfers, chosen));
+      add_doubts(contradicted_deposits(sheet_, transfers, options_.table));
+      check_descriptions(sheet_);
     }
-    if (const auto wrong = tables::wrong_totals(sheet_, addend); !wrong.empty() && !has_invalid_amount(name))
-      throw tables::Refusal("wrong_total", {*wrong.begin(), sheet_.heading(position(name))});
+    if (!has_invalid_amount(name)) check_totals(name, is_deposit);
+    sheet_.reading.notes.resize(notes);
     check_unread(is_deposit);
+  }
+
+  void check_totals(const std::string& name, bool is_deposit) {
+    std::multimap<std::size_t, std::int64_t> stated;
+    for (const auto& [number, cell] :
+         is_deposit ? stated_totals(sheet_) : decltype(stated_totals(sheet_))()) {
+      tables::Row row{number, std::vector<tables::Cell>(position(name))};
+      row.cells.push_back(cell);
+      if (const auto total = addend_in(row, name)) stated.emplace(number, total->amount);
+    }
+    const auto addend = [&](const tables::Row& row) { return addend_in(row, name); };
+    if (const auto wrong = tables::wrong_totals(sheet_, addend, stated); !wrong.empty())
+      throw tables::Refusal("wrong_total", {*wrong.begin(), sheet_.heading(position(name))});
+  }
+
+  // Whatever its words mean, a status or type that varies may exclude some of the rows.
+  void check_uniform(bool is_deposit) const {
+    const bool lacks_direction = is_deposit && !layout_.has("direction") && !layout_.has("debit");
+    for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
+      const std::string heading = sheet_.heading(at), key = tables::word_key(heading);
+      const bool classifies = tables::matches("status_heading", key) ||
+                              (lacks_direction && tables::matches("transfer_type_heading", key));
+      const auto is_here = [at](const auto& role) { return role.second.index == at; };
+      if (!classifies || std::ranges::any_of(layout_.columns, is_here) || options_.table.ignores(heading) ||
+          (is_deposit && !tables::heading_role(heading).empty()))
+        continue;
+      std::set<std::string_view> seen{""};
+      std::vector<std::string> values;
+      for (const auto& [row, input] : rows_) {
+        if (input->problems.empty() && sheet_.reading.reason(row->number).empty() &&
+            seen.insert(row->at(at).text).second)
+          values.push_back(row->at(at).text);
+      }
+      if (values.size() > 1)
+        throw tables::Refusal("mixed_rows", {}, tables::excerpt(heading), tables::excerpts(values));
+    }
   }
 
   void check_unread(bool is_deposit) {
@@ -234,6 +276,7 @@ class FigureReader {
     Transfer transfer{&row, 0, 0, currency_of(row, {})};
     const std::string text = layout_.has(name) ? row.at(position(name)).text : "";
     const std::string written = text.empty() ? default_of(name) : text;
+    const std::size_t notes = sheet_.reading.notes.size();
     try {
       if (layout_.has("debit") && !layout_.cell(row, "debit").text.empty())
         transfer.debit = minor_units(row, "debit", columns_.at("debit").read(row));
@@ -250,10 +293,12 @@ class FigureReader {
     } catch (const tables::Refusal& refusal) {
       // Nothing says which of the rows the amount belongs to.
       if (refusal.problem() == "merged_amount") throw;
+      const bool is_unit = refusal.problem().starts_with("unit");
+      if (is_unit) sheet_.reading.notes.resize(notes);
       if (refusal.problem() == "amount") {
         input.problems.push_back({name, "amount", written, transfer.currency});
       } else {
-        add_refusal(input, name, refusal.problem().starts_with("unit") ? "unit" : "amount", written, refusal);
+        add_refusal(input, name, is_unit ? "unit" : "amount", written, refusal);
       }
     }
     return transfer;

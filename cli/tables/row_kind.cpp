@@ -68,11 +68,13 @@ bool is_continuation(const Sheet& sheet, const Row& row, const std::vector<std::
 }
 
 std::set<std::size_t> wrong_totals(const Sheet& sheet,
-                                   const std::function<std::optional<Addend>(const Row&)>& addend) {
-  if (!sheet.reading.skipped.contains("total")) return {};
+                                   const std::function<std::optional<Addend>(const Row&)>& addend,
+                                   const std::multimap<std::size_t, std::int64_t>& stated) {
+  if (!sheet.reading.skipped.contains("total") && stated.empty()) return {};
   std::map<std::size_t, const Row*> rows;
   for (const Row& row : sheet.rows) rows[row.number] = &row;
   for (const Row& row : sheet.omitted) rows[row.number] = &row;
+  for (const auto& [number, amount] : stated) rows.emplace(number, nullptr);
   struct Total {
     std::size_t row;
     std::uint64_t amount;
@@ -81,8 +83,10 @@ std::set<std::size_t> wrong_totals(const Sheet& sheet,
   std::vector<Total> totals;
   Sums all;
   for (const auto& [number, row] : rows) {
+    for (auto [at, end] = stated.equal_range(number); at != end; ++at)
+      totals.push_back({number, static_cast<std::uint64_t>(at->second), all});
     const std::string_view reason = sheet.reading.reason(number);
-    const auto one = reason == "note" || reason == "merged" ? std::nullopt : addend(*row);
+    const auto one = row == nullptr || reason == "note" || reason == "merged" ? std::nullopt : addend(*row);
     if (!one) continue;
     const auto amount = static_cast<std::uint64_t>(one->amount);
     if (reason == "total") {

@@ -26,8 +26,10 @@ struct Addend {
   bool is_debit = false;
 };
 // The totals of `sheet.reading` that equal neither the sum of the adjacent rows, nor that of all rows above, nor that
-// of the whole table. A sum may include or exclude each kind of skipped row, and may subtract debits.
+// of the whole table. A sum may include or exclude each kind of skipped row, and may subtract debits. `stated` has
+// further totals by row number, such as those in titles.
 [[nodiscard]] std::set<std::size_t> wrong_totals(
-    const Sheet& sheet, const std::function<std::optional<Addend>(const Row&)>& addend);
+    const Sheet& sheet, const std::function<std::optional<Addend>(const Row&)>& addend,
+    const std::multimap<std::size_t, std::int64_t>& stated = {});
 
 }  // namespace circula::cli::tables

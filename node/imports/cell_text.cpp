@@ -32,10 +32,12 @@ const boost::json::value* principal_member(const boost::json::object& object, st
       if (is_language(tag, wanted) && !value.is_null() && value != "") return &value;
     }
   }
-  for (const std::string_view name : {"@value", "@list", "@set", "name", "title", "@id"}) {
+  for (const std::string_view name : {"@value", "@list", "@set", "name", "title"}) {
     if (const auto* value = object.if_contains(name)) return value;
   }
-  return nullptr;
+  // The label of a blank node, such as "_:b1", means nothing outside its file.
+  const auto* id = object.if_contains("@id");
+  return id != nullptr && id->is_string() && id->get_string().starts_with("_:") ? nullptr : id;
 }
 
 bool is_white_space(char32_t point) {

@@ -68,6 +68,11 @@ TEST(ImportSheet, formats_agree) {
     EXPECT_EQ(column_of("catalogue", "name", file), R"("道路")") << file;
 }
 
+TEST(ImportSheet, the_label_of_a_blank_node_is_not_a_value) {
+  EXPECT_EQ(column_of("catalogue", "coverage", R"({"spatial": {"@id": "urn:port"}})"), R"("urn:port")");
+  EXPECT_EQ(column_of("catalogue", "coverage", R"({"spatial": {"@id": "_:b1"}})"), "structure");
+}
+
 TEST(ImportSheet, oversized_cells_are_bounded_before_they_are_read) {
   const auto value_of = [](const std::string& column, const std::string& cell) {
     return column_of("products", column, boost::json::serialize(boost::json::object{{column, cell}}));

@@ -8,11 +8,15 @@ import {
   cellAt,
   countText,
   doubtfulColumn,
+  emptyCell,
   excerpt,
+  excerpts,
   type Figure,
   FigureColumn,
   figureCurrency,
   headingAt,
+  headingRole,
+  ignores,
   type Layout,
   matches,
   meaningOf,
@@ -30,6 +34,7 @@ import {
   type TableOptions,
   unreadTexts,
   withoutUnit,
+  wordKey,
   wrongTotals,
 } from "circula/tables";
 import {
@@ -41,6 +46,7 @@ import {
   rowProblem,
   tableProblem,
 } from "./definition.ts";
+import { checkDescriptions, contradictedDeposits, statedTotals } from "./deposit_checks.ts";
 import { selectDeposits, type Transfer } from "./deposit_selection.ts";
 import type { Mapping } from "./mapping.ts";
 
@@ -91,6 +97,31 @@ export function readFigures(context: Context, inputs: readonly InputRow[]): void
     const guarded = rows.flatMap(([row]) => (cellAt(row, column.index).wasGuarded ? row.number : []));
     if (guarded.length > 0) sheet.reading.add("guard", rowList(guarded), column.heading);
   }
+  checkUniform(context, rows);
+}
+
+/** Whatever its words mean, a status or type that varies may exclude some of the rows. */
+function checkUniform({ kind, sheet, layout, options }: Context, all: readonly RowPair[]): void {
+  const isDeposit = kind === "deposits";
+  const lacksDirection = isDeposit && !layout.has("direction") && !layout.has("debit");
+  const classifies = (key: string) =>
+    matches("status_heading", key) || (lacksDirection && matches("transfer_type_heading", key));
+  const used = Array.from(layout.columns.values(), ({ index }) => index);
+  const rows = all.filter(
+    ([{ number }, { problems }]) => problems.length === 0 && !sheet.reading.reasons.has(number),
+  );
+  for (const at of sheet.headings.cells.keys()) {
+    const heading = headingAt(sheet.headings, at);
+    if (
+      !classifies(wordKey(heading)) ||
+      used.includes(at) ||
+      ignores(options, heading) ||
+      (isDeposit && headingRole(heading))
+    )
+      continue;
+    const values = [...new Set(rows.flatMap(([row]) => cellAt(row, at).text || []))];
+    if (values.length > 1) throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
+  }
 }
 
 /** "2.5" under "Fee (%)" or "25" under "Fee (‰)". */
@@ -121,13 +152,16 @@ function readCounts(
   for (const [row, { cells, problems }] of rows) {
     const { text } = cellAt(row, index);
     if (!text) continue;
+    const notes = sheet.reading.notes.length;
     const count = orRefusal(() => {
       const figure = column.read(row);
       if (["", "item", countedBy[name]].includes(figure.measure)) return countText(figure);
       throw new Refusal("unit_unknown", {}, excerpt(figure.measureText));
     });
-    if (count instanceof Refusal) problems.push(tableProblem(name, "unit", text, count));
-    else if (count === undefined) problems.push(rowProblem(name, "number", text));
+    if (count instanceof Refusal) {
+      sheet.reading.notes.splice(notes);
+      problems.push(tableProblem(name, "unit", text, count));
+    } else if (count === undefined) problems.push(rowProblem(name, "number", text));
     else if (count !== text) cells[name] = count;
   }
 }
@@ -160,20 +194,41 @@ class AmountReader {
     const { kind, sheet, layout, mapping, options } = this.#context;
     const transfers = this.#rows.map(([row, input]) => this.#readRow(row, input));
     if (!layout.has(this.#name)) return;
-    if (kind === "deposits") {
+    const isDeposit = kind === "deposits";
+    // The checks read figures that are not imported, whose units must not be reported as applied.
+    const notes = sheet.reading.notes.length;
+    if (isDeposit) {
       const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
-      const doubts = selectDeposits(sheet, layout, transfers, { ...options, columns });
-      for (const [{ number }, { problems }] of this.#rows) {
-        const doubt = doubts.get(number);
-        if (doubt) problems.push(tableProblem("", doubt.problem, "", doubt));
-      }
+      this.#addDoubts(selectDeposits(sheet, layout, transfers, { ...options, columns }));
+      this.#addDoubts(contradictedDeposits(sheet, transfers, options));
+      checkDescriptions(sheet);
     }
-    const [row] = wrongTotals(sheet, (one) => this.#addend(one));
     const isInvalid = ([{ number }, { problems }]: RowPair) =>
       !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
-    if (row && !this.#rows.some(isInvalid))
-      throw new Refusal("wrong_total", { row, column: layout.columns.get(this.#name)?.heading });
-    this.#checkUnread(kind === "deposits");
+    if (!this.#rows.some(isInvalid)) this.#checkTotals(isDeposit);
+    sheet.reading.notes.splice(notes);
+    this.#checkUnread(isDeposit);
+  }
+
+  #addDoubts(doubts: ReadonlyMap<number, Refusal>): void {
+    for (const [{ number }, { problems }] of this.#rows) {
+      const doubt = doubts.get(number);
+      if (doubt) problems.push(tableProblem("", doubt.problem, "", doubt));
+    }
+  }
+
+  #checkTotals(isDeposit: boolean): void {
+    const { sheet, layout } = this.#context;
+    const column = layout.columns.get(this.#name);
+    const before = Array.from({ length: column?.index ?? 0 }, () => emptyCell);
+    const stated = (isDeposit ? statedTotals(sheet) : []).flatMap(([number, cells]) => {
+      const amounts = cells.flatMap(
+        (cell) => this.#addend({ number, cells: [...before, cell] })?.amount ?? [],
+      );
+      return amounts.length > 0 ? [[number, amounts] as const] : [];
+    });
+    const [row] = wrongTotals(sheet, (one) => this.#addend(one), new Map(stated));
+    if (row) throw new Refusal("wrong_total", { row, column: column?.heading });
   }
 
   #checkUnread(isDeposit: boolean): void {
@@ -256,6 +311,7 @@ class AmountReader {
     const transfer = { row, amount: 0n, debit: 0n, currency: this.#currencyOf(row) };
     const { text } = cellAt(row, layout.columns.get(name)?.index ?? -1);
     const written = text || (mapping.defaults[name] ?? "");
+    const notes = sheet.reading.notes.length;
     const refusal = orRefusal(() => {
       if (layout.cell(row, "debit").text) transfer.debit = this.#minorUnits(row, "debit");
       const figure = this.#columns.get(name)?.read(row);
@@ -278,10 +334,12 @@ class AmountReader {
     if (!refusal) return transfer;
     // Nothing says which of the rows the amount belongs to.
     if (refusal.problem === "merged_amount") throw refusal;
+    const isUnit = refusal.problem.startsWith("unit");
+    if (isUnit) sheet.reading.notes.splice(notes);
     input.problems.push(
       refusal.problem === "amount"
         ? rowProblem(name, "amount", written, transfer.currency)
-        : tableProblem(name, refusal.problem.startsWith("unit") ? "unit" : "amount", written, refusal),
+        : tableProblem(name, isUnit ? "unit" : "amount", written, refusal),
     );
     return transfer;
   }

@@ -33,7 +33,8 @@ export function settingHint(
   wording: "resolveWith" | "resolveInImport" = "resolveWith",
 ): string {
   const say = words();
-  if (problem === "other_column") return say.ignoreColumn;
+  if (["other_column", "wrong_balance", "wrong_capitals", "mixed_rows"].includes(problem))
+    return say.ignoreColumn;
   const labels: Readonly<Record<string, string>> = say.settings;
   return labels[setting] ? say[wording](labels[setting]) : "";
 }

@@ -64,18 +64,26 @@ function addsUpTo(sums: Sums, total: bigint): boolean {
 
 /**
  * The totals of `sheet.reading` that equal neither the sum of the adjacent rows, nor that of all rows above, nor that of
- * the whole table. A sum may include or exclude each kind of skipped row, and may subtract debits.
+ * the whole table. A sum may include or exclude each kind of skipped row, and may subtract debits. `stated` has
+ * further totals by row number, such as those in titles.
  */
-export function wrongTotals(sheet: Sheet, addend: (row: Row) => Addend | undefined): number[] {
+export function wrongTotals(
+  sheet: Sheet,
+  addend: (row: Row) => Addend | undefined,
+  stated: ReadonlyMap<number, readonly bigint[]> = new Map(),
+): number[] {
   const { reasons } = sheet.reading;
-  if (![...reasons.values()].includes("total")) return [];
+  if (![...reasons.values()].includes("total") && stated.size === 0) return [];
   // `above` is since the start, and `below` up to the next total.
   const totals: { row: number; amount: bigint; above: Sums; below: Sums }[] = [];
   const all: Sums = new Map();
-  for (const row of [...sheet.rows, ...sheet.omitted].sort((a, b) => a.number - b.number)) {
-    const reason = reasons.get(row.number);
-    const one = reason === "note" || reason === "merged" ? undefined : addend(row);
-    if (!one) continue;
+  const rows = new Map([...sheet.rows, ...sheet.omitted].map((row) => [row.number, row]));
+  for (const number of [...new Set([...rows.keys(), ...stated.keys()])].sort((a, b) => a - b)) {
+    for (const amount of stated.get(number) ?? [])
+      totals.push({ row: number, amount, above: new Map(all), below: new Map() });
+    const [row, reason] = [rows.get(number), reasons.get(number)];
+    const one = !row || reason === "note" || reason === "merged" ? undefined : addend(row);
+    if (!row || !one) continue;
     if (reason === "total") {
       totals.push({ row: row.number, amount: one.amount, above: new Map(all), below: new Map() });
     } else if (!reason || !isTotalRow(sheet, row)) {
