@@ -59,6 +59,11 @@ class FigureReader {
 
   void check_cell(const imports::Column& column, const tables::Row& row, InputRow& input) const {
     const tables::Cell& cell = row.at(position(column.name));
+    // The code 1.10 is stored as 1.1, which can be another entry's.
+    const std::size_t point = cell.text.find('.');
+    if (column.type == "identifier" && cell.is_number && cell.format && point != std::string::npos &&
+        std::cmp_less(cell.text.size() - point - 1, cell.format->decimals))
+      input.problems.push_back({column.name, "rounded", cell.text});
     const bool is_struck = cell.is_struck && options_.table.hidden_rows != "read";
     if ((!cell.is_error && !is_struck) ||
         std::ranges::count(input.problems, column.name, &imports::Problem::column) > 0)

@@ -86,7 +86,11 @@ export function readFigures(context: Context, inputs: readonly InputRow[]): void
     if (type === "percent") readPercentages(sheet, name, column, rows);
     if (name in countedBy) readCounts(context, name, column, rows);
     for (const [row, { problems }] of rows) {
-      const { text, isError, isStruck } = cellAt(row, column.index);
+      const { text, isError, isStruck, isNumber, format } = cellAt(row, column.index);
+      // The code 1.10 is stored as 1.1, which can be another entry's.
+      const decimals = text.split(".")[1]?.length ?? Infinity;
+      if (type === "identifier" && isNumber && decimals < (format?.decimals ?? 0))
+        problems.push(rowProblem(name, "rounded", text));
       const problem = isError ? "error_value" : "struck";
       if (
         (isError || (isStruck && options.hidden_rows !== "read")) &&
