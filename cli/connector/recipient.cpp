@@ -81,9 +81,11 @@ Result<void> await_files(NodeClient& client, const std::string& id, std::chrono:
         flag_at(object_at(entitlement, "api"), "allowed"))
       return error(Code::E_SCOPE_EXCEEDS,
                    fmt::format("{} is for an API, not a file; create a key with `circula token {}`", id, id));
-    if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-") ||
-        std::chrono::steady_clock::now() >= deadline)
-      return allowed;
+    if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed;
+    if (std::chrono::steady_clock::now() >= deadline)
+      return error(Code::E_NOT_DELIVERED,
+                   fmt::format("{}; ask the seller whether its connector is running and has the file",
+                               allowed.error().detail));
     if (is_first) client.shell().terminal().note(tr("Waiting for the seller's connector to deliver"));
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
   }
@@ -96,7 +98,7 @@ Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, con
   if (deal.recipient != home.settings.oid)
     return error(Code::E_ROLE,
                  fmt::format("only {} receives the data of {}; select its home with --home or --ctx",
-                             deal.recipient, id));
+                             Names(client, home).described(deal.recipient), id));
   CIRCULA_TRY(auto key, token_key(client, home, arguments));
   return Recipient(client, arguments, std::move(deal), chain_id, std::move(key));
 }

@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "node/runtime/event_log.h"
 #include "node/runtime/metrics.h"
 
 namespace circula::cli::connector {
@@ -167,9 +168,11 @@ void Routes::send_file(const Request& request, const Gate::Pass& pass, const Ans
 }
 
 Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& pass) {
-  if (site_.config.api_for(title) == nullptr)
+  if (site_.config.api_for(title) == nullptr) {
+    node::log_event(node::LogLevel::kError, "unknown_api", {{"of", title}});
     return error(Code::E_UNAVAILABLE,
                  "the gateway names an API that is not in the connector's configuration");
+  }
   const auto checked = gate_.check(pass, &Decision::api);
   // Such as in the first seconds of a month, which a client should retry.
   if (!checked && checked.error().code == Code::E_NOT_DELIVERED)

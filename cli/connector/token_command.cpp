@@ -55,20 +55,24 @@ Result<int> print_link(Shell& shell, Recipient& recipient, Seconds lifetime_s) {
   return 0;
 }
 
-// The key does not depend on the connector, which is asked only for an example.
+// The key does not depend on the connector, which is asked only what the key gives.
 Result<int> print_api_key(Shell& shell, Recipient& recipient, Seconds lifetime_s) {
   CIRCULA_TRY(const auto token, recipient.token(Scope::kAccess, lifetime_s));
   const std::string expires = ledger::format_time(wall_seconds() + lifetime_s);
   boost::json::object answer{{"subject", recipient.deal().id}, {"token", token}, {"expires", expires}};
-  shell.terminal().note(
+  Terminal& terminal = shell.terminal();
+  terminal.note(
       tr("Keep this key secret. Send it as `Authorization: Bearer KEY`; it expires at {}.", expires));
   const auto access = recipient.access();
-  if (access && access->contains("api")) {
-    answer["api"] = object_at(*access, "api");
-    shell.terminal().note(tr("The API is at {}", quoted_text(text_at(object_at(*access, "api"), "url"))));
-  } else if (!access && access.error().code != Code::E_USAGE) {
-    shell.terminal().note(
-        tr("The key gives no access at present: {}", shown_sentence(translated(access.error().detail))));
+  if (!access) {
+    const std::string cause = shown_sentence(translated(access.error().detail));
+    terminal.note(recipient.connector() ? tr("The key gives no access at present: {}", cause)
+                                        : tr("The key was not tested: {}", cause));
+  } else if (const boost::json::object& api = object_at(*access, "api"); !api.empty()) {
+    answer["api"] = api;
+    terminal.note(tr("The API is at {}", quoted_text(text_at(api, "url"))));
+    if (api.contains("remaining_calls"))
+      terminal.note(tr("Calls remaining this month: {}", number_at(api, "remaining_calls")));
   }
   shell.answer("token", answer, token + "\n");
   return 0;

@@ -261,7 +261,10 @@ void SaleRun::answer(std::string_view schema, const std::vector<Row>& rows, cons
     object["waiting_for"] = std::move(waiting);
     text += awaited_->text + "  " + command + "\n" + tr("Then run this command again to continue.\n");
   } else {
-    text += (submitted_.empty() ? tr("No step remained, so nothing was submitted.\n") : "") + conclusion;
+    text += (submitted_.empty()
+                 ? tr("No step remained, so nothing was submitted. Options do not change a completed step.\n")
+                 : "") +
+            conclusion;
   }
   (void)shell.tell(schema, object, text);
 }
