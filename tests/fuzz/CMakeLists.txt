@@ -5,7 +5,7 @@ if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang" OR NOT CIRCULA_SANITIZE MATCHES "ad
   return()
 endif()
 # Edge counters guide the fuzzer, and cost the other tests little enough to share one build with them.
-foreach(layer crypto ledger cli)
+foreach(layer crypto ledger node cli)
   target_compile_options(circula_${layer} PRIVATE -fsanitize-coverage=inline-8bit-counters,pc-table)
 endforeach()
 
@@ -27,4 +27,3 @@ foreach(source ${fuzz_sources})
   endif()
 endforeach()
 target_sources(frame_fuzz PRIVATE ${CMAKE_SOURCE_DIR}/node/peers/frame.cpp)
-target_sources(range_fuzz PRIVATE ${CMAKE_SOURCE_DIR}/node/http/header_fields.cpp)
