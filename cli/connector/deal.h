@@ -7,9 +7,11 @@
 
 #include "cli/client/node_client.h"
 #include "cli/submit/drafting.h"
+#include "ledger/format/subject_key.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/object_id.h"
 
 namespace circula::cli::connector {
 
