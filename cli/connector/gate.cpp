@@ -62,7 +62,7 @@ Result<void> Gate::check_unrevoked(const Token& token) const {
                                             ledger::format_time(revoked->second)));
 }
 
-void Gate::admit(std::string_view text, Scope scope, const std::string& client, Admitted done) {
+void Gate::admit(std::string_view text, Scope scope, const std::string& client, const Admitted& done) {
   const auto token = verified(text);
   Result<void> good = token ? check_usable(*token, scope, wall_seconds()) : token.error();
   std::shared_ptr<Entry> entry;

@@ -34,7 +34,7 @@ class Gate {
   Gate(Site& site, std::map<std::string, Seconds> revocations);
 
   // Calls back at once, or on another thread after a lookup. `client` is the address that shares a limit of lookups.
-  void admit(std::string_view token, Scope scope, const std::string& client, Admitted done);
+  void admit(std::string_view token, Scope scope, const std::string& client, const Admitted& done);
   // The current decision, if it allows `way` now.
   [[nodiscard]] Result<DecisionPtr> check(const Pass& pass, Way way);
   // Returns the latest revocation of the deal.

@@ -76,7 +76,7 @@ Result<void> await_files(NodeClient& client, const std::string& id, std::chrono:
   for (bool is_first = true;; is_first = false) {
     CIRCULA_TRY(const auto answer, ask_entitlements(client, {&id, 1}, {}, Freshness::kAny));
     const boost::json::object& entitlement = object_in(array_at(answer, "entitlements").front());
-    const auto allowed = check_allowed(object_at(entitlement, "files"));
+    auto allowed = check_allowed(object_at(entitlement, "files"));
     if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS &&
         flag_at(object_at(entitlement, "api"), "allowed"))
       return error(Code::E_SCOPE_EXCEEDS,

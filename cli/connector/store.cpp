@@ -109,7 +109,7 @@ Result<void> Store::copy_in(const std::string& path, Publication& publication) {
       system_disk(), copy_path, [&](int copy) { return copy_and_hash(path, copy_path, copy, publication); });
   if (!copied) {
     system_disk().unlink(copy_path + ".new");
-    return copied;
+    return copied.error();
   }
   if (publication.salt) {
     CIRCULA_TRY(publication.digest, salted_digest(copy_path, *publication.salt));
