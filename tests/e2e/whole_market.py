@@ -29,14 +29,8 @@ class Market:
             variables["CIRCULA_ABORT_ON_RULE_FAULT"] = "1"
         if who:
             variables["CIRCULA_CTX"] = who
-        done = subprocess.run(
-            [circula, *map(str, words)],
-            cwd=self.directory,
-            env=variables,
-            capture_output=True,
-            text=True,
-            timeout=PATIENCE,
-        )
+        done = subprocess.run([circula, *map(str, words)], cwd=self.directory, env=variables,
+                              capture_output=True, text=True, timeout=PATIENCE)
         assert done.returncode == 0, f"{who}: {words}: exit {done.returncode}\n{done.stdout}{done.stderr}"
         return done.stdout
 
@@ -64,9 +58,8 @@ class Market:
         self.submit("registrar", "certify", "notice", what)
         if wait:
             self.run("exchange-a", "clock", "advance", "--by", wait)
-        self.submit(
-            "registrar", "certify", "issue", what, "--valid-to", "2031-01-01", "--holders", "@provider=1000000", *more
-        )
+        self.submit("registrar", "certify", "issue", what, "--valid-to", "2031-01-01", "--holders", "@provider=1000000",
+                    *more)
 
     def fill(self):
         self.run("exchange-a", "rules", "upgrade", "--yes")
@@ -82,85 +75,25 @@ class Market:
 
     def meter(self, asset):
         """A month of calls, billed by the buyer's count and traced from the vendor's statement."""
-        product = self.submit(
-            "provider",
-            "product",
-            "--title",
-            "Arrivals",
-            "--kind",
-            "api",
-            "--input",
-            asset,
-            "--process",
-            self.file("arrivals"),
-        )
+        product = self.submit("provider", "product", "--title", "Arrivals", "--kind", "api", "--input", asset,
+                              "--process", self.file("arrivals"))
         self.certify(product, wait="14d")  # dispute() has introduced a notice period
         payees = [{"party": "@provider", "share_ppm": 600_000}, {"party": "@vendor-b", "share_ppm": 400_000}]
-        agreement = self.agree(
-            ["provider", "vendor-b"],
-            "agreement",
-            self.file(
-                {
-                    "register": {
-                        "version": 1,
-                        "product": product,
-                        "currency": "CNY",
-                        "terms": {"rounding": "largest_remainder", "steps": [{"split": {"payees": payees}}]},
-                    }
-                }
-            ),
-        )
-        listing = self.agree(
-            ["provider", "exchange-a"],
-            "listing",
-            "list",
-            product,
-            "--exchange",
-            "@exchange-a",
-            "--agreement",
-            agreement,
-            "--tariff",
-            self.file("up_to,price\n,0.02"),
-            "--offer",
-            self.file("offer"),
-        )
-        self.agree(
-            ["provider", "exchange-a"], "listing", "tariff", listing, "--tariff", self.file("up_to,price\n,0.01")
-        )
-        order = self.submit(
-            "buyer",
-            "order",
-            "place",
-            listing,
-            "--budget",
-            "40.01",
-            "--purpose",
-            "research",
-            "--open-until",
-            "2030-01-01",
-        )
+        agreement = self.agree(["provider", "vendor-b"], "agreement", self.file({"register": {
+            "version": 1, "product": product, "currency": "CNY",
+            "terms": {"rounding": "largest_remainder", "steps": [{"split": {"payees": payees}}]}}}))
+        listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
+                             "--agreement", agreement, "--tariff", self.file("up_to,price\n,0.02"), "--offer",
+                             self.file("offer"))
+        self.agree(["provider", "exchange-a"], "listing", "tariff", listing, "--tariff",
+                   self.file("up_to,price\n,0.01"))
+        order = self.submit("buyer", "order", "place", listing, "--budget", "40.01", "--purpose", "research",
+                            "--open-until", "2030-01-01")
         self.submit("provider", "order", "accept", order)
         month = self.run("provider", "clock")["ledger_time"][:7]
-        contract = self.agree(
-            ["provider", "buyer", "exchange-a"],
-            "contract",
-            "sign",
-            order,
-            "--acts",
-            "query",
-            "--to",
-            "2030-01-01",
-            "--monthly",
-            month,
-            "--monthly",
-            "2029-01",
-            "--acceptance-days",
-            5,
-            "--forum",
-            "@arbitrator",
-            "--text",
-            self.file("contract"),
-        )
+        contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "query",
+                              "--to", "2030-01-01", "--monthly", month, "--monthly", "2029-01", "--acceptance-days", 5,
+                              "--forum", "@arbitrator", "--text", self.file("contract"))
         self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
         self.submit("provider", "usage", "count", contract, "--units", 0)
         self.run("exchange-a", "clock", "advance", "--by", "31d")
@@ -174,75 +107,21 @@ class Market:
     def assess(self, asset):
         report = ["--document", self.file("report")]
         self.submit("regulator", "attest", "credential", "@assessor", "--for", "valuation", *report)
-        self.agree(
-            ["assessor", "provider"],
-            "attest",
-            "valuation",
-            asset,
-            "--client",
-            "@provider",
-            "--value",
-            "3000000.00",
-            "--methods",
-            "cost,income",
-            *report,
-        )
-        pledge = self.agree(
-            ["provider", "bank", "registrar"],
-            "pledge",
-            "open",
-            asset,
-            "--right",
-            "O",
-            "--ppm",
-            "1000",
-            "--lender",
-            "@bank",
-            "--secures",
-            "1000.00",
-            "--due",
-            "2030-12-01",
-        )
+        self.agree(["assessor", "provider"], "attest", "valuation", asset, "--client", "@provider", "--value",
+                   "3000000.00", "--methods", "cost,income", *report)
+        pledge = self.agree(["provider", "bank", "registrar"], "pledge", "open", asset, "--right", "O", "--ppm", "1000",
+                            "--lender", "@bank", "--secures", "1000.00", "--due", "2030-12-01")
         self.submit("bank", "pledge", "release", pledge)
 
     def share(self):
         document = self.file("legal duty")
         for name in ("@department", "@tax-authority"):
             self.submit("regulator", "attest", "credential", name, "--for", "department", "--document", document)
-        entry = self.submit(
-            "department",
-            "catalogue",
-            "enter",
-            "--code",
-            "CA-001",
-            "--name",
-            "Marriages",
-            "--attribute",
-            "unconditional",
-            "--modes",
-            "api",
-            "--grade",
-            3,
-            "--personal",
-            "personal",
-        )
+        entry = self.submit("department", "catalogue", "enter", "--code", "CA-001", "--name", "Marriages", "--attribute",
+                            "unconditional", "--modes", "api", "--grade", 3, "--personal", "personal")
         self.submit("regulator", "catalogue", "publish", entry)
-        request = self.submit(
-            "tax-authority",
-            "share",
-            "request",
-            entry,
-            "--purposes",
-            "benefits",
-            "--basis",
-            document,
-            "--scenario",
-            "Eligibility checks",
-            "--modes",
-            "api",
-            "--to",
-            "2030-01-01",
-        )
+        request = self.submit("tax-authority", "share", "request", entry, "--purposes", "benefits", "--basis", document,
+                              "--scenario", "Eligibility checks", "--modes", "api", "--to", "2030-01-01")
         self.agree(["department", "regulator"], "share", "extend", request, "--working-days", 1, "--reason", "review")
         self.submit("department", "share", "grant", request)
         self.submit("department", "share", "provided", request)
@@ -253,190 +132,55 @@ class Market:
         """From an asset to the money in the bank."""
         asset = self.submit("provider", "asset", "--title", "Bus GPS", "--content", self.file("gps"))
         self.certify(asset, "--national-no", "SJ3512026070042")
-        product = self.submit(
-            "provider",
-            "product",
-            "--title",
-            "Traffic index",
-            "--kind",
-            "index",
-            "--input",
-            asset,
-            "--process",
-            self.file("process"),
-        )
+        product = self.submit("provider", "product", "--title", "Traffic index", "--kind", "index", "--input", asset,
+                              "--process", self.file("process"))
         self.certify(product)
-        steps = [
-            {"percent": {"payee": "@exchange-a", "base": "gross", "rate_ppm": 20_000}},
-            {
-                "split": {
-                    "payees": [
-                        {"party": "@provider", "share_ppm": 700_000},
-                        {"party": "@vendor-b", "share_ppm": 300_000},
-                    ]
-                }
-            },
-        ]
+        steps = [{"percent": {"payee": "@exchange-a", "base": "gross", "rate_ppm": 20_000}},
+                 {"split": {"payees": [{"party": "@provider", "share_ppm": 700_000},
+                                       {"party": "@vendor-b", "share_ppm": 300_000}]}}]
         terms = {"rounding": "largest_remainder", "steps": steps}
-        agreement = self.agree(
-            ["provider", "vendor-b", "exchange-a"],
-            "agreement",
-            self.file(
-                {
-                    "register": {
-                        "version": 1,
-                        "product": product,
-                        "currency": "CNY",
-                        "terms": terms,
-                        "confidential": True,
-                    }
-                }
-            ),
-        )
-        listing = self.agree(
-            ["provider", "exchange-a"],
-            "listing",
-            "list",
-            product,
-            "--exchange",
-            "@exchange-a",
-            "--agreement",
-            agreement,
-            "--price",
-            "10000.00",
-            "--purposes",
-            "research",
-            "--offer",
-            self.file("offer"),
-        )
+        agreement = self.agree(["provider", "vendor-b", "exchange-a"], "agreement", self.file(
+            {"register": {"version": 1, "product": product, "currency": "CNY", "terms": terms, "confidential": True}}))
+        listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
+                             "--agreement", agreement, "--price", "10000.00", "--purposes", "research", "--offer",
+                             self.file("offer"))
         self.agree(["provider", "exchange-a"], "listing", "describe", listing, "--description", "Speed by road")
         self.submit("buyer", "approval-policy", "set", "--rule", "contract:5000.00:cdo,finance")
-        self.agree(
-            ["buyer", "broker"],
-            "delegate",
-            "grant",
-            "@broker",
-            "--types",
-            "order",
-            "--each",
-            "10000.00",
-            "--total",
-            "10000.00",
-            "--products",
-            product,
-            "--to",
-            "2030-01-01",
-        )
-        order = self.submit(
-            "broker",
-            "order",
-            "place",
-            listing,
-            "--purpose",
-            "research",
-            "--open-until",
-            "2030-01-01",
-            "--on-behalf",
-            "@buyer",
-        )
+        self.agree(["buyer", "broker"], "delegate", "grant", "@broker", "--types", "order", "--each", "10000.00",
+                   "--total", "10000.00", "--products", product, "--to", "2030-01-01")
+        order = self.submit("broker", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01",
+                            "--on-behalf", "@buyer")
         self.submit("provider", "order", "accept", order)
-        contract = self.agree(
-            ["provider", "buyer", "exchange-a"],
-            "contract",
-            "sign",
-            order,
-            "--acts",
-            "derive",
-            "--to",
-            "2030-01-01",
-            "--milestone",
-            "10000.00@2029-01-01",
-            "--acceptance-days",
-            5,
-            "--forum",
-            "@arbitrator",
-            "--text",
-            self.file("contract"),
-        )
-        self.submit(
-            "bank",
-            "funds-in",
-            "@buyer",
-            "--exchange",
-            "@exchange-a",
-            "--amount",
-            "20000.00",
-            "--reference",
-            "T-1",
-            "--value-date",
-            "2020-01-01",
-        )
+        contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "derive",
+                              "--to", "2030-01-01", "--milestone", "10000.00@2029-01-01", "--acceptance-days", 5,
+                              "--forum", "@arbitrator", "--text", self.file("contract"))
+        self.submit("bank", "funds-in", "@buyer", "--exchange", "@exchange-a", "--amount", "20000.00", "--reference",
+                    "T-1", "--value-date", "2020-01-01")
         self.perform(contract, "10000.00")
         self.arbitrate(contract)
         now = re.sub(r"\.\d+", "", self.run("provider", "clock")["ledger_time"])
-        reported = self.agree(
-            ["provider", "buyer"],
-            "contract",
-            self.file(
-                {
-                    "report": {
-                        "seller": "@provider",
-                        "buyer": "@buyer",
-                        "product": product,
-                        "signed_at": now,
-                        "currency": "CNY",
-                        "total_minor": "100",
-                        "milestones": [{"n": 1, "amount_minor": "100", "trigger": "delivery"}],
-                        "agreement": agreement,
-                        "follows_versions": True,
-                        "text": {"suite": 1, "digest": "11" * 32},
-                    }
-                }
-            ),
-        )
+        reported = self.agree(["provider", "buyer"], "contract", self.file({"report": {
+            "seller": "@provider", "buyer": "@buyer", "product": product, "signed_at": now, "currency": "CNY",
+            "total_minor": "100", "milestones": [{"n": 1, "amount_minor": "100", "trigger": "delivery"}],
+            "agreement": agreement, "follows_versions": True, "text": {"suite": 1, "digest": "11" * 32}}}))
         self.run("buyer", "show", f"reported_version/{reported[:11]}")
         account = self.file("ICBC 4711")
-        self.submit(
-            "vendor-b",
-            "payout-account",
-            "register",
-            "--details",
-            account,
-            "--bank",
-            "ICBC",
-            "--last-four",
-            "4711",
-            "--exchange",
-            "@exchange-a",
-        )
-        self.submit(
-            "bank",
-            "payout-account",
-            "confirm",
-            "ICBC 4711",
-            "--payee",
-            "@vendor-b",
-            "--details",
-            account,
-            "--exchange",
-            "@exchange-a",
-        )
-        self.submit(
-            "vendor-b", "payout", "order", "--exchange", "@exchange-a", "--amount", "1.00", "--account", "ICBC 4711"
-        )
+        self.submit("vendor-b", "payout-account", "register", "--details", account, "--bank", "ICBC", "--last-four",
+                    "4711", "--exchange", "@exchange-a")
+        self.submit("bank", "payout-account", "confirm", "ICBC 4711", "--payee", "@vendor-b", "--details", account,
+                    "--exchange", "@exchange-a")
+        self.submit("vendor-b", "payout", "order", "--exchange", "@exchange-a", "--amount", "1.00", "--account",
+                    "ICBC 4711")
         return asset, agreement
 
     def arbitrate(self, contract):
         """A frozen payee cannot return its part of a ruling's refund, and the buyer waives the claim."""
         paper = self.file("evidence")
-        dispute = self.submit(
-            "buyer", "dispute", "open", contract, "--ground", "quality", "--price", "0.00", "--evidence", paper
-        )
+        dispute = self.submit("buyer", "dispute", "open", contract, "--ground", "quality", "--price", "0.00",
+                              "--evidence", paper)
         freeze = self.submit("regulator", "freeze", "@vendor-b", "--reason", "an inquiry", "--document", paper)
         self.submit("arbitrator", "dispute", "rule", dispute, "--price", "7500.00", "--document", paper)
-        waiver = self.submit(
-            "buyer", "dispute", "waive", "@vendor-b", "--exchange", "@exchange-a", "--amount", "735.00"
-        )
+        waiver = self.submit("buyer", "dispute", "waive", "@vendor-b", "--exchange", "@exchange-a", "--amount", "735.00")
         self.submit("regulator", "unfreeze", freeze, "--reason", "inquiry closed")
         statement = ["statement", "--account", "--kind", "due", "--exchange", "@exchange-a"]
         line = self.run("buyer", *statement)["lines"][-1]
@@ -450,32 +194,17 @@ class Market:
         document = ["--document", self.file("operation")]
         for member, activity in ("@department", "department"), ("@merchant", "operator"):
             self.submit("regulator", "attest", "credential", member, "--for", activity, *document)
-        asset = self.submit(
-            "department", "asset", "--title", "Permits", "--class", "public", "--content", self.file("permits")
-        )
+        asset = self.submit("department", "asset", "--title", "Permits", "--class", "public",
+                            "--content", self.file("permits"))
         self.submit("registrar", "certify", "notice", asset)
-        self.submit(
-            "registrar", "certify", "issue", asset, "--valid-to", "2031-01-01", "--holders", "@department=1000000"
-        )
+        self.submit("registrar", "certify", "issue", asset, "--valid-to", "2031-01-01",
+                    "--holders", "@department=1000000")
         both = ["department", "merchant"]
-        operation = self.agree(
-            both, "operation", "authorise", "@merchant", "--to", "2030-01-01", "--purposes", "credit", *document
-        )
+        operation = self.agree(both, "operation", "authorise", "@merchant", "--to", "2030-01-01",
+                               "--purposes", "credit", *document)
         self.agree(both, "operation", "add", operation, asset)
-        self.submit(
-            "regulator",
-            "operation",
-            "revenue-cap",
-            operation,
-            "--year",
-            2026,
-            "--cost",
-            "100.00",
-            "--yield-ppm",
-            17_400,
-            "--margin-ppm",
-            60_000,
-        )
+        self.submit("regulator", "operation", "revenue-cap", operation, "--year", 2026, "--cost", "100.00",
+                    "--yield-ppm", 17_400, "--margin-ppm", 60_000)
         self.submit("department", "operation", "end", operation, "--reason", "agreement terminated")
         self.submit("department", "attest", "year-report", operation, "--year", 2026, *document)
         self.run("merchant", "show", f"filing/{operation}/year_report/2026")
@@ -490,143 +219,45 @@ class Market:
 
     def sell_personal_data(self):
         """From a personal asset to a settled sale abroad, following the tasks that the gates create."""
-
         def attestations_for(what):
             tasks = [task for subject in self.run("provider", "tasks", what)["subjects"] for task in subject["tasks"]]
             return [(task["action"], task["scope"]["subject"]) for task in tasks if "scope" in task]
 
-        asset = self.submit(
-            "provider",
-            "title",
-            "apply",
-            "--title",
-            "Loans",
-            "--personal",
-            "personal",
-            "--grade",
-            3,
-            "--content",
-            self.file("loans"),
-        )
+        asset = self.submit("provider", "title", "apply", "--title", "Loans", "--personal", "personal", "--grade", 3,
+                            "--content", self.file("loans"))
         assert attestations_for(asset) == [("attest_basis", asset)]
-        self.submit(
-            "provider",
-            "attest",
-            "basis",
-            asset,
-            "--ground",
-            "consent",
-            "--persons",
-            60_000,
-            "--purposes",
-            "credit",
-            "--document",
-            self.file("consents"),
-        )
+        self.submit("provider", "attest", "basis", asset, "--ground", "consent", "--persons", 60_000, "--purposes",
+                    "credit", "--document", self.file("consents"))
         self.certify(asset)
         # The product inherits the grade and the level of personal information.
-        product = self.submit(
-            "provider",
-            "product",
-            "--title",
-            "Credit scores",
-            "--kind",
-            "dataset",
-            "--input",
-            asset,
-            "--process",
-            self.file("scoring"),
-        )
+        product = self.submit("provider", "product", "--title", "Credit scores", "--kind", "dataset", "--input", asset,
+                              "--process", self.file("scoring"))
         self.certify(product)
         steps = [{"split": {"payees": [{"party": "@provider", "share_ppm": 1_000_000}]}}]
-        agreement = self.submit(
-            "provider",
-            "agreement",
-            self.file(
-                {
-                    "register": {
-                        "version": 1,
-                        "product": product,
-                        "currency": "CNY",
-                        "terms": {"rounding": "largest_remainder", "steps": steps},
-                    }
-                }
-            ),
-        )
-        listing = self.agree(
-            ["provider", "exchange-a"],
-            "listing",
-            "list",
-            product,
-            "--exchange",
-            "@exchange-a",
-            "--agreement",
-            agreement,
-            "--price",
-            "100.00",
-            "--offer",
-            self.file("offer"),
-        )
+        agreement = self.submit("provider", "agreement", self.file({"register": {
+            "version": 1, "product": product, "currency": "CNY",
+            "terms": {"rounding": "largest_remainder", "steps": steps}}}))
+        listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
+                             "--agreement", agreement, "--price", "100.00", "--offer", self.file("offer"))
         self.agree(["buyer", "regulator"], "org", "update", "--region", "81")
         order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--open-until", "2030-01-01")
         assert attestations_for(order) == [("attest_risk", product), ("attest_export", product)]
         self.submit("provider", "attest", "risk", product, "--recipient", "@buyer", "--document", self.file("risk"))
-        self.submit(
-            "provider",
-            "attest",
-            "export",
-            product,
-            "--recipient",
-            "@buyer",
-            "--route",
-            "exempt",
-            "--persons",
-            60_000,
-            "--document",
-            self.file("filing"),
-        )
+        self.submit("provider", "attest", "export", product, "--recipient", "@buyer", "--route", "exempt", "--persons",
+                    60_000, "--document", self.file("filing"))
         self.submit("provider", "order", "accept", order)
         # The buyer can draft and sign although it cannot read the basis.
-        contract = self.agree(
-            ["buyer", "provider", "exchange-a"],
-            "contract",
-            "sign",
-            order,
-            "--acts",
-            "query",
-            "--to",
-            "2030-01-01",
-            "--milestone",
-            "100.00@2029-01-01",
-            "--acceptance-days",
-            5,
-            "--forum",
-            "@arbitrator",
-            "--text",
-            self.file("contract"),
-        )
+        contract = self.agree(["buyer", "provider", "exchange-a"], "contract", "sign", order, "--acts", "query",
+                              "--to", "2030-01-01", "--milestone", "100.00@2029-01-01", "--acceptance-days", 5,
+                              "--forum", "@arbitrator", "--text", self.file("contract"))
         self.perform(contract, "100.00")
         return asset, contract
 
     def recall(self, asset, contract):
         """The buyer erases after a withdrawal but ignores a recall. The regulator seizes shares and money."""
         document = ["--document", self.file("order")]
-        self.submit(
-            "provider",
-            "attest",
-            "basis",
-            asset,
-            "--ground",
-            "consent",
-            "--persons",
-            59_999,
-            "--withdrawn",
-            1,
-            "--purposes",
-            "credit",
-            "--document",
-            self.file("remaining consents"),
-        )
+        self.submit("provider", "attest", "basis", asset, "--ground", "consent", "--persons", 59_999, "--withdrawn", 1,
+                    "--purposes", "credit", "--document", self.file("remaining consents"))
         self.submit("buyer", "attest", "erasure", contract, "--after", asset, *document)
         self.run("regulator", "draft", "attest", "revoke", "erasure", contract, "--after", asset, "--reason", "partial")
         order = self.submit("regulator", "recall", asset, "--with-products", "--reason", "unlawful source", *document)
@@ -639,9 +270,8 @@ class Market:
         self.agree(["regulator", "broker"], "seize", order, "--right", "O", *parties)
         assert '"step": "seized"' in json.dumps(self.run("buyer", "history", asset, "--right", "O"))
         freeze = self.submit("regulator", "freeze", "@provider", "--reason", "unlawful gains", *document)
-        seizure = self.agree(
-            ["regulator", "broker"], "seize", freeze, "--amount", "100.00", "--exchange", "@exchange-a", *parties
-        )
+        seizure = self.agree(["regulator", "broker"], "seize", freeze, "--amount", "100.00", "--exchange",
+                             "@exchange-a", *parties)
         self.submit("regulator", "unfreeze", freeze, "--reason", "gains seized")
         line = self.run("provider", "statement", "--account", "--exchange", "@exchange-a")["lines"][-1]
         assert (line["counter"], line["amount_minor"]) == (f"seizure/{seizure}", "-10000"), line
@@ -651,34 +281,10 @@ class Market:
 
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""
-        self.agree(
-            ["provider", "vendor-b"],
-            "licence",
-            "grant",
-            asset,
-            "--licensee",
-            "@vendor-b",
-            "--acts",
-            "derive",
-            "--purposes",
-            "research",
-            "--to",
-            "2030-01-01",
-            "--royalty-ppm",
-            50_000,
-        )
-        self.submit(
-            "vendor-b",
-            "product",
-            "--title",
-            "Delay index",
-            "--kind",
-            "index",
-            "--input",
-            asset,
-            "--process",
-            self.file("process"),
-        )
+        self.agree(["provider", "vendor-b"], "licence", "grant", asset, "--licensee", "@vendor-b", "--acts", "derive",
+                   "--purposes", "research", "--to", "2030-01-01", "--royalty-ppm", 50_000)
+        self.submit("vendor-b", "product", "--title", "Delay index", "--kind", "index", "--input", asset, "--process",
+                    self.file("process"))
         self.agree(["provider", "vendor-b"], "transfer", asset, "--to", "@vendor-b", "--right", "O", "--ppm", 250_000)
         self.submit("merchant", "objection", "open", asset, "--ground", "ownership", "--note", "it is ours")
         self.submit("regulator", "freeze", "@merchant", "--reason", "an inquiry", "--document", self.file("order"))
@@ -695,29 +301,13 @@ class Market:
         oid, home = "91350100M000100Y43", ["--home", self.net / "homes/harbour"]
         settings = json.loads((self.net / "homes/bank/settings.json").read_text())
         self.run("", "org", "init", "--name", "harbour", "--oid", oid, "--kind", "exchange", *home)
-        self.run(
-            "",
-            "context",
-            "set",
-            "--node",
-            settings["url"],
-            "--chain",
-            settings["chain_id"],
-            "--trust",
-            "../../policy.txt",
-            "--clock",
-            "scripted",
-            *home,
-        )
+        self.run("", "context", "set", "--node", settings["url"], "--chain", settings["chain_id"], "--trust",
+                 "../../policy.txt", "--clock", "scripted", *home)
         join = ["draft", "clearing", "join", "--limit", "500.00"]
-        for number, (parties, words) in enumerate(
-            [
+        for number, (parties, words) in enumerate([
                 (["exchange-a"], ["decide", "admit", home[1] / "member.json"]),
                 (["exchange-a", "bank"], ["decide", "bank", oid, "CNY", "bank"]),
-                (["harbour", "bank"], join),
-                (["exchange-a", "bank"], join),
-            ]
-        ):
+                (["harbour", "bank"], join), (["exchange-a", "bank"], join)]):
             draft = self.directory / f"clearing-{number}.json"
             self.run("", *words, "-o", draft, "--home", self.net / "homes" / parties[0])
             for party in parties:
@@ -735,6 +325,7 @@ class Market:
     def close_month(self, agreement):
         self.run("exchange-a", "clock", "advance", "--by", "40d")
         self.submit("provider", "close", agreement, "--from", "2026-05-01", "--to", "2026-06-01")
+
 
     def plan_rules(self, number):
         """The plan for the next rules, signed by all who must agree."""
@@ -755,22 +346,8 @@ def empty_market():
     scratch.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(dir=scratch, prefix="market-") as name:
         market = Market(Path(name))
-        market.run(
-            "",
-            "up",
-            "--dir",
-            market.net,
-            "--voters",
-            1,
-            "--learners",
-            1,
-            "--rules",
-            1,
-            "--clock",
-            "scripted",
-            "--time",
-            "2026-04-28T08:00:00+08:00",
-        )
+        market.run("", "up", "--dir", market.net, "--voters", 1, "--learners", 1, "--rules", 1, "--clock", "scripted",
+                   "--time", "2026-04-28T08:00:00+08:00")
         try:
             # The regulator's learner can lag behind a record that another member has just submitted.
             voter = re.search(r"http://[\d.:]+", market.text("exchange-a", "context", "show"))[0]
