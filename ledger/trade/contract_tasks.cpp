@@ -60,7 +60,7 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
           permit_under_licence(execution, needs_hold ? Action::kPlaceHold : Action::kDeliver, contract.id)};
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING) {
     task.action = milestone.rejected() ? "deliver_again" : "finish";
-  } else if (!needs_hold && task.permitted) {
+  } else if (task.permitted) {
     task.permitted = check_buyer_can_receive(execution, contract, {});
   }
   if (milestone.suspended()) task.action = "resume";

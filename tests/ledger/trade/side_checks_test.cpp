@@ -45,6 +45,15 @@ TEST_P(SideChecks, a_frozen_buyer_gets_no_delivery) {
   EXPECT_EQ(start(), in_rules_3("E_FROZEN"));
 }
 
+TEST_P(SideChecks, a_frozen_buyer_is_not_asked_for_a_hold) {
+  contract = chain.signed_contract(sale, "provider", "buyer", {1'000});
+  chain.fund("buyer", 1'000);
+  EXPECT_TRUE(tasks_of(contract_key(contract)).tasks.at(0).permitted);
+  chain.must(plain_freeze_spec(chain.oid("buyer")));
+  EXPECT_EQ(submit(chain.hold_spec("buyer", contract, 1, 1'000)), "E_FROZEN");
+  EXPECT_EQ(tasks_of(contract_key(contract)).tasks.at(0).permitted.has_value(), GetParam() == 2);
+}
+
 TEST_P(SideChecks, an_indebted_buyer_repays_first) {
   const OnSale own = chain.put_on_sale("buyer", "own", 100, all_to(chain.oid("buyer")));
   chain.fund("merchant", 100);
