@@ -86,6 +86,8 @@ std::string rows_of(const std::vector<ledger::proto::Record>& records, const boo
       rows += "  " + sentence_rows(tr("Reported by the node, unverified: {}.", notes), {2, 4, width}) + "\n";
     if (at < dry_runs.size()) rows += consequence_rows(object_in(dry_runs[at]), telling, width);
   }
+  if (telling.reported && dry_runs.empty() && !rows.empty())
+    rows += "  " + sentence_rows(tr("The node did not predict the consequences."), {2, 4, width}) + "\n";
   return rows;
 }
 

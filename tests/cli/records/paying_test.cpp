@@ -36,11 +36,17 @@ class Paying : public ::testing::Test {
     http.authenticate = [this](std::string_view token) { return api_.authenticate(token); };
     std::vector<node::Route> routes = api_.routes().value().routes();
     for (node::Route& route : routes) {
-      if (!route.pattern.starts_with("/v1/history/")) continue;
-      route.handler = [this, served = route.handler](const node::Request& request,
-                                                     const node::Respond& respond) {
-        if (!history_fails_) return served(request, respond);
-        respond(node::Response::problem(ledger::error(ledger::Code::E_UNAVAILABLE, ""), request.trace));
+      route.handler = [this, route](const node::Request& request, const node::Respond& respond) {
+        const bool fails = (history_fails_ && route.pattern.starts_with("/v1/history/")) ||
+                           (dry_run_fails_ && route.pattern == "/v1/dryrun");
+        if (fails)
+          return respond(
+              node::Response::problem(ledger::error(ledger::Code::E_UNAVAILABLE, ""), request.trace));
+        route.handler(request, [this, respond](node::Response response) {
+          const std::size_t at = response.body.find("\"irreversible\"");
+          if (is_unusual_ && at != std::string::npos) response.body.replace(at, 14, "\"unusual\"");
+          respond(std::move(response));
+        });
       };
     }
     server_ =
@@ -91,7 +97,7 @@ class Paying : public ::testing::Test {
                        {},
                        [this] { return chain_.time_ms(); },
                        [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }}};
-  std::atomic<bool> history_fails_ = false;
+  std::atomic<bool> history_fails_ = false, dry_run_fails_ = false, is_unusual_ = false;
   std::unique_ptr<node::HttpServer> server_;
   ledger::test::ScratchDirectory scratch_;
 };
@@ -118,6 +124,29 @@ TEST_F(Paying, asks_a_person_before_anything_is_signed) {
   EXPECT_EQ(asked("buyer", order("--amount 9000.00"), "y").exit, 0);
   EXPECT_EQ(chain_.available("buyer"), 89'100'000);
   EXPECT_EQ(asked("buyer", order("--amount 1.00 --yes"), "").exit, 0);
+}
+
+TEST_F(Paying, asks_separately_about_an_unusual_value) {
+  is_unusual_ = true;
+  for (const char* answers : {"n\ny", "y\nn"}) {
+    const CommandRun no = asked("buyer", order("--amount 9000.00"), answers);
+    EXPECT_EQ(no.exit, 4) << no.err;
+    EXPECT_NE(no.err.find("unusual value. Have you checked it?"), std::string::npos) << no.err;
+  }
+  EXPECT_EQ(chain_.available("buyer"), 90'000'000);
+  EXPECT_EQ(asked("buyer", order("--amount 9000.00"), "y\ny").exit, 0);
+}
+
+TEST_F(Paying, says_when_a_review_lacks_its_consequences) {
+  const std::string draft = scratch_ / "p.json";
+  ASSERT_EQ(as("buyer", "draft payout order --exchange @exchange --account 7 --amount 1 -o " + draft).exit,
+            0);
+  const auto warns = [&] {
+    return asked("buyer", "sign " + draft, "n").err.find("did not predict") != std::string::npos;
+  };
+  EXPECT_FALSE(warns());
+  dry_run_fails_ = true;
+  EXPECT_TRUE(warns());
 }
 
 TEST_F(Paying, is_not_done_twice_within_a_day) {
