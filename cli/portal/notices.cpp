@@ -45,6 +45,7 @@ std::string task_text(const std::string& id, const boost::json::object& task, bo
 }
 
 std::string message_text(const std::string& thread) {
+  if (thread.starts_with("request.")) return tr("New message about a request for data");
   const auto object = ledger::parse_object_name(thread.substr(0, thread.find('.')));
   if (!object) return tr("New message from an applicant");
   const std::string_view kind =

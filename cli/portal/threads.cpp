@@ -47,6 +47,15 @@ Result<Thread> application_thread(const Call& call, const std::string& id) {
   return Thread{id, {id, application.reviewer}, can_write ? party : "", party};
 }
 
+// A request for data that is not listed concerns no object, so only its author and the operator are parties.
+Result<Thread> request_thread(const Call& call, const std::string& id, const std::string& author) {
+  const std::string& oid = call.caller.oid;
+  if (oid != author && oid != call.site.oid)
+    return error(Code::E_NOT_PARTY, "only its author and the portal's operator can read a request for data");
+  const bool can_write = call.caller.can_write && !call.caller.is_suspended;
+  return Thread{id, {author, call.site.oid}, can_write ? oid : "", oid, author};
+}
+
 // The last offer, unless it has been accepted.
 std::optional<json::object> open_offer(Sql& sql, const std::string& thread) {
   auto row = sql.query(
@@ -280,6 +289,7 @@ Result<Thread> readable_thread(const Call& call, const std::string& id) {
   CIRCULA_TRY(call.require(Need::kMember));
   const std::size_t dot = id.find('.');
   const std::string object = id.substr(0, dot), with = dot == std::string::npos ? "" : id.substr(dot + 1);
+  if (object == "request" && ledger::check_oid(with)) return request_thread(call, id, with);
   const auto* const kind =
       std::ranges::find(kThreadKinds, std::string_view(id).substr(0, 3), &ThreadKind::prefix);
   if (kind == std::end(kThreadKinds) || !ledger::parse_object_name(object) ||

@@ -61,6 +61,18 @@ class Threads(PortalTest):
         self.assertEqual(dict(self.unread(self.provider, about=self.offer.listing)).keys(), {self.enquiry, other})
         self.assertEqual(self.unread(self.provider, about=self.offer.product), [])
 
+    def test_a_request_for_data_is_between_its_author_and_the_operator(self) -> None:
+        thread = f"request.{self.seller.oid('buyer')}"
+        self.assertEqual(self.exchange.write(thread, "Need anything?").outcome, "E_ROLE")
+        self.buyer.write(thread, "Secret").json
+        self.assertEqual(self.unread(self.exchange), [(thread, 1)])
+        self.assertEqual(len(self.exchange.write(thread, "We will ask our sellers").json["messages"]), 2)
+        self.assert_outcomes(
+            (self.rival.get(f"/v1/threads/{thread}"), "E_NOT_PARTY"),
+            (self.provider.write(thread, "Hello"), "E_NOT_PARTY"),
+            (self.buyer.get("/v1/threads/request.nobody"), "E_REQUEST"),
+        )
+
     def test_a_seller_requests_an_assessment_and_writes_to_the_registrar(self) -> None:
         self.assert_parties(f"{self.offer.product}.{self.seller.oid('assessor')}", "provider", "assessor")
         applied = self.seller.submit("provider", "asset --title Tides --content", self.seller.document())
