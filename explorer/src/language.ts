@@ -8,6 +8,8 @@ export type Language = "en" | "zh";
 /** A text, or a function that puts what it is given into one. */
 // biome-ignore lint/suspicious/noExplicitAny: a function's own parameters are checked where it is called
 type Text = string | ((...parts: any[]) => ComponentChildren);
+/** What a sentence inserts, such as a link. */
+export type Part = ComponentChildren;
 export type Words = { readonly [name: string]: Text | Words };
 
 /** The same words in the other language: neither fewer nor more, and functions that take the same. */

@@ -44,12 +44,13 @@ export interface Loaded<Value> {
 
 /**
  * `const title = useLoaded((signal) => ask<Title>(path, { signal }), [path])`. Loads again when a dependency changes,
- * and with `everyMs` as long as somebody looks. `hasPreview` shows the first rows of long lists while the rest loads.
+ * with `everyMs` as long as somebody looks, and at the event `on`. `hasPreview` shows the first rows of long lists while
+ * the rest loads.
  */
 export function useLoaded<Value>(
   load: Load<Value>,
   dependencies: readonly unknown[],
-  { everyMs, hasPreview }: { everyMs?: number; hasPreview?: boolean } = {},
+  { everyMs, on, hasPreview }: { everyMs?: number; on?: string; hasPreview?: boolean } = {},
 ): Loaded<Value> {
   const [state, setState] = useState<Omit<Loaded<Value>, "again">>({});
   const [round, setRound] = useState(0);
@@ -80,6 +81,7 @@ export function useLoaded<Value>(
       if (everyMs && !stop.signal.aborted) next = setTimeout(turn, everyMs, true);
     };
     void turn(false);
+    if (on) addEventListener(on, again, { signal: stop.signal });
     return () => {
       stop.abort();
       clearTimeout(next);

@@ -1,6 +1,7 @@
-import { type LucideIcon, Paperclip } from "lucide-preact";
+import { type LucideIcon, Paperclip, Printer } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import type { ControlProps } from "./Field.tsx";
+import { words } from "./words.ts";
 
 interface Props {
   /** A page has at most one primary button. "link" is for a minor action inside text. */
@@ -24,6 +25,12 @@ export function Button({ kind, icon: Icon, href, submit, label, children, ...res
   if (href && !rest.disabled) return <a href={href} {...common} />;
   return <button type={submit ? "submit" : "button"} {...common} {...rest} />;
 }
+
+export const PrintButton = () => (
+  <Button icon={Printer} onClick={() => print()}>
+    {words().print}
+  </Button>
+);
 
 interface FileProps extends Pick<Props, "kind" | "children">, ControlProps {
   readonly accept?: string;

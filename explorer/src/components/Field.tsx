@@ -1,4 +1,10 @@
-import { type ComponentChildren, cloneElement, isValidElement, toChildArray } from "preact";
+import {
+  type ComponentChildren,
+  type ComponentProps,
+  cloneElement,
+  isValidElement,
+  toChildArray,
+} from "preact";
 import { useId } from "preact/hooks";
 import { words } from "./words.ts";
 
@@ -47,4 +53,8 @@ export function FieldError({ children }: { children: string | undefined }) {
       {children}
     </p>
   );
+}
+
+export function TextInput({ onText, ...rest }: ComponentProps<"input"> & { onText: (text: string) => void }) {
+  return <input type="text" {...(rest as object)} onInput={(event) => onText(event.currentTarget.value)} />;
 }

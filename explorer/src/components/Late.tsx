@@ -5,7 +5,7 @@ import { words } from "./words.ts";
 export function Late({ until }: { until: string }) {
   return (
     <span>
-      {until} <Badge tone="overdue">{words().late}</Badge>
+      {until} <Badge tone="overdue">{words().overdue}</Badge>
     </span>
   );
 }

@@ -3,8 +3,11 @@ import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { csvText, downloadText, textCell } from "../download.ts";
+import type { Loaded } from "../loaded.ts";
+import { Answer } from "./Answer.tsx";
 import { Button } from "./Button.tsx";
 import { EmptyState } from "./EmptyState.tsx";
+import { TextInput } from "./Field.tsx";
 import { usePaged } from "./Pager.tsx";
 import { useIsPhone } from "./screen.ts";
 import { type Column, type Sorting, textOf, useArranged } from "./table_rows.ts";
@@ -12,7 +15,7 @@ import { words } from "./words.ts";
 
 export type { Column };
 
-interface Props<Row> {
+export interface TableProps<Row> {
   readonly caption: ComponentChildren;
   /** The first column identifies the row. */
   readonly columns: readonly Column<Row>[];
@@ -34,9 +37,9 @@ interface Props<Row> {
 }
 
 /** Pages, sorts and filters its rows. On a phone, a row of more than two cells becomes a list. */
-export function Table<Row>(props: Props<Row>) {
+export function Table<Row>(props: TableProps<Row>) {
   const isPhone = useIsPhone();
-  const { caption, columns, rows, total, file, csv, empty = words().noRows, actions, rowKey } = props;
+  const { caption, columns, rows, total, file, csv, empty = words().noEntries, actions, rowKey } = props;
   const isWide = columns.filter(({ isMinor }) => !isMinor).length > 2;
   const pageSize = props.pageSize ?? (isPhone && isWide ? 6 : 20);
   const [filter, setFilter] = useState("");
@@ -61,13 +64,12 @@ export function Table<Row>(props: Props<Row>) {
         <h2 id={name}>{caption}</h2>
         <div class="actions">
           {(isLong || filter) && (
-            <input
-              type="text"
+            <TextInput
               aria-label={say.filter}
               placeholder={say.filter}
               maxLength={200}
               value={filter}
-              onInput={(event) => setFilter(event.currentTarget.value)}
+              onText={setFilter}
             />
           )}
           {actions}
@@ -122,6 +124,20 @@ export function Table<Row>(props: Props<Row>) {
     </figure>
   );
   // biome-ignore-end lint/a11y/noRedundantRoles: see above
+}
+
+type LoadedProps<Row> = Omit<TableProps<NoInfer<Row>>, "rows"> & {
+  of: Loaded<readonly Row[]>;
+  isOptional?: boolean;
+};
+
+/** Shows the error or loading indicator of its rows. An optional table is omitted while it has none. */
+export function LoadedTable<Row>({ of, isOptional, ...table }: LoadedProps<Row>) {
+  return (
+    <Answer of={of} isPart>
+      {(rows) => (rows.length > 0 || !isOptional) && <Table {...table} rows={rows} />}
+    </Answer>
+  );
 }
 
 const sortIcons = { ascending: ArrowUp, descending: ArrowDown };

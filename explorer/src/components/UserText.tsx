@@ -7,22 +7,24 @@ interface Props {
   readonly text: string;
   /** Longer text is truncated until the user expands it. */
   readonly most?: number;
+  /** Links the text, but not the button that expands it. */
+  readonly href?: string;
 }
 
 /** Text from a record. Invisible characters are named, and its direction cannot affect the text around it. */
-export function UserText({ text, most = 200 }: Props) {
+export function UserText({ text, most = 200, href }: Props) {
   const [whole, setWhole] = useState(false);
   const say = words();
   const characters = Array.from(text);
   const isCut = !whole && characters.length > most;
   const shown = isCut ? characters.slice(0, most).join("") : text;
+  const pieces = visibleText(shown, say.blanks).map(({ text: piece, named }) =>
+    named ? <code>{piece}</code> : piece,
+  );
+  const isolated = <bdi class="user-text">{pieces}</bdi>;
   return (
     <>
-      <bdi class="user-text">
-        {visibleText(shown, say.blanks).map(({ text: piece, named }) =>
-          named ? <code>{piece}</code> : piece,
-        )}
-      </bdi>
+      {href ? <a href={href}>{isolated}</a> : isolated}
       {isCut && (
         <span class="quiet">
           {say.cutOff(count(characters.length))}{" "}
@@ -33,4 +35,13 @@ export function UserText({ text, most = 200 }: Props) {
       )}
     </>
   );
+}
+
+/** A reason or remark from a record, below what it explains. Empty text displays nothing. */
+export function UserNote({ text }: { text: string | undefined }) {
+  return text ? (
+    <div class="quiet">
+      <UserText text={text} />
+    </div>
+  ) : null;
 }

@@ -1,4 +1,3 @@
-// The headings of released CSV downloads. Programs read them, so they keep their wording when a page changes.
 import { inBothLanguages } from "../language.ts";
 
 export const csvHeadings = inBothLanguages(

@@ -1,4 +1,3 @@
-// The labels in the cells of released CSV downloads. Like the headings, they keep their wording.
 import type { Column } from "../components/Table.tsx";
 import { inBothLanguages } from "../language.ts";
 

@@ -1,4 +1,5 @@
 import { Facts } from "../components/Facts.tsx";
+import { Disclosure } from "../components/Layout.tsx";
 import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { accessRows, type PanelProps } from "./rows.tsx";
 import { words } from "./words.ts";
@@ -16,14 +17,15 @@ export function Commands({ of: entitlement, proven }: PanelProps) {
       <Facts rows={[[say.connector, proven && <code>{proven}</code>], ...accessRows(entitlement)]} />
       <p>{say.needsApp}</p>
       <AppSteps next={location.hash} />
-      <p>{say.orCommand}</p>
-      <Facts
-        rows={[
-          [say.commands.download, files.allowed && command("download")],
-          [say.commands.link, files.allowed && command("token", " --link")],
-          [say.commands.key, command("token")],
-        ]}
-      />
+      <Disclosure title={say.orCommand}>
+        <Facts
+          rows={[
+            [say.commands.download, files.allowed && command("download")],
+            [say.commands.link, files.allowed && command("token", " --link")],
+            [say.commands.key, command("token")],
+          ]}
+        />
+      </Disclosure>
     </>
   );
 }

@@ -1,8 +1,7 @@
 import { connectorOrigin, LedgerError } from "circula";
 import { useState } from "preact/hooks";
 import { Button } from "../components/Button.tsx";
-import { Field } from "../components/Field.tsx";
-import { Form } from "../components/Form.tsx";
+import { TextForm } from "../identity/TextForm.tsx";
 import { Actions } from "./Actions.tsx";
 import type { PanelProps } from "./rows.tsx";
 import { words } from "./words.ts";
@@ -14,11 +13,17 @@ export function Connector({ of: entitlement, proven }: PanelProps) {
   const [isEditing, setEditing] = useState(false);
   const edit = () => setEditing(true);
   if (isEditing) {
-    const finish = (entered = url) => {
-      setUrl(entered);
-      setEditing(false);
+    const send = async (typed: string) => {
+      try {
+        setUrl(connectorOrigin(typed.normalize("NFKC")));
+        return void setEditing(false);
+      } catch (fault) {
+        if (!(fault instanceof LedgerError)) throw fault;
+        return say.badAddress;
+      }
     };
-    return <AddressForm initial={url ?? ""} onDone={finish} />;
+    const texts = { submit: say.useAddress, label: say.connectorAddress, hint: say.addressHint };
+    return <TextForm {...texts} initial={url ?? ""} send={send} onCancel={() => setEditing(false)} />;
   }
   if (!url) {
     return (
@@ -42,29 +47,4 @@ export function Connector({ of: entitlement, proven }: PanelProps) {
     </>
   );
   return <Actions of={entitlement} url={url} address={address} />;
-}
-
-function AddressForm({ initial, onDone }: { initial: string; onDone: (url?: string) => void }) {
-  const say = words();
-  const [typed, setTyped] = useState(initial);
-  const [error, setError] = useState<string>();
-  const submit = () => {
-    try {
-      onDone(connectorOrigin(typed.normalize("NFKC").trim()));
-    } catch (fault) {
-      if (!(fault instanceof LedgerError)) throw fault;
-      setError(say.badAddress);
-    }
-  };
-  return (
-    <Form
-      submit={say.useAddress}
-      onSubmit={submit}
-      actions={<Button onClick={() => onDone()}>{say.cancel}</Button>}
-    >
-      <Field label={say.address} hint={say.addressHint} error={error}>
-        <input maxLength={500} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
-      </Field>
-    </Form>
-  );
 }

@@ -1,7 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -13,7 +10,6 @@ export const words = inBothLanguages(
       "The ledger has no connector address for this data. The provider sends you either the data or the address of its connector.",
     enterAddress: "Enter connector address",
     changeAddress: "Change",
-    address: "Connector address",
     addressHint: "Use only an address from the provider: its host can get the data in your name.",
     badAddress:
       "Enter an address such as https://data.example.com. Only this computer can be reached without HTTPS.",
@@ -50,7 +46,6 @@ export const words = inBothLanguages(
     example: "Example",
     copyKey: "Copy key",
     copyExample: "Copy example",
-    copied: "Copied",
     notCopied: "The browser blocked copying. Select the text and copy it.",
     done: "Done",
 
@@ -62,12 +57,11 @@ export const words = inBothLanguages(
       "The new API key below keeps working. All earlier API keys and download links for this data stop working, including those of your colleagues.",
     revokeEffects:
       "Programs that use them need a new key. This cannot be undone. Your signing keys and your access to other data are not affected.",
-    confirmRevoke: "Revoke",
     revoked: "Older keys and links are revoked",
 
     needsKey: "Unlock a signing key to create the access token. An audit key cannot be used.",
     needsApp: "Pages served by a node cannot sign access tokens. Use the signing app:",
-    orCommand: "Or run a command:",
+    orCommand: "Or run a command",
     commands: { download: "Download and verify", link: "Create a link", key: "Create an API key" },
 
     updates: "This panel updates automatically.",
@@ -103,7 +97,6 @@ export const words = inBothLanguages(
     noConnector: "账本中没有此数据的连接器地址。提供方会直接向您发送数据，或告知其连接器地址。",
     enterAddress: "填写连接器地址",
     changeAddress: "更改",
-    address: "连接器地址",
     addressHint: "请只填写提供方告知的地址：该主机能够以您的名义获取数据。",
     badAddress: "请填写形如 https://data.example.com 的地址。只有本机地址可以不使用 HTTPS。",
     useAddress: "使用此地址",
@@ -135,7 +128,6 @@ export const words = inBothLanguages(
     example: "示例",
     copyKey: "复制密钥",
     copyExample: "复制示例",
-    copied: "已复制",
     notCopied: "浏览器阻止了复制，请选中文本后手动复制。",
     done: "完成",
 
@@ -145,12 +137,11 @@ export const words = inBothLanguages(
     revokesOlder:
       "下方的新 API 密钥继续有效。此数据在它之前的全部 API 密钥和下载链接都将失效，包括同事创建的密钥和链接。",
     revokeEffects: "使用它们的程序须改用新密钥。此操作不可撤销。您的签名密钥及对其他数据的访问不受影响。",
-    confirmRevoke: "吊销",
     revoked: "旧的密钥和链接已吊销",
 
     needsKey: "请解锁签名密钥以生成访问令牌。审计密钥不能用于此操作。",
     needsApp: "节点提供的页面不能签署访问令牌，请使用签署应用：",
-    orCommand: "也可运行以下命令：",
+    orCommand: "也可运行以下命令",
     commands: { download: "下载并验证", link: "生成链接", key: "创建 API 密钥" },
 
     updates: "此处会自动更新。",

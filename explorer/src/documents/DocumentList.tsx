@@ -1,5 +1,6 @@
 import type { ProblemDetails } from "../api_types.ts";
 import { Button } from "../components/Button.tsx";
+import { Facts } from "../components/Facts.tsx";
 import { FileCheck } from "../components/FileCheck.tsx";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
@@ -51,16 +52,12 @@ export default function DocumentList({ of, version, labels, isPart, hasCheck }: 
   const content = (
     <>
       {problem && <PortalProblem problem={problem} again={again} />}
-      <dl class="facts">
-        {value.map((listed) => (
-          <div key={`${listed.subject} ${listed.document.digest}`}>
-            <dt>{labels?.get(listed.document.digest) ?? capitalised(fieldName(listed.document.field))}</dt>
-            <dd>
-              <DocumentEntry listed={listed} onUploaded={again} />
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <Facts
+        rows={value.map((listed) => [
+          labels?.get(listed.document.digest) ?? capitalised(fieldName(listed.document.field)),
+          <DocumentEntry key={listed.document.digest} listed={listed} onUploaded={again} />,
+        ])}
+      />
       {absent.length > 0 && !hasCheck && (
         <FileCheck
           label={say.check}

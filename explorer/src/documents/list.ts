@@ -1,6 +1,7 @@
 // Asks the portals which documents they have.
-import { ifReadable } from "../ledger/access.ts";
+
 import { historyOf } from "../ledger/history.ts";
+import { ifReadable } from "../ledger/queries.ts";
 import { askPortal, type Portal } from "../portal/client.ts";
 import type { PortalDocument } from "../portal/types.ts";
 import { documentDigests, type RecordedDigest } from "./fields.ts";

@@ -1,9 +1,9 @@
 // Selects the portal for an object's documents and threads.
+
 import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
-import { ifReadable } from "../ledger/access.ts";
+import { ifFound, ifReadable } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
-import { ifFound } from "../ledger/subject_fields.ts";
 import { isPortalDown, type Portal, portalFor, portals } from "../portal/client.ts";
 import { fault } from "./fault.ts";
 import { words } from "./words.ts";

@@ -1,7 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../language.ts";
 
 const mib = (bytes: number) => `${bytes / 2 ** 20} MiB`;
 

@@ -119,7 +119,7 @@ function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
   };
   const chooser = (
     <FileButton kind="primary" accept=".json" multiple onFiles={open}>
-      {say.openFile}
+      {say.openDraftFile}
     </FileButton>
   );
   return (

@@ -1,8 +1,7 @@
 import type { LedgerRecord, Shape } from "circula";
 import { to } from "../address.ts";
-import { ask } from "../api.ts";
-import type { Subject } from "../api_types.ts";
 import { titleSubject } from "../ledger/names.ts";
+import { readSubject } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
 import { bodyOf } from "./requests.ts";
 import { words } from "./words.ts";
@@ -11,10 +10,7 @@ import { words } from "./words.ts";
 export function IssuedCertificate({ record }: { record: LedgerRecord }) {
   const title = (bodyOf({ record }, "TitleDecision")?.issue ?? bodyOf({ record }, "Certify"))?.issue?.subject;
   const number = useLoaded(
-    async (signal) =>
-      title
-        ? ask<Subject<Shape<"AssetState">>>(`/v1/subjects/${titleSubject(title)}`, { signal })
-        : undefined,
+    async (signal) => (title ? readSubject<Shape<"AssetState">>(titleSubject(title), signal) : undefined),
     [title],
   ).value?.fields.certificate;
   return number ? <a href={to("certificate", number)}>{words().certificate(number)}</a> : null;

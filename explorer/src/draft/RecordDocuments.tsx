@@ -1,4 +1,5 @@
 import { type LedgerRecord, toHex } from "circula";
+import { Facts } from "../components/Facts.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { DocumentEntry } from "../documents/DocumentEntry.tsx";
@@ -38,16 +39,7 @@ export function RecordDocuments({ record, chosen = [] }: Props) {
     return listed ? <DocumentEntry listed={listed} owner={owner} onUploaded={again} /> : <Loading />;
   };
   if (problem) return <Problem problem={problem} again={again} />;
-  return (
-    <dl class="facts">
-      {digests.map(({ digest, field }) => (
-        <div key={digest}>
-          <dt>{capitalised(fieldName(field))}</dt>
-          <dd>{entry(digest)}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  return <Facts rows={digests.map(({ digest, field }) => [capitalised(fieldName(field)), entry(digest)])} />;
 }
 
 function Chosen({ file, digest, salt = "", audience }: ChosenDocument) {

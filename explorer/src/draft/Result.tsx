@@ -1,17 +1,12 @@
 import { type Approval, LedgerError, type LedgerRecord, objectText, readRecord, toHex } from "circula";
-import { Download } from "lucide-preact";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
 import { to } from "../address.ts";
-import { askForText } from "../api.ts";
-import type { ProblemDetails } from "../api_types.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Section } from "../components/Layout.tsx";
 import { Loading } from "../components/Loading.tsx";
-import { Problem } from "../components/Problem.tsx";
-import { downloadText } from "../download.ts";
+import { Receipt } from "../ledger/Receipt.tsx";
 import { listed } from "../listed.ts";
 import { createdBy } from "./created.ts";
 import { IssuedCertificate } from "./IssuedCertificate.tsx";
@@ -122,24 +117,5 @@ export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Pr
         <Records records={records} state={state} noteAt={noteAt} />
       </Section>
     </div>
-  );
-}
-
-export function Receipt({ id }: { id: string }) {
-  const [problem, setProblem] = useState<ProblemDetails>();
-  const save = () => {
-    setProblem(undefined);
-    askForText(`/v1/records/${id}/receipt`).then(
-      (text) => downloadText(`${id.slice(0, 12)}.receipt.json`, "application/json", text),
-      (fault) => setProblem(fault.problem),
-    );
-  };
-  return (
-    <>
-      <Button icon={Download} onClick={save}>
-        {words().receipt}
-      </Button>
-      {problem && <Problem problem={problem} />}
-    </>
   );
 }

@@ -1,8 +1,9 @@
 import { type Answer, fromHex, type Shape } from "circula";
 import { ask } from "../api.ts";
-import type { Status, Subject, Who } from "../api_types.ts";
+import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId } from "../connection.ts";
 import { canSignHere } from "../identity/keys.ts";
+import { readSubject } from "../ledger/queries.ts";
 
 export interface SigningContext {
   readonly chainId: Uint8Array;
@@ -26,7 +27,7 @@ export async function signingContext(signal: AbortSignal): Promise<SigningContex
     ask<Who>("/v1/whoami", { signal }),
     canSignHere(signal),
     // Without the chain's limit, the dry run still detects a lifetime that is too long.
-    ask<Subject<Shape<"Parameters">>>("/v1/subjects/config/parameters", { signal }).catch(() => undefined),
+    readSubject<Shape<"Parameters">>("config/parameters", signal).catch(() => undefined),
   ]);
   const createdAtMs = BigInt(clock.clock === "scripted" ? clock.ledger_time_ms : Date.now());
   const limitMs = Number(parameters?.fields.record_lifetime_max_ms ?? lifetimeMs);

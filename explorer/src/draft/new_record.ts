@@ -55,3 +55,6 @@ export interface DraftProps extends Omit<DraftInput, "records">, ResultProps, Fo
   /** Adds a Remove button to each record of a batch that the ledger would refuse. */
   readonly onDrop?: ((index: number) => void) | undefined;
 }
+
+/** In a dry run, it stands in for the file that a form would ask for. */
+export const anyDocument = { suite: 1, digest: "11".repeat(32) };

@@ -1,4 +1,3 @@
-// Builds a draft, and finds its signers by repeating a dry run until the requirements stop changing.
 import {
   buildRecord,
   type Draft,

@@ -11,8 +11,7 @@ import {
   toHex,
 } from "circula";
 import { ApiProblem, askForText } from "../api.ts";
-import { ifReadable } from "../ledger/access.ts";
-import { ifFound } from "../ledger/subject_fields.ts";
+import { ifFound, ifReadable } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
 import { checkProof } from "../proof/check.ts";
 import { createdBy } from "./created.ts";

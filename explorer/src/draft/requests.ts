@@ -12,8 +12,7 @@ import {
 } from "circula";
 import { ask } from "../api.ts";
 import type { RelatedSubject } from "../api_types.ts";
-import { ledgerTime } from "../ledger/clock.ts";
-import { relatedTo } from "../ledger/related.ts";
+import { ledgerTime, relatedTo } from "../ledger/queries.ts";
 import { createdBy } from "./created.ts";
 
 export interface SignatureRequest {

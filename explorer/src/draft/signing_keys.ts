@@ -2,7 +2,7 @@
 
 import { isOrganisationCode, type Requirement } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
-import { relatedTo } from "../ledger/related.ts";
+import { relatedTo } from "../ledger/queries.ts";
 
 export interface SigningKey {
   /** In hex. */

@@ -1,7 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -32,7 +29,6 @@ export const words = inBothLanguages(
         effect: "This draft cannot be sent as a request. Send the downloaded file to the other signers.",
       },
     },
-    back: "Back",
     recheck: "Check again",
     blocked: "This draft cannot be signed until the problem is fixed.",
     unchecked: "The node could not check this draft in advance, so the ledger may still refuse it.",
@@ -98,7 +94,6 @@ export const words = inBothLanguages(
       "Each signer opens the file in the signing app (To do, Open draft file) or offline in verify.html. Then add the signed copies to submit them.",
     download: "Download draft",
     addCopies: "Add signed copies",
-    openFile: "Open draft file",
     dropFile: "Choose a draft file, or drop it on this page",
     dropFileHint: "Choose several signed copies of one draft to combine their signatures.",
     keyFile: (file: string) => `${file} is a key file and was not read. Choose a .draft.json file.`,
@@ -129,15 +124,12 @@ export const words = inBothLanguages(
     },
     signer: (owner: Part, key: string): Part => [owner, ` (${key})`],
     next: (signers: Part): Part => ["Next to sign: ", signers],
-    receipt: "Download receipt",
     certificate: (number: string) => `Certificate ${number}`,
     signedText: "Signed instruction",
-    viewRequest: "View request",
     viewDeal: "View deal",
     reviewAgain: "Review again",
     continue: "Continue",
     view: (kind: string) => `View ${kind.toLowerCase()}`,
-    toDo: "Back to To do",
     remedies: {
       E_STATE: "Check the item's current status. Another party may have acted, or may need to act first.",
       E_FUNDS: "Add funds at this exchange, then check again.",
@@ -163,7 +155,6 @@ export const words = inBothLanguages(
       sign: { label: "签署", effect: "您签署后仍需其他签名。签名不可撤回。" },
       download: { label: "签署并下载", effect: "此草稿无法在线会签。请将下载的文件发给其他签署方。" },
     },
-    back: "返回",
     recheck: "重新检查",
     blocked: "请先解决上述问题，再签署此草稿。",
     unchecked: "节点未能预检此草稿，提交后仍可能被账本拒绝。",
@@ -212,7 +203,6 @@ export const words = inBothLanguages(
       "各签署方可在签署应用（待办 → 打开草稿文件）或离线的 verify.html 中签署。收齐后添加已签署的副本，即可提交。",
     download: "下载草稿",
     addCopies: "添加已签署的副本",
-    openFile: "打开草稿文件",
     dropFile: "选择草稿文件，或将其拖入本页",
     dropFileHint: "同时选择同一草稿的多份已签署副本，可合并签名。",
     keyFile: (file) => `${file} 是密钥文件，未予读取。请选择 .draft.json 文件。`,
@@ -236,15 +226,12 @@ export const words = inBothLanguages(
     },
     signer: (owner, key) => [owner, `（${key}）`],
     next: (signers) => ["待签署方：", signers],
-    receipt: "下载回执",
     certificate: (number) => `登记凭证 ${number}`,
     signedText: "已签署的指令",
-    viewRequest: "查看请求",
     viewDeal: "查看交易",
     reviewAgain: "重新核对",
     continue: "继续",
     view: (kind) => `查看${kind}`,
-    toDo: "返回待办",
     remedies: {
       E_STATE: "请查看该事项的当前状态：其他当事方可能已经办理，或须先行办理。",
       E_FUNDS: "请先在该交易机构入金，再重新检查。",

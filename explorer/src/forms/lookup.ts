@@ -1,7 +1,8 @@
 // Reads the ledger state on which a form depends.
+
 import type { Shape } from "circula";
 import { ask, hasCode } from "../api.ts";
-import type { Subject } from "../api_types.ts";
+import { readSubject } from "../ledger/queries.ts";
 import { isObjectId, subjectKey } from "../ledger/subject_address.ts";
 import type { Input, InputSet, Values } from "./model.ts";
 import { currentValue, textOf } from "./values.ts";
@@ -9,7 +10,7 @@ import { currentValue, textOf } from "./values.ts";
 /** Undefined if the subject does not exist or is not readable. */
 export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefined> {
   try {
-    return (await ask<Subject<Fields>>(`/v1/subjects/${subjectKey(keyOrId)}`)).fields;
+    return (await readSubject<Fields>(subjectKey(keyOrId))).fields;
   } catch (fault) {
     if (["E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST", "E_NO_ROUTE"].some((code) => hasCode(fault, code)))
       return undefined;

@@ -3,10 +3,10 @@ import { useState } from "preact/hooks";
 import { money } from "../amount.ts";
 import { Select } from "../components/FilterBar.tsx";
 import { escaped } from "../components/visible_text.ts";
-import { ledgerTime } from "../ledger/clock.ts";
 import { mandateStatus, mandatesOf, remainingMinor } from "../ledger/controls/mandates.ts";
 import { words } from "../ledger/controls/words.ts";
 import { nameOf } from "../ledger/names.ts";
+import { ledgerTime } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
 
 const delegable = ["order", "contract", "delivery", "acceptance", "usage"] as const;

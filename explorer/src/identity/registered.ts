@@ -1,8 +1,7 @@
 // Keys as the ledger records them.
 
 import type { Shape } from "circula";
-import { ledgerTime } from "../ledger/clock.ts";
-import { relatedTo } from "../ledger/related.ts";
+import { ledgerTime, relatedTo } from "../ledger/queries.ts";
 import { usages } from "./words.ts";
 
 export type KeyState = Required<Shape<"KeyState">>;

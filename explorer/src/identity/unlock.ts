@@ -5,7 +5,7 @@ import { to } from "../address.ts";
 import { ApiProblem, anonymousNode, answerTimeoutMs, ask, hasCode, problemOf } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId, portalUrls } from "../connection.ts";
-import { subjectFields } from "../ledger/subject_fields.ts";
+import { subjectFields } from "../ledger/queries.ts";
 import { renewSession, sessionToken, startSession, storePortalTokens } from "../session.ts";
 import { moment } from "../time.ts";
 import { InputError } from "./input.ts";

@@ -5,9 +5,7 @@ export const words = inBothLanguages(
     keyFiles: "Key files",
     keyFilesHint: (minutes: number) =>
       `Choose your key backup, or one or more .pem files. Keys never leave this tab, and lock after ${minutes} minutes of inactivity.`,
-    chooseFiles: "Choose files",
     passphraseHint: "If the passphrases differ, choose one file now and add the others later.",
-    unlock: "Unlock",
     unlocking: "Unlocking…",
     connectedTo: (url: string) => `Node: ${url}`,
     noFile: "Choose a key file.",
@@ -45,9 +43,7 @@ export const words = inBothLanguages(
     keyFiles: "密钥文件",
     keyFilesHint: (minutes) =>
       `请选择密钥备份文件，或一个或多个 .pem 文件。密钥仅保留在当前标签页，${minutes} 分钟无操作后自动锁定。`,
-    chooseFiles: "选择文件",
     passphraseHint: "如各文件口令不同，请先选择一个，稍后再添加其余文件。",
-    unlock: "解锁",
     unlocking: "正在解锁…",
     connectedTo: (url) => `节点：${url}`,
     noFile: "请选择密钥文件。",

@@ -59,12 +59,7 @@ function readable(field: FieldDefinition, value: Json) {
   if (kind !== "text") return undefined;
   if (path === "region" || path === "territory") return <UserText text={regionName(text)} />;
   if (path === "industry") return <UserText text={capitalised(industryName(text))} />;
-  if (path.endsWith("certificate"))
-    return (
-      <a href={to("certificate", text)}>
-        <UserText text={text} />
-      </a>
-    );
+  if (path.endsWith("certificate")) return <UserText text={text} href={to("certificate", text)} />;
   return path.endsWith("_url") ? <ExternalLink url={text} /> : undefined;
 }
 

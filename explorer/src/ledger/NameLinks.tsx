@@ -1,5 +1,6 @@
 import { to } from "../address.ts";
 import { UserText } from "../components/UserText.tsx";
+import { listed } from "../listed.ts";
 import { titleSubject, useName } from "./names.ts";
 
 const mostCharacters = 80;
@@ -8,6 +9,9 @@ const mostCharacters = 80;
 export function Organisation({ oid }: { oid: string }) {
   return <Named subject={`org/${oid}`} id={oid} href={to("organisation", oid)} />;
 }
+
+export const Organisations = ({ of }: { of: readonly string[] }) =>
+  listed(of.map((oid) => <Organisation oid={oid} />));
 
 /** An asset, product or catalogue entry by its name. `page` selects the page for a title, and `href` replaces the link. */
 export function TitleName({

@@ -1,17 +1,14 @@
 // The exchanges between which members can trade and move money.
-import type { Shape } from "circula";
-import { ask } from "../api.ts";
-import type { Status } from "../api_types.ts";
-import { subjectFields } from "./subject_fields.ts";
 
-export const supportsClearing = async (signal: AbortSignal) =>
-  (await ask<Status>("/v1/status", { signal })).rules?.in_force >= 3;
+import type { Shape } from "circula";
+import { rulesInForce, subjectFields } from "./queries.ts";
 
 /** The status of every exchange that has ever joined. Empty before rules 3. */
 export async function loadParticipants(currency: string, signal: AbortSignal) {
-  const state = (await supportsClearing(signal))
-    ? await subjectFields<Shape<"ClearingState">>(`clearing/${encodeURIComponent(currency)}`, signal)
-    : undefined;
+  const state =
+    (await rulesInForce(signal)) >= 3
+      ? await subjectFields<Shape<"ClearingState">>(`clearing/${encodeURIComponent(currency)}`, signal)
+      : undefined;
   return new Map(state?.participants?.map(({ exchange = "", status }) => [exchange, status]));
 }
 

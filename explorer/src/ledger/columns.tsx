@@ -1,6 +1,8 @@
 // Table columns for the ledger's common values. Each formats, sorts, filters and exports its cells.
+
+import type { ComponentChildren } from "preact";
 import { to } from "../address.ts";
-import { figure, money, moneyWithCode, titleWithUnit } from "../amount.ts";
+import { count, figure, money, moneyWithCode, titleWithUnit } from "../amount.ts";
 import type { Column } from "../components/Table.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { isoDay, isoMoment, type Milliseconds, shortDay } from "../time.ts";
@@ -24,6 +26,13 @@ export const textColumn = <Row,>(title: string, get: (row: Row) => string): Colu
   title,
   show: get,
   csv: get,
+});
+
+export const countColumn = <Row,>(title: string, get: (row: Row) => number): Column<Row> => ({
+  title,
+  figures: true,
+  show: (row) => count(get(row)),
+  csv: (row) => String(get(row)),
 });
 
 export const organisationColumn = <Row,>(title: string, get: Getter<Row, string>): Column<Row> => ({
@@ -54,11 +63,14 @@ export const dayColumn = <Row,>(title: string, get: Getter<Row, Milliseconds>): 
   csv: mapped(get, isoDay),
 });
 
-/** A fixed currency appears in the heading, and a currency that varies by row appears in each cell. */
+type Priced = { readonly currency?: string; readonly fields?: { readonly currency?: string } };
+const ownCurrency = (row: unknown) => ((row as Priced).fields ?? (row as Priced)).currency ?? "";
+
+/** A fixed currency appears in the heading. Otherwise each cell has one, by default that of its subject or row. */
 export function amountColumn<Row>(
   title: string,
   get: Getter<Row, bigint | string>,
-  currency: string | ((row: Row) => string),
+  currency: string | ((row: Row) => string) = ownCurrency,
 ): Column<Row> {
   const isFixed = typeof currency === "string";
   const cell = (format: typeof money) => (row: Row) =>
@@ -72,10 +84,13 @@ export function amountColumn<Row>(
   };
 }
 
+export const asLink = (content: ComponentChildren, href: string | undefined) =>
+  href ? <a href={href}>{content}</a> : content;
+
 /** Turns a column's cells into links, for the rows that have an address. */
 export const linkedColumn = <Row,>(column: Column<Row>, href: Getter<Row, string>): Column<Row> => ({
   ...column,
-  show: (row) => mapped(href, (address) => <a href={address}>{column.show(row)}</a>)(row) || column.show(row),
+  show: (row) => asLink(column.show(row), href(row)),
 });
 
 /** A name that is already loaded, linked to `page`. */
@@ -85,10 +100,6 @@ export const nameColumn = <Row,>(
   get: (row: Row) => { id: string; name: string },
 ): Column<Row> => ({
   title,
-  show: (row) => (
-    <a href={to(page, get(row).id)}>
-      <UserText text={get(row).name} most={80} />
-    </a>
-  ),
+  show: (row) => <UserText text={get(row).name} most={80} href={to(page, get(row).id)} />,
   csv: (row) => get(row).name,
 });

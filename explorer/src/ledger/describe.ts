@@ -1,6 +1,8 @@
 // Names any subject by the fields that kinds have in common.
+
 import { money } from "../amount.ts";
 import { shortDay } from "../time.ts";
+import type { CommonFields } from "./deal/next.ts";
 import { nameOf } from "./names.ts";
 import { subjectKey } from "./subject_address.ts";
 import { choiceWord } from "./words.ts";
@@ -20,20 +22,9 @@ const parties = [
   "receiver",
   "provider",
 ] as const;
-type TextField =
-  | (typeof parties)[number]
-  | "title"
-  | "product"
-  | "subject"
-  | "asset"
-  | "catalogue"
-  | "status"
-  | "currency"
-  | "proposed_at_ms"
-  | "model"
-  | `${"total" | "amount" | "gross" | "price" | "secured"}_minor`;
+type TextField = (typeof parties)[number] | "title" | "asset" | "status" | "proposed_at_ms" | "model";
 
-export type SubjectFields = { readonly [Name in TextField]?: string } & {
+export type SubjectFields = Omit<CommonFields, "scope"> & { readonly [Name in TextField]?: string } & {
   readonly profile?: { readonly name?: string };
   readonly content?: { readonly name?: string };
   readonly proposed?: { readonly name?: string };

@@ -2,7 +2,7 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
 import { subjectsById } from "./lookup.ts";
-import { relatedTo } from "./related.ts";
+import { relatedTo } from "./queries.ts";
 import { knownTitle } from "./titles.ts";
 
 export type Right = RelatedSubject<Shape<"RightState">>;

@@ -1,6 +1,6 @@
 import type { KnownNames } from "./Named.tsx";
 import { type NamedFields, nameIn, nameOf } from "./names.ts";
-import { subjectsWithIds } from "./subjects_with_ids.ts";
+import { subjectsWithIds } from "./queries.ts";
 
 /** Further organisations and titles appear by id. */
 const mostNames = 500;

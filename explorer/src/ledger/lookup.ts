@@ -1,8 +1,6 @@
 // Reads the public subjects of many objects with a bounded number of requests.
 import { titleSubject } from "./names.ts";
-import { publicSubjects } from "./public_subjects.ts";
-import { relatedTo } from "./related.ts";
-import { subjectsWithIds } from "./subjects_with_ids.ts";
+import { publicSubjects, relatedTo, subjectsWithIds } from "./queries.ts";
 
 /** Above this number of objects, all subjects of the kind are listed and filtered. */
 const lookupsMax = 50;

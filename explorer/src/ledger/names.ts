@@ -1,9 +1,7 @@
 // Names of organisations and titles, which records only have the ids of. Each is asked for once.
 
 import { useEffect, useState } from "preact/hooks";
-import { ask } from "../api.ts";
-import type { Subject } from "../api_types.ts";
-import { subjectsWithIds } from "./subjects_with_ids.ts";
+import { readSubject, subjectsWithIds } from "./queries.ts";
 
 export interface NamedFields {
   readonly profile?: { readonly name: string };
@@ -55,7 +53,7 @@ async function fieldsOf(subject: string): Promise<NamedFields> {
   const id = subject.slice(kind.length + 1);
   const batch = batches.get(kind) ?? newBatch(kind);
   batch.ids.push(id);
-  return (await batch.found).get(id) ?? (await ask<Subject<NamedFields>>(`/v1/subjects/${subject}`)).fields;
+  return (await batch.found).get(id) ?? (await readSubject<NamedFields>(subject)).fields;
 }
 
 function newBatch(kind: string) {

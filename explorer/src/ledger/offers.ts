@@ -3,7 +3,7 @@ import type { Shape } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
 import { loadTitles, type Title } from "./holdings.ts";
 import { subjectsOfTitles } from "./lookup.ts";
-import { relatedTo } from "./related.ts";
+import { relatedTo } from "./queries.ts";
 
 export type Listing = RelatedSubject<Shape<"ListingState">>;
 

@@ -1,21 +1,18 @@
 // The public list of a title's open pledges.
+
 import type { Shape } from "circula";
-import { ask } from "../api.ts";
-import type { Status } from "../api_types.ts";
 import { type History, historyOf, until } from "./history.ts";
+import { rulesInForce } from "./queries.ts";
 
 export type PledgedShare = Required<Shape<"PledgedShare">>;
 export type PledgeHistory = History<{ readonly pledges?: readonly PledgedShare[] }>;
-
-export const supportsPledges = async (signal: AbortSignal) =>
-  (await ask<Status>("/v1/status", { signal })).rules?.in_force >= 3;
 
 /** Takes the key of an asset or product. Undefined before rules 3; an empty history can be proven too. */
 export async function pledgeHistory(
   titleKey: string,
   signal: AbortSignal,
 ): Promise<PledgeHistory | undefined> {
-  if (!(await supportsPledges(signal))) return undefined;
+  if ((await rulesInForce(signal)) < 3) return undefined;
   const subject = `pledged/${titleKey.split("/")[1]}`;
   const history: PledgeHistory | undefined = await historyOf(subject, signal);
   return { subject, rows: history?.rows ?? [] };

@@ -1,9 +1,8 @@
 // Titles to data and products by their ids: what they are called, and whether they are in force.
 
 import type { Shape } from "circula";
-import { ask } from "../api.ts";
-import type { Subject } from "../api_types.ts";
 import { titleSubject } from "./names.ts";
+import { readSubject } from "./queries.ts";
 
 type Registered = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
 
@@ -17,7 +16,7 @@ export interface KnownTitle {
 }
 
 export async function readTitle(id: string, signal: AbortSignal): Promise<KnownTitle> {
-  const { fields } = await ask<Subject<Registered>>(`/v1/subjects/${titleSubject(id)}`, { signal });
+  const { fields } = await readSubject<Registered>(titleSubject(id), signal);
   return knownTitle(id, fields);
 }
 

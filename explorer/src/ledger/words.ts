@@ -7,6 +7,7 @@ const { en, zh } = ledgerTerms;
 
 export const words = inBothLanguages(
   {
+    receipt: "Download receipt",
     kinds: { ...en.subjects, record: "record" },
     payoutOrder: "Payout request",
     payPerCall: "Pay per call",
@@ -47,6 +48,7 @@ export const words = inBothLanguages(
     },
   },
   {
+    receipt: "下载回执",
     kinds: { ...zh.subjects, record: "记录" },
     payoutOrder: "出金申请",
     payPerCall: "按量计费",

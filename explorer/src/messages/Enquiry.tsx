@@ -6,7 +6,7 @@ import { useHasPortal } from "../documents/with_portal.tsx";
 import { ThreadPanel } from "./ThreadPanel.tsx";
 
 interface Props {
-  /** A listing or a catalogue entry. */
+  /** A listing, a catalogue entry, or "request" for data that is not listed. */
   readonly about: string;
   readonly reader: string | undefined;
   /** They reply from their list of threads instead. */

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { currencyUnit, figure, money } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
-import { Field } from "../components/Field.tsx";
+import { Field, TextInput } from "../components/Field.tsx";
 import { Disclosure } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { useAttempt } from "../identity/use_attempt.ts";
@@ -60,13 +60,7 @@ export function Offers({ thread: { offer, agreed, can_write }, pricing, send }: 
       {side && (
         <Disclosure key={offer?.seq} title={say.offerPrice}>
           <Field label={say.total} hint={say.currentTotal(money(totalMinor, currency))} error={error}>
-            <input
-              type="text"
-              inputMode="decimal"
-              maxLength={40}
-              value={typed}
-              onInput={(event) => setTyped(event.currentTarget.value)}
-            />
+            <TextInput inputMode="decimal" maxLength={40} value={typed} onText={setTyped} />
             <span class="quiet">{currencyUnit(currency)}</span>
           </Field>
           <Button disabled={isBusy} onClick={() => attempt(propose)}>

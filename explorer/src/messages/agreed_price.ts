@@ -1,5 +1,5 @@
 import { hasPortal } from "../documents/with_portal.tsx";
-import { ifReadable } from "../ledger/access.ts";
+import { ifReadable } from "../ledger/queries.ts";
 import { portalOfThread, readThread } from "./threads.ts";
 
 /** The total that the two sides last agreed in an order's thread. Rejects if the portal is down. */

@@ -1,7 +1,7 @@
 import type { Shape } from "circula";
 import { ask } from "../api.ts";
 import type { Who } from "../api_types.ts";
-import { subjectFields } from "../ledger/subject_fields.ts";
+import { subjectFields } from "../ledger/queries.ts";
 
 /** The price of the order that a thread is about. */
 export interface Pricing {

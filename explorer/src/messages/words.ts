@@ -1,11 +1,7 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../language.ts";
 
 export const words = inBothLanguages(
   {
-    messages: "Messages",
     parties: (names: Part): Part => ["Participants: ", names],
     denied: "You have no access to this thread",
     deniedWhy:
@@ -47,7 +43,6 @@ export const words = inBothLanguages(
     notBinding: "It becomes binding when the buyer, the seller and the exchange have signed it.",
   },
   {
-    messages: "消息",
     parties: (names) => ["参与方：", names],
     denied: "无权查看此会话",
     deniedWhy: "本机构不是参与方，或门户不覆盖相关各方。门户仅服务于其运营方的交易和成员，请咨询交易机构。",

@@ -1,5 +1,6 @@
 // The identity of a portal's operator, normally an exchange. It is reported by the portal, and has no proof.
 
+import type { ComponentChildren } from "preact";
 import { to } from "../address.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
@@ -26,25 +27,28 @@ export function contactRows({ contact: { phone, email, address } }: Portal) {
 }
 
 function MailLink({ address }: { address: string }) {
-  return (
-    <a href={`mailto:${address.split("@").map(encodeURIComponent).join("@")}`}>
-      <UserText text={address} />
-    </a>
-  );
+  return <UserText text={address} href={`mailto:${address.split("@").map(encodeURIComponent).join("@")}`} />;
+}
+
+interface ContactProps {
+  readonly exchange?: string;
+  readonly intro?: string;
+  readonly children?: (operator: string) => ComponentChildren;
 }
 
 /** Follows advice to ask the exchange. Without `exchange`, it shows the operator of the reader's portal. */
-export function ExchangeContact({ exchange, intro }: { exchange?: string; intro?: string }) {
+export function ExchangeContact({ exchange, intro, children }: ContactProps) {
   const portal = usePortal(exchange);
   if (!portal || (exchange && portal.operator !== exchange)) return null;
   const { phone, email } = portal.contact;
-  if (!phone && !email) return null;
+  if (!phone && !email && !children) return null;
   return (
     <p class="row">
       {intro}
       <OperatorName portal={portal} />
       {phone && <UserText text={phone} />}
       {email && <MailLink address={email} />}
+      {children?.(portal.operator)}
     </p>
   );
 }

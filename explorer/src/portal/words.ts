@@ -2,14 +2,12 @@ import { inBothLanguages } from "../language.ts";
 
 export const words = inBothLanguages(
   {
-    phone: "Phone",
     email: "Email",
     address: "Address",
     notMember: "Not a member yet?",
     apply: "Apply to join",
   },
   {
-    phone: "电话",
     email: "邮箱",
     address: "地址",
     notMember: "尚未成为成员？",

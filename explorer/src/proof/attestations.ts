@@ -1,6 +1,6 @@
 import { type Attestation, detailedMax } from "../ledger/assessments/reports.ts";
 import { words } from "../ledger/assessments/words.ts";
-import { agreesWith, agreesWithHistory } from "./same.ts";
+import { historyProof, valueProof } from "./same.ts";
 import type { Checkable } from "./use_proofs.ts";
 
 /** The properties of <AllProofs> for a page that also shows these attestations. */
@@ -11,11 +11,9 @@ export function withAttestations(
 ) {
   const added = attestations
     .slice(0, detailedMax)
-    .flatMap((one): Checkable[] => [
-      { href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) },
-      ...(one.history
-        ? [{ href: `/v1/proofs/${one.subject}?history=1`, agrees: agreesWithHistory(one.history) }]
-        : []),
+    .flatMap((one) => [
+      valueProof(one),
+      ...(one.history ? [historyProof({ ...one.history, subject: one.subject })] : []),
     ]);
   return {
     of: [...proofs, ...added],

@@ -3,6 +3,17 @@ import type { Subject } from "../api_types.ts";
 import type { History } from "../ledger/history.ts";
 import type { Proven } from "./checked.ts";
 import type { Agreement } from "./use_proof.ts";
+import type { Checkable } from "./use_proofs.ts";
+
+export const valueProof = (value: Pick<Subject<object>, "subject" | "version" | "fields">): Checkable => ({
+  href: `/v1/proofs/${value.subject}`,
+  agrees: agreesWith(value),
+});
+
+export const historyProof = (history: History): Checkable => ({
+  href: `/v1/proofs/${history.subject}?history=1`,
+  agrees: agreesWithHistory(history),
+});
 
 /** Compares a subject, as the node has answered it, with what is proven. */
 export function agreesWith(shown: Pick<Subject<object>, "version" | "fields">) {
@@ -14,7 +25,7 @@ export function agreesWith(shown: Pick<Subject<object>, "version" | "fields">) {
 }
 
 /** The same for a whole history: no event is missing, and each is as it was posted. */
-export function agreesWithHistory({ rows }: History) {
+function agreesWithHistory({ rows }: History) {
   return ({ events }: Proven): Agreement => {
     if (events.length !== rows.length) return events.length > rows.length ? "newer" : "older";
     const areSame = rows.every(({ index, type, fields }, seq) => {

@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
+import { TextInput } from "../components/Field.tsx";
 import { FilterBar, Select } from "../components/FilterBar.tsx";
 import { Option } from "../components/Form.tsx";
 import { UserText } from "../components/UserText.tsx";
@@ -110,12 +111,12 @@ function Editor({ source, sheets, onChange }: Props & { sheets: readonly Sheet[]
               <option value={one}>{say.types[one]}</option>
             ))}
           </select>
-          <input
+          <TextInput
             aria-label={`${say.description}: ${name}`}
             placeholder={say.description}
             maxLength={200}
             value={description}
-            onInput={(event) => edit(at, { description: event.currentTarget.value })}
+            onText={(text) => edit(at, { description: text })}
           />
         </div>
       ))}

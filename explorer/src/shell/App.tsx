@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
-import { chooseLanguage, type Language, language, locale } from "../language.ts";
+import { language, locale } from "../language.ts";
 import { homeOf } from "../navigation.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
@@ -39,18 +39,18 @@ export function App() {
     main.current?.focus({ preventScroll: true });
   }, [place]);
 
-  const speak = (to: Language) => {
-    chooseLanguage(to);
-    setSpoken(to);
-  };
-
   // With another language everything is drawn anew, so that no component has to listen for it.
   return (
     <div key={spoken} class={who ? "shell member" : "shell visitor"}>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         {words().toContent}
       </button>
-      <Header who={who} route={route} speak={speak} reload={() => setReloads(reloads + 1)} />
+      <Header
+        who={who}
+        route={route}
+        redraw={() => setSpoken(language())}
+        reload={() => setReloads(reloads + 1)}
+      />
       <Outage who={who} route={route} />
       <main id="main" class="stack" tabIndex={-1} ref={main}>
         {page.state === "missing" && <NoPage />}
@@ -96,7 +96,7 @@ function usePage(name: string | undefined): PageState {
 
 function NoPage() {
   const say = words();
-  return <PageHeader title={say.noPage} actions={<Button href="#/">{say.links.overview}</Button>} />;
+  return <PageHeader title={say.noPage} actions={<Button href="#/">{say.pages.overview}</Button>} />;
 }
 
 function OutOfDate() {

@@ -4,8 +4,8 @@ import { useEffect, useState } from "preact/hooks";
 import { signInLink, to } from "../address.ts";
 import type { Who } from "../api_types.ts";
 import { Button } from "../components/Button.tsx";
+import { LanguageSwitch } from "../components/LanguageSwitch.tsx";
 import { SearchField } from "../components/SearchField.tsx";
-import { type Language, language } from "../language.ts";
 import { homeOf, type Link, linkOf, menuOf } from "../navigation.ts";
 import { usePortal } from "../portal/client.ts";
 import { OperatorName } from "../portal/Operator.tsx";
@@ -17,14 +17,14 @@ interface Props {
   readonly who: Who | undefined;
   readonly route: string;
   readonly reload: () => void;
-  readonly speak: (language: Language) => void;
+  readonly redraw: () => void;
 }
 
-export function Header({ who, route, speak, reload }: Props) {
+export function Header({ who, route, redraw, reload }: Props) {
   const [isOpen, setOpen] = useState(false);
   useEffect(() => setOpen(false), [location.hash]);
   const say = words();
-  const other = language() === "en" ? "zh" : "en";
+
   const reopen = () => {
     setOpen(false);
     reload();
@@ -43,14 +43,14 @@ export function Header({ who, route, speak, reload }: Props) {
           <Fragment key={name}>
             <a {...linkTo(first, links.length === 1 && isCurrent(first))}>
               {Icon && <Icon />}
-              {say.links[name]}
+              {say.pages[name]}
               {name === "tasks" && who && <TaskCount key={who.oid} who={who} />}
             </a>
             {links.length > 1 && links.some(isCurrent) && (
               <div class="submenu">
                 {links.map((link) => (
                   <a key={link} {...linkTo(link, isCurrent(link))}>
-                    {say.links[link]}
+                    {say.pages[link]}
                   </a>
                 ))}
               </div>
@@ -59,9 +59,7 @@ export function Header({ who, route, speak, reload }: Props) {
         ))}
       </nav>
       <SearchField />
-      <button type="button" class="link" lang={other} onClick={() => speak(other)}>
-        {other === "zh" ? "中文" : "English"}
-      </button>
+      <LanguageSwitch redraw={redraw} />
       {who ? <Account who={who} /> : route !== "sign-in" && <Button href={signInLink()}>{say.signIn}</Button>}
       <button
         type="button"

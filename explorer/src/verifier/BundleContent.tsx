@@ -155,7 +155,7 @@ function Right({ facts, beside }: Props) {
       </Finding>
       {changes.length > 0 && (
         <Table
-          caption={say.changes}
+          caption={say.chainOfTitle}
           columns={changeColumns(beside)}
           rows={changes}
           headings={csvHeadings().provenChanges()}

@@ -61,7 +61,7 @@ export function DocumentContent({ facts, beside }: { facts: DocumentFacts; besid
 /** The altered passages of a document. */
 export function Changes({ of }: { of: readonly ChangedPassage[] }) {
   const say = words();
-  const shown = (text: string) => (text ? <UserText text={text} most={200} /> : say.nothingThere);
+  const shown = (text: string) => (text ? <UserText text={text} most={200} /> : say.none);
   return (
     <Table
       caption={say.passages}

@@ -13,7 +13,7 @@ import { Download } from "lucide-preact";
 import { useMemo, useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
-import { Field } from "../components/Field.tsx";
+import { Field, TextInput } from "../components/Field.tsx";
 import { Form } from "../components/Form.tsx";
 import { Columns, Section } from "../components/Layout.tsx";
 import { UserText } from "../components/UserText.tsx";
@@ -120,17 +120,12 @@ function KeyForm({ draft, onSigned }: { draft: Draft; onSigned: (draft: Draft) =
   return (
     <Form submit={say.sign} isBusy={isBusy} onSubmit={() => attempt(sign)}>
       <Field label={say.keyFile} error={errorAt("keys")}>
-        <FileButton onFiles={(files) => attempt(() => choose(files))}>{say.chooseKey}</FileButton>
+        <FileButton onFiles={(files) => attempt(() => choose(files))}>{say.chooseFile}</FileButton>
         {file && <UserText text={file.name} />}
       </Field>
       {file?.isEncrypted && (
         <Field label={keyWords().passphrase} error={errorAt("passphrase")}>
-          <input
-            type="password"
-            autocomplete="off"
-            value={passphrase}
-            onInput={(event) => setPassphrase(event.currentTarget.value)}
-          />
+          <TextInput type="password" autocomplete="off" value={passphrase} onText={setPassphrase} />
         </Field>
       )}
     </Form>

@@ -185,7 +185,7 @@ function Hashes({ found }: { found: Verification }) {
     if (facts.value) rows.push([say.historyRoot, toHex(facts.value.history_root)]);
   }
   if ("chainId" in facts) {
-    rows.unshift([say.fingerprint, fingerprint(facts.chainId)]);
+    rows.unshift([say.ledgerFingerprint, fingerprint(facts.chainId)]);
     rows.push([ledgerWords().kinds.record, toHex(facts.entry.record_id)]);
   }
   return (

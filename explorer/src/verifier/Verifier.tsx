@@ -3,11 +3,12 @@ import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
 import { EmptyState } from "../components/EmptyState.tsx";
 import { Facts } from "../components/Facts.tsx";
+import { LanguageSwitch } from "../components/LanguageSwitch.tsx";
 import { Section } from "../components/Layout.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { useDrop } from "../drop.ts";
-import { chooseLanguage, type Language, language, locale } from "../language.ts";
+import { locale } from "../language.ts";
 import { Collection } from "./Collection.tsx";
 import { DraftContent } from "./DraftContent.tsx";
 import { type Given, needsGenesis, nothing, withFile } from "./given.ts";
@@ -28,16 +29,13 @@ export function Verifier() {
     setGiven(next);
   };
   useDrop(take);
-  const speak = (to: Language) => {
-    chooseLanguage(to);
-    redraw((count) => count + 1);
-  };
+
   const say = words();
-  const other = language() === "en" ? "zh" : "en";
+
   const result = resultOf(given);
   const choose = (
     <FileButton kind={result ? undefined : "primary"} multiple onFiles={take}>
-      {result ? say.add : say.choose}
+      {result ? say.add : say.chooseFiles}
     </FileButton>
   );
   const clear = given !== nothing && <Button onClick={() => setGiven(nothing)}>{say.clear}</Button>;
@@ -45,9 +43,7 @@ export function Verifier() {
     <div class="shell">
       <header class="top-bar">
         <span class="mark">Circula</span>
-        <button type="button" class="link" lang={other} onClick={() => speak(other)}>
-          {other === "zh" ? "中文" : "English"}
-        </button>
+        <LanguageSwitch redraw={() => redraw((count) => count + 1)} />
       </header>
       <main class="stack">
         <PageHeader title={given.draft ? say.signDraft : say.title} actions={[result && choose, clear]}>
@@ -92,7 +88,7 @@ function Files({ given }: { given: Given }) {
   const files = [
     [say.draft, given.draft?.name],
     [say.proof, given.proof?.name ?? given.collection],
-    [say.policy, given.policy?.name],
+    [say.trustPolicy, given.policy?.name],
     [say.names, given.details && !given.collection && say.loaded],
     [say.genesis, given.founding && say.loaded],
   ] as const;

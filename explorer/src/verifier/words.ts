@@ -1,14 +1,10 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../language.ts";
 
 export const words = inBothLanguages(
   {
     title: "Verify a proof",
     offline: "This page works offline. Your files never leave this computer.",
     drop: "Drop a proof, document or draft here, together with the trust policy (policy.txt)",
-    choose: "Choose files",
     add: "Add files",
     clear: "Start over",
     trustedSource:
@@ -19,7 +15,6 @@ export const words = inBothLanguages(
     files: "Files",
     loaded: "Loaded",
     proof: "Proof",
-    policy: "Trust policy",
     names: "Names and times",
     draft: "Draft",
     nameless: "To see names instead of IDs, add the proof's .details file.",
@@ -28,7 +23,6 @@ export const words = inBothLanguages(
     signDraft: "Sign a draft",
     policyForNames: "Add the trust policy (policy.txt) to verify and display the names in this draft.",
     keyFile: "Key file",
-    chooseKey: "Choose file",
     sign: "Sign",
     signAgain: "Sign with another key",
     otherKey: (file: string) => `This draft does not require ${file}. Choose a key listed under Signers.`,
@@ -122,7 +116,6 @@ export const words = inBothLanguages(
     state: (name: Part): Part => ["The ledger contained the following for ", name, "."],
     evidence: (nodes: string) => `The evidence against node ${nodes} is valid.`,
     voters: (count: number) => `The ledger had ${count} ${count === 1 ? "voter" : "voters"}.`,
-    node: "Node",
     log: (entries: string) => `The log had ${entries} entries.`,
     accepted: (record: string) => `The ledger accepted ${record}.`,
     refused: (record: string, cause: string) => `The ledger refused ${record}. Cause: ${cause}.`,
@@ -134,7 +127,6 @@ export const words = inBothLanguages(
     events: "History",
     event: "Event",
     entry: "Entry",
-    changes: "Chain of title",
     change: "Change",
     holdersAfter: "Holders afterwards",
     opened: "Certified",
@@ -148,7 +140,6 @@ export const words = inBothLanguages(
     passages: "Altered passages",
     said: "In the document",
     proven: "In the proof",
-    nothingThere: "None",
 
     scope: "Scope of the proof",
     proves: "Proves",
@@ -177,10 +168,8 @@ export const words = inBothLanguages(
     },
     howChecked: "Verification details",
     original: "Exact statement",
-    fingerprint: "Ledger fingerprint",
     root: "Log root hash",
     size: "Log entries",
-    blockHash: "Block hash",
     stateRoot: "State root hash",
     historyRoot: "History root hash",
     reasons: {
@@ -231,7 +220,6 @@ export const words = inBothLanguages(
     title: "验证证明",
     offline: "本页可离线使用，文件不会离开本机。",
     drop: "请将证明、文件或草稿连同信任策略（policy.txt）拖入本页",
-    choose: "选择文件",
     add: "添加文件",
     clear: "重新开始",
     trustedSource:
@@ -242,7 +230,6 @@ export const words = inBothLanguages(
     files: "已添加的文件",
     loaded: "已载入",
     proof: "证明",
-    policy: "信任策略",
     names: "名称与时间",
     draft: "草稿",
     nameless: "添加随附的 .details 文件后，可显示名称。",
@@ -251,7 +238,6 @@ export const words = inBothLanguages(
     signDraft: "签署草稿",
     policyForNames: "添加信任策略（policy.txt）后，可验证并显示草稿中的名称。",
     keyFile: "密钥文件",
-    chooseKey: "选择文件",
     sign: "签署",
     signAgain: "使用其他密钥继续签署",
     otherKey: (file) => `此草稿不需要 ${file} 签署。请选择“签署方”中列出的密钥。`,
@@ -315,7 +301,6 @@ export const words = inBothLanguages(
     state: (name) => ["账本中关于", name, "的记载如下。"],
     evidence: (nodes) => `针对节点 ${nodes} 的证据成立。`,
     voters: (count) => `账本共有 ${count} 个投票节点。`,
-    node: "节点",
     log: (entries) => `日志共有 ${entries} 个条目。`,
     accepted: (record) => `账本已接受：${record}。`,
     refused: (record, cause) => `账本已拒绝：${record}。原因：${cause}。`,
@@ -327,7 +312,6 @@ export const words = inBothLanguages(
     events: "历史记录",
     event: "事项",
     entry: "条目",
-    changes: "权属沿革",
     change: "变更",
     holdersAfter: "变更后的权利人",
     opened: "登记",
@@ -341,7 +325,6 @@ export const words = inBothLanguages(
     passages: "被修改的内容",
     said: "文件所载",
     proven: "证明所载",
-    nothingThere: "无",
 
     scope: "证明范围",
     proves: "可以证明",
@@ -367,10 +350,8 @@ export const words = inBothLanguages(
     },
     howChecked: "验证详情",
     original: "证明原文（英文）",
-    fingerprint: "账本指纹",
     root: "日志根哈希",
     size: "日志条目数",
-    blockHash: "区块哈希",
     stateRoot: "状态根哈希",
     historyRoot: "历史根哈希",
     reasons: {

@@ -145,7 +145,7 @@ describe.skipIf(!program || !chromiumPath)(
     test("a buyer places and cancels an order in Chinese", async () => {
       const { page, press, go } = await open("buyer", { locale: "zh-CN" });
       await go(`#/title/${product}`);
-      await page.locator(".page-header").getByRole("link", { name: "查看挂牌" }).click();
+      await page.getByRole("link", { name: "查看挂牌" }).click();
       await page.waitForURL(/#\/listing\/ls-/);
       const order = await orderProduct(page, "Congestion");
       await page.getByRole("link", { name: "取消订单" }).click();

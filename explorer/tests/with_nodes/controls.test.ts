@@ -161,7 +161,7 @@ describe.skipIf(!chromiumPath || !program)(
       await follow(broker, "Order");
       const [mandate = ""] = await broker.getByLabel("On behalf of").selectOption({ index: 1 });
       await review(broker);
-      await broker.getByText(/acts as the agent of/).waitFor();
+      await broker.getByText(/Signed by .* as the agent of/).waitFor();
       await confirm(broker);
       await broker.getByText("Awaiting seller").waitFor();
 

@@ -8,7 +8,8 @@ import { chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts
 import { newPerson } from "./people.ts";
 import { reviewAndSign, textFile } from "./selling.ts";
 import { submitOrder } from "./shopping.ts";
-import { attach, completeTask, openPage } from "./tasks.ts";
+import { confirm } from "./signing.ts";
+import { attach, completeTask, openPage, openTask, review } from "./tasks.ts";
 
 describe.skipIf(!program || !chromiumPath)(
   "metered use (needs CIRCULA_BIN)",
@@ -96,7 +97,9 @@ describe.skipIf(!program || !chromiumPath)(
 
       await openPage(seller, `#/listings/${listing}?tab=price`);
       await seller.getByLabel("Price per call").nth(2).fill("0.0005");
-      await reviewAndSign(seller);
+      await review(seller);
+      await seller.getByLabel("I have checked the unusual values").check();
+      await confirm(seller);
       await approve("exchange-a");
     });
 
@@ -151,6 +154,15 @@ describe.skipIf(!program || !chromiumPath)(
         await page.getByLabel("Calls", { exact: true }).fill(calls);
         await attach(page, `${calls}.log`);
       };
+      await openTask(seller, "final_count");
+      await count("20000000")(seller);
+      await review(seller);
+      await seller.getByText("far above the running count").waitFor();
+      const sign = seller.locator(".confirmation .primary");
+      expect(await sign.isDisabled()).toBe(true);
+      await seller.getByLabel("I have checked the unusual values").check();
+      expect(await sign.isDisabled()).toBe(false);
+
       await completeTask(seller, "final_count", count("2000000"));
       await completeTask(buyer, "confirm_count", count("1985000"));
       expect(() => run("vendor-b", `show bill/${contract}/1`)).toThrow("E_NOT_PARTY");

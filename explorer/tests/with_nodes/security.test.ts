@@ -139,7 +139,7 @@ describe.skipIf(!program || !chromiumPath)(
 
       await openTask(provider, "answer_order");
       await shows(provider, "This task is blocked: An assessment is missing");
-      await provider.getByRole("heading", { name: "Reject the order" }).waitFor();
+      await provider.getByRole("heading", { name: "Reject the order", exact: true }).waitFor();
       await openPage(regulator, "#/security?tab=missing");
       await expectRows(regulator, "Missing assessments", [
         /^File a risk assessment.* Rider profiles .* Purchase order blocked$/,

@@ -67,7 +67,7 @@ describe.skipIf(!program || !chromiumPath)("sharing (needs CIRCULA_BIN)", { time
 
   test("the regulator publishes two entries with one signature", async () => {
     const { page } = regulator;
-    await regulator.open("#/sharing", "Entries to review");
+    await regulator.open("#/sharing/review");
     await page.getByRole("button", { name: /^Select all/ }).click();
     await page.locator("main .primary").click();
     await page.locator("fieldset", { hasText: /Deaths.*Benefits.*date · place/ }).waitFor();

@@ -88,7 +88,7 @@ export function Signers({
           </p>
         ))}
         {children}
-        <Facts rows={[[say.ledger, fingerprint(draft.chainId)]]} />
+        <Facts rows={[[say.ledgerFingerprint, fingerprint(draft.chainId)]]} />
       </Disclosure>
     </Section>
   );

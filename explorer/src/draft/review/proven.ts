@@ -14,6 +14,8 @@ interface Named {
   readonly subject: string;
   readonly currency: string;
   readonly name: string;
+  readonly payee: string;
+  readonly terms: { readonly agent?: string };
   readonly content: Shape<"CatalogueContent">;
   readonly proposed: Shape<"CatalogueContent">;
 }
@@ -25,10 +27,12 @@ function objectIn(state: ProvenState, text: string) {
 
 export const currencyIn = (state: ProvenState, id: string) => objectIn(state, id).currency;
 
-/** An object without a name of its own, such as a contract or a pledge, takes that of its title. */
+/** An object without a name of its own, such as a contract or a pledge, takes that of its title, payee or agent. */
 export function nameIn(state: ProvenState, id: string): string | undefined {
   if (isOrganisationCode(id)) return fieldsIn<Shape<"OrgState">>(state, `org/${id}`).profile?.name;
-  const { name, content, proposed, product, subject } = objectIn(state, id);
+  const { name, content, proposed, product, subject, payee, terms } = objectIn(state, id);
+  const party = id.startsWith("po-") ? payee : terms?.agent;
+  if (party) return nameIn(state, party);
   const hex = toHex(parseObjectId(product || subject || id).id);
   return (
     name ??

@@ -4,8 +4,6 @@ export const words = inBothLanguages(
   {
     review: (records: number) => (records === 1 ? "Review" : `Review ${records} records`),
     entered: (label: string) => `${label}, as you entered it: `,
-    recordType: "Record type",
-    recordId: "Record ID",
     unknownRecord: "Unsupported record",
     unreadable:
       "This version of Circula cannot read every record, so signing is disabled. Use a newer version.",
@@ -20,10 +18,7 @@ export const words = inBothLanguages(
     you: "You",
     ownerUnproven: "Key owner unverified",
     expires: (moment: string) => `Signing deadline: ${moment}`,
-    keys: "Keys",
-    key: "Key",
     keyName: "Key holder",
-    ledger: "Ledger fingerprint",
     usages: {
       cdo: "CDO key",
       finance: "Finance key",
@@ -34,8 +29,6 @@ export const words = inBothLanguages(
   {
     review: (records) => (records === 1 ? "核对内容" : `核对 ${records} 条记录`),
     entered: (label) => `您提供的${label}：`,
-    recordType: "记录类型",
-    recordId: "记录编号",
     unknownRecord: "不支持的记录",
     unreadable: "当前版本无法读取全部记录，不能签署。请使用新版 Circula。",
     unprovenNames: "部分名称缺少有效证明，已改为显示编号。请在“详情”中核对。",
@@ -48,10 +41,7 @@ export const words = inBothLanguages(
     you: "由您签署",
     ownerUnproven: "密钥归属未经验证",
     expires: (moment) => `签署截止时间：${moment}`,
-    keys: "密钥",
-    key: "密钥",
     keyName: "密钥持有人",
-    ledger: "账本指纹",
     usages: { cdo: "首席数据官密钥", finance: "财务密钥", officer: "管理员密钥", system: "系统密钥" },
   },
 );

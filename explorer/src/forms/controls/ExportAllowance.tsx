@@ -1,10 +1,9 @@
 import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { ledgerTime, subjectFields } from "../../ledger/queries.ts";
 import { type ExportTotals, loadTerms, thresholdsText } from "../../ledger/security/exports.ts";
 import { words } from "../../ledger/security/words.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 import type { AssistantProps } from "../model.ts";

@@ -1,7 +1,7 @@
 import { isEncryptedKey, isExternalKey, provePossession, publicKey, readAllKeys, toHex } from "circula";
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { signingContext } from "../../draft/context.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { AssistantProps } from "../model.ts";
@@ -43,12 +43,12 @@ export function NewKey({ by, path, onFill }: AssistantProps) {
       </Field>
       {state.isLocked && (
         <Field label={say.passphrase}>
-          <input
+          <TextInput
             type="password"
             autocomplete="off"
             maxLength={1024}
             value={passphrase}
-            onInput={(event) => setPassphrase(event.currentTarget.value)}
+            onText={setPassphrase}
           />
           <Button onClick={() => void open(state.file, passphrase)}>{say.unlock}</Button>
         </Field>

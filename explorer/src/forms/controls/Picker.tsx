@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import type { ControlProps } from "../../components/Field.tsx";
+import { TextInput } from "../../components/Field.tsx";
 import { escaped } from "../../components/visible_text.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { Choice, Source } from "../model.ts";
@@ -78,13 +79,12 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
   return (
     <div class="picker">
       {source.filter && !isTyping && (choices.length > maxUnfiltered || filter) && (
-        <input
-          type="text"
+        <TextInput
           aria-label={say[source.filter]}
           placeholder={say[source.filter]}
           maxLength={200}
           value={filter}
-          onInput={(event) => type(event.currentTarget.value)}
+          onText={type}
           onKeyDown={pickSoleMatch}
         />
       )}
@@ -101,14 +101,7 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
         {prompt && <option value={otherOption}>{say.other}</option>}
       </select>
       {isTyping && (
-        <input
-          type="text"
-          aria-label={prompt}
-          placeholder={prompt}
-          maxLength={200}
-          value={value}
-          onInput={(event) => onChange(event.currentTarget.value)}
-        />
+        <TextInput aria-label={prompt} placeholder={prompt} maxLength={200} value={value} onText={onChange} />
       )}
       {suggestions?.slice(0, maxMatches).map(([found, text]) => (
         <Button key={found} kind="link" onClick={() => pick(found)}>
@@ -123,7 +116,7 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
         <p class="quiet">
           {say.listFailed}{" "}
           <Button kind="link" onClick={failed.again}>
-            {say.retry}
+            {say.tryAgain}
           </Button>
         </p>
       )}

@@ -14,7 +14,6 @@ const words = inBothLanguages(
     chooseClient: "Choose the holder, applicant or licensee that is the client.",
     standard: "For example, GB/T 36344-2018.",
     methods: "Choose at least two, or explain a single method in the note.",
-    baseDate: "Base date",
   },
   {
     latest: "留空则为最新版本。",
@@ -23,7 +22,6 @@ const words = inBothLanguages(
     chooseClient: "请选择作为委托方的持有人、申请人或被许可人。",
     standard: "例如 GB/T 36344-2018。",
     methods: "请至少选择两种；仅用一种时，请在说明中写明理由。",
-    baseDate: "评估基准日",
   },
 );
 

@@ -1,7 +1,7 @@
 // Tariffs, budgets and monthly milestones. The auxiliary flag `metered` selects their inputs.
 import type { JsonObject, Shape } from "circula";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { words } from "../../ledger/metering/words.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { isoDay, isoMoment } from "../../time.ts";
 import { lookUp } from "../lookup.ts";
 import type { Input, Values } from "../model.ts";

@@ -1,4 +1,3 @@
-// Filings for personal and important data, erasures and seizures.
 import type { Shape } from "circula";
 import { inBothLanguages } from "../../language.ts";
 import { ExportAllowance } from "../controls/ExportAllowance.tsx";
@@ -26,7 +25,6 @@ const words = inBothLanguages(
     asset: "Data with withdrawn consent",
     cause: "Leave empty unless this is the reason for the erasure.",
     owner: "Owner",
-    custodian: "Custodian",
     custodianHint:
       "It also signs. It cannot be a regulator, and needs an account at the exchange to receive money.",
     share: "Of the whole right. Leave empty for all of the owner's unpledged shares.",
@@ -48,7 +46,6 @@ const words = inBothLanguages(
     asset: "已撤回同意的数据",
     cause: "非因此删除的，请留空。",
     owner: "被执行方",
-    custodian: "保管方",
     custodianHint: "保管方须共同签署，不得为监管机构；接收资金的，须在该交易机构开有账户。",
     share: "占整项权利的比例。留空则划转其全部未质押份额。",
     property: "冻结产权的，请选择权利；冻结资金的，请填写金额。",

@@ -1,4 +1,3 @@
-// Catalogue entries, sharing requests and reports of use.
 import type { Shape } from "circula";
 import { inBothLanguages } from "../../language.ts";
 import { lookUp } from "../lookup.ts";

@@ -34,7 +34,7 @@ async function saleTerms(product: string): Promise<object> {
 }
 
 const connectorInput = () => ({
-  connector: { ...prominent, caption: words().connector, hint: words().connectorHint },
+  connector: { ...prominent, caption: words().connectorAddress, hint: words().connectorHint },
 });
 
 /** A listing announces its connector through its contact link, for which the ledger requires a domain name. */

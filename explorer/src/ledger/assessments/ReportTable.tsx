@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { money, share } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
+import { UserNote } from "../../components/UserText.tsx";
 import { type AttestationFields, revocationAddress } from "../attestation_forms.ts";
 import { dayColumn, organisationColumn, titleColumn } from "../columns.tsx";
 import { Organisation } from "../NameLinks.tsx";
@@ -21,11 +21,7 @@ export function ReportStatus({ report, nowMs }: { report: Report; nowMs: number 
     <>
       <Badge tone={tones[status]}>{words().statuses[status]}</Badge>
       {report.isUnverified && <Badge tone="warning">{words().unverified}</Badge>}
-      {reason && (
-        <p class="quiet">
-          <UserText text={reason} />
-        </p>
-      )}
+      <UserNote text={reason} />
     </>
   );
 }
@@ -93,19 +89,12 @@ export function ReportTable({ caption, rows, nowMs, omit, reader, empty }: Props
       text: type,
     },
     {
-      title: say.result,
-      show: ({ fields }) => [
-        result(fields),
-        fields.note && (
-          <p class="quiet">
-            <UserText text={fields.note} />
-          </p>
-        ),
-      ],
+      title: say.details,
+      show: ({ fields }) => [result(fields), <UserNote text={fields.note} />],
     },
     omit !== "issuer" && organisationColumn(say.issuer, ({ fields }) => fields.issuer),
     dayColumn(say.from, ({ fields }) => Number(fields.from_s) * 1000),
-    dayColumn(say.validThrough, ({ fields }) => Number(fields.to_s) * 1000 - 1),
+    dayColumn(say.validUntil, ({ fields }) => Number(fields.to_s) * 1000 - 1),
     {
       title: say.status,
       show: (row) => [

@@ -65,7 +65,7 @@ function Quality({ report, nowMs }: { report: Report; nowMs: number }) {
             [say.status, <ReportStatus report={report} nowMs={nowMs} />],
             [say.assessor, <Organisation oid={issuer} />],
             [say.from, day(Number(from_s) * 1000)],
-            [say.validThrough, lastValid(to_s)],
+            [say.validUntil, lastValid(to_s)],
             [say.note, note && <UserText text={note} />],
           ]}
         />

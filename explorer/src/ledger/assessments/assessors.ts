@@ -1,9 +1,8 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import type { AttestationFields } from "../attestation_forms.ts";
-import { ledgerTime } from "../clock.ts";
 import { subjectsById } from "../lookup.ts";
-import { publicSubjects } from "../public_subjects.ts";
+import { ledgerTime, publicSubjects } from "../queries.ts";
 import { accreditsAssessor, attestedId, statusOf } from "./reports.ts";
 
 /** The active assessors with a credential in force: for this activity, if one is given. */

@@ -2,7 +2,7 @@
 import type { RelatedSubject } from "../../api_types.ts";
 import type { AttestationFields } from "../attestation_forms.ts";
 import { type History, historyOf } from "../history.ts";
-import { relatedTo } from "../related.ts";
+import { relatedTo } from "../queries.ts";
 
 export type Attestation = RelatedSubject<AttestationFields> &
   Report & {

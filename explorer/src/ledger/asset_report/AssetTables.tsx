@@ -98,7 +98,7 @@ export function AssetTables({ report, titleAddress, emptyAction }: Props) {
         <Facts
           rows={[
             [say.proven, notes.proven],
-            [say.unproven, notes.unproven],
+            [say.notProven, notes.unproven],
             [say.oldestProof, moment(proven_ms)],
           ]}
         />

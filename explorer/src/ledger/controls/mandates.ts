@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { relatedTo } from "../related.ts";
+import { relatedTo } from "../queries.ts";
 
 export type Mandate = RelatedSubject<
   Required<Shape<"MandateState">> & { readonly terms: Required<Shape<"MandateTerms">> }

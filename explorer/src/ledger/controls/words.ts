@@ -4,7 +4,6 @@ export const words = inBothLanguages(
   {
     currentPolicy: "Approval policy",
     pendingPolicy: (from: string) => `Pending policy, from ${from}`,
-    recordType: "Record type",
     applies: "Applies",
     requires: "Requires",
     always: "Always",
@@ -19,7 +18,6 @@ export const words = inBothLanguages(
   {
     currentPolicy: "审批策略",
     pendingPolicy: (from: string) => `待生效策略（自 ${from} 起）`,
-    recordType: "记录类型",
     applies: "适用条件",
     requires: "要求",
     always: "全部",

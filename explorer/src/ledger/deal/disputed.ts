@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { relatedTo } from "../related.ts";
+import { relatedTo } from "../queries.ts";
 
 export type DisputeFields = Required<Omit<Shape<"DisputeState">, "document">> &
   Pick<Shape<"DisputeState">, "document">;

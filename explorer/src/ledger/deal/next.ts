@@ -32,20 +32,12 @@ const partyFields = [
   "operator",
 ] as const;
 
+type IdField = "product" | "catalogue" | "subject" | "operation_id";
+type AmountField = `${"amount" | "total" | "secured" | "gross" | "price"}_minor`;
+
 /** Fields with the same meaning in every kind of subject. */
 export type CommonFields = Partial<
-  Record<
-    | (typeof partyFields)[number]
-    | "product"
-    | "catalogue"
-    | "subject"
-    | "operation_id"
-    | "amount_minor"
-    | "total_minor"
-    | "secured_minor"
-    | "currency",
-    string
-  >
+  Record<(typeof partyFields)[number] | IdField | AmountField | "currency", string>
 > & { readonly scope?: { readonly subject?: string } };
 
 export function loadTasks<Fields = CommonFields>(

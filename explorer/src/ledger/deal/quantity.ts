@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import { count } from "../../amount.ts";
-import { subjectFields } from "../subject_fields.ts";
+import { subjectFields } from "../queries.ts";
 import { words } from "./words.ts";
 
 type Unit = Shape<"ProductUnit">;

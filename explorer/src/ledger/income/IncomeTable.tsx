@@ -36,7 +36,7 @@ export function IncomeTable({ lines, currency, names, balances, file, saleAt }: 
   });
   const amount = (line: Line) => figure(line.amountMinor, currency);
   const columns: Column<Line>[] = [
-    ...(lines.some(({ postedMs }) => postedMs) ? [date(say.posted, "postedMs")] : []),
+    ...(lines.some(({ postedMs }) => postedMs) ? [date(say.postingDate, "postedMs")] : []),
     date(say.sold, "soldMs"),
     name("product"),
     name("party"),

@@ -3,7 +3,6 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     lines: "Income lines",
-    posted: "Posting date",
     sold: "Sale date",
     description: "Description",
     party: "Counterparty",
@@ -27,7 +26,6 @@ export const words = inBothLanguages(
   },
   {
     lines: "收入明细",
-    posted: "入账日期",
     sold: "交易日期",
     description: "摘要",
     party: "交易对方",

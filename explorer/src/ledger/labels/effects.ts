@@ -1,4 +1,3 @@
-// Labels by effect type, where the name in the API and in documents is obscure or reads like a record's outcome.
 import { inBothLanguages } from "../../language.ts";
 
 export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(

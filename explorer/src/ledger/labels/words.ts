@@ -1,4 +1,3 @@
-// Labels for which the SDK's wording is too terse. A key of `fields` matches the end of a field's full path.
 import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(

@@ -34,7 +34,7 @@ export function ReportTables({ report }: { report: OperationReport }) {
             [label.first_day, dayOf(report.first_day)],
             [label.last_day, dayOf(report.last_day)],
             [say.asOf, moment(report.proven_ms)],
-            [say.unproven, label.unproven],
+            [say.notProven, label.unproven],
           ]}
         />
       </Section>

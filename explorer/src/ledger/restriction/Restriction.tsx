@@ -5,6 +5,7 @@ import { Banner } from "../../components/Banner.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
+import { Status } from "../Status.tsx";
 import { type Restriction, restrictionOf } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -45,12 +46,11 @@ export function RestrictionCause({ of: { code, freeze } }: { of: Restriction }) 
 export function RestrictionBadge({
   isFrozen,
   isRecalled,
-}: {
-  isFrozen: boolean;
-  isRecalled: boolean | undefined;
-}) {
+}: Record<"isFrozen" | "isRecalled", boolean | undefined>) {
   if (isRecalled) return <Badge tone="down">{words().recalled}</Badge>;
-  return <Badge tone={isFrozen ? "frozen" : "warning"}>{isFrozen ? words().frozen : words().blocked}</Badge>;
+  return (
+    <Badge tone={isFrozen ? "frozen" : "warning"}>{isFrozen ? words().frozen : words().saleBlocked}</Badge>
+  );
 }
 
 /** A label for a table row. `children` appear only once the subject is known to be unrestricted. */
@@ -62,5 +62,20 @@ export function RestrictionMark({ subject, children }: { subject: string; childr
   if (!value.found) return <>{children}</>;
   return (
     <RestrictionBadge isFrozen={value.found.freeze !== undefined} isRecalled={value.found.freeze?.recall} />
+  );
+}
+
+/** The status of a title or listing in a list. While it is in force, a restriction takes its place. */
+export function LiveStatus({ subject, status }: { subject: string; status: string | undefined }) {
+  const badge = <Status of={status} />;
+  const isLive = subject.startsWith("listing/")
+    ? status === "listed" || status === "suspended"
+    : status === "certified";
+  return isLive ? (
+    <RestrictionMark key={subject} subject={subject}>
+      {badge}
+    </RestrictionMark>
+  ) : (
+    badge
   );
 }

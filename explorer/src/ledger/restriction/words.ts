@@ -1,15 +1,9 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    frozen: "Frozen",
-    recalled: "Recalled",
     hasFrozen: "has frozen",
     hasRecalled: "has recalled",
-    blocked: "Sale blocked",
     unknown: "Status unavailable",
     frozenBy: (regulator: Part, target: Part, isSource: boolean, verb: string): Part => [
       "Sales are currently blocked: ",
@@ -27,14 +21,10 @@ export const words = inBothLanguages(
     },
     refused: "Sales are currently blocked.",
     order: "View the regulatory order",
-    unverified: "Reported by the node, unverified",
   },
   {
-    frozen: "已冻结",
-    recalled: "已召回",
     hasFrozen: "已冻结",
     hasRecalled: "已召回",
-    blocked: "不可交易",
     unknown: "状态未知",
     frozenBy: (regulator, target, isSource, verb) => [
       "目前不可交易：",
@@ -51,6 +41,5 @@ export const words = inBothLanguages(
     },
     refused: "目前不可交易。",
     order: "查看监管命令",
-    unverified: "由节点报告，未经核验",
   },
 );

@@ -4,13 +4,12 @@ import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { shortDay } from "../../time.ts";
-import { ifReadable } from "../access.ts";
 import { dayColumn } from "../columns.tsx";
 import { taskAddress } from "../deal/task_address.ts";
 import { taskName } from "../deal/words.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
+import { ifReadable, subjectFields } from "../queries.ts";
 import { objectAddress, subjectAddress } from "../subject_address.ts";
-import { subjectFields } from "../subject_fields.ts";
 import type { Duty } from "./duties.ts";
 import { words } from "./words.ts";
 

@@ -1,7 +1,7 @@
 // Yearly export totals and their thresholds.
 import type { Shape } from "circula";
 import { count } from "../../amount.ts";
-import { subjectFields } from "../subject_fields.ts";
+import { subjectFields } from "../queries.ts";
 import { words } from "./words.ts";
 
 export type Terms = Required<Shape<"Terms">>;

@@ -1,11 +1,10 @@
 // The personal information in a title, and its lawful bases.
+
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { sessionToken } from "../../session.ts";
-import { ifReadable } from "../access.ts";
 import type { AttestationFields } from "../attestation_forms.ts";
-import { ifFound } from "../subject_fields.ts";
+import { ifFound, ifReadable, readSubject } from "../queries.ts";
 
 /** 0 for data that is not personal. */
 export const personalRank = (level: unknown) =>
@@ -23,7 +22,7 @@ const basesMax = 16;
 
 /** Undefined unless the title is personal data. */
 export async function loadProtection(id: string, signal: AbortSignal): Promise<Protection | undefined> {
-  const read = <Fields>(key: string) => ifFound(ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal }));
+  const read = <Fields>(key: string) => ifFound(readSubject<Fields>(key, signal));
   const state = await read<Shape<"ProtectionState">>(`protection/${id}`);
   if (!state?.fields.assets?.length) return undefined;
   const assets = sessionToken() ? state.fields.assets.slice(0, basesMax) : [];

@@ -1,7 +1,7 @@
 // A recall is an ordinary freeze with a recall/ subject of the same id.
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { publicSubjects } from "../public_subjects.ts";
+import { publicSubjects } from "../queries.ts";
 
 export type Recall = RelatedSubject<Required<Shape<"RecallState">>>;
 export type Recalls = ReadonlyMap<string, Recall>;

@@ -51,10 +51,10 @@ function AccountStatement({ of }: { of: Statement }) {
         at={String(nowMs)}
       />
       <Figures>
-        {amount(say.opening, of.openingMinor, day(fromMs))}
+        {amount(say.openingBalance, of.openingMinor, day(fromMs))}
         {amount(say.increases, sumOf(movements.filter(({ amountMinor }) => amountMinor > 0n)))}
         {amount(say.decreases, sumOf(movements.filter(({ amountMinor }) => amountMinor < 0n)))}
-        {amount(say.closing, of.closingMinor, day(Math.min(Number(toMs) - 1, nowMs)))}
+        {amount(say.closingBalance, of.closingMinor, day(Math.min(Number(toMs) - 1, nowMs)))}
       </Figures>
       <Movements of={of} />
     </>

@@ -22,14 +22,14 @@ export function Movements({ of }: { of: Statement }) {
     <Table<Movement>
       caption={say.movements}
       columns={[
-        dateColumn(say.posted, (row) => row.timeMs),
+        dateColumn(say.postingDate, (row) => row.timeMs),
         textColumn(say.type, (row) => wordFor(say.causes, row.cause)),
         { title: say.details, show: (row) => <Source of={row} oid={oid} /> },
         amountColumn(say.amount, (row) => row.amountMinor, currency),
         amountColumn(say.balance, (row) => row.balanceMinor, currency),
       ]}
       rows={movements}
-      total={[say.closing, "", "", "", figure(of.closingMinor, currency)]}
+      total={[say.closingBalance, "", "", "", figure(of.closingMinor, currency)]}
       file={`${of.subject.replace(/[/@]/g, "-")}-${period}`}
       csv={csv}
       empty={say.empty}

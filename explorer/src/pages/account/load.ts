@@ -1,10 +1,9 @@
-// What went through an account in a period, and how much was there before and after.
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { boundsOf, monthOf } from "../income/periods.ts";
 
 type Posted = Shape<"Posted">;

@@ -51,7 +51,7 @@ export default function Activity({ query }: PageProps) {
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages.activity}
         actions={
           <>
             <SearchField hint={say.goToBlock} button={say.go} onSearch={goToBlock} />

@@ -10,7 +10,7 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
-import { ifFound } from "../../ledger/subject_fields.ts";
+import { ifFound } from "../../ledger/queries.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
@@ -124,7 +124,7 @@ function Overview({ block, rules }: { block: Shape<"Block">; rules: number | und
       <Disclosure title={say.details}>
         <Facts
           rows={[
-            [say.hash, <Id value={block.hash} />],
+            [say.blockHash, <Id value={block.hash} />],
             [say.parent, block.parent && <Id value={block.parent} />],
             [say.stateRoot, <Id value={block.state_root} />],
             [say.logRoot, <Id value={block.log_root} />],

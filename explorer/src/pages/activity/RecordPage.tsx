@@ -1,10 +1,6 @@
 import { type Code, outcomes, toHex } from "circula";
-import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
 import { type PageProps, signInLink, to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ApiProblem, askForText, problemOf } from "../../api.ts";
-import type { ProblemDetails } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
@@ -14,13 +10,12 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { imported, lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { downloadText } from "../../download.ts";
 import { language } from "../../language.ts";
 import { recordTypeLabel } from "../../ledger/labels/labels.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { Receipt } from "../../ledger/Receipt.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
 import { Inclusion } from "./Inclusion.tsx";
@@ -68,20 +63,9 @@ export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
 
 function Final({ record, isMember }: { record: FinalRecord; isMember: boolean }) {
   const { entry, block, effects, full } = record;
-  const [problem, setProblem] = useState<ProblemDetails>();
+
   const say = words();
-  const saveReceipt = async () => {
-    setProblem(undefined);
-    try {
-      downloadText(
-        `${entry.record.slice(0, 12)}.receipt.json`,
-        "application/json",
-        await askForText(`/v1/records/${entry.record}/receipt`),
-      );
-    } catch (fault) {
-      setProblem(fault instanceof ApiProblem ? fault.problem : problemOf(fault as Error));
-    }
-  };
+
   const isInBlock = Number(block.first) <= Number(entry.index) && Number(entry.index) < Number(block.index);
   const isConsistent = isInBlock && (!full || toHex(full.decoded.id) === entry.record);
   return (
@@ -96,16 +80,10 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
             <Outcome of={entry.outcome} />
           )
         }
-        actions={
-          full?.receipt && (
-            <Button icon={Download} onClick={saveReceipt}>
-              {say.receipt}
-            </Button>
-          )
-        }
+        actions={full?.receipt && <Receipt id={entry.record} />}
         proof={<Inclusion entries={[entry, block]} isConsistent={isConsistent} covers={say.recordCovers} />}
       />
-      {problem && <Problem problem={problem} again={saveReceipt} />}
+
       {entry.outcome !== 0 && (
         <Banner tone="down" title={outcomes[entry.code as Code]?.[language()] ?? entry.code}>
           {full?.detail && (

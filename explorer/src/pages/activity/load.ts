@@ -1,8 +1,7 @@
 import { type Answer, fromBase64Url, type LedgerRecord, readRecord, type Shape } from "circula";
 import { useEffect } from "preact/hooks";
 import { ask } from "../../api.ts";
-import { ifReadable } from "../../ledger/access.ts";
-import { ifFound } from "../../ledger/subject_fields.ts";
+import { ifFound, ifReadable } from "../../ledger/queries.ts";
 import type { Loaded } from "../../loaded.ts";
 
 export type RecordEntry = Extract<Shape<"Entry">, { kind: "record" }>;

@@ -14,7 +14,7 @@ type Event = Shape<"Event">;
 export const BlockLink = ({ height }: { height: string }) => (
   <a href={to("block", height)}>{count(height)}</a>
 );
-export const ActivityLink = () => <a href={to("activity")}>{words().title}</a>;
+export const ActivityLink = () => <a href={to("activity")}>{words().pages.activity}</a>;
 
 const outcomeText = (outcome: number) => (outcome === 0 ? words().executed : words().refused);
 
@@ -24,7 +24,7 @@ export const Outcome = ({ of }: { of: number }) => (
 
 export function NotFound({ title }: { title: string }) {
   return (
-    <PageHeader title={title} actions={<Button href={to("activity")}>{words().title}</Button>}>
+    <PageHeader title={title} actions={<Button href={to("activity")}>{words().pages.activity}</Button>}>
       {words().notFoundWhy}
     </PageHeader>
   );

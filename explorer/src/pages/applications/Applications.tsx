@@ -7,8 +7,8 @@ import { lazy } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
 import { publicLink } from "../../connection.ts";
+import { nameColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
 import type { Application } from "../join/application.ts";
@@ -30,7 +30,7 @@ function Queue({ who }: { who: Who }) {
   const form = isExchange ? "org register" : "key add";
   return (
     <>
-      <PageHeader title={say.title}>
+      <PageHeader title={say.pages.applications}>
         {queue.value?.portal && [
           say.invite,
           " ",
@@ -45,16 +45,8 @@ function Queue({ who }: { who: Who }) {
               rows={applications}
               empty={say.empty}
               columns={[
-                {
-                  title: say.applicant,
-                  csv: applicantOf,
-                  show: (one) => (
-                    <a href={to("applications", one.id)}>
-                      <UserText text={applicantOf(one)} />
-                    </a>
-                  ),
-                },
-                { title: say.kind, csv: ({ kind }) => kinds[kind], show: ({ kind }) => kinds[kind] },
+                nameColumn(say.applicant, "applications", (one) => ({ id: one.id, name: applicantOf(one) })),
+                { title: say.type, csv: ({ kind }) => kinds[kind], show: ({ kind }) => kinds[kind] },
                 { title: code, csv: ({ oid }) => oid, show: ({ oid }) => oid },
                 { title: sent, show: ({ created_ms }) => moment(created_ms) },
               ]}

@@ -9,11 +9,10 @@ import { Section } from "../../components/Layout.tsx";
 import { type KeyNames, useKeyNames } from "../../identity/key_names.ts";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
 import { keyText } from "../../identity/words.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { publicSubjects } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Application, confirmationCode } from "../join/application.ts";
 import { RecoveryDelay } from "../join/RecoveryDelay.tsx";
-import { words as joinWords } from "../join/words.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -62,7 +61,7 @@ export function KeyApproval({ application: { kind, oid, keys, replaces }, by, on
       <Form
         submit={say.review}
         onSubmit={() => (isCompared ? onReview(choice) : setSubmitted(true))}
-        actions={<Button onClick={onCancel}>{joinWords().cancel}</Button>}
+        actions={<Button onClick={onCancel}>{words().cancel}</Button>}
       >
         <fieldset aria-invalid={Boolean(error)} tabIndex={-1}>
           <Option checked={isCompared} onChange={setCompared}>

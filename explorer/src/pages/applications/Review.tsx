@@ -3,15 +3,12 @@ import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Field } from "../../components/Field.tsx";
-import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { Problem } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { DraftInput } from "../../draft/new_record.ts";
-import { useAttempt } from "../../identity/use_attempt.ts";
+import { TextForm } from "../../identity/TextForm.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
 import { askPortal, type Portal } from "../../portal/client.ts";
@@ -30,7 +27,7 @@ export default function Review({ id, oid }: { id: string; oid: string }) {
   const say = words();
   const loaded = useLoaded((signal) => loadApplication(id, oid, signal), [id]);
   const unavailable = (
-    <PageHeader title={say.noPortal} actions={<Button onClick={loaded.again}>{say.retry}</Button>} />
+    <PageHeader title={say.noPortal} actions={<Button onClick={loaded.again}>{say.tryAgain}</Button>} />
   );
   return (
     <Answer of={loaded}>
@@ -74,7 +71,7 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
     <>
       <PageHeader
         title={<UserText text={profile?.name ?? contact.name} />}
-        context={[<a href={to("applications")}>{say.title}</a>, " · ", joinWords().kinds[kind]]}
+        context={[<a href={to("applications")}>{say.pages.applications}</a>, " · ", joinWords().kinds[kind]]}
         status={<ApplicationStatus status={status} />}
         actions={actions}
       />
@@ -146,35 +143,22 @@ interface RefusalProps {
 
 function Refusal({ portal, id, onRefused, onCancel }: RefusalProps) {
   const say = words();
-  const [typed, setTyped] = useState("");
-  const [error, setError] = useState<string>();
-  const { attempt, isBusy, problem } = useAttempt();
-  const refuse = async () => {
-    const reason = typed.replaceAll(/\s+/g, " ").trim();
-    if (!reason) return setError(say.noReason);
-    if (byteLength(reason) > maxReasonBytes) return setError(joinWords().errors.tooLong(maxReasonBytes));
-    setError(undefined);
+  const refuse = async (typed: string) => {
+    const reason = typed.replaceAll(/\s+/g, " ");
+    if (!reason) return say.noReason;
+    if (byteLength(reason) > maxReasonBytes) return joinWords().errors.tooLong(maxReasonBytes);
     await askPortal(portal, `${applicationPath(id)}/refusal`, { method: "POST", json: { reason } });
-    onRefused();
+    return void onRefused();
   };
   return (
     <Section>
-      <Form
+      <TextForm
         submit={say.confirmRefusal}
-        isBusy={isBusy}
-        onSubmit={() => attempt(refuse)}
-        actions={<Button onClick={onCancel}>{joinWords().cancel}</Button>}
-      >
-        <Field label={joinWords().reason} hint={say.reasonHint} error={error}>
-          <textarea
-            rows={3}
-            maxLength={10_000}
-            value={typed}
-            onInput={(event) => setTyped(event.currentTarget.value)}
-          />
-        </Field>
-        {problem && <Problem problem={problem} />}
-      </Form>
+        label={joinWords().reason}
+        hint={say.reasonHint}
+        send={refuse}
+        onCancel={onCancel}
+      />
     </Section>
   );
 }

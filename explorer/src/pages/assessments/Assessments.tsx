@@ -59,7 +59,7 @@ export default function Assessments({ query, who }: PageProps) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.title} proof={<Badge>{say.unverified}</Badge>} />
+      <PageHeader title={say.pages.assessments} proof={<Badge>{say.unverified}</Badge>} />
       <Answer of={loaded} isPart>
         {(overview) =>
           overview.isAvailable ? (
@@ -83,19 +83,11 @@ function Sections({ overview, query, who }: Pick<PageProps, "query" | "who"> & {
   };
   const tabs = (["issued", "received", "assessors"] as const).filter((name) => isShown[name]);
   const tab = tabs.find((name) => name === query.get("tab")) ?? tabs[0];
-  const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
+  const address = (tab: string) => to("assessments", { tab });
+  const howTo = <Button href={address("assessors")}>{terms().howTo}</Button>;
   return (
     <>
-      {who && (
-        <Tabs
-          label={say.title}
-          tabs={tabs.map((name) => ({
-            title: say.tabs[name],
-            href: to("assessments", { tab: name }),
-            isCurrent: name === tab,
-          }))}
-        />
-      )}
+      {who && <Tabs label={say.pages.assessments} of={tabs} current={tab} titles={say.tabs} href={address} />}
       {tab === "issued" && who && <ToDo who={who} />}
       {tab === "issued" && <Issued {...overview} />}
       {tab === "received" && (

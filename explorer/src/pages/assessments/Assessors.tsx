@@ -1,11 +1,10 @@
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Section } from "../../components/Layout.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { escaped } from "../../components/visible_text.ts";
 import { hasPortal } from "../../documents/with_portal.tsx";
 import { loadAssessors, requestAddress } from "../../ledger/assessments/assessors.ts";
@@ -63,38 +62,34 @@ export function Assessors({ activity, title: linked, reader }: Props) {
           />
         </FilterBar>
       )}
-      <Answer of={loaded} isPart>
-        {(all) => (
-          <Table<(typeof all)[number]>
-            caption={say.assessors}
-            rows={all}
-            columns={[
-              nameColumn(assessor, "organisation", (row) => row),
-              textColumn(say.activities, ({ activities }) =>
-                activities.map((one) => wordFor(kinds, one)).join(" · "),
-              ),
-              ...(title
-                ? [
-                    {
-                      title: say.request,
-                      show: ({ id }: { id: string }) => (
-                        <Button href={requestAddress(title.id, id, activity)}>{terms().request}</Button>
-                      ),
-                    },
-                  ]
-                : []),
-            ]}
-            empty={
-              <EmptyState
-                title={say.noAssessors}
-                action={<Button href={to("organisations")}>{say.organisations}</Button>}
-              >
-                {say.regulatorAccredits}
-              </EmptyState>
-            }
-          />
-        )}
-      </Answer>
+      <LoadedTable<Awaited<ReturnType<typeof loadAssessors>>[number]>
+        of={loaded}
+        caption={say.assessors}
+        columns={[
+          nameColumn(assessor, "organisation", (row) => row),
+          textColumn(say.activities, ({ activities }) =>
+            activities.map((one) => wordFor(kinds, one)).join(" · "),
+          ),
+          ...(title
+            ? [
+                {
+                  title: say.request,
+                  show: ({ id }: { id: string }) => (
+                    <Button href={requestAddress(title.id, id, activity)}>{terms().request}</Button>
+                  ),
+                },
+              ]
+            : []),
+        ]}
+        empty={
+          <EmptyState
+            title={say.noAssessors}
+            action={<Button href={to("organisations")}>{say.organisations}</Button>}
+          >
+            {say.regulatorAccredits}
+          </EmptyState>
+        }
+      />
     </>
   );
 }

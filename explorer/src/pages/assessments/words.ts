@@ -2,8 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Assessments",
-    unverified: "Reported by the node, unverified",
     tabs: { issued: "Issued", received: "Received", assessors: "Find an assessor" },
     unavailable: "Assessments require rules 3. The consortium has not upgraded yet.",
     credentials: "Your credentials",
@@ -32,8 +30,6 @@ export const words = inBothLanguages(
     organisations: "Browse organisations",
   },
   {
-    title: "评估",
-    unverified: "由节点报告，未经核验",
     tabs: { issued: "已出具", received: "已取得", assessors: "查找评估机构" },
     unavailable: "评估功能需要第 3 版规则，联盟尚未升级。",
     credentials: "本机构资质",

@@ -5,8 +5,8 @@ import { lazy } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { words } from "../../ledger/asset_report/words.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 

@@ -1,14 +1,13 @@
 import type { Shape } from "circula";
 import { currencyName, money } from "../../amount.ts";
 import type { Subject } from "../../api_types.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { allPages } from "../../ledger/all_pages.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Portal, portals } from "../../portal/client.ts";
 import { ExchangeContact, OperatorName } from "../../portal/Operator.tsx";
@@ -84,19 +83,15 @@ export function AddFunds({ oid, query }: { oid: string; query: URLSearchParams }
           <p class="quiet">{say.unproven}</p>
         </Section>
       ))}
-      <Answer of={banks} isPart>
-        {(rows) => (
-          <Table<Bank>
-            caption={say.banks}
-            rows={rows}
-            columns={[
-              organisationColumn(say.exchange, ({ id }) => id.split("/")[0]),
-              organisationColumn(say.bank, ({ fields }) => fields.bank),
-              textColumn(say.currency, ({ id }) => currencyName(id.split("/")[1] ?? "")),
-            ]}
-          />
-        )}
-      </Answer>
+      <LoadedTable<Bank>
+        of={banks}
+        caption={say.banks}
+        columns={[
+          organisationColumn(say.exchange, ({ id }) => id.split("/")[0]),
+          organisationColumn(say.bank, ({ fields }) => fields.bank),
+          textColumn(say.currency, ({ id }) => currencyName(id.split("/")[1] ?? "")),
+        ]}
+      />
     </>
   );
 }

@@ -5,13 +5,15 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
+import { imported } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import type { NewRecord } from "../../draft/new_record.ts";
+import { anyDocument } from "../../draft/new_record.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { agreesWith } from "../../proof/same.ts";
-import { anyDocument, useOutcomes } from "../deal/rehearsal.ts";
+import { valueProof } from "../../proof/same.ts";
 import { AddFunds } from "./AddFunds.tsx";
 import { FundsTable, usualParts } from "./Balances.tsx";
 import { type Funds, loadFunds, totalOf } from "./load.ts";
@@ -21,36 +23,43 @@ export default membersOnly(({ who, query }) => {
   if (!query.has("add")) return <Balance oid={who.oid} />;
   return (
     <>
-      <PageHeader title={words().addFunds} context={<a href={to("balance")}>{words().title}</a>} />
+      <PageHeader title={words().addFunds} context={<a href={to("balance")}>{words().balance}</a>} />
       <AddFunds oid={who.oid} query={query} />
     </>
   );
 });
 
-const smallestPayout = (payee: string, { exchange, currency }: Funds) =>
-  ({
-    body: "Payout",
-    fields: { order: { payee, exchange, currency, amount_minor: "1", account: anyDocument } },
-  }) as const;
+/** A debt or a freeze blocks payouts, moves and waivers alike. An outage hides none, because their reviews check again. */
+async function unblocked(payee: string, funds: readonly Funds[], signal: AbortSignal) {
+  if (funds.length === 0) return funds;
+  const { rehearse } = await imported(import("../new/offers.ts"));
+  const payouts = funds.map(
+    ({ exchange, currency }): NewRecord => ({
+      body: "Payout",
+      fields: { order: { payee, exchange, currency, amount_minor: "1", account: anyDocument } },
+    }),
+  );
+  const run = await rehearse(payee, payouts, signal).catch(() => undefined);
+  return funds.filter((_, at) => !["E_FROZEN", "E_CLAWBACK"].includes(run?.forecast[at]?.code ?? ""));
+}
 
 function Balance({ oid }: { oid: string }) {
   const say = words();
   const loaded = useLoaded((signal) => loadFunds(oid, signal), []);
   const { accounts = [], funds = [] } = loaded.value ?? {};
-  // A debt or a freeze blocks payouts, moves and waivers alike. Only a waiver needs no balance.
-  const outcomes = useOutcomes(
-    oid,
-    funds.map((row) => smallestPayout(oid, row)),
-  );
-  const free = funds.filter((_, at) => outcomes[at] && !["E_FROZEN", "E_CLAWBACK"].includes(outcomes[at]));
+
+  const { value: free = [] } = useLoaded((signal) => unblocked(oid, funds, signal), [loaded.value]);
   const spendable = free.filter((row) => row.avail > 0n);
   const partners = useLoaded(
     (signal) => Promise.all(spendable.map((row) => clearingPartners(row.exchange, row.currency, signal))),
     [spendable.length],
   );
-  const proofs = accounts.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) }));
+  const proofs = accounts.map(valueProof);
   const claim = free.find((row) => row.due > 0n);
   const actions = [
+    funds.some((row) => row.claw > 0n && row.avail > 0n) && (
+      <Button href={to("new", "payout repay")}>{say.repay}</Button>
+    ),
     claim && (
       <Button
         href={to("new", "dispute waive", {
@@ -77,7 +86,11 @@ function Balance({ oid }: { oid: string }) {
   ];
   return (
     <>
-      <PageHeader title={say.title} actions={actions} proof={<AllProofs of={proofs} covers={say.covers} />} />
+      <PageHeader
+        title={say.balance}
+        actions={actions}
+        proof={<AllProofs of={proofs} covers={say.covers} />}
+      />
       {(["susp", "claw", "due"] as const).map(
         (part) =>
           funds.some((row) => row[part] > 0n) && (

@@ -24,11 +24,7 @@ export function FundsTable({ oid, funds, ...table }: Props) {
   };
   const column = (part: Part): Column<Funds> =>
     linkedColumn(
-      amountColumn(
-        say.parts[part],
-        (row) => row[part],
-        (row) => row.currency,
-      ),
+      amountColumn(say.parts[part], (row) => row[part]),
       (row) => detailsOf(part, row),
     );
   const shown = parts.filter((part) => usualParts.includes(part) || funds.some((row) => row[part] > 0n));

@@ -1,9 +1,8 @@
 import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { amountColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -42,20 +41,15 @@ export function MoveFunds({ oid, at, missing }: { oid: string; at: AccountAt; mi
     return <Button href={form}>{say.moveAmount(money(amount, currency))}</Button>;
   };
   return (
-    <Answer of={loaded} isPart>
-      {(sources) =>
-        sources.length > 0 && (
-          <Table<MemberAccount>
-            caption={say.byMove}
-            rows={sources}
-            columns={[
-              organisationColumn(say.exchange, (row) => row.exchange),
-              amountColumn(say.parts.avail, ({ fields }) => fields.balance_minor, currency),
-              { title: say.moveFunds, show: button },
-            ]}
-          />
-        )
-      }
-    </Answer>
+    <LoadedTable<MemberAccount>
+      of={loaded}
+      isOptional
+      caption={say.byMove}
+      columns={[
+        organisationColumn(say.exchange, (row) => row.exchange),
+        amountColumn(say.parts.avail, ({ fields }) => fields.balance_minor, currency),
+        { title: say.moveFunds, show: button },
+      ]}
+    />
   );
 }

@@ -1,8 +1,7 @@
 // A member's funds, by exchange and currency.
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { relatedTo } from "../../ledger/related.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { relatedTo, subjectFields } from "../../ledger/queries.ts";
 import type { AccountAt } from "./address.ts";
 
 const empty = { avail: 0n, held: 0n, transit: 0n, susp: 0n, claw: 0n, due: 0n };

@@ -1,9 +1,7 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Balance",
     covers:
       "The proofs cover the balance of each listed account. Held and in-transit amounts are reported by the node.",
     byExchange: "Balance by exchange",
@@ -26,17 +24,13 @@ export const words = inBothLanguages(
     },
     empty: "No funds yet",
     emptyHint: "Your balance appears here after your first deposit or sale.",
+    repay: "Repay debts",
     waive: "Waive a claim",
-    requestPayout: "Request payout",
     moveFunds: "Move funds",
     byMove: "Move money from another exchange",
     moveAmount: (amount: string) => `Move ${amount}`,
     addFunds: "Add funds",
-    availableAt: (amount: string, exchange: ComponentChildren) => [
-      `You have ${amount} available at `,
-      exchange,
-      ".",
-    ],
+    availableAt: (amount: string, exchange: Part) => [`You have ${amount} available at `, exchange, "."],
     shortfall: (amount: string) => `Your balance at this exchange is ${amount} too low`,
     toTransfer: (amount: string) => `Transfer at least ${amount}`,
     byTransfer: "Pay by bank transfer",
@@ -53,10 +47,8 @@ export const words = inBothLanguages(
     unproven:
       "Reported by the exchange's portal, unverified. Confirm the account with the exchange before your first transfer.",
     banks: "Settlement banks",
-    bank: "Bank",
   },
   {
-    title: "余额",
     covers: "证明涵盖所列各账户的余额。预留和在途金额由节点报告，未经验证。",
     byExchange: "各交易机构余额",
     exchange: "交易机构",
@@ -78,8 +70,8 @@ export const words = inBothLanguages(
     },
     empty: "暂无资金",
     emptyHint: "首次入金或取得销售收入后，此处将显示余额。",
+    repay: "偿还欠款",
     waive: "免除欠款",
-    requestPayout: "申请出金",
     moveFunds: "划转资金",
     byMove: "从其他交易机构划转",
     moveAmount: (amount) => `划转 ${amount}`,
@@ -100,6 +92,5 @@ export const words = inBothLanguages(
     reference: "附言",
     unproven: "账户信息由交易机构的门户提供，未经账本验证。首次转账前，请向交易机构核实。",
     banks: "结算银行",
-    bank: "银行",
   },
 );

@@ -1,4 +1,3 @@
-import { Printer } from "lucide-preact";
 import { useMemo } from "preact/hooks";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
@@ -6,7 +5,7 @@ import { count } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
-import { Button } from "../../components/Button.tsx";
+import { PrintButton } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { imported, lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
@@ -78,8 +77,8 @@ function Matches({ ids }: { ids: readonly string[] }) {
   return (
     <>
       <PageHeader
-        context={<a href={to("case")}>{say.cases}</a>}
-        title={ids.length > 0 ? say.choose : say.unknown}
+        context={<a href={to("case")}>{say.pages.case}</a>}
+        title={ids.length > 0 ? say.chooseTitle : say.unknown}
       />
       {ids.length > 0 && <Table caption={say.matches} columns={columns} rows={ids} />}
       <FindCase />
@@ -102,15 +101,13 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
   const proofs = useMemo(() => proofsOf(record), [record]);
   const found = useProofs(proofs);
   const tab = tabs.find((one) => one === query.get("tab")) ?? "overview";
-  const address = (one: typeof tab) => to("case", search, { tab: one });
+
   const deadlines = casesIn(duties, who);
   const [first] = titles;
   const inherited = titles.find(({ register }) => register.inherited)?.register.inherited;
   const actions = (
     <>
-      <Button icon={Printer} onClick={() => print()}>
-        {titleWords().print}
-      </Button>
+      <PrintButton />
       <ObjectActions
         id={id}
         by={who?.oid}
@@ -128,7 +125,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
   return (
     <>
       <PageHeader
-        context={<a href={to("case")}>{say.cases}</a>}
+        context={<a href={to("case")}>{say.pages.case}</a>}
         title={<UserText text={record.nameOf(id)} />}
         status={first && <TitleBadges standing={first.standing} inherited={first.register.inherited} />}
         actions={actions}
@@ -138,10 +135,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       {inherited && <RestrictionNotice of={inherited} />}
       <p class="quiet">{say.scope}</p>
       <Omissions of={record} who={who} />
-      <Tabs
-        label={say.sections}
-        tabs={tabs.map((one) => ({ title: say.tabs[one], href: address(one), isCurrent: one === tab }))}
-      />
+      <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
       <div class={tab === "overview" ? "stack" : "stack print-only"}>
         <Figures>
           <Figure
@@ -152,9 +146,9 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
           <Figure
             label={say.buyers}
             value={count(new Set(deals.map(({ fields }) => fields.buyer)).size)}
-            href={address("contracts")}
+            href={to("case", search, { tab: "contracts" })}
           />
-          <Figure label={say.freezes} value={count(orders.filter(isActive).length)} />
+          <Figure label={say.activeFreezes} value={count(orders.filter(isActive).length)} />
         </Figures>
         {deadlines.length > 0 && <OpenTable caption={say.deadlines} cases={deadlines} />}
         <Titles of={record} />

@@ -28,7 +28,7 @@ export default function DocumentTable({ of }: { of: CaseDocuments }) {
             rows={value?.documents ?? []}
             rowKey={({ subject, document }) => `${subject} ${document.digest}`}
             columns={[
-              textColumn(say.documentType, ({ document }) => capitalised(fieldName(document.field))),
+              textColumn(say.type, ({ document }) => capitalised(fieldName(document.field))),
               {
                 title: say.documentOf,
                 show: ({ subject }) => (

@@ -17,7 +17,10 @@ export function Cases({ who }: { who: Who | undefined }) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.cases} actions={<Button href={to("regulatory-orders")}>{say.orders}</Button>}>
+      <PageHeader
+        title={say.pages.case}
+        actions={<Button href={to("regulatory-orders")}>{say.pages["regulatory-orders"]}</Button>}
+      >
         {!isSupervisor(who) && say.onlyObjections}
       </PageHeader>
       <FindCase />
@@ -31,7 +34,7 @@ export function Cases({ who }: { who: Who | undefined }) {
 export function FindCase() {
   const say = words();
   return (
-    <Section title={say.find}>
+    <Section title={say.findCase}>
       <SearchField hint={say.findHint} button={say.open} page="case" isLarge />
       <FileField page="case" />
     </Section>

@@ -3,13 +3,7 @@ import { money, moneyWithCode } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import {
-  dayColumn,
-  linkedColumn,
-  organisationColumn,
-  textColumn,
-  titleColumn,
-} from "../../ledger/columns.tsx";
+import { dayColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { lastValid } from "../../time.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
@@ -19,18 +13,9 @@ import { channelOf, words } from "./words.ts";
 export function Contracts({ of: record }: { of: CaseRecord }) {
   const say = words();
   const contracts: Column<Deal>[] = [
-    byName(
-      record,
-      organisationColumn(say.buyer, ({ fields }) => fields.buyer),
-    ),
-    byName(
-      record,
-      titleColumn(say.product, ({ fields }) => fields.product),
-    ),
-    byName(
-      record,
-      organisationColumn(say.seller, ({ fields }) => fields.seller),
-    ),
+    byName(record).organisation(say.buyer, ({ fields }) => fields.buyer),
+    byName(record).title(say.product, ({ fields }) => fields.product),
+    byName(record).organisation(say.seller, ({ fields }) => fields.seller),
     linkedColumn(
       dayColumn(say.signed, ({ fields }) => Number(fields.signed_at_s) * 1000),
       ({ id }) => to("deal", id),
@@ -43,10 +28,7 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
     },
   ];
   const agreements: Column<Agreement>[] = [
-    byName(
-      record,
-      titleColumn(say.product, ({ fields }) => fields.product),
-    ),
+    byName(record).title(say.product, ({ fields }) => fields.product),
     textColumn(say.currency, ({ fields }) => fields.currency),
     dayColumn(say.effective, ({ fields }) => Number(fields.versions[0]?.from_s ?? 0) * 1000),
     textColumn(say.until, ({ fields }) => {
@@ -80,7 +62,7 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
         empty={say.noContracts}
       />
       <Table
-        caption={say.agreements}
+        caption={say.revenueAgreements}
         columns={agreements}
         rows={record.money.agreements}
         file={`case-agreements-${record.id}`}

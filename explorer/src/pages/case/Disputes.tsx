@@ -4,11 +4,11 @@ import { Badge } from "../../components/Badge.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
+import { UserNote } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels } from "../../csv/labels.ts";
 import { csvText, textCell } from "../../download.ts";
-import { dayColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { dayColumn } from "../../ledger/columns.tsx";
 import { choiceWord, wordFor } from "../../ledger/words.ts";
 import { isoDay } from "../../time.ts";
 import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
@@ -22,21 +22,14 @@ const Seizures = lazy(() => import("../regulatory-orders/Seizures.tsx"));
 export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undefined }) {
   const { id, objections, orders } = record;
   const say = words();
-  const note = (text: string) => (
-    <div class="quiet">
-      <UserText text={text} />
-    </div>
-  );
+
   const columns: Column<Objection>[] = [
-    byName(
-      record,
-      organisationColumn(say.objector, ({ fields }) => fields.objector),
-    ),
+    byName(record).organisation(say.objector, ({ fields }) => fields.objector),
     {
       title: say.ground,
       show: ({ id, fields }) => [
         <a href={to("object", "objection", id)}>{choiceWord(fields.ground)}</a>,
-        note(fields.note),
+        <UserNote text={fields.note} />,
       ],
       csv: ({ fields }) => `${fields.ground}: ${fields.note}`,
     },
@@ -45,7 +38,7 @@ export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undef
       title: say.status,
       show: ({ fields: { status, reason } }) => [
         <Badge tone={status === "open" ? "pending" : "inactive"}>{wordFor(say.outcomes, status)}</Badge>,
-        note(reason),
+        <UserNote text={reason} />,
       ],
       csv: ({ fields }) => `${fields.status}: ${fields.reason}`,
     },

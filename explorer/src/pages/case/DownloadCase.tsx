@@ -1,7 +1,6 @@
-import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { count } from "../../amount.ts";
-import { Button } from "../../components/Button.tsx";
+import { DownloadButton } from "../../components/DownloadButton.tsx";
 import { FieldError } from "../../components/Field.tsx";
 import { downloadFile, downloadText } from "../../download.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
@@ -21,12 +20,11 @@ interface Props {
 
 export function DownloadCase({ of: record, found, wanted, documents }: Props) {
   const [failed, setFailed] = useState(0);
-  const [isSaving, setSaving] = useState(false);
+
   const say = words();
   const missing = found.filter((one) => !("file" in one)).length;
   const isReady = found.length >= wanted && (!documents || documents.value || documents.problem);
   const save = async () => {
-    setSaving(true);
     const name = `case-${record.id}.proofs.json`;
     const proofs = await fileOf(record, found);
     const listed = documents?.value?.documents ?? [];
@@ -37,13 +35,12 @@ export function DownloadCase({ of: record, found, wanted, documents }: Props) {
       downloadFile(`case-${record.id}.zip`, archive.bytes);
       setFailed(archive.failed);
     }
-    setSaving(false);
   };
   return (
     <div>
-      <Button kind="primary" icon={Download} disabled={isSaving || !isReady} onClick={save}>
-        {isSaving ? say.preparing : say.download}
-      </Button>
+      <DownloadButton kind="primary" disabled={!isReady} save={save}>
+        {say.downloadCaseFile}
+      </DownloadButton>
       <FieldError>{missing > 0 ? say.missing(count(missing)) : undefined}</FieldError>
       <FieldError>
         {documents?.problem ? say.noDocuments : failed > 0 ? say.failedDocuments(count(failed)) : undefined}

@@ -5,14 +5,7 @@ import { Figure, Figures } from "../../components/Figure.tsx";
 import { Section } from "../../components/Layout.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import {
-  amountColumn,
-  dayColumn,
-  linkedColumn,
-  organisationColumn,
-  textColumn,
-  titleColumn,
-} from "../../ledger/columns.tsx";
+import { amountColumn, dayColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 import type { Payment, Recipient } from "./totals.ts";
@@ -62,10 +55,7 @@ function InCurrency({
     />
   );
   const recipientColumns: Column<Recipient>[] = [
-    byName(
-      record,
-      organisationColumn(say.organisation, ({ oid }) => oid),
-    ),
+    byName(record).organisation(say.organisation, ({ oid }) => oid),
     ...sumKinds.map((kind) => amountColumn(say.sums[kind], (row: Recipient) => row[kind], currency)),
   ];
   const paymentColumns: Column<Payment>[] = [
@@ -75,20 +65,11 @@ function InCurrency({
     ),
     dayColumn(say.posted, ({ postedMs }) => postedMs),
     {
-      ...byName(
-        record,
-        titleColumn(say.product, ({ product }: Payment) => product),
-      ),
+      ...byName(record).title(say.product, ({ product }: Payment) => product),
       isMinor: true,
     },
-    byName(
-      record,
-      organisationColumn(say.payer, (payment) => payment.from),
-    ),
-    byName(
-      record,
-      organisationColumn(say.payee, (payment) => payment.to),
-    ),
+    byName(record).organisation(say.payer, (payment) => payment.from),
+    byName(record).organisation(say.payee, (payment) => payment.to),
     textColumn<Payment>(say.channel, channelOf),
     amountColumn(say.amount, ({ minor }) => minor, currency),
   ];

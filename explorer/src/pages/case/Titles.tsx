@@ -2,11 +2,12 @@ import { share } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
+import { titleSubject } from "../../ledger/names.ts";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { certificateColumn } from "../title/CertificateLink.tsx";
 import { Shares } from "../title/Holders.tsx";
-import { TitleBadges, TitleStatus } from "../title/TitleBadges.tsx";
+import { TitleBadges } from "../title/TitleBadges.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, CaseTitle, Made } from "./load.ts";
 import { words } from "./words.ts";
@@ -16,10 +17,7 @@ export function Titles({ of: record }: { of: CaseRecord }) {
   const say = words();
   const holders = ({ standing }: CaseTitle) => standing.rights[0]?.holders ?? [];
   const columns: Column<CaseTitle>[] = [
-    byName(
-      record,
-      titleColumn(say.name, ({ register }) => register.id),
-    ),
+    byName(record).title(say.name, ({ register }) => register.id),
     {
       title: say.holders,
       show: (title) => <Shares of={holders(title)} />,
@@ -49,17 +47,11 @@ export function Titles({ of: record }: { of: CaseRecord }) {
 export function Derived({ of: record }: { of: CaseRecord }) {
   const say = words();
   const columns: Column<Made>[] = [
-    byName(
-      record,
-      titleColumn(say.name, ({ id }) => id),
-    ),
-    byName(
-      record,
-      organisationColumn(say.maker, ({ maker }) => maker),
-    ),
+    byName(record).title(say.name, ({ id }) => id),
+    byName(record).organisation(say.maker, ({ maker }) => maker),
     {
       ...statusColumn<Made>(({ state }) => state),
-      show: ({ id, state }) => <TitleStatus key={id} id={id} status={state} />,
+      show: ({ id, state }) => <LiveStatus subject={titleSubject(id)} status={state} />,
     },
   ];
   return (

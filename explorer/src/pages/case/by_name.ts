@@ -1,8 +1,14 @@
 import type { Column } from "../../components/Table.tsx";
+import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import type { CaseRecord } from "./load.ts";
 
-/** The CSV files of a case contain names instead of ids. */
-export const byName = <Row>({ nameOf }: CaseRecord, column: Column<Row>): Column<Row> => ({
-  ...column,
-  csv: (row) => nameOf(column.csv?.(row) ?? ""),
-});
+/** Columns whose CSV cells contain names instead of ids, as all files of a case do. */
+export function byName({ nameOf }: CaseRecord) {
+  const named =
+    (column: typeof organisationColumn) =>
+    <Row>(title: string, get: (row: Row) => string | undefined): Column<Row> => ({
+      ...column(title, get),
+      csv: (row) => nameOf(get(row) ?? ""),
+    });
+  return { organisation: named(organisationColumn), title: named(titleColumn) };
+}

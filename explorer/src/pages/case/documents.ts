@@ -4,7 +4,7 @@ import { ApiProblem } from "../../api.ts";
 import { documentsOf, type Listed } from "../../documents/list.ts";
 import { download } from "../../documents/transfer.ts";
 import { csvText } from "../../download.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import type { CaseRecord } from "./load.ts";
 import { itemsMax, loadEach } from "./load_each.ts";
 

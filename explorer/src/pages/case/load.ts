@@ -1,15 +1,13 @@
 // Loads a case: the titles to one dataset, everything derived from them, and their contracts, disputes and money.
 
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { CommonFields, TaskSubject } from "../../ledger/deal/next.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { readSubject, relatedTo, subjectFields } from "../../ledger/queries.ts";
 import { loadRecipients, type Recipient } from "../../ledger/security/duties.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
 import { sessionToken } from "../../session.ts";
 import { loadSeizures, type Order, type Seizure, withRecalls } from "../regulatory-orders/orders.ts";
@@ -83,7 +81,7 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
   const covered = [...registers, ...made].map(({ id }) => titleSubject(id));
   const [objections, orders, money, duties] = await Promise.all([
     loadEach(filed, (one) => readObjection(one, signal)),
-    loadEach(orderIds, (id) => ask<Subject<Order["fields"]>>(`/v1/subjects/reg_order/${id}`, { signal })),
+    loadEach(orderIds, (id) => readSubject<Order["fields"]>(`reg_order/${id}`, signal)),
     readMoney(deals, ofKind("agreement"), signal),
     loadEach(covered, (of) => loadTasks({ of, kind: "asset,product,objection,title_request" }, signal)),
   ]);

@@ -3,9 +3,9 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
-import { ifReadable } from "../../ledger/access.ts";
 import type { History, HistoryRow } from "../../ledger/history.ts";
 import { historyOf } from "../../ledger/history.ts";
+import { ifReadable, readSubject } from "../../ledger/queries.ts";
 import { itemsMax, loadEach } from "./load_each.ts";
 
 export type Deal = RelatedSubject<Shape<"ContractState">>;
@@ -94,7 +94,7 @@ async function readAgreement(agreement: AgreementSubject, signal: AbortSignal): 
   const { id, subject, fields } = agreement;
   const terms = await loadEach([...fields.versions.keys()], async (index) => {
     const read = (kind: string) =>
-      ask<Subject<Shape<"AgreementVersionState">>>(`/v1/subjects/${kind}/${id}/${index + 1}`, { signal });
+      readSubject<Shape<"AgreementVersionState">>(`${kind}/${id}/${index + 1}`, signal);
     const version = await read("agreement");
     return version.fields.terms ? version : ifReadable(read("terms"));
   });

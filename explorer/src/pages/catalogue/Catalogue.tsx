@@ -10,6 +10,7 @@ import { SearchField } from "../../components/SearchField.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { EnquiryButton } from "../../messages/Enquiry.tsx";
 import { ExchangeContact, Invitation } from "../../portal/Operator.tsx";
 import { entries, exampleQueries, listings, loadOverview, searchText } from "./load.ts";
 import { Operators } from "./Operators.tsx";
@@ -39,11 +40,7 @@ export default function Catalogue({ query, who }: PageProps) {
           ) : (
             examples.length > 0 && [
               <span class="quiet">{say.examples}</span>,
-              examples.map((q) => (
-                <a key={q} href={to("catalogue", { q })}>
-                  <UserText text={q} />
-                </a>
-              )),
+              examples.map((q) => <UserText key={q} text={q} href={to("catalogue", { q })} />),
             ]
           )}
         </div>
@@ -52,7 +49,11 @@ export default function Catalogue({ query, who }: PageProps) {
       <Answer of={loaded} isPart>
         {(overview) => overview.q === text && <Parts {...overview} query={query} />}
       </Answer>
-      <ExchangeContact intro={say.request} />
+      <ExchangeContact intro={say.request}>
+        {(operator) => (
+          <EnquiryButton about="request" reader={who?.oid} recipients={[operator]} title={say.sendRequest} />
+        )}
+      </ExchangeContact>
       <FileField />
       <Operators />
     </>
@@ -73,17 +74,16 @@ function Parts({
   const selected = parts.find((part) => part === query.get("tab") && (part !== "titles" || titles));
   const current = selected ?? matching[0] ?? "listings";
   if (matching.length === 0 && !q && current === "listings")
-    return <EmptyState title={say.empty} action={<Button href={to("sell")}>{say.sell}</Button>} />;
-  const tabs = parts
-    .filter((part) => part === "listings" || part === current || totals[part] > 0)
-    .map((tab) => ({
-      title: `${say.parts[tab]} ${count(totals[tab])}${tab === "titles" && titles?.next ? "+" : ""}`,
-      href: to("catalogue", { tab, ...(q && { q }) }),
-      isCurrent: tab === current,
-    }));
+    return <EmptyState title={say.empty} action={<Button href={to("sell")}>{say.listProduct}</Button>} />;
+  const tabs = parts.filter((part) => part === "listings" || part === current || totals[part] > 0);
+  const title = (tab: typeof current) =>
+    `${say.parts[tab]} ${count(totals[tab])}${tab === "titles" && titles?.next ? "+" : ""}`;
+  const address = (tab: string) => to("catalogue", { tab, ...(q && { q }) });
   return (
     <>
-      {tabs.length > 1 && <Tabs label={say.title} tabs={tabs} />}
+      {tabs.length > 1 && (
+        <Tabs label={say.title} of={tabs} current={current} titles={title} href={address} />
+      )}
       {current === "titles" && titles ? (
         <FoundTitles q={q} {...titles} />
       ) : (

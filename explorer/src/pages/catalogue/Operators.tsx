@@ -16,11 +16,9 @@ export function Operators() {
   );
   if (names.size === 0) return null;
   const say = words();
-  const links = [...names].slice(0, maxNames).map(([name, oid]) => (
-    <a key={name} href={to("organisation", oid)}>
-      <UserText text={name} />
-    </a>
-  ));
+  const links = [...names]
+    .slice(0, maxNames)
+    .map(([name, oid]) => <UserText key={name} text={name} href={to("organisation", oid)} />);
   if (names.size > maxNames) links.push(<a href={to("nodes")}>{say.more(names.size - maxNames)}</a>);
   return <p class="quiet">{say.operatedBy(listed(links))}</p>;
 }

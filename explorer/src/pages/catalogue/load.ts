@@ -1,4 +1,3 @@
-// Translates the catalogue's address into queries, which the node evaluates.
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { SearchAnswer } from "../../api_types.ts";

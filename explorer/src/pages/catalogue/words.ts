@@ -1,5 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -44,9 +43,9 @@ export const words = inBothLanguages(
     noEntries: "No matching entries",
     showEntries: "Show all entries",
     request: "Need data that is not listed? Tell the exchange:",
+    sendRequest: "Request data",
     empty: "No products are listed yet",
-    sell: "List a product",
-    operatedBy: (names: ComponentChildren) => ["Operated by ", names, "."],
+    operatedBy: (names: Part) => ["Operated by ", names, "."],
     more: (count: number) => `${count} more`,
   },
   {
@@ -85,8 +84,8 @@ export const words = inBothLanguages(
     noEntries: "没有符合条件的条目",
     showEntries: "查看全部条目",
     request: "没找到所需数据？请告知数据交易机构：",
+    sendRequest: "提交数据需求",
     empty: "暂无挂牌产品",
-    sell: "挂牌产品",
     operatedBy: (names) => ["本账本由", names, "运营。"],
     more: (count) => `另外 ${count} 家机构`,
   },

@@ -1,26 +1,24 @@
 import type { Holder, Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { type PledgeHistory, pledgeHistory, pledgesAt } from "../../ledger/pledged.ts";
+import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
-import { ifFound } from "../../ledger/subject_fields.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
+import { historyProof } from "../../proof/same.ts";
 import { day, lastValid } from "../../time.ts";
 import { Shares } from "../title/Holders.tsx";
 import { PledgeLine } from "../title/PledgeLine.tsx";
-import { historyProof } from "../title/proofs.ts";
 import { type RightKind, rightKinds } from "../title/register.ts";
 import { rightName } from "../title/words.ts";
 import { Check } from "./Check.tsx";
@@ -61,7 +59,7 @@ function Lookup({ number }: { number: string }) {
 }
 
 async function load(number: string, signal: AbortSignal): Promise<Shown> {
-  const subject = <Fields,>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+  const subject = <Fields,>(key: string) => readSubject<Fields>(key, signal);
   const certificate = await subject<CertificateFields>(`certificate/${encodeURIComponent(number)}`);
   const { asset } = certificate.fields;
   const [named, title, restriction, nowMs, ...held] = await Promise.all([
@@ -104,7 +102,7 @@ function TitleCertificate(shown: Shown) {
             [say.registrar, <Organisation oid={registrar} />],
             [say.issued, dayOf(issued_at_s)],
             [say.until, !certificate.fields.revoked && lastValid(valid_to_s)],
-            [say.pledges, pledges && (pledged.length > 0 ? pledged : say.noPledges)],
+            [say.pages.pledges, pledges && (pledged.length > 0 ? pledged : say.none)],
             [say.nationalNumber, national_no && <UserText text={national_no} />],
             [
               say.remarks,
@@ -142,7 +140,7 @@ function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verd
   if (restriction?.freeze?.recall) return ["down", say.recalled, say.titleRecalled];
   if (restriction?.freeze)
     return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
-  if (restriction) return ["warning", say.blocked, say.cannotBeSold];
+  if (restriction) return ["warning", say.saleBlocked, say.cannotBeSold];
   return ["valid", say.valid, say.validUntil(until)];
 }
 

@@ -1,24 +1,21 @@
-import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Field } from "../../components/Field.tsx";
 import { FileField } from "../../components/FileField.tsx";
-import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { TextForm } from "../../identity/TextForm.tsx";
 import { words } from "./words.ts";
 
 /** Asks for a certificate's number or a data file. `unknown` is a number that was not found. */
 export function Check({ unknown = "" }: { unknown?: string }) {
   const say = words();
-  const [typed, setTyped] = useState(unknown);
-  const [error, setError] = useState<string>();
-  const check = () => {
+  const check = async (typed: string) => {
     // Chinese input methods produce full-width characters.
     const number = typed.normalize("NFKC").replaceAll(/\s/g, "").toUpperCase();
-    setError(number ? undefined : say.numberMissing);
+
     if (number) location.hash = to("certificate", number);
+    return number ? undefined : say.numberMissing;
   };
   return (
     <div class="stack narrow">
@@ -33,17 +30,13 @@ export function Check({ unknown = "" }: { unknown?: string }) {
         </Banner>
       )}
       <Section title={say.byNumber}>
-        <Form submit={say.submit} onSubmit={check}>
-          <Field label={say.number} hint={say.numberHint} error={error}>
-            <input
-              type="text"
-              maxLength={64}
-              spellcheck={false}
-              value={typed}
-              onInput={(event) => setTyped(event.currentTarget.value)}
-            />
-          </Field>
-        </Form>
+        <TextForm
+          submit={say.submit}
+          label={say.number}
+          hint={say.numberHint}
+          initial={unknown}
+          send={check}
+        />
       </Section>
       <Section title={say.byFile}>
         <FileField />

@@ -6,7 +6,7 @@ import { Button } from "../../components/Button.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import type { Tone } from "../../components/tone.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { type Checkable, useProofs } from "../../proof/use_proofs.ts";
 import { words } from "./words.ts";
 
@@ -33,10 +33,7 @@ export function Result({
   children,
 }: Props) {
   const say = words();
-  const proofs = [
-    ...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })),
-    ...otherProofs,
-  ];
+  const proofs = [...subjects.map(valueProof), ...otherProofs];
   const found = useProofs(proofs);
   return (
     <div class="stack narrow">

@@ -1,12 +1,12 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day } from "../../time.ts";
 import { Check } from "./Check.tsx";
@@ -17,10 +17,7 @@ import { words } from "./words.ts";
 export function TradeCertificate({ number }: { number: string }) {
   const certificate = useLoaded(
     (signal) =>
-      ask<Subject<Shape<"TradeCertificateState">>>(
-        `/v1/subjects/trade_certificate/${encodeURIComponent(number)}`,
-        { signal },
-      ),
+      readSubject<Shape<"TradeCertificateState">>(`trade_certificate/${encodeURIComponent(number)}`, signal),
     [number],
   );
   if (certificate.problem?.code === "E_NOT_FOUND") return <Check unknown={number} />;
@@ -33,7 +30,7 @@ function Copy({ certificate }: { certificate: Subject<Shape<"TradeCertificateSta
   const settled = day(Number(settled_at_s) * 1000);
   return (
     <Result
-      kind={say.trade}
+      kind={say.tradeCertificate}
       number={certificate.id}
       verdict={["valid", say.settled, say.settledOn(settled)]}
       subjects={[certificate]}

@@ -7,13 +7,12 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
-import { loadParticipants, supportsClearing } from "../../ledger/clearing.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { loadParticipants } from "../../ledger/clearing.ts";
 import { amountColumn, organisationColumn } from "../../ledger/columns.tsx";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { CurrencyPicker } from "../income/PeriodPicker.tsx";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { Action } from "../new/offers.ts";
@@ -27,16 +26,16 @@ type Loaded = Awaited<ReturnType<typeof load>>;
 const exchangeOf = ({ id }: Row) => id.split("/")[0] ?? "";
 
 async function load(oid: string, currency: string, signal: AbortSignal) {
-  const [isSupported, participants, nowMs] = await Promise.all([
-    supportsClearing(signal),
+  const [rules, participants, nowMs] = await Promise.all([
+    rulesInForce(signal),
     loadParticipants(currency, signal),
     ledgerTime(signal),
   ]);
-  const all = isSupported ? await relatedTo<Position>(`org/${oid}`, ["position"], signal) : [];
+  const all = rules >= 3 ? await relatedTo<Position>(`org/${oid}`, ["position"], signal) : [];
   const positions = all.filter(({ id }) => id.endsWith(`/${currency}`));
   const exchanges = positions.map(exchangeOf);
   const payments = positions.length > 0 ? await loadPayments(oid, exchanges, currency, signal) : [];
-  return { isSupported, participants, positions, exchanges, payments, currency, nowMs };
+  return { isSupported: rules >= 3, participants, positions, exchanges, payments, currency, nowMs };
 }
 
 /** The position and payments of an exchange, or of a bank's exchanges. */
@@ -62,10 +61,14 @@ export default membersOnly(({ who, query }) => {
     <CurrencyPicker currency={currency} href={(other) => to("clearing", { currency: other })} />,
     <ObjectActions by={who.oid} main={main} />,
   ];
-  const proofs = positions.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) }));
+  const proofs = positions.map(valueProof);
   return (
     <>
-      <PageHeader title={say.title} actions={actions} proof={<AllProofs of={proofs} covers={say.covers} />}>
+      <PageHeader
+        title={say.pages.clearing}
+        actions={actions}
+        proof={<AllProofs of={proofs} covers={say.covers} />}
+      >
         {say.summary}
       </PageHeader>
       <Answer of={loaded} isPart>

@@ -1,26 +1,21 @@
 import { to } from "../../address.ts";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { Proof } from "../../proof/Proof.tsx";
-import { agreesWith } from "../../proof/same.ts";
+import { SubjectProof } from "../../proof/Proof.tsx";
 import { moment } from "../../time.ts";
 import { type Cycle, paymentsOf } from "./load.ts";
 import { Payments, statusAt } from "./Payments.tsx";
 import { words } from "./words.ts";
 
 const load = (id: string, signal: AbortSignal) =>
-  Promise.all([
-    ask<Subject<Cycle["fields"]>>(`/v1/subjects/cycle/${encodeURIComponent(id)}`, { signal }),
-    ledgerTime(signal),
-  ]);
+  Promise.all([readSubject<Cycle["fields"]>(`cycle/${encodeURIComponent(id)}`, signal), ledgerTime(signal)]);
 
 export default membersOnly(({ path: [id = ""] }) => {
   const loaded = useLoaded((signal) => load(id, signal), [id]);
@@ -35,14 +30,14 @@ function Details({ cycle, nowMs }: { cycle: Subject<Cycle["fields"]>; nowMs: num
   return (
     <>
       <PageHeader
-        context={<a href={to("clearing", { currency })}>{say.title}</a>}
+        context={<a href={to("clearing", { currency })}>{say.pages.clearing}</a>}
         title={say.cycle}
         status={
           <Badge tone={isComplete ? "valid" : "pending"}>
             {isComplete ? say.statuses.complete : say.open}
           </Badge>
         }
-        proof={<Proof href={cycle.proof} agrees={agreesWith(cycle)} covers={say.coversCycle} />}
+        proof={<SubjectProof of={cycle} covers={say.coversCycle} />}
       />
       <Facts
         rows={[

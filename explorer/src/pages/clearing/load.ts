@@ -3,7 +3,7 @@ import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { loadParticipants } from "../../ledger/clearing.ts";
 import type { HistoryRow } from "../../ledger/history.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 
 export type Position = Shape<"PositionState">;
 export type Cycle = Pick<Subject<Required<Shape<"CycleState">>>, "id" | "fields">;

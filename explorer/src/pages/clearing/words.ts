@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Clearing",
     summary: "Members move money between exchanges. Each cycle nets those moves into bank payments.",
     covers:
       "Each position has a proof. The statuses and the list of payments are reported by the node; open a cycle to check its proof.",
@@ -15,7 +14,6 @@ export const words = inBothLanguages(
     howToJoin:
       "An exchange joins together with its settlement bank. Its members can then trade at every other participating exchange.",
     needsUpgrade: "Clearing requires rules 3, which this chain does not use yet.",
-    viewTasks: "View tasks",
     positions: "Positions",
     positionHint:
       "The position is the money moved in, less the money moved out, since the last cut. Receivable and payable amounts belong to earlier cycles.",
@@ -48,7 +46,6 @@ export const words = inBothLanguages(
     },
   },
   {
-    title: "清算",
     summary: "成员在交易机构之间划转资金，每个清算批次将划转轧差为银行付款。",
     covers: "各头寸均有证明。状态和清算款列表由节点报告；打开清算批次可核对其证明。",
     coversCycle: "证明涵盖该批次及其全部清算款。",
@@ -59,7 +56,6 @@ export const words = inBothLanguages(
     none: "暂无清算头寸",
     howToJoin: "交易机构与其结算银行共同签署后即加入清算，其成员此后可在其他参与机构交易。",
     needsUpgrade: "清算需要规则版本 3，本链尚未启用。",
-    viewTasks: "查看待办",
     positions: "头寸",
     positionHint: "头寸为上次轧差以来的划入额减划出额。应收、应付金额来自此前的清算批次。",
     exchange: "交易机构",

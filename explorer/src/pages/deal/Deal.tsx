@@ -1,8 +1,7 @@
-import { Printer } from "lucide-preact";
 import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Button } from "../../components/Button.tsx";
+import { Button, PrintButton } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
@@ -22,7 +21,7 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
+import { historyProof, valueProof } from "../../proof/same.ts";
 import { AvailableFunds } from "../balance/AvailableFunds.tsx";
 import { DisputeCase, NotRejected } from "../disputes/DisputeCase.tsx";
 import { DisputeForm, disputeActions } from "../disputes/DisputeForm.tsx";
@@ -96,13 +95,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
     licence,
     ...(deal.metering?.subjects ?? []),
   ].filter((subject) => subject !== undefined);
-  const proofs = [
-    ...subjects.map((subject) => ({ href: `/v1/proofs/${subject.subject}`, agrees: agreesWith(subject) })),
-    ...histories.map((history) => ({
-      href: `/v1/proofs/${history.subject}?history=1`,
-      agrees: agreesWithHistory(history),
-    })),
-  ];
+  const proofs = [...subjects.map(valueProof), ...histories.map(historyProof)];
   // A refresh that changes any displayed value restarts the checks.
   const shown = JSON.stringify([subjects.map(({ fields }) => fields), histories.map(({ rows }) => rows)]);
   const sales = milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
@@ -119,9 +112,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
         proof={<AllProofs key={shown} of={proofs} covers={say.covers} />}
         actions={
           <>
-            <Button icon={Printer} onClick={() => print()}>
-              {say.print}
-            </Button>
+            <PrintButton />
             {contract && (
               <ObjectActions
                 id={contract.id}
@@ -130,9 +121,11 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
               />
             )}
             {order && status === "open" && terms.buyer === reader && (
-              <Button kind="danger" href={to("new", "order cancel", { "cancel.order": order.id })}>
-                {say.cancel}
-              </Button>
+              <ObjectActions
+                id={order.id}
+                by={reader}
+                main={[{ kind: "order cancel", label: say.cancel, style: "danger" }]}
+              />
             )}
             {own && !own.topUp && (
               <Button kind="primary" href={addressOfTask(own.id, own)}>

@@ -5,7 +5,7 @@ import { money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
-import { UserText } from "../../components/UserText.tsx";
+import { UserNote } from "../../components/UserText.tsx";
 import { words as common } from "../../components/words.ts";
 import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels, releasedLabel } from "../../csv/labels.ts";
@@ -64,14 +64,7 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
     return {
       title: href ? <a href={href}>{nameOf(event)}</a> : nameOf(event),
       at: event.ms,
-      detail: [
-        facts.filter(Boolean).join(" · "),
-        event.reason && (
-          <p>
-            <UserText text={event.reason} />
-          </p>
-        ),
-      ],
+      detail: [facts.filter(Boolean).join(" · "), <UserNote text={event.reason} />],
     };
   });
   return (

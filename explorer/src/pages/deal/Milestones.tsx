@@ -3,18 +3,18 @@ import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import type { NewRecord } from "../../draft/new_record.ts";
+import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
-import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { loadDuties } from "../../ledger/security/duties.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoMoment, lastValid } from "../../time.ts";
 import { occasionField } from "../disputes/dispute.tsx";
 import { words as disputeWords } from "../disputes/words.ts";
+import { ObjectActions } from "../new/ObjectActions.tsx";
+import type { Action } from "../new/offers.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
-import { anyDocument, useOutcomes } from "./rehearsal.ts";
 import { DealStatus, NextTask } from "./status.tsx";
 import { words } from "./words.ts";
 
@@ -23,14 +23,14 @@ type Row = Milestone & { readonly number: number };
 export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   const { currency, total_minor } = deal.terms;
   const say = words();
-  const disputeForms = useDisputeForms(deal, reader);
+  const disputeActions = useDisputeActions(deal, reader);
   const disputeOf = ({ number }: Row) => disputeAbout(deal.disputes ?? [], deal.contract?.id ?? "", number);
   const tasksOf = (row: Row) =>
     deal.tasks.filter(({ id, milestone }) => milestone === row.number || id === disputeOf(row)?.id);
   const columns: Column<Row>[] = [
     textColumn(say.number, ({ number }) => String(number)),
     {
-      title: deal.metering ? meteringWords().month : say.deliveryDue,
+      title: deal.metering ? words().month : say.deliveryDue,
       show: (row) => (deal.metering ? monthOf(row) : row.due_s === "0" ? "—" : lastValid(row.due_s)),
       csv: ({ due_s }) => (due_s === "0" ? "" : isoMoment(Number(due_s) * 1000)),
     },
@@ -48,9 +48,11 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
         <>
           <NextTask of={tasksOf(row)} reader={reader} />
           <div>
-            {disputeForms.has(row.number) && (
-              <a href={disputeForms.get(row.number) ?? ""}>{disputeWords().open}</a>
-            )}
+            <ObjectActions
+              key={`${deal.contract?.version} ${row.status}`}
+              by={reader}
+              main={disputeActions(row.number)}
+            />
           </div>
         </>
       ),
@@ -71,8 +73,8 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   );
 }
 
-/** The addresses of the forms for the disputes that the reader can open, by milestone number. */
-function useDisputeForms({ contract, disputes, terms, milestones }: Deal, reader: string) {
+/** The ways in which the reader might open a dispute about a milestone. */
+function useDisputeActions({ contract, disputes, terms }: Deal, reader: string) {
   const isSide = disputes && [terms.buyer, terms.seller].includes(reader) && terms.total_minor !== "0";
   // A recall or a withdrawal of consent reopens the buyer's window. Each obliges it to erase the data.
   const duties = useLoaded(
@@ -84,29 +86,20 @@ function useDisputeForms({ contract, disputes, terms, milestones }: Deal, reader
   const occasion = duties?.findLast(
     (duty) => duty.id === id.replace("ct-", "lc-") && duty.occasion,
   )?.occasion;
-  const claims = (isSide ? milestones : []).flatMap((_, at) =>
-    ["", ...(occasion ? [occasion] : [])].map((cause) => ({ milestone: at + 1, cause })),
-  );
-  const records = claims.map(({ milestone, cause }): NewRecord => {
-    const open = { contract: id, milestone, ground: "other", evidence: anyDocument } as const;
-    return {
-      body: "Dispute",
-      fields: { open: { ...open, ...(cause && { [occasionField(cause)]: cause }) } },
-    };
-  });
-  const outcomes = useOutcomes(
-    reader,
-    records,
-    [contract?.version, disputes?.map(({ version }) => version)].join(),
-  );
-  return new Map(
-    claims
-      .filter((_, at) => outcomes[at] === "E_OK")
-      .map(({ milestone, cause }) => [
-        milestone,
-        to("deal", id, "open", String(milestone), ...(cause ? [{ occasion: cause }] : [])),
-      ]),
-  );
+  return (milestone: number): Action[] =>
+    (isSide ? [...(occasion ? [occasion] : []), ""] : []).map((cause) => {
+      const open = { contract: id, milestone, ground: "other", evidence: anyDocument } as const;
+      return {
+        kind: "dispute open",
+        label: disputeWords().open,
+        style: "link",
+        href: to("deal", id, "open", String(milestone), ...(cause ? [{ occasion: cause }] : [])),
+        record: {
+          body: "Dispute",
+          fields: { open: { ...open, ...(cause && { [occasionField(cause)]: cause }) } },
+        },
+      };
+    });
 }
 
 function Settlement({ of, currency, hasSplit }: { of: Milestone; currency: string; hasSplit: boolean }) {

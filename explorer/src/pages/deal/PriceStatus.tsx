@@ -1,4 +1,3 @@
-import { useEffect } from "preact/hooks";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -30,11 +29,11 @@ async function load({ order, reader }: Props, signal: AbortSignal) {
 
 /** Empty unless an order's thread has agreed another total than the ledger has. */
 export default function PriceStatus(props: Props) {
-  const { value, again } = useLoaded((signal) => load(props, signal), [props.order], { everyMs: 15_000 });
-  useEffect(() => {
-    addEventListener(readEvent, again);
-    return () => removeEventListener(readEvent, again);
-  }, []);
+  const { value } = useLoaded((signal) => load(props, signal), [props.order], {
+    everyMs: 15_000,
+    on: readEvent,
+  });
+
   if (!value) return null;
   const say = words();
   const { contract, side, currency, request } = value;

@@ -1,15 +1,13 @@
 import type { Shape } from "circula";
-import { ApiProblem, ask } from "../../api.ts";
+import { ApiProblem } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
-import { ifReadable } from "../../ledger/access.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ifReadable, ledgerTime, readSubject, relatedTo } from "../../ledger/queries.ts";
 import { disputesOf } from "../disputes/dispute.tsx";
 import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
@@ -45,7 +43,7 @@ export interface Deal {
 
 /** `id` is "ct-…", "or-…" or "dp-…". */
 export async function loadDeal(id: string, reader: string | undefined, signal: AbortSignal): Promise<Deal> {
-  const read = <Fields>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+  const read = <Fields>(key: string) => readSubject<Fields>(key, signal);
   const named = id.startsWith("or-") ? await read<Order>(`order/${encodeURIComponent(id)}`) : undefined;
   const dispute = id.startsWith("dp-")
     ? await read<DisputeFields>(`dispute/${encodeURIComponent(id)}`)

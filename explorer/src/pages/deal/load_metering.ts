@@ -1,9 +1,8 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { tariffKey } from "../../ledger/metering/tariff.ts";
-import { ifFound } from "../../ledger/subject_fields.ts";
+import { ifFound, readSubject } from "../../ledger/queries.ts";
 
 export type Metering = NonNullable<Awaited<ReturnType<typeof loadMetering>>>;
 
@@ -13,7 +12,7 @@ export async function loadMetering(
   contract: Subject<Contract> | undefined,
   signal: AbortSignal,
 ) {
-  const read = <Fields>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+  const read = <Fields>(key: string) => readSubject<Fields>(key, signal);
   const milestones = contract?.fields.exchange ? contract.fields.milestones : [];
   const isMetered = contract
     ? milestones[0]?.trigger === "usage"

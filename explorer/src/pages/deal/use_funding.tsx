@@ -14,7 +14,7 @@ import { proveNames } from "../../draft/prove_names.ts";
 import { type Reviewed, useSigningKeys } from "../../draft/Review.tsx";
 import { type Demand, keyRing, keysFor } from "../../draft/signing_keys.ts";
 import { holdExpiry } from "../../ledger/deal/schedule.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AvailableFunds } from "../balance/AvailableFunds.tsx";
 import { words } from "./words.ts";

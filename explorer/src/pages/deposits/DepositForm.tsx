@@ -11,7 +11,7 @@ import type { DraftProps, NewRecord } from "../../draft/new_record.ts";
 import type { Input } from "../../forms/model.ts";
 import { formSpec } from "../../forms/spec.ts";
 import { useBatch } from "../../forms/use_batch.tsx";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 import { maxBatch } from "../tasks/task.ts";

@@ -8,8 +8,8 @@ import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { nameOf } from "../../ledger/names.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type BankAccount, loadBankAccounts } from "./load.ts";
 import { RecentDeposits } from "./RecentDeposits.tsx";
@@ -38,8 +38,8 @@ function Deposits({ who, path, query }: MemberPageProps) {
   return (
     <>
       <PageHeader
-        context={isNew && <a href={list}>{say.title}</a>}
-        title={isNew ? say.record : say.title}
+        context={isNew && <a href={list}>{say.pages.deposits}</a>}
+        title={isNew ? say.record : say.pages.deposits}
         actions={
           account &&
           !isNew && (

@@ -2,7 +2,7 @@ import type { Shape } from "circula";
 import type { Source } from "../../forms/model.ts";
 import { organisations } from "../../forms/sources.ts";
 import { loadParticipants } from "../../ledger/clearing.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 
 /** Organisations with an account at the exchange, including guests (docs/reference/records/clearing.md, "Guests"). */
 export const depositors = (exchange: string, currency: string): Source => ({

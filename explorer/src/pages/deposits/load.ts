@@ -1,8 +1,6 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
-import { ifReadable } from "../../ledger/access.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
-import { ifFound, subjectFields } from "../../ledger/subject_fields.ts";
+import { ifFound, ifReadable, publicSubjects, subjectFields } from "../../ledger/queries.ts";
 
 /** An exchange's account at its settlement bank. */
 export interface BankAccount {

@@ -2,14 +2,11 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Deposits",
     summary: "Money that the settlement bank has received for members' accounts.",
     noAccount: "Only an exchange and its settlement bank can record deposits",
-    viewBalance: "View balance",
     recent: "Recent deposits",
     empty: "No recent deposits",
     truncated: (count: number) => `The table and its CSV file contain only the latest ${count} deposits.`,
-    member: "Member",
     valueDate: "Value date",
     statuses: { credited: "Credited", fund: "Guarantee fund", reversed: "Reversed" },
     correct: "Make correction",
@@ -28,14 +25,11 @@ export const words = inBothLanguages(
     viewDeposits: "View deposits",
   },
   {
-    title: "入金",
     summary: "结算银行为成员账户收到的款项。",
     noAccount: "只有数据交易机构及其结算银行可以记录入金",
-    viewBalance: "查看余额",
     recent: "近期入金",
     empty: "近期没有入金",
     truncated: (count) => `本表及其 CSV 文件仅包含最近 ${count} 笔入金。`,
-    member: "成员",
     valueDate: "到账日期",
     statuses: { credited: "已入账", fund: "保障基金", reversed: "已冲正" },
     correct: "更正",

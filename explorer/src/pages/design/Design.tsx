@@ -11,7 +11,7 @@ import { Button, FileButton } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Facet } from "../../components/Facet.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Form, Option } from "../../components/Form.tsx";
@@ -52,14 +52,7 @@ export default function Design({ query }: PageProps) {
       >
         Pages are built from these components.
       </PageHeader>
-      <Tabs
-        label="Sample tabs"
-        tabs={["Overview", "History"].map((title) => ({
-          title,
-          href: to("design", { tab: title }),
-          isCurrent: title === tab,
-        }))}
-      />
+      <Tabs<string> label="Sample tabs" of={["Overview", "History"]} current={tab} titles={String} />
       <Figures>
         <Figure label="Income" value="1,268,400.00" unit="CNY">
           May 2026
@@ -204,7 +197,7 @@ function SampleForm() {
     <Section title="Form">
       <Form submit="Continue" onSubmit={() => setError(price ? undefined : "Enter a price.")}>
         <Field label="Price" hint="For example, 1200.50" error={error}>
-          <input inputMode="decimal" value={price} onInput={(event) => setPrice(event.currentTarget.value)} />
+          <TextInput inputMode="decimal" value={price} onText={setPrice} />
           CNY
         </Field>
         <Field label="Terms" optional>

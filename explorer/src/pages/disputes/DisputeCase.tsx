@@ -1,14 +1,14 @@
 import type { Shape } from "circula";
-import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { askForText } from "../../api.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { DownloadButton } from "../../components/DownloadButton.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { downloadText } from "../../download.ts";
+import { anyDocument } from "../../draft/new_record.ts";
 import type { Milestone } from "../../ledger/deal/contract.ts";
 import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
@@ -17,7 +17,8 @@ import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { lastValid } from "../../time.ts";
-import { anyDocument, useOutcomes } from "../deal/rehearsal.ts";
+import { ObjectActions } from "../new/ObjectActions.tsx";
+import type { Action } from "../new/offers.ts";
 import { canReject, type DisputeAction } from "./DisputeForm.tsx";
 import { hasPassed, hasPrice, hasReply, Stage } from "./dispute.tsx";
 import { Evidence } from "./Evidence.tsx";
@@ -107,43 +108,25 @@ export function claimRows({
 function Actions({ of: { id: dispute, version, fields }, reader }: Pick<Props, "of" | "reader">) {
   const { contract, milestone } = fields;
   const isSide = [fields.buyer, fields.seller].includes(reader);
-  const offer = (action: DisputeAction, body: Shape<"Dispute">) => (
-    <Action by={reader} body={body} version={version} href={to("deal", contract, action, String(milestone))}>
-      {words()[action]}
-    </Action>
-  );
-  return (
-    <>
-      {reader === fields.claimant && offer("withdraw", { withdraw: { dispute } })}
-      {isSide && offer("agree", { agree: { contract, milestone } })}
-      {isSide && offer("reply", { reply: { dispute, evidence: anyDocument } })}
-      {reader === fields.forum && offer("rule", { rule: { dispute, document: anyDocument } })}
-    </>
-  );
-}
-
-function Action(props: {
-  by: string;
-  body: Shape<"Dispute">;
-  version: string;
-  href: string;
-  children: string;
-}) {
-  const [outcome] = useOutcomes(props.by, [{ body: "Dispute", fields: props.body }], props.version);
-  return (
-    outcome === "E_OK" && (
-      <Button kind={props.body.rule && "primary"} href={props.href}>
-        {props.children}
-      </Button>
-    )
-  );
+  const offer = (step: DisputeAction, fields: Shape<"Dispute">): Action => ({
+    kind: `dispute ${step}`,
+    label: words()[step],
+    style: step === "rule" ? "primary" : undefined,
+    href: to("deal", contract, step, String(milestone)),
+    record: { body: "Dispute", fields },
+  });
+  const main = [
+    reader === fields.claimant && offer("withdraw", { withdraw: { dispute } }),
+    isSide && offer("agree", { agree: { contract, milestone } }),
+    isSide && offer("reply", { reply: { dispute, evidence: anyDocument } }),
+    reader === fields.forum && offer("rule", { rule: { dispute, document: anyDocument } }),
+  ];
+  return <ObjectActions key={version} by={reader} main={main} />;
 }
 
 /** The file consists of concatenated bundles, which verify.html accepts. */
 function SaveProofs({ of: { id, fields }, proofs }: Pick<Props, "of" | "proofs">) {
-  const [hasFailed, setFailed] = useState(false);
   const save = async () => {
-    setFailed(false);
     const names = [fields.seller, fields.buyer, fields.exchange, fields.forum].filter(Boolean);
     let text = "";
     // Sequential, because nodes limit concurrent requests.
@@ -152,14 +135,9 @@ function SaveProofs({ of: { id, fields }, proofs }: Pick<Props, "of" | "proofs">
     downloadText(`case-${id}.proofs.json`, "application/json", text);
   };
   return (
-    <>
-      <div class="row">
-        <Button icon={Download} onClick={() => void save().catch(() => setFailed(true))}>
-          {words().saveProofs}
-        </Button>
-        <span class="quiet">{words().saveHint}</span>
-      </div>
-      {hasFailed && <Banner tone="down">{words().saveFailed}</Banner>}
-    </>
+    <div class="row">
+      <DownloadButton save={save}>{words().downloadCaseFile}</DownloadButton>
+      <span class="quiet">{words().saveHint}</span>
+    </div>
   );
 }

@@ -5,7 +5,6 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import {
   amountColumn,
   dayColumn,
@@ -16,8 +15,8 @@ import {
 } from "../../ledger/columns.tsx";
 import type { Dispute } from "../../ledger/deal/disputed.ts";
 import { optionLabel } from "../../ledger/labels/labels.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words as dealWords } from "../deal/words.ts";
 import { disputesOf, Stage, stageOf } from "./dispute.tsx";
 import { words } from "./words.ts";
 
@@ -29,7 +28,7 @@ function Disputes({ who }: MemberPageProps) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.title}>{say.summary}</PageHeader>
+      <PageHeader title={say.pages.disputes}>{say.summary}</PageHeader>
       <Answer of={loaded} isPart>
         {({ isSupported, open, ended, nowMs }) => (
           <>
@@ -83,17 +82,13 @@ function columns(nowMs: number, date: Column<Dispute>): Column<Dispute>[] {
       ),
       ({ fields }) => to("deal", fields.contract),
     ),
-    titleColumn(dealWords().product, ({ fields }) => fields.product),
-    organisationColumn(dealWords().buyer, ({ fields }) => fields.buyer),
-    organisationColumn(dealWords().seller, ({ fields }) => fields.seller),
-    amountColumn(
-      say.amount,
-      ({ fields }) => fields.amount_minor,
-      ({ fields }) => fields.currency,
-    ),
+    titleColumn(words().product, ({ fields }) => fields.product),
+    organisationColumn(words().buyer, ({ fields }) => fields.buyer),
+    organisationColumn(words().seller, ({ fields }) => fields.seller),
+    amountColumn(say.amount, ({ fields }) => fields.amount_minor),
     date,
     {
-      title: dealWords().status,
+      title: words().status,
       show: ({ fields }) => <Stage of={fields} nowMs={nowMs} />,
       csv: ({ fields }) => say.stages[stageOf(fields, nowMs)],
     },

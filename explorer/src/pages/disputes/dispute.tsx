@@ -1,15 +1,14 @@
-import { ask } from "../../api.ts";
-import type { Status } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import type { Tone } from "../../components/tone.ts";
 import type { DisputeFields } from "../../ledger/deal/disputed.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { words } from "./words.ts";
 
 /** The disputes of a contract or organisation, most recently changed first. Undefined before rules 3. */
 export async function disputesOf(subject: string, signal: AbortSignal) {
-  const { rules } = await ask<Status>("/v1/status", { signal });
-  return rules?.in_force >= 3 ? relatedTo<DisputeFields>(subject, ["dispute"], signal) : undefined;
+  return (await rulesInForce(signal)) >= 3
+    ? relatedTo<DisputeFields>(subject, ["dispute"], signal)
+    : undefined;
 }
 
 export const hasPassed = (deadlineS: string, nowMs: number) => Number(deadlineS) * 1000 <= nowMs;

@@ -12,8 +12,8 @@ import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
-import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
-import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { addressOf, search } from "./search.ts";
 import { words } from "./words.ts";
@@ -42,7 +42,7 @@ export default function Find({ path: [query = ""] }: PageProps) {
     <Answer of={results}>
       {({ found, hasMore }) => (
         <>
-          <PageHeader title={say.title}>
+          <PageHeader title={say.search}>
             {isDigest ? <Id value={query} /> : <UserText text={query} />}
           </PageHeader>
           <Table
@@ -70,11 +70,7 @@ export function foundColumns(): Column<Found>[] {
   return [
     {
       title: say.name,
-      show: (found) => (
-        <a href={addressOf(found)}>
-          <UserText text={nameOf(found)} />
-        </a>
-      ),
+      show: (found) => <UserText text={nameOf(found)} href={addressOf(found)} />,
       csv: nameOf,
     },
     {
@@ -86,14 +82,10 @@ export function foundColumns(): Column<Found>[] {
       ...organisationColumn(say.holder, ({ title, oid }) => title && oid),
       csv: ({ title, name }) => (title && name) || "",
     },
-    { ...statusColumn(({ status }) => status), show: (found) => <CurrentStatus {...found} /> },
+    {
+      ...statusColumn(({ status }) => status),
+      show: ({ kind, id, status }) => <LiveStatus subject={`${kind}/${id}`} status={status} />,
+    },
     { title: say.number, show: (found) => <Id value={numberOf(found)} />, csv: numberOf, isMinor: true },
   ];
-}
-
-function CurrentStatus({ kind, id, status }: Found) {
-  const badge = <Status of={status} />;
-  const canBeRestricted =
-    ["asset", "product", "listing"].includes(kind) && (status === "certified" || status === "listed");
-  return canBeRestricted ? <RestrictionMark subject={`${kind}/${id}`}>{badge}</RestrictionMark> : badge;
 }

@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Search",
     results: "Results",
     nothing: "No results",
     nothingHelp: "Check the spelling, or try fewer words.",
@@ -14,7 +13,6 @@ export const words = inBothLanguages(
     more: "Load more",
   },
   {
-    title: "搜索",
     results: "搜索结果",
     nothing: "未找到结果",
     nothingHelp: "请检查输入，或减少关键词。",

@@ -51,15 +51,19 @@ function Import({ who, path, query }: MemberPageProps) {
       {say.template}
     </Button>
   );
-  const tabs = kinds
-    .filter((name) => name === kind || usual.includes(name))
-    .map((name) => ({ title: kindLabel(name), href: to("import", name), isCurrent: name === kind }));
+  const tabs = kinds.filter((name) => name === kind || usual.includes(name));
   return (
     <>
-      <PageHeader title={say.title} actions={[template, isOpen && chooser]}>
+      <PageHeader title={say.pages.import} actions={[template, isOpen && chooser]}>
         {say.summary}
       </PageHeader>
-      <Tabs label={say.kinds} tabs={tabs} />
+      <Tabs
+        label={say.kinds}
+        of={tabs}
+        current={kind}
+        titles={kindLabel}
+        href={(name) => to("import", name)}
+      />
       {isOpen ? (
         <Files key={chosen.serial} files={chosen.files} kind={kind} who={who} />
       ) : (

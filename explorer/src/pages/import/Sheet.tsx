@@ -1,14 +1,14 @@
 // Lets the user assign a sheet's headings to columns, and then starts the import.
+
 import { isJsonObject, shownText } from "circula";
 import { excerpts, orRefusal, Refusal, type TableOptions } from "circula/tables";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { to, useAddress } from "../../address.ts";
-import { ask } from "../../api.ts";
-import type { Status, Who } from "../../api_types.ts";
+import type { Who } from "../../api_types.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button, FileButton } from "../../components/Button.tsx";
-import { Field, FieldError } from "../../components/Field.tsx";
+import { Field, FieldError, TextInput } from "../../components/Field.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
@@ -18,6 +18,7 @@ import { fileDigest } from "../../file_digest.ts";
 import { Picker } from "../../forms/controls/Picker.tsx";
 import { organisations } from "../../forms/sources.ts";
 import { type Language, language } from "../../language.ts";
+import { rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words as bankWords } from "../month/bank/words.ts";
 import { CannotImport } from "./CannotImport.tsx";
@@ -153,7 +154,7 @@ export function Sheet(props: Props) {
 }
 
 function NoDigests() {
-  const hasCatalogue = (useLoaded(() => ask<Status>("/v1/status"), []).value?.rules?.in_force ?? 0) >= 3;
+  const hasCatalogue = (useLoaded(rulesInForce, []).value ?? 0) >= 3;
   const offer = <Button href={to("import", "catalogue", { from: "assets" })}>{words().asEntries}</Button>;
   return (
     <Banner tone="warning" title={importWord("advice", "no_digests")} actions={hasCatalogue && offer}>
@@ -183,7 +184,7 @@ function ColumnTable({
           value={positions[name] ?? ""}
           onChange={(event) => assign(event.currentTarget.value)}
         >
-          <option value="">{say.unused}</option>
+          <option value="">{say.none}</option>
           {source.headings.map((text, at) => (
             <option value={at}>{`${at + 1}. ${shownText(text.slice(0, 30))}`}</option>
           ))}
@@ -205,12 +206,7 @@ function ColumnTable({
         onChange={set}
       />
     ) : (
-      <input
-        {...control}
-        type="text"
-        placeholder={usual}
-        onInput={(event) => set(event.currentTarget.value)}
-      />
+      <TextInput {...control} placeholder={usual} onText={set} />
     );
   };
   const columns: Column<ImportColumn>[] = [

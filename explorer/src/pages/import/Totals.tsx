@@ -5,7 +5,7 @@ import { rowList } from "circula/tables";
 import { money } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { bodyOf, offerIn } from "../../draft/requests.ts";
-import { subjectsWithIds } from "../../ledger/subjects_with_ids.ts";
+import { subjectsWithIds } from "../../ledger/queries.ts";
 import { importWord } from "./definition.ts";
 import type { PlannedRow } from "./plan.ts";
 import { words } from "./words.ts";

@@ -21,7 +21,7 @@ import { bytesOf, type SigningContext } from "../../draft/context.ts";
 import { createdBy } from "../../draft/created.ts";
 import { type Demand, keyRing, keysFor, type SigningKey } from "../../draft/signing_keys.ts";
 import { words as draftWords } from "../../draft/words.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { type Kind, rowProblem } from "./definition.ts";
 import { type Job, type Plan, type PlannedRow, slices } from "./plan.ts";
 import { matchesRow, type Stage, stageOf } from "./stages.ts";

@@ -4,7 +4,7 @@ import { signWith } from "../../draft/envelopes.ts";
 import { type Outcome, send } from "../../draft/outbox.ts";
 import { bodyOf } from "../../draft/requests.ts";
 import type { UnlockedKey } from "../../identity/keys.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { type Job, planRows } from "./plan.ts";
 import type { Stage } from "./stages.ts";
 import { words } from "./words.ts";

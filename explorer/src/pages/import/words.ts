@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Import",
     summary: "Load many rows from one file. Import it again to resume, or to send only its changes.",
     kinds: "Type of import",
     template: "Download template",
@@ -29,7 +28,6 @@ export const words = inBothLanguages(
       "The file lists only the names of CKAN's datasets. Save the response of package_search instead.",
 
     rowCount: (rows: string) => `Rows: ${rows}`,
-    sheet: "Sheet",
     columns: "Columns",
     field: "Field",
     required: "(required)",
@@ -38,7 +36,6 @@ export const words = inBothLanguages(
     fallback: "Default for empty cells",
     headingFor: (field: string) => `Column for ${field}`,
     defaultFor: (field: string) => `Default for ${field}`,
-    unused: "None",
     ambiguous: "Several columns have this heading. Choose one.",
     allFields: "Show all fields",
     ignored: "These columns are ignored unless you assign them to a field",
@@ -109,7 +106,6 @@ export const words = inBothLanguages(
       `The node planned a record that does not match row ${row}. Use another node, and inform its operator`,
   },
   {
-    title: "批量导入",
     summary: "从一个文件导入多行数据。再次导入同一文件可继续办理，且只提交变更。",
     kinds: "导入类型",
     template: "下载模板",
@@ -134,7 +130,6 @@ export const words = inBothLanguages(
     ckanNames: "文件只列出了 CKAN 数据集的名称。请改为保存 package_search 的响应。",
 
     rowCount: (rows) => `共 ${rows} 行`,
-    sheet: "工作表",
     columns: "列对应关系",
     field: "字段",
     required: "（必填）",
@@ -143,7 +138,6 @@ export const words = inBothLanguages(
     fallback: "空白单元格的默认值",
     headingFor: (field) => `“${field}”对应的列`,
     defaultFor: (field) => `“${field}”的默认值`,
-    unused: "无",
     ambiguous: "多列使用此标题，请选择其中一列。",
     allFields: "显示全部字段",
     ignored: "以下列未对应字段，不会导入",

@@ -8,7 +8,7 @@ export default membersOnly(({ who }) => {
   const say = words();
   return (
     <>
-      <PageHeader title={say.draftFile} context={<a href={to("tasks")}>{say.title}</a>} />
+      <PageHeader title={say.draftFile} context={<a href={to("tasks")}>{say.pages.tasks}</a>} />
       <DraftToSign by={who.oid} />
     </>
   );

@@ -23,7 +23,7 @@ export function NextTask({ after: { context, group, request } }: { after: Loaded
     <>
       <ViewObject record={(group.at(-1) ?? request).record} kind={following ? undefined : "primary"} />
       <Button kind={following && "primary"} href={task ? workAddress(task) : to("tasks")}>
-        {task ? words().nextTask(taskName(task.next.action)) : words().backToList}
+        {task ? words().nextTask(taskName(task.next.action)) : words().toDo}
       </Button>
     </>
   );

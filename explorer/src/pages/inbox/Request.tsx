@@ -1,5 +1,4 @@
 import { statusOf, toHex } from "circula";
-import { useEffect } from "preact/hooks";
 import { to } from "../../address.ts";
 import { thisNode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -10,7 +9,6 @@ import { UserText } from "../../components/UserText.tsx";
 import { asAnswer } from "../../draft/problems.ts";
 import { RecordDocuments } from "../../draft/RecordDocuments.tsx";
 import { Refusal } from "../../draft/Refusal.tsx";
-import { Receipt } from "../../draft/Result.tsx";
 import type { ProvenState } from "../../draft/review/proven.ts";
 import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
@@ -18,6 +16,7 @@ import { Party } from "../../draft/review/Summary.tsx";
 import { Submitter } from "../../draft/Submitter.tsx";
 import { ViewObject } from "../../draft/ViewObject.tsx";
 import { WhenRunning } from "../../draft/WhenRunning.tsx";
+import { Receipt } from "../../ledger/Receipt.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { type LoadedRequest, loadRequest } from "./load.ts";
 import { NextTask } from "./NextTask.tsx";
@@ -27,17 +26,14 @@ import { words } from "./words.ts";
 
 export default function Request({ id }: { id: string }) {
   const say = words();
-  const loaded = useLoaded((signal) => asAnswer(loadRequest(id, signal)), [id]);
+  const loaded = useLoaded((signal) => asAnswer(loadRequest(id, signal)), [id], { on: "circula-submitted" });
   const { value, again } = loaded;
-  useEffect(() => {
-    addEventListener("circula-submitted", again);
-    return () => removeEventListener("circula-submitted", again);
-  }, []);
+
   return (
     <>
       <PageHeader
         title={say.signatureRequest}
-        context={<a href={to("tasks")}>{say.title}</a>}
+        context={<a href={to("tasks")}>{say.pages.tasks}</a>}
         status={value && <RequestStatus of={value.request.status} />}
       >
         {value && say.from(<Party oid={value.request.stored.requester} state={value.state} />)}

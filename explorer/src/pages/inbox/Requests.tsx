@@ -1,12 +1,11 @@
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
+import { UserNote } from "../../components/UserText.tsx";
 import { listRequests, type SignatureRequest } from "../../draft/requests.ts";
 import { dateColumn, organisationColumn } from "../../ledger/columns.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
-import { listed } from "../../listed.ts";
+import { Organisations } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { refresh } from "../tasks/queue.ts";
 import type { Task } from "../tasks/task.ts";
@@ -23,9 +22,11 @@ interface Props {
 /** The signature requests that await only other organisations, or the finished ones. */
 export default function Requests({ oid, tasks, isOpen }: Props) {
   const say = words();
-  const loaded = useLoaded((signal) => listRequests(oid, signal, isOpen), [], isOpen ? refresh : {});
+
   const isShown = ({ status, waitingFor }: SignatureRequest) =>
     status === "open" ? isOpen && waitingFor.length > 0 && !waitingFor.includes(oid) : !isOpen;
+  const load = async (signal: AbortSignal) => (await listRequests(oid, signal, isOpen)).filter(isShown);
+  const loaded = useLoaded(load, [], isOpen ? refresh : {});
   const deadline = ({ id, record }: SignatureRequest) => {
     const answered = tasks.filter(({ approval, next }) => approval === id && next.due_ms);
     return (
@@ -40,30 +41,22 @@ export default function Requests({ oid, tasks, isOpen }: Props) {
     { title: say.action, show: ({ id }) => <Button href={to("inbox", id)}>{say.view}</Button> },
   ];
   return (
-    <Answer of={loaded} isPart>
-      {(requests) => (
-        <Table
-          caption={say.requests}
-          columns={columns}
-          rows={requests.filter(isShown)}
-          rowKey={({ id }) => id}
-          empty={isOpen ? say.noneWaiting : say.noneFinished}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={loaded}
+      caption={say.requests}
+      columns={columns}
+      rowKey={({ id }) => id}
+      empty={isOpen ? say.noneWaiting : say.noneFinished}
+    />
   );
 }
 
 function progress({ status, reason, waitingFor }: SignatureRequest) {
-  if (status === "open") return listed(waitingFor.map((oid) => <Organisation oid={oid} />));
+  if (status === "open") return <Organisations of={waitingFor} />;
   return (
     <>
       <RequestStatus of={status} />
-      {reason && (
-        <p class="quiet">
-          <UserText text={reason} />
-        </p>
-      )}
+      <UserNote text={reason} />
     </>
   );
 }

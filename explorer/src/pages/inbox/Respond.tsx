@@ -4,8 +4,6 @@ import { useEffect, useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Field } from "../../components/Field.tsx";
-import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { decline, type SingleDraft, submitOrAsk, submitOrGive, submittable } from "../../draft/envelopes.ts";
@@ -17,6 +15,7 @@ import { Review, useSigningKeys } from "../../draft/Review.tsx";
 import { Records } from "../../draft/review/Records.tsx";
 import type { Job } from "../../draft/Submitter.tsx";
 import { words as draftWords } from "../../draft/words.ts";
+import { TextForm } from "../../identity/TextForm.tsx";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { useAttempt } from "../../identity/use_attempt.ts";
 import { useFunding } from "../deal/use_funding.tsx";
@@ -142,18 +141,15 @@ const maxReasonBytes = 200;
 function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
   const say = words();
   const { draft, state, missing, context } = of;
-  const [reason, setReason] = useState("");
-  const [error, setError] = useState<string>();
+
   const [refusal, setRefusal] = useState<Prepared["forecast"][number]>();
-  const { attempt, isBusy, problem } = useAttempt();
   const keys = useSigningKeys().filter(
     ({ key, usage }) => missing.includes(key) || usage === "officer" || usage === "cdo",
   );
-  const send = async () => {
-    setError(undefined);
-    const text = reason.trim().normalize();
-    if (!text) return setError(say.noReason);
-    if (new TextEncoder().encode(text).length > maxReasonBytes) return setError(say.longReason);
+  const send = async (reason: string) => {
+    const text = reason.normalize();
+    if (!text) return say.noReason;
+    if (new TextEncoder().encode(text).length > maxReasonBytes) return say.longReason;
     const envelope = decline(awaitingUs(of), text, keys, context);
     // Even a refused record stays in the log, with any personal information in its reason.
     const { forecast } = await check(
@@ -164,6 +160,7 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
     );
     setRefusal(forecast.find((outcome) => !isAccepted(outcome)));
     if (forecast.every(isAccepted)) submit({ envelopes: [envelope], reviewed: draft.records });
+    return undefined;
   };
   const back = <Button onClick={cancel}>{draftWords().back}</Button>;
   return (
@@ -175,23 +172,15 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
           <UnlockKeys actions={back} />
         </>
       ) : (
-        <Form
+        <TextForm
           submit={say.declineRequest}
-          isBusy={isBusy}
-          onSubmit={() => attempt(() => asAnswer(send()))}
-          actions={back}
+          label={say.reason}
+          hint={say.reasonHint}
+          send={send}
+          onCancel={cancel}
         >
-          <Field label={say.reason} hint={say.reasonHint} error={error}>
-            <input
-              type="text"
-              maxLength={maxReasonBytes}
-              value={reason}
-              onInput={(event) => setReason(event.currentTarget.value)}
-            />
-          </Field>
           {refusal && <Refusal {...refusal} state={state} />}
-          {problem && <Problem problem={problem} />}
-        </Form>
+        </TextForm>
       )}
     </Section>
   );

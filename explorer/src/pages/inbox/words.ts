@@ -1,18 +1,13 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "To do",
     noneWaiting: "No requests are waiting for others",
     noneFinished: "No finished requests",
     requests: "Signature requests",
     request: "Request",
     requester: "From",
     waitingFor: "Waiting for",
-    view: "View",
     draftFile: "Draft file",
     signatureRequest: "Signature request",
     from: (requester: Part): Part => ["From ", requester],
@@ -26,7 +21,6 @@ export const words = inBothLanguages(
     changed: "Another signer has just signed",
     changedWhy: "Nothing was sent from this page. Check the updated request before you confirm.",
     nextTask: (task: string) => `Next task: ${task}`,
-    backToList: "Back to To do",
     declinedBy: (party: Part): Part => ["Declined by ", party],
     startOver: "This request is closed. To try again, the requester must create a new one.",
     decline: "Decline",
@@ -38,14 +32,12 @@ export const words = inBothLanguages(
     longReason: "The reason is too long. Shorten it.",
   },
   {
-    title: "待办",
     noneWaiting: "暂无等待他方签署的请求",
     noneFinished: "暂无已办结的请求",
     requests: "会签请求",
     request: "事项",
     requester: "发起方",
     waitingFor: "待签署方",
-    view: "查看",
     draftFile: "草稿文件",
     signatureRequest: "会签请求",
     from: (requester) => ["发起方：", requester],
@@ -59,7 +51,6 @@ export const words = inBothLanguages(
     changed: "其他签署方刚刚完成签署",
     changedWhy: "本页尚未提交任何内容。请核对更新后的请求，再行确认。",
     nextTask: (task) => `下一项待办：${task}`,
-    backToList: "返回待办",
     declinedBy: (party) => [party, "已拒签"],
     startOver: "此请求已关闭。如需继续办理，请发起方重新发起。",
     decline: "拒签",

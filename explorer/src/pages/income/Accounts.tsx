@@ -62,13 +62,13 @@ function Summary({
       ]}
       rows={[
         {
-          label: say.opening,
+          label: say.openingBalance,
           exported: csvLabels().opening(day(account.period?.fromMs ?? 0n)),
           minor: openingMinor,
         },
         ...totals,
       ]}
-      total={[say.closing, figure(closingMinor, currency)]}
+      total={[say.closingBalance, figure(closingMinor, currency)]}
       headings={csvHeadings().totals(currency)}
       file={`account-${kind}-${exchange}`}
     />

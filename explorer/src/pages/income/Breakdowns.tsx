@@ -75,9 +75,7 @@ export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) 
   const name: Column<Group> = {
     title: say.facets[by],
     show: ({ key }) => (
-      <a href={linesAddress(of, { [by]: key })}>
-        <UserText text={facetLabel(by, key, names)} most={Infinity} />
-      </a>
+      <UserText text={facetLabel(by, key, names)} most={Infinity} href={linesAddress(of, { [by]: key })} />
     ),
     csv: ({ key }) => names.nameOf(key) ?? (by === "product" ? soldId(key, names) : key),
   };

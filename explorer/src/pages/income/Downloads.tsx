@@ -1,6 +1,4 @@
-import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
-import { Button } from "../../components/Button.tsx";
+import { DownloadButton } from "../../components/DownloadButton.tsx";
 import { downloadText } from "../../download.ts";
 import { incomeCsv } from "../../ledger/income/csv.ts";
 import { documentOf } from "../../proof/check.ts";
@@ -14,39 +12,23 @@ type Format = "html" | "csv";
 /** Downloads a statement as one HTML file with its proof, or as CSV. In a list, the statement is loaded on demand. */
 export function Downloads({ of }: { of: Statement | (Payee & { period: string }) }) {
   const say = words();
-  const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<string>();
+
   const isLoaded = "proof" in of;
-  const download = async (format: Format) => {
-    setFailure(undefined);
-    setBusy(true);
-    try {
-      await save(isLoaded ? of : await loadIncome(of, of.period, new AbortController().signal), format);
-    } catch (fault) {
-      setFailure(fault instanceof Error ? fault.message : String(fault));
-    }
-    setBusy(false);
-  };
+  const download = async (format: Format) =>
+    save(isLoaded ? of : await loadIncome(of, of.period, new AbortController().signal), format);
   const button = (format: Format, text: string) => (
-    <Button
+    <DownloadButton
       kind={isLoaded && format === "html" ? "primary" : undefined}
-      icon={Download}
       label={`${text}, ${periodText(of.period)}`}
-      disabled={isBusy}
-      onClick={() => download(format)}
+      save={() => download(format)}
     >
       {text}
-    </Button>
+    </DownloadButton>
   );
   return (
     <div class="actions">
       {button("html", isLoaded ? say.download : say.statement)}
       {button("csv", "CSV")}
-      {failure && (
-        <p class="field-error" role="alert">
-          {say.downloadFailed(failure)}
-        </p>
-      )}
     </div>
   );
 }

@@ -52,7 +52,7 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages.income}
         context={of.oid !== who.oid && <Organisation oid={of.oid} />}
         at={proven?.timeMs}
         proof={<ProofsNote found={proofs} wanted={proofs.length} covers={say.covers} />}
@@ -72,12 +72,11 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
             </Figure>
           </IncomeFigures>
           <Tabs
-            label={say.title}
-            tabs={views.map((name) => ({
-              title: say.tabs[name],
-              href: address(period, { tab: name }),
-              isCurrent: name === tab,
-            }))}
+            label={say.pages.income}
+            of={views}
+            current={tab}
+            titles={say.tabs}
+            href={(tab) => address(period, { tab })}
           />
           {tab === "overview" && <Overview of={of} />}
           {tab === "months" && <ByMonth of={of} />}

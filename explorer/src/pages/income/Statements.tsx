@@ -8,11 +8,10 @@ import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { useIsPhone } from "../../components/screen.ts";
 import { type Column, Table } from "../../components/Table.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { amountColumn } from "../../ledger/columns.tsx";
 import type { History } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { ifFound } from "../../ledger/subject_fields.ts";
+import { ifFound, ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Downloads } from "./Downloads.tsx";
 import { incomeSubject, type Payee, payeeIn } from "./load.ts";
@@ -48,7 +47,7 @@ export default membersOnly(({ who, path, query }) => {
       ),
       text: ({ period }) => `${period} ${periodText(period)}`,
     },
-    amountColumn(say.title, (row) => row.minor, payee.currency),
+    amountColumn(say.pages.income, (row) => row.minor, payee.currency),
     {
       title: say.files,
       figures: true,
@@ -59,7 +58,7 @@ export default membersOnly(({ who, path, query }) => {
   return (
     <>
       <PageHeader
-        title={say.statements}
+        title={say.pages.statements}
         context={payee.oid !== who.oid && <Organisation oid={payee.oid} />}
         actions={[
           <CurrencyPicker

@@ -26,7 +26,7 @@ export default membersOnly(({ who }) => {
   const isNew = proven?.version === "0";
   const actions = [
     <Button icon={FileText} href={to("statements")}>
-      {say.statements}
+      {say.pages.statements}
     </Button>,
     canSell(who) && (
       <Button kind="primary" icon={Plus} href={to("sell")}>

@@ -1,7 +1,7 @@
 // A payee's accounts over one period, read from their proofs.
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { ownAccounts } from "../balance/load.ts";
 import { periodProof, type Statement } from "./load.ts";
 

@@ -1,9 +1,9 @@
 import { askForText } from "../../api.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { postingTimes } from "../../ledger/history.ts";
 import type { Line } from "../../ledger/income/lines.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { checkProof } from "../../proof/check.ts";
 import type { Proven } from "../../proof/checked.ts";
 import { type ProofState, stateOf } from "../../proof/use_proof.ts";

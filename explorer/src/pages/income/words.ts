@@ -3,7 +3,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Income",
     covers:
       "The proofs cover every amount on this page, and show that no line is missing. Names, posting dates within the period and payout details are reported by the node.",
     homeCovers:
@@ -16,7 +15,6 @@ export const words = inBothLanguages(
     sell: "Register data",
     empty: (period: string) => `No income in ${period}`,
 
-    period: "Period",
     previous: "Previous period",
     next: "Next period",
     quarter: "Quarter",
@@ -33,7 +31,6 @@ export const words = inBothLanguages(
       suspense: "Withheld at the exchange",
     },
     sales: "Number of sales",
-    buyers: "Buyers",
     buyerCount: (count: string) => `${count} ${count === "1" ? "buyer" : "buyers"}`,
     tabs: { overview: "Overview", months: "Months", buyers: "Buyers", lines: "Lines", accounts: "Accounts" },
     daily: "Daily income",
@@ -47,13 +44,10 @@ export const words = inBothLanguages(
 
     accountsHint: "Income from reported deals does not pass through an exchange account.",
     noAccounts: "No accounts to show for this period",
-    payouts: "Payouts",
-    requested: "Requested",
     exchange: "Exchange",
     bankAccount: "Bank account",
     unregistered: "Not registered",
 
-    statements: "Statements",
     filesHint: "In the CSV file, “Balance” is your cumulative income, not your available balance.",
     statementsHint:
       "Each statement is one printable HTML file that contains its proof. The totals in this list are reported by the node.",
@@ -64,10 +58,8 @@ export const words = inBothLanguages(
     files: "Download",
     statement: "Statement",
     download: "Download statement",
-    downloadFailed: (reason: string) => `Download failed. ${reason}`,
   },
   {
-    title: "收入",
     covers:
       "证明涵盖本页全部金额，并确认明细没有遗漏。名称、期间内的具体入账日期和出金详情由节点报告，未经验证。",
     homeCovers: "证明涵盖收入金额。入账日期、余额和待办由节点报告，未经验证。",
@@ -79,7 +71,6 @@ export const words = inBothLanguages(
     sell: "登记数据",
     empty: (period) => `${period}无收入`,
 
-    period: "期间",
     previous: "上一期",
     next: "下一期",
     quarter: "季度",
@@ -92,7 +83,6 @@ export const words = inBothLanguages(
       "收入合计已扣除向买方的退款，以及为其他收款方补足约定最低收入的保底支出，二者均可能源于以前期间。",
     placeHints: { account: "已计入账户余额", reported: "在场外付款", suspense: "暂存于交易机构" },
     sales: "交易笔数",
-    buyers: "买方",
     buyerCount: (count) => `${count} 家买方`,
     tabs: { overview: "概览", months: "按月份", buyers: "按买方", lines: "明细", accounts: "账户" },
     daily: "每日收入",
@@ -106,13 +96,10 @@ export const words = inBothLanguages(
 
     accountsHint: "申报交易的收入不经过交易机构账户。",
     noAccounts: "本期没有可显示的账户",
-    payouts: "出金",
-    requested: "申请日期",
     exchange: "交易机构",
     bankAccount: "收款账户",
     unregistered: "未登记",
 
-    statements: "对账单",
     filesHint:
       "对账单文件的标题为“收益结算单”。为便于导入财务软件，CSV 固定使用英文表头；其中 Balance 为累计收入，并非可用余额。",
     statementsHint: "每份对账单是一个内含证明、可打印的 HTML 文件。列表中的合计由节点报告。",
@@ -123,6 +110,5 @@ export const words = inBothLanguages(
     files: "下载",
     statement: "对账单",
     download: "下载对账单",
-    downloadFailed: (reason) => `下载失败。${reason}`,
   },
 );

@@ -1,7 +1,7 @@
 import { isOrganisationCode } from "circula";
 import type { ComponentChildren, JSX } from "preact";
 import { FileButton } from "../../components/Button.tsx";
-import { Field, FieldError } from "../../components/Field.tsx";
+import { Field, FieldError, TextInput } from "../../components/Field.tsx";
 import { Option } from "../../components/Form.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
@@ -49,11 +49,10 @@ export function FormFields({
   const member = useMember(purpose === "join" ? "" : readCode(entries.oid));
   const text = (name: TextField, hint?: ComponentChildren, attributes?: JSX.IntrinsicElements["input"]) => (
     <Field key={name} label={say[name]} hint={hint} error={errors[name]} optional={name === "phone"}>
-      <input
-        type="text"
+      <TextInput
         maxLength={1024}
         value={entries[name]}
-        onInput={(event) => change({ [name]: event.currentTarget.value })}
+        onText={(text) => change({ [name]: text })}
         {...(attributes as object)}
       />
     </Field>

@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import { Banner } from "../../components/Banner.tsx";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
 

@@ -1,7 +1,7 @@
 // An application for a key, as the portal stores it (docs/reference/portal.md).
 
 import type { Shape } from "circula";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import type { Application as Stored } from "../../portal/types.ts";
 
 export interface Application extends Omit<Stored, "keys"> {

@@ -36,7 +36,7 @@ export function Description({ page: { details, product } }: { page: ProductPage 
           [say.coverage, coverage && <UserText text={coverage} />],
           [say.updates, update_frequency !== "unspecified" && choiceTitle(update_frequency)],
           [say.delivery, details.modes?.map(choiceTitle).join(" · ")],
-          [say.personal, choiceTitle(product.personal_information)],
+          [say.personalInformation, choiceTitle(product.personal_information)],
         ]}
       />
       {description && <p class="quiet">{say.bySeller}</p>}
@@ -64,7 +64,7 @@ export function Provenance({ page: { registration, product, offer } }: { page: P
           ],
         ]}
       />
-      <Button href={to("title", offer.product)}>{say.viewTitle}</Button>
+      <Button href={to("title", offer.product)}>{say.viewOwnership}</Button>
     </Section>
   );
 }

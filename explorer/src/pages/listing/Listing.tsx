@@ -12,17 +12,16 @@ import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
 import { statusOf } from "../../ledger/assessments/reports.ts";
 import { words as assessmentWords } from "../../ledger/assessments/words.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { priceCap } from "../../ledger/operation/price_cap.ts";
 import { words as operationWords } from "../../ledger/operation/words.ts";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
-import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Enquiry, EnquiryButton } from "../../messages/Enquiry.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { Description, Provenance } from "./Description.tsx";
 import { loadListing, type ProductPage } from "./load.ts";
@@ -70,7 +69,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
     ...(units > 1n && !page.tariff ? [{ quantity: String(units) }] : []),
   );
   const isWide = useMedia("(min-width: 64rem)");
-  const proofs = page.subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) }));
+  const proofs = page.subjects.map(valueProof);
   const enquiry = { about: id, reader, recipients: [...page.sellers, offer.exchange], title: say.enquire };
   const alternatives = (
     <Button href={obstacle?.exchange ? to("catalogue", { exchange: obstacle.exchange }) : to("catalogue")}>
@@ -80,7 +79,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
   return (
     <>
       <PageHeader
-        context={<a href={to("catalogue")}>{say.catalogue}</a>}
+        context={<a href={to("catalogue")}>{say.pages.catalogue}</a>}
         title={<UserText text={product.title ?? id} />}
         status={
           restriction ? (
@@ -108,7 +107,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
           </div>
         }
       >
-        {listed(page.sellers.map((oid) => <Organisation oid={oid} />))}
+        <Organisations of={page.sellers} />
       </PageHeader>
       {restriction && <RestrictionNotice of={restriction} />}
       {status !== "listed" && (

@@ -3,7 +3,7 @@ import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";

@@ -4,7 +4,7 @@ import { readAddress, to } from "../../address.ts";
 import { count, money, titleWithUnit } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Select } from "../../components/FilterBar.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
@@ -18,10 +18,9 @@ import { maxQuantity, priceOf } from "../../ledger/listing_price.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { callsWithin } from "../../ledger/metering/tariff.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
 import { codeLabel } from "../../ledger/words.ts";
-import { listed } from "../../listed.ts";
 import { readAmount, readCount } from "../../numbers.ts";
 import { AvailableFunds } from "../balance/AvailableFunds.tsx";
 import type { ProductPage } from "./load.ts";
@@ -85,11 +84,11 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
       hint={hint}
       error={showsErrors && !wholeNumber(typed[name], max) ? say.wholeNumber(count(max)) : undefined}
     >
-      <input
+      <TextInput
         inputMode="numeric"
         maxLength={12}
         value={typed[name]}
-        onInput={(event) => setTyped({ ...typed, [name]: event.currentTarget.value })}
+        onText={(text) => setTyped({ ...typed, [name]: text })}
       />
     </Field>
   );
@@ -101,12 +100,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
       hint={metering.budgetHint}
       error={showsErrors && lacksBudget ? metering.badBudget : undefined}
     >
-      <input
-        inputMode="decimal"
-        maxLength={40}
-        value={budget}
-        onInput={(event) => setBudget(event.currentTarget.value)}
-      />
+      <TextInput inputMode="decimal" maxLength={40} value={budget} onText={setBudget} />
     </Field>
   );
   const side = (
@@ -152,7 +146,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
               {numberField("days", say.days, maxDays, say.daysHint)}
               <Facts
                 rows={[
-                  [say.seller, listed(page.sellers.map((oid) => <Organisation oid={oid} />))],
+                  [say.seller, <Organisations of={page.sellers} />],
                   [say.exchange, <Organisation oid={offer.exchange} />],
                   [say.price, <Price of={offer} unit={product.unit} tariff={tariff} />],
                   [

@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { Table } from "../../components/Table.tsx";
+import type { RelatedSubject } from "../../api_types.ts";
+import { LoadedTable } from "../../components/Table.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { ProductPage } from "./load.ts";
@@ -21,29 +21,24 @@ export function OtherOffers({ page }: { page: ProductPage }) {
   );
   const say = words();
   return (
-    <Answer of={loaded} isPart>
-      {(rows) =>
-        rows.length > 0 && (
-          <Table<(typeof rows)[number]>
-            caption={say.otherOffers}
-            rows={rows}
-            columns={[
-              organisationColumn(say.exchange, ({ fields }) => fields.exchange),
-              {
-                title: say.price,
-                figures: true,
-                show: ({ id, fields }) => [
-                  <RestrictionMark subject={`listing/${id}`} />,
-                  " ",
-                  <a href={to("listing", id)}>
-                    <Price of={fields} />
-                  </a>,
-                ],
-              },
-            ]}
-          />
-        )
-      }
-    </Answer>
+    <LoadedTable<RelatedSubject<Offer>>
+      of={loaded}
+      isOptional
+      caption={say.otherOffers}
+      columns={[
+        organisationColumn(say.exchange, ({ fields }) => fields.exchange),
+        {
+          title: say.price,
+          figures: true,
+          show: ({ id, fields }) => [
+            <RestrictionMark subject={`listing/${id}`} />,
+            " ",
+            <a href={to("listing", id)}>
+              <Price of={fields} />
+            </a>,
+          ],
+        },
+      ]}
+    />
   );
 }

@@ -3,8 +3,7 @@ import { Button } from "../../components/Button.tsx";
 import { ExternalLink } from "../../components/ExternalLink.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
-import { listed } from "../../listed.ts";
+import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import type { ProductPage } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -21,7 +20,9 @@ export function Seller({
   const say = words();
   return (
     <Section title={say.seller}>
-      <div>{listed(sellers.map((oid) => <Organisation oid={oid} />))}</div>
+      <div>
+        <Organisations of={sellers} />
+      </div>
       <Facts
         rows={[
           [say.supplier, !sellers.includes(maker) && <Organisation oid={maker} />],

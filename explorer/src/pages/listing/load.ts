@@ -1,28 +1,22 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
+import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
-import { ifFound } from "../../ledger/subject_fields.ts";
 import { type Offer, statusAt } from "./offer.tsx";
-
-const read = <Fields>(key: string, signal: AbortSignal) =>
-  ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
 
 export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
-  const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
+  const listing = await readSubject<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
   const [operated, details, product, version, right, restriction, nowMs, attestations] = await Promise.all([
-    ifFound(read<OperatedFields>(`operated/${offer.product}`, signal)),
-    ifFound(read<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
-    read<Shape<"ProductState">>(`product/${offer.product}`, signal),
-    read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
-    read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
+    ifFound(readSubject<OperatedFields>(`operated/${offer.product}`, signal)),
+    ifFound(readSubject<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
+    readSubject<Shape<"ProductState">>(`product/${offer.product}`, signal),
+    readSubject<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
+    readSubject<Shape<"RightState">>(`right/${offer.product}/O`, signal),
     offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
     ledgerTime(signal),
     // A node that is rebuilding its views must still take orders.
@@ -30,10 +24,10 @@ export async function loadListing(id: string, reader: string | undefined, signal
   ]);
   const tariff =
     offer.model === "tiered"
-      ? await read<Shape<"TariffState">>(`tariff/${listing.id}/${offer.price_version}`, signal)
+      ? await readSubject<Shape<"TariffState">>(`tariff/${listing.id}/${offer.price_version}`, signal)
       : undefined;
   const operation =
-    operated && (await read<OperationFields>(`operation/${operated.fields.operation_id}`, signal));
+    operated && (await readSubject<OperationFields>(`operation/${operated.fields.operation_id}`, signal));
   // Any member can order public data for a public purpose, without an account.
   const cheapest = operated ? ({ ...offer, model: "free" } as const) : offer;
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
@@ -63,10 +57,10 @@ async function obstacleFor(buyer: string, offer: Offer, sellers: readonly string
   if (sellers.length === 1 && sellers[0] === buyer) return { reason: "ownProduct" } as const;
   if (offer.model === "free") return undefined;
   if (offer.exchange === buyer) return { reason: "ownExchange" } as const;
-  const { admitted_by: exchange } = (await read<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
+  const { admitted_by: exchange } = (await readSubject<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
   if (!exchange || exchange === offer.exchange) return undefined;
   if ((await clearingPartners(offer.exchange, offer.currency, signal)).includes(exchange)) return undefined;
-  const config = await ifFound(read<Shape<"Successors">>("config/successors", signal));
+  const config = await ifFound(readSubject<Shape<"Successors">>("config/successors", signal));
   // An exchange that has exited passes its members on, so the dry run decides for them.
   const hasSuccessor = config?.fields.successors?.some(
     ({ oid, duty }) => oid === exchange && duty === "exchange",

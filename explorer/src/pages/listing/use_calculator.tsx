@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { count, money } from "../../amount.ts";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { unitName } from "../../ledger/deal/quantity.ts";
 import { maxQuantity, priceOf } from "../../ledger/listing_price.ts";
@@ -26,12 +26,7 @@ export function useCalculator(page: ProductPage) {
         label={tariff ? meteringWords().callsPerMonth : say.quantity(unitName(product.unit))}
         error={typed && !units ? say.wholeNumber(count(max)) : undefined}
       >
-        <input
-          inputMode="numeric"
-          maxLength={20}
-          value={typed}
-          onInput={(event) => setTyped(event.currentTarget.value)}
-        />
+        <TextInput inputMode="numeric" maxLength={20} value={typed} onText={setTyped} />
       </Field>
       <p class="spread">
         {tariff ? say.perMonth : say.total}

@@ -1,9 +1,7 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    catalogue: "Catalogue",
     covers:
       "The proofs cover the listing, its description, the product's registration and its sellers. They do not show that the description is accurate. Linked names, restrictions and other listings are unverified.",
     upTo: "Up to",
@@ -24,7 +22,7 @@ export const words = inBothLanguages(
     notStarted: "This listing is not open for orders yet.",
     ownProduct: "You sell this product, so you cannot order it.",
     ownExchange: "An exchange cannot buy the products that it lists.",
-    otherExchange: (listed: ComponentChildren, own: ComponentChildren) => [
+    otherExchange: (listed: Part, own: Part) => [
       "Ordering requires an account at ",
       listed,
       ". Yours is at ",
@@ -40,14 +38,11 @@ export const words = inBothLanguages(
     coverage: "Coverage",
     updates: "Update frequency",
     delivery: "Delivery",
-    personal: "Personal information",
     supplier: "Supplier",
     contact: "Contact",
     moreFromSeller: "More from this seller",
     moreProducts: "More from this supplier",
     provenance: "Registration",
-    sources: "Sources",
-    viewTitle: "View ownership",
     sellerAndRegistration: "Seller and registration",
     assessments: "Assessment reports",
     calculator: "Price calculator",
@@ -77,7 +72,6 @@ export const words = inBothLanguages(
     otherOffers: "Other listings of this product",
     price: "Unit price",
     newOrder: "New order",
-    purpose: "Purpose",
     noPurpose: "To be agreed in the contract",
     quantity: (unit: string) => `Quantity (${unit})`,
     alreadyOrdered: (count: number) =>
@@ -86,7 +80,6 @@ export const words = inBothLanguages(
     daysHint: "The order expires if no contract is signed in this time.",
     wholeNumber: (max: string) => `Enter a whole number from 1 to ${max}.`,
     review: "Review order",
-    cancel: "Cancel",
     next: "After you order",
     negotiable: "After ordering, you can negotiate another price with the seller in the order's messages.",
     nextContract: "The seller accepts the order and sends you the contract.",
@@ -97,7 +90,6 @@ export const words = inBothLanguages(
     nextAccept: "The seller delivers, and you check the delivery.",
   },
   {
-    catalogue: "产品目录",
     covers:
       "证明涵盖挂牌及其介绍、产品登记信息和卖方，但不表示介绍属实。链接中的名称、交易限制和其他挂牌未经核验。",
     upTo: "最高",
@@ -134,14 +126,11 @@ export const words = inBothLanguages(
     coverage: "覆盖范围",
     updates: "更新频率",
     delivery: "交付方式",
-    personal: "个人信息",
     supplier: "供应商",
     contact: "联系方式",
     moreFromSeller: "该卖方的更多产品",
     moreProducts: "该供应商的更多产品",
     provenance: "产权登记",
-    sources: "数据来源",
-    viewTitle: "查看产权登记",
     sellerAndRegistration: "卖方及产权登记",
     assessments: "评估报告",
     calculator: "价格试算",
@@ -170,7 +159,6 @@ export const words = inBothLanguages(
     otherOffers: "本产品的其他挂牌",
     price: "单价",
     newOrder: "新建订单",
-    purpose: "用途",
     noPurpose: "在合同中另行约定",
     quantity: (unit) => `数量（${unit}）`,
     alreadyOrdered: (count) => `本产品已有 ${count} 笔进行中的订单`,
@@ -178,7 +166,6 @@ export const words = inBothLanguages(
     daysHint: "期满仍未签署合同的，订单自动失效。",
     wholeNumber: (max) => `请输入 1 至 ${max} 的整数。`,
     review: "核对订单",
-    cancel: "取消",
     next: "下单之后",
     negotiable: "下单后，可在订单的消息中与卖方议价。",
     nextContract: "卖方接受订单，并发来合同。",

@@ -3,10 +3,10 @@ import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels } from "../../csv/labels.ts";
+import { asLink } from "../../ledger/columns.tsx";
 import type { YearView } from "./figures.ts";
 import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "./figures.ts";
 import { type Figure, linesOf, salesOf } from "./lines/address.ts";
-import { Opens } from "./lines/Opens.tsx";
 import { signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
 
@@ -31,11 +31,7 @@ export function Comparison(props: YearView) {
     title,
     figures: true,
     show: (row: Row) =>
-      row[of] === undefined ? (
-        "—"
-      ) : (
-        <Opens lines={row[of] ? row.lines(title) : undefined}>{row.show(row[of])}</Opens>
-      ),
+      row[of] === undefined ? "—" : asLink(row.show(row[of]), row[of] ? row.lines(title) : undefined),
     csv: (row: Row) => (row[of] === undefined ? "" : row.csv(row[of])),
   });
   const labelIn =
@@ -81,7 +77,8 @@ function rowsOf({ market, sales, year, currency, mayReadSales }: YearView): Row[
     show: (value: bigint | number) => string = count,
     csv: (value: bigint | number) => string = String,
   ): Row => ({ name, now, before, lines, show, csv });
-  const counted = (figure: Figure) => (of: string) => linesOf(of, figure);
+  const counted = (name: Figure & Row["name"], get: (at: number) => number | undefined) =>
+    row(name, [get(0), get(1)], (of) => linesOf(of, name));
   const soldIn = (of: string) => {
     const { from, to } = sold[of === year ? 0 : 1] ?? {};
     return mayReadSales && from && to ? salesOf(from, to, currency) : undefined;
@@ -100,30 +97,10 @@ function rowsOf({ market, sales, year, currency, mayReadSales }: YearView): Row[
       sold.map((each) => each?.sales),
       soldIn,
     ),
-    row(
-      "institutions",
-      counts.map((each) => sum(each?.institutions.map((kind) => kind.count))),
-      counted("institutions"),
-    ),
-    row(
-      "products",
-      counts.map((each) => each?.products),
-      counted("products"),
-    ),
-    row(
-      "listed",
-      counts.map((each) => sum(each?.listed.map(({ products }) => products))),
-      counted("listed"),
-    ),
-    row(
-      "certified",
-      data.map((each) => each?.certified),
-      counted("certified"),
-    ),
-    row(
-      "dormant",
-      data.map((each) => each?.dormant),
-      counted("dormant"),
-    ),
+    counted("institutions", (at) => sum(counts[at]?.institutions.map((kind) => kind.count))),
+    counted("products", (at) => counts[at]?.products),
+    counted("listed", (at) => sum(counts[at]?.listed.map(({ products }) => products))),
+    counted("certified", (at) => data[at]?.certified),
+    counted("dormant", (at) => data[at]?.dormant),
   ];
 }

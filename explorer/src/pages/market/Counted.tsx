@@ -1,12 +1,10 @@
-import { count } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { countColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { regionName } from "../../ledger/places.ts";
 import type { YearView } from "./figures.ts";
 import { type Counts, countsOf, yearBefore } from "./figures.ts";
 import { type Figure, linesOf } from "./lines/address.ts";
-import { Opens } from "./lines/Opens.tsx";
 import { roleName } from "./Parts.tsx";
 import { percent } from "./roughly.ts";
 import { words } from "./words.ts";
@@ -30,21 +28,21 @@ function compared(
 }
 
 function countColumns(year: string, rows: readonly Compared[], figure: Figure): Column<Compared>[] {
-  const column = (title: string, of: "before" | "now"): Column<Compared> => ({
-    title,
-    figures: true,
-    show: (row) => <Count number={row[of]} lines={linesOf(title, figure, row.name)} />,
-    csv: (row) => String(row[of] ?? 0),
-  });
+  const column = (title: string, of: "before" | "now") =>
+    counted<Compared>(
+      title,
+      (row) => row[of] ?? 0,
+      (row) => linesOf(title, figure, row.name),
+    );
   return [
     ...(rows.some(({ before }) => before !== undefined) ? [column(yearBefore(year), "before")] : []),
     column(year, "now"),
   ];
 }
 
-function Count({ number = 0, lines }: { number: number | undefined; lines: string }) {
-  return <Opens lines={number > 0 ? lines : undefined}>{count(number)}</Opens>;
-}
+/** Zero has no lines to open. */
+const counted = <Row,>(title: string, get: (row: Row) => number, lines: (row: Row) => string) =>
+  linkedColumn(countColumn(title, get), (row) => (get(row) > 0 ? lines(row) : undefined));
 
 export function Listed(props: YearView) {
   const say = words();
@@ -53,7 +51,7 @@ export function Listed(props: YearView) {
     <Table
       caption={say.listed}
       columns={[
-        { title: say.exchange, show: ({ name }) => <Organisation oid={name} />, csv: ({ name }) => name },
+        organisationColumn<Compared>(say.exchange, ({ name }) => name),
         ...countColumns(props.year, rows, "listed"),
       ]}
       rows={rows}
@@ -68,7 +66,7 @@ export function Institutions(props: YearView) {
   const rows = compared(props, ({ institutions }) => institutions.map(({ kind, count }) => [kind, count]));
   return (
     <Table
-      caption={say.institutions}
+      caption={say.organisations}
       columns={[
         {
           title: say.kind,
@@ -88,40 +86,28 @@ export function Institutions(props: YearView) {
 export function Provinces({ market, year }: YearView) {
   const say = words();
   const provinces = [...(countsOf(market, year)?.provinces ?? [])].sort((a, b) => b.certified - a.certified);
+  type Row = (typeof provinces)[number];
+  const column = (name: "certified" | "dormant") =>
+    counted<Row>(
+      say[name],
+      (row) => row[name],
+      (row) => linesOf(year, name, row.province),
+    );
   return (
     <Table
       caption={say.provinces}
       columns={[
         {
           title: say.province,
-          show: ({ province }) => regionName(province) || say.wholeCountry,
+          show: ({ province }) => regionName(province) || say.nationwide,
           csv: ({ province }) => province,
         },
-        {
-          title: say.certified,
-          figures: true,
-          show: ({ province, certified }) => (
-            <Count number={certified} lines={linesOf(year, "certified", province)} />
-          ),
-          csv: ({ certified }) => String(certified),
-        },
-        {
-          title: say.dormant,
-          figures: true,
-          show: ({ province, dormant }) => (
-            <Count number={dormant} lines={linesOf(year, "dormant", province)} />
-          ),
-          csv: ({ dormant }) => String(dormant),
-        },
-        {
-          title: say.share,
-          figures: true,
-          show: ({ province, dormant, certified }) => (
-            <Opens lines={dormant > 0 ? linesOf(year, "dormant", province) : undefined}>
-              {percent(dormant, certified)}
-            </Opens>
-          ),
-        },
+        column("certified"),
+        column("dormant"),
+        linkedColumn<Row>(
+          { title: say.share, figures: true, show: (row) => percent(row.dormant, row.certified) },
+          (row) => (row.dormant > 0 ? linesOf(year, "dormant", row.province) : undefined),
+        ),
       ]}
       rows={provinces}
       empty={say.noData}

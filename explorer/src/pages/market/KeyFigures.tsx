@@ -1,9 +1,9 @@
 import { count, roughMoney } from "../../amount.ts";
 import { Figure, Figures } from "../../components/Figure.tsx";
+import { asLink } from "../../ledger/columns.tsx";
 import { monthAfter } from "../income/periods.ts";
 import { changeOf, countsOf, dataOf, sumBefore, sumOf, type YearView } from "./figures.ts";
 import { anyExchange, type Choice, linesOf, reported, salesOf } from "./lines/address.ts";
-import { Opens } from "./lines/Opens.tsx";
 import { spanText } from "./periods.ts";
 import { percent, signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
@@ -15,11 +15,8 @@ export function KeyFigures({ market, year, sales, currency, mayReadSales }: Year
   const counts = countsOf(market, year);
   const { certified = 0, dormant = 0 } = dataOf(counts) ?? {};
   const listed = counts?.listed ?? [];
-  const salesLink = (number: number, choice: Choice, from = sum.from, to = sum.to) => (
-    <Opens lines={mayReadSales && from && to ? salesOf(from, to, currency, choice) : undefined}>
-      {count(number)}
-    </Opens>
-  );
+  const salesLink = (number: number, choice: Choice, from = sum.from, to = sum.to) =>
+    asLink(count(number), mayReadSales && from && to ? salesOf(from, to, currency, choice) : undefined);
   const published = sales?.periods.at(-1)?.to;
   const withheld = market.ledger_time.startsWith(year) ? (sales?.waiting ?? 0) : 0;
   return (

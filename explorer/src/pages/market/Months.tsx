@@ -1,12 +1,11 @@
-import { plainAmount } from "circula";
-import { count, figure } from "../../amount.ts";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
+import { countColumn, linkedColumn } from "../../ledger/columns.tsx";
 import type { Period, YearView } from "./figures.ts";
 import { salesOf } from "./lines/address.ts";
-import { Opens } from "./lines/Opens.tsx";
 import { MonthPicture } from "./MonthPicture.tsx";
+import { valueColumn } from "./Parts.tsx";
 import { spanText } from "./periods.ts";
 import { words } from "./words.ts";
 
@@ -29,18 +28,14 @@ export function Months({ sales, year, currency, mayReadSales }: YearView) {
         caption={say.eachMonth}
         columns={[
           { title: say.month, show: ({ from, to }) => spanText(from, to), csv: ({ to }) => to },
-          {
-            title: say.sales,
-            figures: true,
-            show: (period) => <Opens lines={linesOf(period)}>{count(period.sales)}</Opens>,
-            csv: ({ sales }) => String(sales),
-          },
-          {
-            title: say.value(currency),
-            figures: true,
-            show: (period) => <Opens lines={linesOf(period)}>{figure(period.value_minor, currency)}</Opens>,
-            csv: ({ value_minor }) => plainAmount(BigInt(value_minor), currency),
-          },
+          linkedColumn(
+            countColumn<Period>(say.sales, ({ sales }) => sales),
+            linesOf,
+          ),
+          linkedColumn(
+            valueColumn<Period>(currency, ({ value_minor }) => value_minor),
+            linesOf,
+          ),
         ]}
         rows={newest}
         headings={csvHeadings().salesByMonth(currency)}

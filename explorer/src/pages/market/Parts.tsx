@@ -1,16 +1,16 @@
-import { plainAmount } from "circula";
 import type { ComponentChildren } from "preact";
 import { figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/table_rows.ts";
 import { csvHeadings } from "../../csv/headings.ts";
 import { capitalised } from "../../language.ts";
+import { amountColumn, asLink, linkedColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import type { YearView } from "./figures.ts";
 import { byExchange, byRole, type Part, type Sales } from "./figures.ts";
 import { type Choice, reported, salesOf } from "./lines/address.ts";
-import { Opens } from "./lines/Opens.tsx";
 import { spanText } from "./periods.ts";
 import { percent } from "./roughly.ts";
 import { words } from "./words.ts";
@@ -50,6 +50,12 @@ export function ByRole(props: YearView) {
   );
 }
 
+export const valueColumn = <Row,>(currency: string, get: (row: Row) => bigint | string): Column<Row> => ({
+  ...amountColumn("", get, currency),
+  title: words().value(currency),
+  heading: words().value(currency),
+});
+
 export const roleName = (role: string) => capitalised(wordFor(ledgerWords().organisations, role));
 
 interface PartsProps extends YearView {
@@ -82,26 +88,17 @@ function Parts(props: PartsProps) {
             show: ({ names }) => <span>{listed(names.map(nameOf))}</span>,
             csv: ({ names }) => names.join(" "),
           },
-          {
-            title: say.value(currency),
-            figures: true,
-            show: (row) => <Opens lines={ofRow(row)}>{figure(row.valueMinor, currency)}</Opens>,
-            csv: ({ valueMinor }) => plainAmount(valueMinor, currency),
-          },
-          {
-            title: say.share,
-            figures: true,
-            show: (row) => <Opens lines={ofRow(row)}>{percent(row.valueMinor, total || 1n)}</Opens>,
-          },
+          linkedColumn(
+            valueColumn<Part>(currency, ({ valueMinor }) => valueMinor),
+            ofRow,
+          ),
+          linkedColumn(
+            { title: say.share, figures: true, show: (row) => percent(row.valueMinor, total || 1n) },
+            ofRow,
+          ),
         ]}
         rows={rows}
-        total={[
-          say.total,
-          <Opens key="total" lines={lines()}>
-            {figure(total, currency)}
-          </Opens>,
-          "",
-        ]}
+        total={[say.total, asLink(figure(total, currency), lines()), ""]}
         headings={csvHeadings()[choice](currency)}
         file={`market-${year}-${file}`}
       />

@@ -101,7 +101,7 @@ function Year({ market, year, query, mayReadSales }: Asked & Props) {
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages.market}
         at={market.ledger_time_ms}
         proof={<Badge>{say.unverified}</Badge>}
         actions={filters}
@@ -109,11 +109,10 @@ function Year({ market, year, query, mayReadSales }: Asked & Props) {
       <KeyFigures {...view} />
       <Tabs
         label={say.views}
-        tabs={tabs.map((name) => ({
-          title: say.tabs[name],
-          href: to("market", year, { currency, tab: name }),
-          isCurrent: name === tab,
-        }))}
+        of={tabs}
+        current={tab}
+        titles={say.tabs}
+        href={(tab) => to("market", year, { currency, tab })}
       />
       {sections[tab](view)}
     </>

@@ -1,10 +1,8 @@
-import type { ComponentChildren as Part } from "preact";
 import { currencyUnit } from "../../amount.ts";
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Market",
     unverified: "Reported by the node, unverified",
     views: "Statistics",
     tabs: {
@@ -67,13 +65,10 @@ export const words = inBothLanguages(
     dormantMeans: "A dormant title has no revenue agreement and no derived product.",
     certified: "Certified",
     dormant: "Dormant",
-    wholeCountry: "Nationwide",
     noData: "No certified titles",
-    institutions: "Organisations",
     beforeRefunds: "Values are before refunds, by month of settlement.",
   },
   {
-    title: "市场统计",
     unverified: "节点汇总，未经验证",
     views: "统计类别",
     tabs: {
@@ -131,9 +126,7 @@ export const words = inBothLanguages(
     dormantMeans: "沉睡数据指既无收益分配协议、也无衍生产品的已登记数据。",
     certified: "有效登记",
     dormant: "沉睡",
-    wholeCountry: "全国",
     noData: "暂无有效的数据产权登记",
-    institutions: "机构",
     beforeRefunds: "金额未扣除退款，按结算月份统计。",
   },
 );

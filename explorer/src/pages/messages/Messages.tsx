@@ -10,7 +10,6 @@ import { useHasPortal } from "../../documents/with_portal.tsx";
 import { words as documentWords } from "../../documents/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { useThreadLists } from "../../messages/unread.ts";
-import { words as threadWords } from "../../messages/words.ts";
 import { isPortalDown } from "../../portal/client.ts";
 import type { ThreadList } from "../../portal/types.ts";
 import { moment } from "../../time.ts";
@@ -20,8 +19,7 @@ import { words } from "./words.ts";
 
 /** "#/messages" lists the reader's threads, and "#/messages/ID" opens one. */
 export default membersOnly(({ path: [id], query, who }) => {
-  if (useHasPortal() === false)
-    return <PageHeader title={threadWords().messages}>{words().noPortal}</PageHeader>;
+  if (useHasPortal() === false) return <PageHeader title={words().messages}>{words().noPortal}</PageHeader>;
   return id ? (
     <ThreadPage key={id} id={id} request={query.get("request")} reader={who.oid} />
   ) : (
@@ -48,7 +46,7 @@ function List({ reader }: { reader: string }) {
             </span>
           ),
         },
-        { title: say.about, show: ({ id }) => <Subject id={id} href={to("messages", id)} /> },
+        { title: say.data, show: ({ id }) => <Subject id={id} href={to("messages", id)} /> },
         { title: say.with, show: ({ id }) => <Counterpart id={id} reader={reader} /> },
         { title: say.last, show: ({ last_ms }) => moment(last_ms) },
       ]}
@@ -57,7 +55,7 @@ function List({ reader }: { reader: string }) {
   );
   return (
     <>
-      <PageHeader title={threadWords().messages} />
+      <PageHeader title={words().messages} />
       {isDown && <Banner tone="down" title={documentWords().portalDown} />}
       <Answer of={lists} isPart>
         {(all) => all.length > 0 && table(all)}

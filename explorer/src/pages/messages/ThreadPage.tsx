@@ -4,10 +4,9 @@ import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { attestedId, relatedAttestations, statusOf } from "../../ledger/assessments/reports.ts";
 import { words as terms } from "../../ledger/assessments/words.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
-import { words as threadWords } from "../../messages/words.ts";
 import { PriceNotice } from "../deal/PriceNotice.tsx";
 import { addressOf, kindOf, partsOf, Subject } from "./Topic.tsx";
 import { words } from "./words.ts";
@@ -31,7 +30,7 @@ export function ThreadPage({ id, request, reader }: Props) {
   return (
     <>
       <PageHeader
-        context={<a href={to("messages")}>{threadWords().messages}</a>}
+        context={<a href={to("messages")}>{words().messages}</a>}
         title={say.kinds[kind]}
         actions={<Button href={addressOf(id)}>{say.open[kind]}</Button>}
       >

@@ -1,10 +1,10 @@
-// Describes a thread from its id: "OBJECT", "OBJECT.ORGANISATION" or an application's key.
+// Describes a thread from its id: "OBJECT", "OBJECT.ORGANISATION", "request.ORGANISATION" or an application's key.
+
 import { isOrganisationCode } from "circula";
 import { to } from "../../address.ts";
-import { ifReadable } from "../../ledger/access.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { ifReadable, subjectFields } from "../../ledger/queries.ts";
 import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 
 const kinds = {
@@ -26,12 +26,12 @@ export function partsOf(id: string) {
 
 export function kindOf(id: string) {
   const found = Object.entries(kinds).find(([prefix]) => id.startsWith(`${prefix}-`));
-  return found?.[1] ?? "application";
+  return found?.[1] ?? (id.startsWith("request.") ? "request" : "application");
 }
 
 export function addressOf(id: string): string {
-  const { object } = partsOf(id);
-  return object ? subjectAddress(object) : to("applications", id);
+  const { object, oid } = partsOf(id);
+  return object ? subjectAddress(object) : oid ? to("organisation", oid) : to("applications", id);
 }
 
 const roles = ["buyer", "seller", "receiver", "provider", "applicant", "maker", "registrar"] as const;

@@ -6,7 +6,7 @@ import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, month } from "../../time.ts";
 import { monthAfter, monthOf } from "../income/periods.ts";
@@ -31,7 +31,7 @@ export default exchangesOnly(({ who }) => {
   const members = useLoaded((signal) => loadMembers(who.oid, signal), []).value;
   const reconcile = (
     <Button kind="primary" icon={CalendarCheck} href={to("month")}>
-      {books ? say.reconcile(month(books.month)) : say.title}
+      {books ? say.reconcile(month(books.month)) : say.pages.month}
     </Button>
   );
   return (

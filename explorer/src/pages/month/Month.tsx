@@ -1,8 +1,7 @@
-import { Printer } from "lucide-preact";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
-import { Button } from "../../components/Button.tsx";
+import { PrintButton } from "../../components/Button.tsx";
 import { Figures } from "../../components/Figure.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
@@ -46,29 +45,20 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages.month}
         status={!books.isOver && <Badge tone="pending">{say.inProgress}</Badge>}
         at={String(nowMs)}
         proof={books.parts.bank > 0n && <BalanceProof {...books} />}
         actions={[
           <CurrencyPicker currency={currency} href={(other) => address(month, { currency: other })} />,
           <PeriodPicker period={month} nowMs={nowMs} href={address} monthsOnly />,
-          <Button icon={Printer} onClick={() => print()}>
-            {say.print}
-          </Button>,
+          <PrintButton />,
         ]}
       />
       <Figures>
         <BookFigures books={books} />
       </Figures>
-      <Tabs
-        label={say.title}
-        tabs={views.map((name) => ({
-          title: say.tabs[name],
-          href: address(month, { tab: name }),
-          isCurrent: name === tab,
-        }))}
-      />
+      <Tabs label={say.pages.month} of={views} current={tab} titles={say.tabs} />
       <div class={panel("bank")}>
         <Reconciliation books={books} />
       </div>

@@ -22,7 +22,7 @@ export function OpenPayouts({ books: { payouts, exchange, currency, month, parts
     organisationColumn(say.payee, ({ fields }) => fields.payee),
     {
       title: say.payout,
-      show: ({ id }) => <a href={to("object", "payout", id)}>{say.view}</a>,
+      show: ({ id }) => <a href={to("object", "payout", id)}>{say.details}</a>,
       csv: ({ id }) => id,
     },
     dayColumn(say.requested, requested),

@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -48,18 +48,14 @@ export function PartLines({ books, part }: Props) {
     ),
   ];
   return (
-    <Answer of={lines} isPart>
-      {(found) => (
-        <Table
-          caption={say.parts[part]}
-          columns={columns}
-          rows={found}
-          total={[say.total, figure(books.parts[part], currency)]}
-          headings={csvHeadings()[kind ? "memberFunds" : "heldFunds"](currency)}
-          file={`${part}-${month}`}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={lines}
+      caption={say.parts[part]}
+      columns={columns}
+      total={[say.total, figure(books.parts[part], currency)]}
+      headings={csvHeadings()[kind ? "memberFunds" : "heldFunds"](currency)}
+      file={`${part}-${month}`}
+    />
   );
 }
 

@@ -93,7 +93,7 @@ export default function Reconciliation({ books }: { books: Books }) {
             error={file && refusal && refusalText(file.name, refusal)}
           >
             <FileButton kind={outcome ? undefined : "primary"} onFiles={take}>
-              {say.choose}
+              {say.chooseFile}
             </FileButton>
             {file && <UserText text={file.name} />}
           </Field>

@@ -30,8 +30,8 @@ export function Result({ of }: { of: Outcome }) {
   const [verdict, summary, notes] = [verdictOf(of), summaryOf(of), notesOf(of)] as const;
   const columns = differenceColumns(books);
   const balances: BalanceRow[] = [
-    { label: say.opening, bank: bank?.openingMinor, ledger: ledger.openingMinor },
-    { label: say.closing, bank: closingMinor, ledger: ledger.closingMinor },
+    { label: say.openingBalance, bank: bank?.openingMinor, ledger: ledger.openingMinor },
+    { label: say.closingBalance, bank: closingMinor, ledger: ledger.closingMinor },
   ];
   const amount = (title: string, get: (row: BalanceRow) => bigint | undefined) =>
     amountColumn(title, get, books.currency);

@@ -28,7 +28,7 @@ export default exchangesOnly(({ who, query }) => {
     .sort((a, b) => Number(a.milestone.accepted_at_s) - Number(b.milestone.accepted_at_s));
   return (
     <>
-      <PageHeader title={words().settlements}>{words().settlementsHint}</PageHeader>
+      <PageHeader title={words().pages.settlements}>{words().settlementsHint}</PageHeader>
       <Answer of={contracts} isPart>
         {(pending) => <UnsettledTable unsettled={unsettled} pending={pending} file="not-settled" />}
       </Answer>

@@ -3,9 +3,9 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allPages } from "../../ledger/all_pages.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks, type TaskSubject } from "../../ledger/deal/next.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { wasCutShort } from "../../loaded.ts";
 import { owedBefore } from "../clearing/load.ts";
 import { boundsOf, monthAfter, monthOf } from "../income/periods.ts";

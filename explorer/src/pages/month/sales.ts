@@ -1,7 +1,7 @@
 // The sales that an exchange has settled.
 import type { Shape } from "circula";
 import { allPages } from "../../ledger/all_pages.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { monthOf, monthsOf } from "../income/periods.ts";
 import type { Line } from "../market/lines/load.ts";
 

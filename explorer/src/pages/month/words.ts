@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Month end",
     exchangesOnly: "This page is for exchanges",
     home: "Go to home page",
     reconcile: (month: string) => `Reconcile ${month}`,
@@ -18,7 +17,6 @@ export const words = inBothLanguages(
     tabs: { bank: "Reconciliation", open: "Open items", funds: "Balance breakdown", clearing: "Clearing" },
 
     movements: "View movements",
-    member: "Member",
     contractOf: "Contract, by buyer",
     parts: {
       available: "Available to members",
@@ -29,7 +27,6 @@ export const words = inBothLanguages(
       fund: "Guarantee fund",
     },
 
-    settlements: "Settlements",
     settlementsHint: "Settling an accepted delivery distributes the buyer's held funds to the payees.",
     unsettled: "Awaiting settlement",
     allSettled: "All accepted deliveries are settled",
@@ -38,7 +35,6 @@ export const words = inBothLanguages(
     contract: "Contract",
     milestone: (number: string) => `Milestone\u00a0${number}`,
     accepted: "Accepted",
-    refunded: "Refunded",
     settlement: "Settlement",
     settle: "Settle",
     due: (day: string) => `Due ${day}`,
@@ -47,14 +43,11 @@ export const words = inBothLanguages(
     openPayouts: "Payouts in transit",
     allPaid: "No payouts in transit",
     payout: "Payout",
-    view: "Details",
-    requested: "Requested",
     awaitingBank: "Awaiting the bank",
     paidOn: (day: string) => `Paid on ${day}`,
     returned: "Returned",
   },
   {
-    title: "月末对账",
     exchangesOnly: "本页仅供数据交易机构使用",
     home: "返回首页",
     reconcile: (month) => `${month}对账`,
@@ -69,7 +62,6 @@ export const words = inBothLanguages(
     tabs: { bank: "银行对账", open: "未结事项", funds: "余额构成", clearing: "清算" },
 
     movements: "查看收支明细",
-    member: "成员",
     contractOf: "合同（按买方）",
     parts: {
       available: "成员可用资金",
@@ -80,7 +72,6 @@ export const words = inBothLanguages(
       fund: "保证基金",
     },
 
-    settlements: "结算",
     settlementsHint: "交付验收后，结算将买方的预留款项分配给各收款方。",
     unsettled: "待结算",
     allSettled: "已验收的交付均已结算",
@@ -89,7 +80,6 @@ export const words = inBothLanguages(
     contract: "合同",
     milestone: (number) => `第${number}阶段`,
     accepted: "验收日期",
-    refunded: "已退款",
     settlement: "结算",
     settle: "办理结算",
     due: (day) => `期限：${day}`,
@@ -98,8 +88,6 @@ export const words = inBothLanguages(
     openPayouts: "在途出金",
     allPaid: "无在途出金",
     payout: "出金",
-    view: "详情",
-    requested: "申请日期",
     awaitingBank: "待银行处理",
     paidOn: (day) => `已于${day}出金`,
     returned: "已退回",

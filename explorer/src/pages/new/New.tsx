@@ -41,7 +41,7 @@ function FormList({ chain }: { chain: Chain }) {
   const form = linkedColumn(textColumn(say.form, formTitle), (kind) => to("new", kind));
   return (
     <>
-      <PageHeader title={say.title}>{say.summary}</PageHeader>
+      <PageHeader title={say.allForms}>{say.summary}</PageHeader>
       <Table
         caption={say.forms}
         columns={[form, { ...textColumn(say.recordType, recordLabel), isMinor: true }]}

@@ -54,10 +54,10 @@ function MoreActions(props: Parameters<typeof furtherActions>[0]) {
   return (
     <>
       <button type="button" class="button" popovertarget={list} onClick={() => setWanted(true)}>
-        {say.more}
+        {say.moreActions}
       </button>
       <div id={list} popover="auto" class="card stack">
-        <h2>{say.more}</h2>
+        <h2>{say.moreActions}</h2>
         {isWanted && (
           <Answer of={further} isPart>
             {(actions = []) => (actions.length > 0 ? actions.map(link) : <p>{say.noMore}</p>)}

@@ -1,10 +1,10 @@
 // The title of each form, and the chains that accept it.
+
 import { recordTypes, type Shape } from "circula";
-import { ask } from "../../api.ts";
-import type { Status, Subject } from "../../api_types.ts";
 import { type FormKind, forms } from "../../forms/catalogue.ts";
 import { language } from "../../language.ts";
 import { recordTypeLabel } from "../../ledger/labels/labels.ts";
+import { readSubject, rulesInForce } from "../../ledger/queries.ts";
 import { words } from "./words.ts";
 
 export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
@@ -61,9 +61,9 @@ export function supports({ rules, active = [], clock }: Chain, kind: FormKind): 
 }
 
 export async function loadChain(signal: AbortSignal): Promise<Chain> {
-  const [{ rules }, { fields }] = await Promise.all([
-    ask<Status>("/v1/status", { signal }),
-    ask<Subject<Shape<"ChainState">>>("/v1/subjects/config/chain", { signal }),
+  const [rules, { fields }] = await Promise.all([
+    rulesInForce(signal),
+    readSubject<Shape<"ChainState">>("config/chain", signal),
   ]);
-  return { ...fields, rules: rules.in_force };
+  return { ...fields, rules };
 }

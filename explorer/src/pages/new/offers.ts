@@ -1,8 +1,13 @@
 // Decides which forms to offer on an object, by a dry run of each with sample values. No page needs to restate a rule.
+
 import { bodyFromForm, buildRecord, type DryRun, dryRun, type Json, newDraft } from "circula";
 import { to } from "../../address.ts";
 import { thisNode } from "../../api.ts";
 import { bytesOf, signingContext } from "../../draft/context.ts";
+import type { NewRecord } from "../../draft/new_record.ts";
+import { anyDocument } from "../../draft/new_record.ts";
+import { isAccepted, prepare } from "../../draft/prepare.ts";
+import { asAnswer } from "../../draft/problems.ts";
 import { keyRing, keysFor } from "../../draft/signing_keys.ts";
 import { type FormKind, forms } from "../../forms/catalogue.ts";
 import type { Input } from "../../forms/model.ts";
@@ -13,18 +18,21 @@ import { formTitle, loadChain, supports } from "./directory.ts";
 export interface Action {
   readonly kind: FormKind;
   readonly label: string;
-  readonly style?: "primary" | "danger" | undefined;
+  readonly style?: "primary" | "danger" | "link" | undefined;
   /** By default, the form with the object selected. */
   readonly href?: string;
   /** Values for the dry run, by path, where the default samples would end it too early. */
   readonly sample?: Readonly<Record<string, Json>>;
+  /** Replaces the samples. The action is then offered only if the ledger would accept this record. */
+  readonly record?: NewRecord;
 }
 
-/** The actions that the page has chosen, except those that the ledger would refuse whatever the user enters. */
+/** Of each kind, the first of these actions that the ledger would not refuse whatever the user enters. */
 export async function chosenActions(id: string, actions: readonly Action[], by: string, signal: AbortSignal) {
   const offered: Action[] = [];
   const signer = signerFor(by);
   for (const action of actions) {
+    if (offered.some(({ kind }) => kind === action.kind)) continue;
     // If the node does not respond, the form's review reports it.
     const verdict = await signer.then((own) => verdictOn(action, id, own, signal)).catch(() => "unknown");
     if (verdict !== "refused") offered.push({ href: formAddress(action.kind, id, by), ...action });
@@ -91,10 +99,18 @@ function signerFor(oid: string): Promise<Signer> {
   return loading;
 }
 
-async function verdictOn({ kind, sample }: Action, id: string, signer: Signer, signal: AbortSignal) {
+export async function rehearse(by: string, records: readonly NewRecord[], signal: AbortSignal) {
+  return asAnswer(
+    prepare({ by, records }, { unlocked: [], swaps: [] }, await signingContext(signal), signal),
+  );
+}
+
+async function verdictOn({ kind, sample, record }: Action, id: string, signer: Signer, signal: AbortSignal) {
   const { oid: by, chainId, times, chain, keys } = signer;
   const [author] = keys;
   if (!author || !supports(chain, kind)) return "refused";
+  if (record)
+    return (await rehearse(by, [record], signal)).forecast.every(isAccepted) ? "permitted" : "refused";
   const { form, inputs } = formSpec(kind, { by });
   const target = fieldFor(kind, id, by)?.path ?? "";
   const fields = form.fields.map((field) => ({ ...field, required: false }));
@@ -113,7 +129,7 @@ async function verdictOn({ kind, sample }: Action, id: string, signer: Signer, s
 
 /** An empty text leaves the field at its default. */
 function sampleOf(input: Input, laterMs: bigint): Json {
-  if (input.kind === "digest") return { suite: 1, digest: "11".repeat(32) };
+  if (input.kind === "digest") return anyDocument;
   if (!input.required || input.default) return "";
   if (input.kind === "choice") return input.choices.slice(0, input.repeated ? 2 : 1);
   if (input.kind === "time") return input.path.endsWith("_ms") ? laterMs : laterMs / 1000n;

@@ -2,12 +2,9 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "All forms",
     summary: "Most forms are also on the page of their object, under More actions.",
     forms: "Forms",
     form: "Form",
-    recordType: "Record type",
-    more: "More actions",
     noMore: "Your organisation has no further actions here.",
     clear: "Show all forms",
     unknown: "Form not found",
@@ -32,12 +29,9 @@ export const words = inBothLanguages(
     },
   },
   {
-    title: "全部表单",
     summary: "多数表单也可从相关对象页面的“更多操作”打开。",
     forms: "表单列表",
     form: "表单",
-    recordType: "记录类型",
-    more: "更多操作",
     noMore: "本机构暂无其他可办理的操作。",
     clear: "显示全部表单",
     unknown: "未找到表单",

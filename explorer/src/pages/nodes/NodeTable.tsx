@@ -17,13 +17,7 @@ export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
     {
       title: say.runBy,
       show: ({ name, oid = "" }) =>
-        name ? (
-          <a href={to("organisation", oid)}>
-            <UserText text={name} most={80} />
-          </a>
-        ) : (
-          oid || "—"
-        ),
+        name ? <UserText text={name} most={80} href={to("organisation", oid)} /> : oid || "—",
       csv: ({ name, oid }) => name ?? oid ?? "",
     },
     { title: say.role, show: ({ role }) => wordFor(say.roles, role) },
@@ -66,7 +60,7 @@ function details(nodes: readonly NodeMember[]): Column<NodeMember>[] {
   const hasCertificates = nodes.some(({ certificate_ends_ms }) => certificate_ends_ms);
   return [
     { title: say.lastSeen, show: lastSeen },
-    { title: say.program, show: ({ program }) => program ?? "—", csv: ({ program }) => program ?? "" },
+    { title: say.version, show: ({ program }) => program ?? "—", csv: ({ program }) => program ?? "" },
     {
       title: say.behind,
       figures: true,

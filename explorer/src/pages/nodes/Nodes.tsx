@@ -23,7 +23,7 @@ function Cluster({ of }: { of: NodesAnswer }) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.title} status={<Health of={of} />}>
+      <PageHeader title={say.pages.nodes} status={<Health of={of} />}>
         {summary.state !== "stopped" && firstSentence(summary)}
       </PageHeader>
       <Figures>

@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Nodes",
     states: {
       running: "Healthy",
       at_risk: "No fault tolerance",
@@ -35,7 +34,6 @@ export const words = inBothLanguages(
       voter: "Voter",
       learner: "Learner (no vote)",
     },
-    program: "Version",
     behind: "Blocks behind",
     disk: "Disk space",
     disks: {
@@ -47,7 +45,6 @@ export const words = inBothLanguages(
     why: "Node operators, regulators and auditors can sign in to see causes and remedies.",
   },
   {
-    title: "节点",
     states: {
       running: "运行正常",
       at_risk: "无容错余量",
@@ -80,7 +77,6 @@ export const words = inBothLanguages(
       voter: "投票节点",
       learner: "学习节点（不投票）",
     },
-    program: "版本",
     behind: "落后区块",
     disk: "磁盘空间",
     disks: {

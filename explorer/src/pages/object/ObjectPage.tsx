@@ -1,8 +1,6 @@
 import { stateTypeOf, subjectKinds } from "circula";
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
@@ -12,11 +10,11 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
-import { ifReadable } from "../../ledger/access.ts";
 import { attestationIn, revocationAddress } from "../../ledger/attestation_forms.ts";
 import { type SubjectFields, subjectName } from "../../ledger/describe.ts";
 import { LinkedFields } from "../../ledger/LinkedFields.tsx";
 import { subjectLabel } from "../../ledger/labels/labels.ts";
+import { ifReadable, readSubject } from "../../ledger/queries.ts";
 import { Status } from "../../ledger/Status.tsx";
 import { SubjectLink } from "../../ledger/SubjectLink.tsx";
 import {
@@ -42,7 +40,7 @@ const kindsWithDocuments =
   pledge product recall reg_order resolution seizure share title title_request`.split(/\s+/);
 
 async function load(key: string, signal: AbortSignal) {
-  const read = (one: string) => ask<Subject<SubjectFields>>(`/v1/subjects/${one}`, { signal });
+  const read = (one: string) => readSubject<SubjectFields>(one, signal);
   const isKey =
     /^\w+(\/(?!\.\.?(\/|$))[^/?#%\\\s]+)+$/.test(key) &&
     subjectKinds.some(({ name }) => key.startsWith(`${name}/`));

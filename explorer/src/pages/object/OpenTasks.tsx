@@ -1,8 +1,8 @@
 import { ask } from "../../api.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Late } from "../../components/Late.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import { byDeadline, type Next, type TaskSubject } from "../../ledger/deal/next.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
@@ -51,8 +51,11 @@ export function OpenTasks({ subject, reader }: { subject: string; reader: string
     },
   ];
   return (
-    <Answer of={useLoaded((signal) => load(subject, signal), [subject])} isPart>
-      {(rows) => rows.length > 0 && <Table caption={say.tasks} columns={columns} rows={rows} />}
-    </Answer>
+    <LoadedTable
+      of={useLoaded((signal) => load(subject, signal), [subject])}
+      isOptional
+      caption={say.openTasks}
+      columns={columns}
+    />
   );
 }

@@ -3,7 +3,7 @@ import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
+import { UserNote } from "../../components/UserText.tsx";
 import { dateColumn } from "../../ledger/columns.tsx";
 import { type SubjectFields, subjectAmount, subjectName } from "../../ledger/describe.ts";
 import { subjectLabel } from "../../ledger/labels/labels.ts";
@@ -21,11 +21,7 @@ function Item({ row: { subject, kind, id, fields } }: { row: Row }) {
   return (
     <>
       <a href={subjectAddress(subject)}>{subjectLabel(kind, id)}</a>
-      {name && (
-        <div class="quiet">
-          <UserText text={name} />
-        </div>
-      )}
+      <UserNote text={name} />
     </>
   );
 }
@@ -43,7 +39,7 @@ export function Related({ subject }: { subject: string }) {
     },
     statusColumn(({ fields }) => fields.status),
     { title: say.amount, figures: true, show: ({ fields }) => subjectAmount(fields) },
-    { ...dateColumn(say.changed, ({ last }) => last.time_ms), isMinor: true },
+    { ...dateColumn(say.lastChanged, ({ last }) => last.time_ms), isMinor: true },
   ];
   return (
     <Answer of={page} isPart>

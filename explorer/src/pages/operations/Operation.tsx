@@ -12,17 +12,16 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { isRegulator } from "../../ledger/access.ts";
-import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { dayColumn, textColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { priceCap } from "../../ledger/operation/price_cap.ts";
 import { type OperationFields, publicPurposes } from "../../ledger/operation/terms.ts";
 import { words as commonWords } from "../../ledger/operation/words.ts";
-import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { day } from "../../time.ts";
+import { Purposes } from "../listing/offer.tsx";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { loadOperation, type OperationPage } from "./load.ts";
 import { endMs, Stage } from "./Stage.tsx";
@@ -64,12 +63,12 @@ function Overview({ page, who }: Props) {
     ...years.flatMap(({ totals, filing }) => [totals, filing]),
   ]
     .filter((subject) => subject !== undefined)
-    .map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) }));
+    .map(valueProof);
   const canEnd = isRunning && (who?.oid === fields.department || isRegulator(who));
   return (
     <>
       <PageHeader
-        context={<a href={to("operations")}>{say.title}</a>}
+        context={<a href={to("operations")}>{say.pages.operations}</a>}
         title={say.operation}
         status={<Stage of={fields} nowMs={nowMs} />}
         actions={
@@ -89,8 +88,7 @@ function Overview({ page, who }: Props) {
 
 function Terms({ of: fields }: { of: OperationFields }) {
   const say = words();
-  const purposes = (codes: readonly string[]) =>
-    listed(codes.map((code) => <CodeLabel list="purposes" code={code} />));
+
   return (
     <Section title={commonWords().terms}>
       <Facts
@@ -99,8 +97,8 @@ function Terms({ of: fields }: { of: OperationFields }) {
           [say.operator, <Organisation oid={fields.operator} />],
           [say.firstDay, day(`${fields.from_s}000`)],
           [say.lastDay, day(endMs(fields))],
-          [say.purposes, purposes(fields.purposes)],
-          [say.freeFor, purposes(publicPurposes)],
+          [say.purposes, <Purposes of={fields.purposes} />],
+          [say.freeFor, <Purposes of={publicPurposes} />],
           [say.endedBy, fields.ended_by && <Organisation oid={fields.ended_by} />],
           [say.reason, fields.reason && <UserText text={fields.reason} />],
         ]}
@@ -118,16 +116,16 @@ function Products({ page: { operation, products, grants, isRunning }, who }: Pro
   if (isRunning && who?.oid === operation.fields.department)
     columns.push({
       title: say.action,
-      show: ({ id }) => (
-        <Button
-          href={to("new", "operation price-cap", {
-            "price_cap.operation_id": operation.id,
-            "price_cap.product": id,
-          })}
-        >
-          {say.setPriceCap}
-        </Button>
-      ),
+      show: ({ id }) => {
+        const sample = { "price_cap.operation_id": operation.id, "price_cap.product": id };
+        const kind = "operation price-cap";
+        return (
+          <ObjectActions
+            by={who.oid}
+            main={[{ kind, label: say.setPriceCap, href: to("new", kind, sample), sample }]}
+          />
+        );
+      },
     });
   const canRegister = isRunning && grants.length > 0 && who?.oid === operation.fields.operator;
   return (
@@ -159,9 +157,11 @@ function Resources({ page: { operation, grants, isRunning }, who }: Props) {
       rows={grants}
       empty={say.noResources}
       actions={
-        canAdd && (
-          <Button href={to("new", "operation add", { "add.operation_id": operation.id })}>{say.add}</Button>
-        )
+        <ObjectActions
+          id={operation.id}
+          by={who?.oid}
+          main={[canAdd && { kind: "operation add", label: say.add }]}
+        />
       }
     />
   );

@@ -1,26 +1,25 @@
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { RelatedSubject, Status } from "../../api_types.ts";
+import type { RelatedSubject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { dayColumn, linkedColumn, organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import type { OperationFields } from "../../ledger/operation/terms.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { ledgerTime, publicSubjects, rulesInForce } from "../../ledger/queries.ts";
 import { codeLabel } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
+import { ObjectActions } from "../new/ObjectActions.tsx";
 import { endMs, Stage, stageOf } from "./Stage.tsx";
 import { words } from "./words.ts";
 
 type Row = RelatedSubject<OperationFields>;
 
 async function load(signal: AbortSignal) {
-  const [{ rules }, nowMs] = await Promise.all([ask<Status>("/v1/status", { signal }), ledgerTime(signal)]);
-  const isSupported = rules?.in_force >= 3;
+  const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
+  const isSupported = rules >= 3;
   const rows = isSupported ? await publicSubjects<OperationFields>("operation/", signal) : [];
   return { isSupported, nowMs, rows: rows.sort((a, b) => endMs(b.fields) - endMs(a.fields)) };
 }
@@ -28,17 +27,16 @@ async function load(signal: AbortSignal) {
 export default function Operations({ who }: PageProps) {
   const loaded = useLoaded(load, []);
   const say = words();
-  const canAuthorise = loaded.value?.isSupported && who?.kinds.includes("department");
+  const isDepartment = who?.kinds.includes("department");
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages.operations}
         actions={
-          canAuthorise && (
-            <Button kind="primary" href={to("new", "operation authorise")}>
-              {say.authorise}
-            </Button>
-          )
+          <ObjectActions
+            by={who?.oid}
+            main={[isDepartment && { kind: "operation authorise", label: say.authorise, style: "primary" }]}
+          />
         }
       >
         {say.summary}

@@ -1,10 +1,7 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
-import { ifReadable } from "../../ledger/access.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
-import { ifFound } from "../../ledger/subject_fields.ts";
+import { ifFound, ifReadable, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { isoDay } from "../../time.ts";
 import { endMs, stageOf } from "./Stage.tsx";
 
@@ -15,7 +12,7 @@ const yearOf = (ms: number) => Number(isoDay(ms).slice(0, 4));
 const requestsAtOnce = 16;
 
 export async function loadOperation(typed: string, isSignedIn: boolean, signal: AbortSignal) {
-  const read = <Fields>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+  const read = <Fields>(key: string) => readSubject<Fields>(key, signal);
   const [operation, nowMs] = await Promise.all([
     read<OperationFields>(`operation/${encodeURIComponent(typed)}`),
     ledgerTime(signal),

@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Public data",
     summary: "This list is reported by the node. Select an operation to check its proof.",
     operations: "Authorised operations",
     operation: "Authorised operation",
@@ -13,10 +12,8 @@ export const words = inBothLanguages(
     needsUpgrade: "Authorised operation requires an upgrade of this chain to rules 3.",
     browse: "Browse the catalogue",
     department: "Department",
-    operator: "Operator",
     firstDay: "First day",
     lastDay: "Last day",
-    purposes: "Purposes",
     freeFor: "Free for",
     endedBy: "Ended by",
     reason: "Reason",
@@ -47,7 +44,6 @@ export const words = inBothLanguages(
     file: "File report",
   },
   {
-    title: "公共数据",
     summary: "此列表由节点报告。选择一项授权运营可核对其证明。",
     operations: "公共数据资源授权运营",
     operation: "授权运营",
@@ -57,10 +53,8 @@ export const words = inBothLanguages(
     needsUpgrade: "授权运营需要将本链升级到规则 3。",
     browse: "浏览目录",
     department: "实施机构",
-    operator: "运营机构",
     firstDay: "起始日",
     lastDay: "截止日",
-    purposes: "用途",
     freeFor: "免费用途",
     endedBy: "终止方",
     reason: "原因",

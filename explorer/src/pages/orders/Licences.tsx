@@ -12,7 +12,7 @@ export default membersOnly(function Licences({ who, ...address }) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.licences}>{say.licencesSummary}</PageHeader>
+      <PageHeader title={say.pages.licences}>{say.licencesSummary}</PageHeader>
       <Answer of={loaded} isPart>
         {(lists) => (
           <Sides

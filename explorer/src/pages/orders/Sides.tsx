@@ -19,21 +19,16 @@ export function Sides<Side extends keyof typeof words.en.sides, Row>(props: Prop
   const [label, isCurrent] = props.current;
   const isFiltered = address.query.get("only") === "current";
   const rowsOf = (side: Side) => lists[side].filter((row) => !isFiltered || isCurrent(row));
-  const href = (tab: Side, filters = isFiltered) =>
-    to(address.page, { tab, ...(filters && { only: "current" }) });
+  const href = (filters: boolean) => to(address.page, { tab: open, ...(filters && { only: "current" }) });
   const sides = Object.keys(lists) as Side[];
   const open =
     sides.find((side) => side === address.query.get("tab")) ??
     sides.reduce((a, b) => (lists[b].length > lists[a].length ? b : a));
-  const tabs = sides.map((tab) => ({
-    title: `${words().sides[tab]} (${count(rowsOf(tab).length)})`,
-    href: href(tab),
-    isCurrent: tab === open,
-  }));
+  const title = (tab: Side) => `${words().sides[tab]} (${count(rowsOf(tab).length)})`;
   return (
     <>
-      <Tabs label={words().views} tabs={tabs} />
-      <Option checked={isFiltered} onChange={(filters) => location.replace(href(open, filters))}>
+      <Tabs label={words().views} of={sides} current={open} titles={title} />
+      <Option checked={isFiltered} onChange={(filters) => location.replace(href(filters))}>
         {label}
       </Option>
       {children(open, rowsOf(open))}

@@ -1,10 +1,9 @@
 import type { Shape } from "circula";
-import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { disputeAbout, openDisputes } from "../../ledger/deal/disputed.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
 import type { AccountAt } from "../balance/address.ts";
 import { type AnyLicence, dealStatus, licenceStatus } from "../deal/status.tsx";
 import { dealTasks } from "../deal/tasks.ts";

@@ -48,7 +48,9 @@ function Empty({ title, isSeller }: { title: string; isSeller: boolean }) {
   return (
     <EmptyState
       title={title}
-      action={<Button href={to(isSeller ? "sell" : "catalogue")}>{isSeller ? say.sell : say.browse}</Button>}
+      action={
+        <Button href={to(isSeller ? "sell" : "catalogue")}>{isSeller ? say.listProduct : say.browse}</Button>
+      }
     />
   );
 }
@@ -79,11 +81,7 @@ export function OrderTable({ isSeller = false, reader, held, ...table }: OrderPr
     statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
-    amountColumn(
-      held ? words().held : say.total,
-      (row) => held?.get(row.subject) ?? row.total_minor,
-      (row) => row.currency,
-    ),
+    amountColumn(held ? words().held : say.total, (row) => held?.get(row.subject) ?? row.total_minor),
   ];
   return (
     <Table {...table} columns={columns} empty={<Empty title={words().noOrders} isSeller={isSeller} />} />

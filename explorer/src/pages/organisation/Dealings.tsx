@@ -1,16 +1,17 @@
 // An organisation's contracts, revenue agreements and proposals, as far as the reader has access.
+
 import type { Shape } from "circula";
 import { signInLink, to } from "../../address.ts";
 import { money, moneyWithCode } from "../../amount.ts";
-import { Answer } from "../../components/Answer.tsx";
+import type { RelatedSubject } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { titleColumn } from "../../ledger/columns.tsx";
 import { subjectsById } from "../../ledger/lookup.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay, shortDay } from "../../time.ts";
@@ -31,40 +32,36 @@ export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolea
   const say = words();
   const signIn = !isSignedIn && <Button href={signInLink()}>{say.signIn}</Button>;
   return (
-    <Answer of={contracts} isPart>
-      {(rows) => (
-        <Table<(typeof rows)[number]>
-          caption={say.tabs.contracts}
-          rows={rows}
-          headings={csvHeadings().contracts()}
-          file={`contracts-${oid}`}
-          empty={
-            <EmptyState title={say.noContracts} action={signIn}>
-              {say.contractsPrivate}
-            </EmptyState>
-          }
-          columns={[
-            titleColumn(say.product, (row) => row.product),
-            {
-              title: say.parties,
-              show: (row) => [<Organisation oid={row.seller} />, " → ", <Organisation oid={row.buyer} />],
-              csv: (row) => `${row.seller} → ${row.buyer}`,
-            },
-            {
-              title: say.signed,
-              show: (row) => shortDay(Number(row.signed_at_s) * 1000),
-              csv: (row) => row.signed_at ?? "",
-            },
-            {
-              title: say.amount,
-              figures: true,
-              show: (row) => <a href={to("deal", row.id)}>{row.total}</a>,
-              csv: (row) => row.csvTotal,
-            },
-          ]}
-        />
-      )}
-    </Answer>
+    <LoadedTable<Awaited<ReturnType<typeof loadContracts>>[number]>
+      of={contracts}
+      caption={say.tabs.contracts}
+      headings={csvHeadings().contracts()}
+      file={`contracts-${oid}`}
+      empty={
+        <EmptyState title={say.noContracts} action={signIn}>
+          {say.contractsPrivate}
+        </EmptyState>
+      }
+      columns={[
+        titleColumn(say.product, (row) => row.product),
+        {
+          title: say.sellerToBuyer,
+          show: (row) => [<Organisation oid={row.seller} />, " → ", <Organisation oid={row.buyer} />],
+          csv: (row) => `${row.seller} → ${row.buyer}`,
+        },
+        {
+          title: say.signed,
+          show: (row) => shortDay(Number(row.signed_at_s) * 1000),
+          csv: (row) => row.signed_at ?? "",
+        },
+        {
+          title: say.amount,
+          figures: true,
+          show: (row) => <a href={to("deal", row.id)}>{row.total}</a>,
+          csv: (row) => row.csvTotal,
+        },
+      ]}
+    />
   );
 }
 
@@ -86,30 +83,26 @@ export function Agreements({ oid }: { oid: string }) {
   const agreements = useLoaded((signal) => loadAgreements(oid, signal), [oid]);
   const say = words();
   return (
-    <Answer of={agreements} isPart>
-      {(rows) => (
-        <Table<(typeof rows)[number]>
-          caption={say.revenueAgreements}
-          rows={rows}
-          file={`agreements-${oid}`}
-          empty={say.noAgreements}
-          columns={[
-            titleColumn(say.product, (row) => row.product),
-            { title: say.from, show: (row) => shortDay(row.fromMs), csv: (row) => isoDay(row.fromMs) },
-            {
-              title: say.until,
-              show: ({ toMs }) => (toMs ? shortDay(toMs - 1) : "—"),
-              csv: ({ toMs }) => (toMs ? isoDay(toMs - 1) : ""),
-            },
-            {
-              title: say.agreement,
-              show: ({ id }) => <a href={to("object", "agreement", id)}>{say.view}</a>,
-              csv: ({ id }) => id,
-            },
-          ]}
-        />
-      )}
-    </Answer>
+    <LoadedTable<Awaited<ReturnType<typeof loadAgreements>>[number]>
+      of={agreements}
+      caption={say.revenueAgreements}
+      file={`agreements-${oid}`}
+      empty={say.noAgreements}
+      columns={[
+        titleColumn(say.product, (row) => row.product),
+        { title: say.from, show: (row) => shortDay(row.fromMs), csv: (row) => isoDay(row.fromMs) },
+        {
+          title: say.until,
+          show: ({ toMs }) => (toMs ? shortDay(toMs - 1) : "—"),
+          csv: ({ toMs }) => (toMs ? isoDay(toMs - 1) : ""),
+        },
+        {
+          title: say.agreement,
+          show: ({ id }) => <a href={to("object", "agreement", id)}>{say.view}</a>,
+          csv: ({ id }) => id,
+        },
+      ]}
+    />
   );
 }
 
@@ -122,29 +115,25 @@ export function Proposals({ oid }: { oid: string }) {
   );
   const say = words();
   return (
-    <Answer of={proposals} isPart>
-      {(rows) => (
-        <Table<(typeof rows)[number]>
-          caption={say.tabs.proposals}
-          rows={rows}
-          headings={csvHeadings().decisions()}
-          file={`decisions-${oid}`}
-          empty={say.noProposals}
-          columns={[
-            {
-              title: say.proposal,
-              show: ({ kind, id }) => <a href={to("object", kind, id)}>{say.view}</a>,
-              csv: ({ id }) => id,
-            },
-            {
-              title: say.proposed,
-              show: ({ fields }) => shortDay(fields.proposed_at_ms ?? 0),
-              csv: ({ fields }) => fields.proposed_at ?? "",
-            },
-            statusColumn(({ fields }) => fields.status),
-          ]}
-        />
-      )}
-    </Answer>
+    <LoadedTable<RelatedSubject<Proposal>>
+      of={proposals}
+      caption={say.tabs.proposals}
+      headings={csvHeadings().decisions()}
+      file={`decisions-${oid}`}
+      empty={say.noProposals}
+      columns={[
+        {
+          title: say.proposal,
+          show: ({ kind, id }) => <a href={to("object", kind, id)}>{say.view}</a>,
+          csv: ({ id }) => id,
+        },
+        {
+          title: say.proposed,
+          show: ({ fields }) => shortDay(fields.proposed_at_ms ?? 0),
+          csv: ({ fields }) => fields.proposed_at ?? "",
+        },
+        statusColumn(({ fields }) => fields.status),
+      ]}
+    />
   );
 }

@@ -7,7 +7,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { nameColumn, textColumn } from "../../ledger/columns.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { publicSubjects } from "../../ledger/queries.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";

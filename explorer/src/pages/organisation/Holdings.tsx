@@ -1,6 +1,6 @@
 import { alignedShares } from "../../amount.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { nameColumn } from "../../ledger/columns.tsx";
 import { loadTitles, type Right, shareOf, type Title, titleIds } from "../../ledger/holdings.ts";
@@ -11,7 +11,12 @@ import { shortDay } from "../../time.ts";
 import { words } from "./words.ts";
 
 export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly Right[]; nowMs: number }) {
-  const titles = useLoaded((signal) => loadTitles(titleIds(rights), signal), [rights]);
+  const hasEnded = (title: Title) => stateOf(title, nowMs) !== "certified";
+  const endedLast = (a: Title, b: Title) => Number(hasEnded(a)) - Number(hasEnded(b));
+  const titles = useLoaded(
+    async (signal) => (await loadTitles(titleIds(rights), signal)).sort(endedLast),
+    [rights],
+  );
   const say = words();
   const shares = new Map(rights.map((right) => [right.id, shareOf(right, oid)]));
   const aligned = alignedShares([...shares.values()]);
@@ -21,24 +26,19 @@ export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly
     show: ({ id }) => aligned(shares.get(`${id}/${letter}`)),
     csv: ({ id }) => String((shares.get(`${id}/${letter}`) ?? 0) / 10_000),
   });
-  const hasEnded = (title: Title) => stateOf(title, nowMs) !== "certified";
   return (
-    <Answer of={titles} isPart>
-      {(rows) => (
-        <Table<Title>
-          caption={say.tabs.titles}
-          rows={rows.toSorted((a, b) => Number(hasEnded(a)) - Number(hasEnded(b)))}
-          headings={csvHeadings().holdings()}
-          file={`titles-${oid}`}
-          empty={say.noTitles}
-          columns={[
-            nameColumn(say.title, "title", (title) => title),
-            ...(["H", "U", "O"] as const).map(shareColumn),
-            statusColumn((title) => stateOf(title, nowMs)),
-            { title: say.validUntil, show: (title) => !hasEnded(title) && shortDay(title.endsMs - 1) },
-          ]}
-        />
-      )}
-    </Answer>
+    <LoadedTable<Title>
+      of={titles}
+      caption={say.tabs.titles}
+      headings={csvHeadings().holdings()}
+      file={`titles-${oid}`}
+      empty={say.noTitles}
+      columns={[
+        nameColumn(say.title, "title", (title) => title),
+        ...(["H", "U", "O"] as const).map(shareColumn),
+        statusColumn((title) => stateOf(title, nowMs)),
+        { title: say.validUntil, show: (title) => !hasEnded(title) && shortDay(title.endsMs - 1) },
+      ]}
+    />
   );
 }

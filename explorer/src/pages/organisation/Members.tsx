@@ -21,7 +21,7 @@ export default membersOnly(function Members({ who, page, query }) {
   ];
   return (
     <>
-      <PageHeader title={say.members} actions={actions}>
+      <PageHeader title={say.pages.members} actions={actions}>
         {say.membersSummary}
       </PageHeader>
       <Answer of={organisations} isPart>

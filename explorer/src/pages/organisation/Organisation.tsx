@@ -1,10 +1,10 @@
 import type { Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
-import { ask } from "../../api.ts";
-import type { Subject, Who } from "../../api_types.ts";
+import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { lazy } from "../../components/lazy.tsx";
@@ -12,24 +12,25 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { isRegulator, isSupervisor } from "../../ledger/access.ts";
-import { loadAttestations } from "../../ledger/assessments/reports.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
+import { ReportTable } from "../../ledger/assessments/ReportTable.tsx";
+import { earlierReports, loadAttestations } from "../../ledger/assessments/reports.ts";
+import { words as terms } from "../../ledger/assessments/words.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { loadRights } from "../../ledger/holdings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
+import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { usePortal } from "../../portal/client.ts";
 import { contactRows } from "../../portal/Operator.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { day } from "../../time.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { Action } from "../new/offers.ts";
 import { loadControls } from "./approvals/load.ts";
-import { Credentials } from "./Credentials.tsx";
 import { Agreements, Contracts, Proposals } from "./Dealings.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { Products } from "./Products.tsx";
@@ -49,9 +50,7 @@ const tabs = [
 ] as const;
 
 async function loadProfile(oid: string, signal: AbortSignal) {
-  const subject = await ask<Subject<Shape<"OrgState">>>(`/v1/subjects/org/${encodeURIComponent(oid)}`, {
-    signal,
-  });
+  const subject = await readSubject<Shape<"OrgState">>(`org/${encodeURIComponent(oid)}`, signal);
   const [history, nowMs, rights] = await Promise.all([
     historyOf<{ reason?: string }>(`org/${oid}`, signal),
     ledgerTime(signal),
@@ -100,10 +99,7 @@ function Content({
     [oid, tab],
   );
   const proofs = [subject, ...(controls.value?.toProve ?? []), ...(tab === "titles" ? rights : [])].map(
-    (shown) => ({
-      href: `/v1/proofs/${shown.subject}`,
-      agrees: agreesWith(shown),
-    }),
+    valueProof,
   );
   const attested = useLoaded(
     async (signal) => (tab === "credentials" ? loadAttestations(`org/${oid}`, signal) : undefined),
@@ -119,6 +115,7 @@ function Content({
         label: say.accredit,
       },
   ];
+  const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
   const since = day((statusChange ?? subject.last).time_ms);
   return (
     <>
@@ -128,7 +125,7 @@ function Content({
         status={<Status of={fields.status} />}
         actions={[
           tab === "titles" && (who?.oid === oid || isSupervisor(who)) && (
-            <Button href={to("asset-report", { org: oid })}>{say.assetReport}</Button>
+            <Button href={to("asset-report", { org: oid })}>{say.pages["asset-report"]}</Button>
           ),
           <ObjectActions id={oid} by={who?.oid} main={actions} more={[who?.oid === oid && "org exit"]} />,
         ]}
@@ -148,19 +145,21 @@ function Content({
           {statusChange?.fields.reason && <UserText text={statusChange.fields.reason} />}
         </Banner>
       )}
-      <Tabs
-        label={say.sections}
-        tabs={tabs.map((name) => ({
-          title: say.tabs[name],
-          href: to("organisation", oid, { tab: name }),
-          isCurrent: name === tab,
-        }))}
-      />
+      <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
       {tab === "products" && <Products oid={oid} nowMs={nowMs} profile={<About {...profile} />} />}
       {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
       {tab === "credentials" && (
         <Answer of={attested} isPart>
-          {(attestations = []) => <Credentials {...{ attestations, nowMs, who }} />}
+          {(attestations = []) => (
+            <ReportTable
+              caption={say.credentials}
+              rows={[...attestations, ...attestations.flatMap(earlierReports)]}
+              nowMs={nowMs}
+              omit="object"
+              reader={who?.oid}
+              empty={<EmptyState title={say.noCredentials} action={howTo} />}
+            />
+          )}
         </Answer>
       )}
       {tab === "contracts" && <Contracts oid={oid} isSignedIn={who !== undefined} />}

@@ -55,9 +55,11 @@ export function Products({
   const products = useLoaded((signal) => loadRows(oid, signal), [oid]);
   const say = words();
   const name = ({ product, listing }: Row) => (
-    <a href={listing ? to("listing", listing.id) : to("title", product.id)}>
-      <UserText text={product.name} most={80} />
-    </a>
+    <UserText
+      text={product.name}
+      most={80}
+      href={listing ? to("listing", listing.id) : to("title", product.id)}
+    />
   );
   const status = ({ product, listing }: Row) => {
     const state = listing?.fields.status ?? stateOf(product, nowMs);
@@ -76,7 +78,7 @@ export function Products({
         ) : (
           <Columns side={profile}>
             <Table<Row>
-              caption={say.products}
+              caption={say.pages.products}
               rows={rows}
               file={`products-${oid}`}
               columns={[

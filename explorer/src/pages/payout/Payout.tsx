@@ -18,7 +18,7 @@ function Payout({ path: [exchange, currency = "CNY"], who }: MemberPageProps) {
   const say = words();
   return (
     <>
-      <PageHeader context={<a href={to("payouts")}>{say.payouts}</a>} title={say.request} />
+      <PageHeader context={<a href={to("payouts")}>{say.payouts}</a>} title={say.requestPayout} />
       {exchange ? (
         <Request payee={who.oid} exchange={exchange} currency={currency} />
       ) : (

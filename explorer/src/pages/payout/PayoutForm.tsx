@@ -5,7 +5,7 @@ import { currencyUnit, money } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
@@ -70,12 +70,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
         />
         <Form submit={say.review} onSubmit={review}>
           <Field label={say.amount} error={isSubmitted ? amountError : tooMuch}>
-            <input
-              inputMode="decimal"
-              maxLength={40}
-              value={amount}
-              onInput={(event) => setAmount(event.currentTarget.value)}
-            />
+            <TextInput inputMode="decimal" maxLength={40} value={amount} onText={setAmount} />
             <span class="quiet">{currencyUnit(currency)}</span>
             <Button onClick={() => setAmount(everything)}>{say.wholeBalance}</Button>
           </Field>
@@ -92,11 +87,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
                 ))}
               </select>
             ) : (
-              <input
-                maxLength={200}
-                value={account}
-                onInput={(event) => setAccount(event.currentTarget.value)}
-              />
+              <TextInput maxLength={200} value={account} onText={setAccount} />
             )}
           </Field>
           {duplicate && (

@@ -48,15 +48,15 @@ export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) 
     },
     ...party("payee"),
     ...party("exchange"),
-    amountColumn(
-      say.amount,
-      ({ fields }) => fields.amount_minor,
-      ({ fields }) => fields.currency,
-    ),
+    amountColumn(say.amount, ({ fields }) => fields.amount_minor),
     {
       ...status,
       show: (payout) =>
-        payout.frozen_by ? <Badge tone="frozen">{say.frozen}</Badge> : <Status of={statusOf(payout)} />,
+        payout.frozen_by ? (
+          <Badge tone="frozen">{say.accountFrozen}</Badge>
+        ) : (
+          <Status of={statusOf(payout)} />
+        ),
     },
     {
       ...dateColumn(say.completed, ({ fields }) => Number(fields.ended_at_s) * 1000 || undefined),

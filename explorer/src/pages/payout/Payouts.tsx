@@ -1,38 +1,42 @@
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { Status, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
-import { Disclosure } from "../../components/Layout.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { ObjectActions } from "../new/ObjectActions.tsx";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
 
 function Payouts({ who }: MemberPageProps) {
   const say = words();
   const isBank = who.kinds.includes("bank");
+  const further = [
+    isBank ? "payout-account confirm" : "payout-account register",
+
+    who.kinds.includes("exchange") && "payout residual",
+  ] as const;
   const loaded = useLoaded(
     (signal) =>
       Promise.all([
         relatedTo<Payout["fields"]>(`org/${who.oid}`, ["payout"], signal),
         isBank ? loadTasks({ for: who.oid, kind: "payout" }, signal) : [],
-        ask<Status>("/v1/status", { signal }),
+        rulesInForce(signal),
+        ledgerTime(signal),
       ]),
     [who.oid],
   );
   return (
     <Answer of={loaded}>
-      {([payouts, pending, { rules, ledger_time_ms }]) => (
+      {([payouts, pending, rules, nowMs]) => (
         <>
           <PageHeader
             title={say.payouts}
-            at={ledger_time_ms}
+            at={String(nowMs)}
             actions={
               isBank ? (
                 pending.length > 0 && (
@@ -42,7 +46,7 @@ function Payouts({ who }: MemberPageProps) {
                 )
               ) : (
                 <Button kind="primary" href={to("payout")}>
-                  {say.request}
+                  {say.requestPayout}
                 </Button>
               )
             }
@@ -54,9 +58,14 @@ function Payouts({ who }: MemberPageProps) {
             payouts={payouts}
             who={who}
             actions={new Map(pending.map(({ id, tasks }) => [id, tasks[0]?.action]))}
-            allowsLateReturn={isBank && rules.in_force >= 3}
+            allowsLateReturn={isBank && rules >= 3}
           />
-          {rules.in_force >= 2 && <MoreActions who={who} rules={rules.in_force} />}
+          <div class="actions">
+            <ObjectActions
+              by={who.oid}
+              main={further.map((kind) => kind && { kind, label: say.forms[kind] })}
+            />
+          </div>
         </>
       )}
     </Answer>
@@ -83,21 +92,6 @@ function Totals({ payouts }: { payouts: readonly Payout[] }) {
         total(currency, "returned"),
       ])}
     </Figures>
-  );
-}
-
-function MoreActions({ who: { kinds }, rules }: { who: Who; rules: number }) {
-  const say = words();
-  const isBank = kinds.includes("bank");
-  const form = (kind: keyof typeof say.forms) => <Button href={to("new", kind)}>{say.forms[kind]}</Button>;
-  return (
-    <Disclosure title={say.more}>
-      <div class="actions">
-        {form(isBank ? "payout-account confirm" : "payout-account register")}
-        {rules >= 3 && !isBank && form("payout repay")}
-        {rules >= 3 && kinds.includes("exchange") && form("payout residual")}
-      </div>
-    </Disclosure>
   );
 }
 

@@ -1,7 +1,5 @@
 import type { Shape } from "circula";
-import { ledgerTime } from "../../ledger/clock.ts";
-import { relatedTo } from "../../ledger/related.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { ledgerTime, relatedTo, subjectFields } from "../../ledger/queries.ts";
 
 export interface PayeeAccount {
   readonly payee: string;

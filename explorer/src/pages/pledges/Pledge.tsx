@@ -10,15 +10,15 @@ import { Columns, Section } from "../../components/Layout.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Documents } from "../../documents/Documents.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
+import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { agreesWith } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { day, lastValid } from "../../time.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
@@ -32,9 +32,7 @@ function Pledge({ path: [id = ""], who }: MemberPageProps) {
 }
 
 async function load(id: string, signal: AbortSignal) {
-  const pledge = await ask<Subject<PledgeFields>>(`/v1/subjects/pledge/${encodeURIComponent(id)}`, {
-    signal,
-  });
+  const pledge = await readSubject<PledgeFields>(`pledge/${encodeURIComponent(id)}`, signal);
   const key = titleSubject(pledge.fields.subject);
   const [title, restriction, nowMs] = await Promise.all([
     ask<Subject<{ status: string; valid_to_s: string }>>(`/v1/subjects/${key}`, { signal }),
@@ -52,11 +50,11 @@ function Details(props: Props) {
   const { fields } = pledge;
   const say = words();
   const isOpen = fields.status === "open";
-  const proofs = [pledge, title].map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) }));
+  const proofs = [pledge, title].map(valueProof);
   return (
     <>
       <PageHeader
-        context={<a href={to("pledges")}>{say.title}</a>}
+        context={<a href={to("pledges")}>{say.pages.pledges}</a>}
         title={say.pledge}
         status={<Badge tone={stageTones[stage]}>{say.stages[stage]}</Badge>}
         actions={isOpen && <Actions {...props} />}

@@ -8,7 +8,6 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import {
   amountColumn,
   dayColumn,
@@ -18,8 +17,7 @@ import {
   titleColumn,
 } from "../../ledger/columns.tsx";
 import { optionLabel } from "../../ledger/labels/labels.ts";
-import { supportsPledges } from "../../ledger/pledged.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
 import { words } from "./words.ts";
@@ -34,7 +32,7 @@ function Pledges({ who }: MemberPageProps) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.title}>{say.summary}</PageHeader>
+      <PageHeader title={say.pages.pledges}>{say.summary}</PageHeader>
       <Answer of={loaded} isPart>
         {({ isSupported, open, ended, nowMs }) => (
           <>
@@ -60,7 +58,8 @@ function Pledges({ who }: MemberPageProps) {
 }
 
 async function load(oid: string, signal: AbortSignal) {
-  const [isSupported, nowMs] = await Promise.all([supportsPledges(signal), ledgerTime(signal)]);
+  const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
+  const isSupported = rules >= 3;
   const all = isSupported ? await relatedTo<PledgeFields>(`org/${oid}`, ["pledge"], signal) : [];
   const open = all
     .filter(({ fields }) => fields.status === "open")
@@ -79,11 +78,7 @@ function columns(nowMs: number): Column<Row>[] {
     titleColumn(say.data, ({ fields }) => fields.subject),
     organisationColumn(say.holder, ({ fields }) => fields.holder),
     organisationColumn(say.lender, ({ fields }) => fields.lender),
-    amountColumn(
-      say.debt,
-      ({ fields }) => fields.secured_minor,
-      ({ fields }) => fields.currency,
-    ),
+    amountColumn(say.debt, ({ fields }) => fields.secured_minor),
     dayColumn(say.due, ({ fields }) => `${fields.maturity_s}000`),
     {
       title: say.status,

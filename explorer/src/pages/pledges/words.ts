@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Pledges",
     summary: "This list is reported by the node. Select a pledge to check its proof.",
     openPledges: "Active pledges",
     endedPledges: "Ended pledges",
@@ -11,8 +10,6 @@ export const words = inBothLanguages(
       "On the title's page, the holder obtains a valuation and then drafts the pledge. The lender and the registrar sign it under To do.",
     needsUpgrade: "Pledges require an upgrade of this chain to rules 3.",
     findTitle: "Find a title",
-    pledge: "Pledge",
-    data: "Data",
     shares: "Pledged share",
     holder: "Holder",
     lender: "Lender",
@@ -34,13 +31,10 @@ export const words = inBothLanguages(
     enforce: "Enforce",
     valuation: "Valuation",
     value: "Whole title",
-    baseDate: "Base date",
-    assessor: "Assessor",
     valuationNote: "This valuation was in force when the pledge was registered.",
     stages: { open: "Active", overdue: "Past due date", released: "Released", enforced: "Enforced" },
   },
   {
-    title: "质押",
     summary: "本列表由节点报告。选择一笔质押可核对其证明。",
     openPledges: "存续中的质押",
     endedPledges: "已终止的质押",
@@ -48,8 +42,6 @@ export const words = inBothLanguages(
     howToOpen: "出质人在产权登记页面先申请价值评估，再发起质押；质权人和登记机构随后在待办中签署。",
     needsUpgrade: "本链升级至规则 3 后方可办理质押。",
     findTitle: "查找产权登记",
-    pledge: "质押",
-    data: "数据",
     shares: "质押份额",
     holder: "出质人",
     lender: "质权人",
@@ -69,8 +61,6 @@ export const words = inBothLanguages(
     enforce: "实现质权",
     valuation: "价值评估",
     value: "产权整体价值",
-    baseDate: "评估基准日",
-    assessor: "评估机构",
     valuationNote: "此为质押登记时有效的评估结果。",
     stages: { open: "质押中", overdue: "已到期", released: "已解除", enforced: "已实现质权" },
   },

@@ -1,11 +1,12 @@
 // An institution's completed and ongoing work, with one tab for each kind of subject that refers to it.
+
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import {
   amountColumn,
@@ -16,6 +17,7 @@ import {
 } from "../../ledger/columns.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { certificateColumn } from "../title/CertificateLink.tsx";
 import { loadRows, type Row, type View } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -31,15 +33,11 @@ function Records({ who, query }: MemberPageProps) {
     ...new Set<View>([...who.kinds.flatMap((kind) => viewsByKind[kind] ?? []), "agreements", "objections"]),
   ];
   const view = views.find((name) => name === query.get("tab")) ?? views[0] ?? "agreements";
-  const tabs = views.map((tab) => ({
-    title: say.views[tab],
-    href: to("records", { tab }),
-    isCurrent: tab === view,
-  }));
+
   return (
     <>
-      <PageHeader title={say.title}>{say.summary}</PageHeader>
-      <Tabs label={say.title} tabs={tabs} />
+      <PageHeader title={say.pages.records}>{say.summary}</PageHeader>
+      <Tabs label={say.pages.records} of={views} current={view} titles={say.views} />
       <RecordTable key={view} oid={who.oid} view={view} />
     </>
   );
@@ -48,7 +46,7 @@ function Records({ who, query }: MemberPageProps) {
 function RecordTable({ oid, view }: { oid: string; view: View }) {
   const say = words();
   const loaded = useLoaded((signal) => loadRows(oid, view, signal), [oid]);
-  const empty = <EmptyState title={say.empty} action={<Button href={to("tasks")}>{say.toDo}</Button>} />;
+  const empty = <EmptyState title={say.empty} action={<Button href={to("tasks")}>{say.viewToDo}</Button>} />;
   const columns: Column<Row>[] = [
     ...columnsOf(view),
     ...(view === "agreements" || view === "licences"
@@ -57,38 +55,30 @@ function RecordTable({ oid, view }: { oid: string; view: View }) {
     { ...dateColumn(say.updated, ({ last }) => last.time_ms), isMinor: true },
     {
       title: say.details,
-      show: ({ kind, id }) => <a href={to("object", kind, ...id.split("/"))}>{say.open}</a>,
+      show: ({ kind, id }) => <a href={to("object", kind, ...id.split("/"))}>{say.view}</a>,
       csv: ({ id }) => id,
     },
   ];
   return (
-    <Answer of={loaded} isPart>
-      {(rows) => (
-        <Table
-          caption={say.views[view]}
-          columns={columns}
-          rows={rows}
-          file={`records-${view}`}
-          empty={empty}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={loaded}
+      caption={say.views[view]}
+      columns={columns}
+      file={`records-${view}`}
+      empty={empty}
+    />
   );
 }
 
 function columnsOf(view: View): Column<Row>[] {
   const say = words();
-  const data = titleColumn<Row>(say.data, ({ fields }) => fields.subject);
+  const data = titleColumn<Row>(say.dataOrProduct, ({ fields }) => fields.subject);
   switch (view) {
     case "registrations":
       return [
-        { ...titleColumn(say.data, ({ id }) => id), text: ({ fields }) => fields.name ?? "" },
+        { ...titleColumn(say.dataOrProduct, ({ id }) => id), text: ({ fields }) => fields.name ?? "" },
         organisationColumn(say.applicant, ({ fields }) => fields.applicant ?? fields.maker),
-        {
-          ...textColumn(say.certificate, ({ fields }) => fields.certificate ?? ""),
-          show: ({ fields: { certificate } }) =>
-            certificate && <a href={to("certificate", certificate)}>{certificate}</a>,
-        },
+        certificateColumn(({ fields }) => fields.certificate ?? ""),
         dateColumn(say.validUntil, ({ fields }) =>
           fields.certificate ? Number(fields.valid_to_s) * 1000 - 1000 : undefined,
         ),
@@ -104,11 +94,7 @@ function columnsOf(view: View): Column<Row>[] {
     case "payouts":
       return [
         organisationColumn(say.payee, ({ fields }) => fields.payee),
-        amountColumn(
-          say.amount,
-          ({ fields }) => fields.amount_minor,
-          ({ fields }) => fields.currency ?? "",
-        ),
+        amountColumn(say.amount, ({ fields }) => fields.amount_minor),
       ];
   }
 }

@@ -1,8 +1,8 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
+import type { CommonFields } from "../../ledger/deal/next.ts";
 import { subjectsById } from "../../ledger/lookup.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
 import { knownTitle, stateOf } from "../../ledger/titles.ts";
 
 const subjectKinds = {
@@ -15,21 +15,10 @@ const subjectKinds = {
 } as const;
 
 export type View = keyof typeof subjectKinds;
-type FieldName =
-  | "applicant"
-  | "maker"
-  | "by"
-  | "objector"
-  | "payee"
-  | "licensee"
-  | "subject"
-  | "name"
-  | "status"
-  | "certificate"
-  | "valid_to_s"
-  | "amount_minor"
-  | "currency";
-export type Row = RelatedSubject<Partial<Record<FieldName, string>>>;
+
+export type Row = RelatedSubject<
+  CommonFields & Partial<Record<"licensee" | "name" | "status" | "certificate" | "valid_to_s", string>>
+>;
 
 export async function loadRows(oid: string, view: View, signal: AbortSignal): Promise<readonly Row[]> {
   const rows = await relatedTo(`org/${oid}`, subjectKinds[view], signal);

@@ -3,7 +3,7 @@ import { to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { SearchAnswer } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { FilterBar } from "../../components/FilterBar.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -35,13 +35,7 @@ export function ExtractSearch({ nowMs }: { nowMs: number }) {
       <p class="quiet">{say.extractSummary}</p>
       <FilterBar>
         <Field label={say.search}>
-          <input
-            type="text"
-            size={36}
-            maxLength={charactersMax}
-            value={typed}
-            onInput={(event) => setTyped(event.currentTarget.value)}
-          />
+          <TextInput size={36} maxLength={charactersMax} value={typed} onText={setTyped} />
         </Field>
         <DateField value={date} nowMs={nowMs} onChange={setDate} />
       </FilterBar>
@@ -71,9 +65,7 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
           {found.slice(0, matchesMax).map(({ id, title = id, name = "", certificate }) => (
             <div key={id} class="spread">
               <div>
-                <a href={to("title", id, { at: extract.date })}>
-                  <UserText text={title} />
-                </a>
+                <UserText text={title} href={to("title", id, { at: extract.date })} />
                 <div class="quiet">
                   {certificate} · {say.applicant}
                   <UserText text={name} />

@@ -57,7 +57,7 @@ export default membersOnly(({ who }) => {
             />
             <RecoveryWarnings tasks={tasksIn(keys, who.oid)} hasLink={isRegulator(who)} />
             <Figures>
-              <Figure label={say.toDo} value={toDo ? count(toDo.length) : "—"} href={to("tasks")} />
+              <Figure label={say.pages.tasks} value={toDo ? count(toDo.length) : "—"} href={to("tasks")} />
               <Figure label={say.openCases} value={count(cases.length)} href={to("case")}>
                 {overdue > 0 && <Badge tone="overdue">{say.lateCases(overdue)}</Badge>}
               </Figure>
@@ -67,7 +67,7 @@ export default membersOnly(({ who }) => {
                 href={to("security", { tab: "overdue" })}
               />
               <Figure
-                label={say.freezes}
+                label={say.activeFreezes}
                 value={count(orders.filter(isActive).length)}
                 href={to("regulatory-orders")}
               />

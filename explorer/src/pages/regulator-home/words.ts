@@ -3,12 +3,8 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     title: "Supervision",
-    findCase: "Find a case",
-    openCases: "Open cases",
     overdue: "Overdue duties",
     lateCases: (n: number) => `${n} past the deadline`,
-    toDo: "To do",
-    freezes: "Active freezes",
 
     extract: "Ownership extract",
     extractSummary: "A printable document that proves a title's holders at the end of a day.",
@@ -38,12 +34,8 @@ export const words = inBothLanguages(
   },
   {
     title: "监管概览",
-    findCase: "查找案件",
-    openCases: "在办案件",
     overdue: "逾期义务",
     lateCases: (n) => `其中 ${n} 件已超期`,
-    toDo: "待办",
-    freezes: "生效中的冻结",
 
     extract: "权属摘录",
     extractSummary: "可打印的文件，内含证明，载明某日日终的权利人。",

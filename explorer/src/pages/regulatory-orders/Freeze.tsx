@@ -1,6 +1,4 @@
 import { to } from "../../address.ts";
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
@@ -9,6 +7,7 @@ import { RecordForm } from "../../forms/RecordForm.tsx";
 import { isRegulator } from "../../ledger/access.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
+import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { itemsMax } from "../case/load_each.ts";
 import { allDerived } from "../title/derived.ts";
@@ -37,10 +36,7 @@ interface Props {
 
 function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
   const say = words();
-  const title = useLoaded(
-    (signal) => ask<Subject<object>>(`/v1/subjects/${titleSubject(id)}`, { signal }),
-    [id],
-  );
+  const title = useLoaded((signal) => readSubject<object>(titleSubject(id), signal), [id]);
   const derivedIds = useLoaded((signal) => allDerived(id, signal), [id]).value;
   const derived = derivedIds?.length;
   const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
@@ -107,7 +103,10 @@ function OrderForm({ id, by, kind }: Props & { kind: "unfreeze" | "seize" }) {
               : [say.lift];
         return (
           <>
-            <PageHeader title={title} context={<a href={to("regulatory-orders")}>{say.title}</a>}>
+            <PageHeader
+              title={title}
+              context={<a href={to("regulatory-orders")}>{say.pages["regulatory-orders"]}</a>}
+            >
               {effect}
             </PageHeader>
             <div class="narrow">
@@ -131,5 +130,9 @@ function OrderForm({ id, by, kind }: Props & { kind: "unfreeze" | "seize" }) {
 const returnAddress = (title: string | undefined) => (title ? to("title", title) : to("regulatory-orders"));
 
 function Onward({ title }: { title?: string | undefined }) {
-  return <Button href={returnAddress(title)}>{title ? words().viewTitle : words().title}</Button>;
+  return (
+    <Button href={returnAddress(title)}>
+      {title ? words().viewTitle : words().pages["regulatory-orders"]}
+    </Button>
+  );
 }

@@ -10,8 +10,8 @@ import Recipients from "../../ledger/security/Recipients.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
+import { valueProof } from "../../proof/same.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
-import { valueProof } from "../title/proofs.ts";
 import { OrderButtons, recallAction } from "./buttons.tsx";
 import { OrderFacts, OrderStatus } from "./OrderTable.tsx";
 import { isActive, loadOrder, loadSeizures } from "./orders.ts";
@@ -42,7 +42,7 @@ export function OrderPage({ id, who }: { id: string; who: Who | undefined }) {
         return (
           <>
             <PageHeader
-              context={<a href={to("regulatory-orders")}>{say.title}</a>}
+              context={<a href={to("regulatory-orders")}>{say.pages["regulatory-orders"]}</a>}
               title={say.kinds[recall ? "recall" : "freeze"]}
               status={<OrderStatus of={order} />}
               proof={<AllProofs of={proven.map(valueProof)} covers={say.covers} />}

@@ -70,7 +70,7 @@ export function OrderTable({
   ];
   return (
     <Table
-      caption={activeOnly ? say.active : say.title}
+      caption={activeOnly ? say.activeFreezes : say.pages["regulatory-orders"]}
       columns={columns}
       rows={activeOnly ? orders.filter(isActive) : orders}
       empty={activeOnly ? say.noneActive : say.none}

@@ -17,17 +17,14 @@ export default function RegulatoryOrders(props: PageProps) {
 }
 
 function OrderList({ query, who }: PageProps) {
-  const showsAll = query.get("show") === "all";
+  const tab = query.get("show") === "all" ? "all" : "inForce";
   const orders = useLoaded(loadOrders, []);
   const say = words();
-  const tabs = [
-    { title: say.inForce, href: to("regulatory-orders"), isCurrent: !showsAll },
-    { title: say.all, href: to("regulatory-orders", { show: "all" }), isCurrent: showsAll },
-  ];
+  const address = (show: string) => to("regulatory-orders", ...(show === "all" ? [{ show }] : []));
   return (
     <>
       <PageHeader
-        title={say.title}
+        title={say.pages["regulatory-orders"]}
         actions={
           isRegulator(who) && (
             <ObjectActions
@@ -42,9 +39,9 @@ function OrderList({ query, who }: PageProps) {
       >
         {say.summary}
       </PageHeader>
-      <Tabs label={say.status} tabs={tabs} />
+      <Tabs label={say.status} of={["inForce", "all"]} current={tab} titles={say} href={address} />
       <Answer of={orders} isPart>
-        {(all) => <OrderTable orders={all} who={who} activeOnly={!showsAll} />}
+        {(all) => <OrderTable orders={all} who={who} activeOnly={tab === "inForce"} />}
       </Answer>
     </>
   );

@@ -1,8 +1,6 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
-import type { RelatedSubject, Subject } from "../../api_types.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import type { RelatedSubject } from "../../api_types.ts";
+import { publicSubjects, readSubject, relatedTo } from "../../ledger/queries.ts";
 import { type Recall, recallsAmong } from "../../ledger/security/recalls.ts";
 
 export interface Order {
@@ -28,9 +26,7 @@ export async function withRecalls<One extends Order>(orders: readonly One[], sig
 }
 
 export async function loadOrder(id: string, signal: AbortSignal) {
-  const order = await ask<Subject<Order["fields"]>>(`/v1/subjects/reg_order/${encodeURIComponent(id)}`, {
-    signal,
-  });
+  const order = await readSubject<Order["fields"]>(`reg_order/${encodeURIComponent(id)}`, signal);
   return { ...order, recall: (await recallsAmong([order.id], signal)).get(order.id) };
 }
 

@@ -1,13 +1,8 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Regulatory orders",
     summary: "Freezes and recalls, as reported by the node. Select a date to open the order and its proof.",
-    active: "Active freezes",
     all: "All orders",
     none: "No regulatory orders",
     noneActive: "No active freezes",
@@ -25,7 +20,6 @@ export const words = inBothLanguages(
     freezeAgain: "Add another freeze",
     freezeEffect:
       "A frozen title cannot be sold, transferred or licensed until the freeze is lifted, and its open contracts cannot be delivered or settled. The reason is public.",
-    chooseTitle: "Choose a title",
     includeProducts: "Also freeze derived products",
     derived: (n: string) => `Products and assets derived from this title: ${n}. `,
     derivedTitles: "Titles built on this data",
@@ -52,14 +46,11 @@ export const words = inBothLanguages(
     seizures: "Seizures",
     property: "Property",
     owner: "Seized from",
-    custodian: "Custodian",
     liftReason: "Reason for lifting",
     regulatorsOnly: "Only a regulator can issue or lift a freeze",
   },
   {
-    title: "监管命令",
     summary: "冻结和召回情况，由节点报告。点击发布日期可查看命令及其证明。",
-    active: "生效中的冻结",
     all: "全部命令",
     none: "暂无监管命令",
     noneActive: "暂无生效中的冻结",
@@ -76,7 +67,6 @@ export const words = inBothLanguages(
     freeze: "冻结产权登记",
     freezeAgain: "追加冻结",
     freezeEffect: "冻结解除前，该产权不得出售、转让或许可，未完成的合同不得交付或结算。冻结理由将公开。",
-    chooseTitle: "选择产权登记",
     includeProducts: "一并冻结衍生产品",
     derived: (n) => `本产权有 ${n} 项衍生产品和数据资产。`,
     derivedTitles: "基于该数据形成的产品和数据",
@@ -103,7 +93,6 @@ export const words = inBothLanguages(
     seizures: "强制划转",
     property: "财产",
     owner: "被执行方",
-    custodian: "保管方",
     liftReason: "解除理由",
     regulatorsOnly: "只有监管机构可以冻结或解除冻结",
   },

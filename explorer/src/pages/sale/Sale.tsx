@@ -14,8 +14,8 @@ import { Problem } from "../../components/Problem.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { Named, soldId } from "../../ledger/Named.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { subjectFields } from "../../ledger/queries.ts";
 import { Status } from "../../ledger/Status.tsx";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { trustThisNode } from "../../proof/check.ts";
 import { ProofNote } from "../../proof/Proof.tsx";
@@ -92,7 +92,7 @@ function Shown({ of, oid, isOwn, again }: ShownProps) {
         ]}
         actions={
           mayReadContract && (
-            <Button href={to("deal", objectText("contract", contract))}>{say.contract}</Button>
+            <Button href={to("deal", objectText("contract", contract))}>{say.viewContract}</Button>
           )
         }
         proof={proof}

@@ -6,7 +6,6 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { linkedColumn, organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { minimumRoute, type Terms, thresholdsText } from "../../ledger/security/exports.ts";
-import { words as shared } from "../../ledger/security/words.ts";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import type { YearTotals } from "./load.ts";
 import { words } from "./words.ts";
@@ -41,7 +40,7 @@ export function Exports({ totals, terms, canFile }: Props) {
   const columns: Column<YearTotals>[] = [
     organisationColumn(say.exporter, ({ exporter }) => exporter),
     linkedColumn(
-      textColumn(shared().year, ({ year }) => year),
+      textColumn(words().year, ({ year }) => year),
       ({ subject }) => objectAddress(subject),
     ),
     personsColumn(say.persons, "persons", [terms.export_contract_persons, terms.export_assessment_persons]),

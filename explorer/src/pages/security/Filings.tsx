@@ -2,9 +2,9 @@ import { Plus } from "lucide-preact";
 import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { ReportStatus } from "../../ledger/assessments/ReportTable.tsx";
 import { statusOf } from "../../ledger/assessments/reports.ts";
 import { words as reportWords } from "../../ledger/assessments/words.ts";
@@ -12,7 +12,7 @@ import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { words as shared } from "../../ledger/security/words.ts";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -59,7 +59,7 @@ export function Filings({ of, isOwn, nowMs }: { of: string; isOwn: boolean; nowM
     titleColumn(shared().data, ({ fields }) => fields.scope?.subject),
     { ...organisationColumn<Filing>(say.issuer, ({ fields }) => fields.issuer), isMinor: true },
     organisationColumn(shared().recipient, ({ fields }) => fields.scope?.recipient),
-    dayColumn(say.until, ({ fields }) => Number(fields.to_s) * 1000 - 1),
+    dayColumn(say.validUntil, ({ fields }) => Number(fields.to_s) * 1000 - 1),
     {
       title: shared().status,
       show: (filing) => <ReportStatus report={filing} nowMs={nowMs} />,
@@ -68,17 +68,13 @@ export function Filings({ of, isOwn, nowMs }: { of: string; isOwn: boolean; nowM
   ];
   return (
     <>
-      <Answer of={useLoaded((signal) => load(of, signal), [of])} isPart>
-        {(rows) => (
-          <Table
-            caption={[say.tabs.filings, !isOwn && [" · ", <Organisation oid={of} />]]}
-            columns={columns}
-            rows={rows}
-            file="security-filings"
-            empty={say.noFilings}
-          />
-        )}
-      </Answer>
+      <LoadedTable
+        of={useLoaded((signal) => load(of, signal), [of])}
+        caption={[say.tabs.filings, !isOwn && [" · ", <Organisation oid={of} />]]}
+        columns={columns}
+        file="security-filings"
+        empty={say.noFilings}
+      />
       {isOwn && (
         <div class="actions">
           {kinds.map((kind) => (

@@ -41,7 +41,10 @@ function Overview({ query, who }: MemberPageProps) {
       {(loaded) => {
         if (!loaded)
           return (
-            <PageHeader title={say.title} actions={<Button href={to("tasks")}>{say.tasks}</Button>}>
+            <PageHeader
+              title={say.pages.security}
+              actions={<Button href={to("tasks")}>{say.viewToDo}</Button>}
+            >
               {say.needsRules}
             </PageHeader>
           );
@@ -49,7 +52,7 @@ function Overview({ query, who }: MemberPageProps) {
         const overdue = duties.filter(({ status }) => status === "overdue");
         return (
           <>
-            <PageHeader title={say.title} at={String(nowMs)}>
+            <PageHeader title={say.pages.security} at={String(nowMs)}>
               {isSupervisor(who) ? say.inScope : say.own}
             </PageHeader>
             <Figures>
@@ -57,10 +60,7 @@ function Overview({ query, who }: MemberPageProps) {
               <Figure label={say.tabs.overdue} value={count(overdue.length)} href={address("overdue")} />
               <Figure label={say.tabs.missing} value={count(missing.length)} href={address("missing")} />
             </Figures>
-            <Tabs
-              label={say.title}
-              tabs={tabs.map((one) => ({ title: say.tabs[one], href: address(one), isCurrent: one === tab }))}
-            />
+            <Tabs label={say.pages.security} of={tabs} current={tab} titles={say.tabs} href={address} />
             {(tab === "duties" || tab === "overdue") && (
               <OpenDuties duties={tab === "duties" ? duties : overdue} who={who} />
             )}

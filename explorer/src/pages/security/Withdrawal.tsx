@@ -1,13 +1,12 @@
 import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
 import { type AttestationFields, revocationAddress } from "../../ledger/attestation_forms.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
+import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoMoment } from "../../time.ts";
 import { words } from "./words.ts";
@@ -16,8 +15,7 @@ import { words } from "./words.ts";
 export default function Withdrawal({ asset, by }: { asset: string; by: string }) {
   const say = words().withdrawal;
   const basis = useLoaded(
-    (signal) =>
-      ask<Subject<AttestationFields>>(`/v1/subjects/filing/${encodeURIComponent(asset)}/basis`, { signal }),
+    (signal) => readSubject<AttestationFields>(`filing/${encodeURIComponent(asset)}/basis`, signal),
     [asset],
   );
   return (

@@ -1,8 +1,8 @@
 import type { RelatedSubject, Who } from "../../api_types.ts";
 import { isSupervisor } from "../../ledger/access.ts";
 import { allPages } from "../../ledger/all_pages.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { loadTasks, type Next } from "../../ledger/deal/next.ts";
+import { ledgerTime } from "../../ledger/queries.ts";
 import { type Duty, loadDuties } from "../../ledger/security/duties.ts";
 import { type ExportTotals, loadTerms } from "../../ledger/security/exports.ts";
 

@@ -2,13 +2,11 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Duties and security",
     inScope: "Duties with a deadline, security assessments and data exports within your scope.",
     own: "Your duties and filings, and the erasures that your recipients owe.",
     unverified:
       "These lists are reported by the node, unverified. Open a filing, a year or a completion date to check its proof.",
     needsRules: "Security governance requires rules 3, which this chain has not adopted.",
-    tasks: "View to-do list",
     tabs: {
       duties: "Open duties",
       overdue: "Overdue duties",
@@ -51,7 +49,6 @@ export const words = inBothLanguages(
     filing: "Filing",
     personCount: (n: string) => `Persons: ${n}`,
     issuer: "Filed by",
-    until: "Valid until",
     noFilings: "No filings",
     withdrawal: {
       title: "Record withdrawn consent",
@@ -66,12 +63,10 @@ export const words = inBothLanguages(
     },
   },
   {
-    title: "义务与数据安全",
     inScope: "监管范围内的限期义务、安全评估和数据出境情况。",
     own: "本机构的义务和备案，以及接收方应履行的删除义务。",
     unverified: "列表由节点报告，未经核验。点击备案、年度或完成日期可查看其证明。",
     needsRules: "数据安全治理需要规则 3，本链尚未启用。",
-    tasks: "查看待办",
     tabs: {
       duties: "待履行义务",
       overdue: "逾期义务",
@@ -112,7 +107,6 @@ export const words = inBothLanguages(
     filing: "备案事项",
     personCount: (n) => `${n} 人`,
     issuer: "备案方",
-    until: "有效期至",
     noFilings: "暂无备案",
     withdrawal: {
       title: "登记撤回同意",

@@ -5,8 +5,8 @@ import { Table } from "../../components/Table.tsx";
 import { amountColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { listingPrice } from "../../ledger/listing_price.ts";
 import { isLive, type Offer } from "../../ledger/offers.ts";
-import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
-import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -15,17 +15,6 @@ interface Props {
   readonly empty?: ComponentChildren;
   /** Shows each product's maker instead of the exchange. */
   readonly isExchange?: boolean;
-}
-
-export function ListingStatus({ listing }: Pick<Offer, "listing">) {
-  const status = <Status of={listing.fields.status} />;
-  return isLive(listing) ? (
-    <RestrictionMark key={listing.id} subject={`listing/${listing.id}`}>
-      {status}
-    </RestrictionMark>
-  ) : (
-    status
-  );
 }
 
 export function ListingTable({ isExchange, ...table }: Props) {
@@ -58,7 +47,9 @@ export function ListingTable({ isExchange, ...table }: Props) {
         },
         {
           ...statusColumn(({ listing }) => listing.fields.status),
-          show: ({ listing }) => <ListingStatus listing={listing} />,
+          show: ({ listing }) => (
+            <LiveStatus subject={`listing/${listing.id}`} status={listing.fields.status} />
+          ),
         },
         { title: say.action, show: action },
       ]}

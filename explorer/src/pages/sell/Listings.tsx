@@ -40,14 +40,7 @@ function Listings({ who: { oid, kinds }, query }: MemberPageProps) {
   return (
     <>
       <PageHeader title={say.title} actions={action} />
-      <Tabs
-        label={say.title}
-        tabs={(["current", "ended"] as const).map((tab) => ({
-          title: say[tab],
-          href: to("listings", { tab }),
-          isCurrent: tab === shown,
-        }))}
-      />
+      <Tabs label={say.title} of={["current", "ended"]} current={shown} titles={say} />
       <Answer of={offers} isPart>
         {(rows) => (
           <ListingTable

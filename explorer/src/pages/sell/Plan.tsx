@@ -4,7 +4,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { Position, Seller } from "./progress.ts";
 import { words } from "./words.ts";

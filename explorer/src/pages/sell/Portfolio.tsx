@@ -10,8 +10,8 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { dateColumn, nameColumn } from "../../ledger/columns.tsx";
 import { titleSubject } from "../../ledger/names.ts";
-import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
-import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { loadPortfolio } from "./load_portfolio.ts";
 import type { Progress, Seller } from "./progress.ts";
@@ -34,9 +34,7 @@ export default membersOnly(function Portfolio({ who, page }) {
     </Button>
   );
   const status = ({ title, state }: Progress) => (
-    <RestrictionMark key={title.id} subject={titleSubject(title.id)}>
-      <Status of={state} />
-    </RestrictionMark>
+    <LiveStatus subject={titleSubject(title.id)} status={state} />
   );
   return (
     <>

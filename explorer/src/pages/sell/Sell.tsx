@@ -83,7 +83,7 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
         title={progress ? <UserText text={progress.title.name} most={80} /> : say.sell}
         status={!restriction && <Status of={progress?.state} />}
         actions={[
-          id && <Button href={to("title", id)}>{say.viewTitle}</Button>,
+          id && <Button href={to("title", id)}>{say.viewOwnership}</Button>,
           !id && stage === "data" && <Button href={restart("product")}>{say.alreadyRegistered}</Button>,
           turn === "done" && <Button href={restart("listing")}>{say.listElsewhere}</Button>,
           progress?.state === "certified" && stage !== "split" && (

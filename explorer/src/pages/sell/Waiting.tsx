@@ -1,4 +1,5 @@
 // Shows who must act next and by when, and the way forward after a refusal.
+
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -11,11 +12,10 @@ import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { actionLabel, outcomeLabel, taskName } from "../../ledger/deal/words.ts";
 import { historyOf } from "../../ledger/history.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { missingText } from "../../ledger/security/words.ts";
 import { choiceWord } from "../../ledger/words.ts";
-import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { lastMoment, lastValid, moment } from "../../time.ts";
 import { nextStartMs, type Progress, type Seller } from "./progress.ts";
@@ -62,7 +62,7 @@ function Duty({ task, reader }: { task: Next; reader: string }) {
 
 function AwaitedSigners({ request: { waitingFor, record } }: { request: StageRequest }) {
   const deadline = lastMoment(Number(record.fields.expires_at_ms));
-  const signers = listed(waitingFor.map((oid) => <Organisation oid={oid} />));
+  const signers = <Organisations of={waitingFor} />;
   return waitingFor.length > 0 ? words().mustSign(signers, deadline) : words().mustSubmit(deadline);
 }
 

@@ -2,8 +2,8 @@ import type { Shape } from "circula";
 import { hasCode } from "../../api.ts";
 import { isProduct, loadTitles } from "../../ledger/holdings.ts";
 import { titleSubject } from "../../ledger/names.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { loadProgress, loadSeller, newestRequest } from "./progress.ts";
 import { loadSaved, savedKey } from "./saved.ts";
 

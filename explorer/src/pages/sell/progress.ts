@@ -8,7 +8,7 @@ import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { byDeadline, loadTasks, type Next, titleOf } from "../../ledger/deal/next.ts";
 import { isProduct, type Title } from "../../ledger/holdings.ts";
 import { subjectsById, subjectsOfTitles } from "../../ledger/lookup.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { stateOf } from "../../ledger/titles.ts";
 import type { StageRequest } from "./requests.ts";
 

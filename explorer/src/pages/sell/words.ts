@@ -1,7 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -45,9 +42,7 @@ export const words = inBothLanguages(
     reportReady: (assessor: Part): Part => [assessor, " has issued its compliance report"],
     reportWithListing: "You sign it together with the listing. It needs no separate signature.",
     reportNeedsHolders: "Several holders must sign it before the product can be listed.",
-    registrarMessages: "Messages with the registrar",
     alreadyRegistered: "Use registered data",
-    viewTitle: "View ownership",
     waiting: {
       registrar: "Registration in progress",
       signers: "Waiting for signatures",
@@ -78,7 +73,6 @@ export const words = inBothLanguages(
     requestExpired: "The request expired before it was completed",
     requestFailed: "The ledger refused the signed request",
     requestAgain: "Agree the terms with the other signers, then send a new request.",
-    viewRequest: "View request",
     startAgain: "Start a new request",
 
     listElsewhere: "List at another exchange",
@@ -112,7 +106,6 @@ export const words = inBothLanguages(
       emptyHint: "A listing appears here once the seller and the exchange have signed it.",
     },
     nextStep: "Next step",
-    viewDetails: "View details",
     viewListings: "View listings",
     maker: "Made by",
     manage: "Manage",
@@ -156,9 +149,7 @@ export const words = inBothLanguages(
     reportReady: (assessor) => [assessor, "已出具合规评估报告"],
     reportWithListing: "该报告随挂牌一并签署，无需单独签署。",
     reportNeedsHolders: "该报告须经多个权利人签署后，产品方可挂牌。",
-    registrarMessages: "与登记机构的消息",
     alreadyRegistered: "使用已登记的数据",
-    viewTitle: "查看产权登记",
     waiting: { registrar: "登记办理中", signers: "等待会签", scheduled: "等待生效" },
     waitingFor: (actors, action) => ["待", actors, `${action}。`],
     deadline: (day) => `期限为${day}。`,
@@ -181,7 +172,6 @@ export const words = inBothLanguages(
     requestExpired: "该请求未完成，现已过期",
     requestFailed: "该请求已签署，但被账本拒绝",
     requestAgain: "请与其他签署方确认内容后重新发起。",
-    viewRequest: "查看请求",
     startAgain: "重新发起",
 
     listElsewhere: "在其他交易机构挂牌",
@@ -215,7 +205,6 @@ export const words = inBothLanguages(
       emptyHint: "卖方和数据交易机构均签署后，挂牌将显示在此处。",
     },
     nextStep: "下一步",
-    viewDetails: "查看详情",
     viewListings: "查看挂牌",
     maker: "产品开发方",
     manage: "管理",

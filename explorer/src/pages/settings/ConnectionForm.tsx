@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Button, FileButton } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
@@ -75,15 +75,10 @@ export function ConnectionForm() {
   return (
     <Form submit={say.connect} isBusy={isBusy} onSubmit={() => attempt(connect)}>
       <Field label={say.address} hint={say.addressHint} error={errorAt("address")}>
-        <input
-          type="url"
-          maxLength={maxAddress}
-          value={address}
-          onInput={(event) => setAddress(event.currentTarget.value)}
-        />
+        <TextInput type="url" maxLength={maxAddress} value={address} onText={setAddress} />
       </Field>
       <Disclosure title={say.withNode} open={Boolean(policy || errorAt("policy"))}>
-        <Field label={say.policy} hint={say.policyHint} error={errorAt("policy")}>
+        <Field label={say.trustPolicy} hint={say.policyHint} error={errorAt("policy")}>
           <FileButton accept=".txt" onFiles={([file]) => attempt(() => choose(file))}>
             {policy ? say.replacePolicy : say.choosePolicy}
           </FileButton>

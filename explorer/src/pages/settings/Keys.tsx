@@ -72,7 +72,7 @@ function UnlockedKeys() {
         rows={keys}
         columns={[
           { title: say.file, show: ({ fileName }) => <UserText text={fileName} /> },
-          { title: say.usage, show: ({ usage }) => usageName(usage) },
+          { title: say.keyUsage, show: ({ usage }) => usageName(usage) },
         ]}
         empty={say.noKeys}
         actions={

@@ -3,7 +3,7 @@ import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Field } from "../../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
@@ -56,12 +56,7 @@ export function Portals() {
       <Section>
         <Form submit={say.addPortal} isBusy={isBusy} onSubmit={() => attempt(() => add(address))}>
           <Field label={say.portalAddress} hint={say.portalHint} error={errorAt("address")}>
-            <input
-              type="url"
-              maxLength={maxAddress}
-              value={address}
-              onInput={(event) => setAddress(event.currentTarget.value)}
-            />
+            <TextInput type="url" maxLength={maxAddress} value={address} onText={setAddress} />
           </Field>
         </Form>
       </Section>

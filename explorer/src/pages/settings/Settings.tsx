@@ -20,15 +20,17 @@ export default function Settings({ who, path: [wanted, operator] }: PageProps) {
     (name) => pinned || name !== "connection",
   );
   const tab = names.find((name) => name === wanted) ?? "keys";
-  const tabs = names.map((name) => ({
-    title: say[name],
-    href: to("settings", name),
-    isCurrent: name === tab,
-  }));
+
   return (
     <>
-      <PageHeader title={say.title} actions={who && <Button href={to("new")}>{say.allForms}</Button>} />
-      <Tabs label={say.title} tabs={tabs} />
+      <PageHeader title={say.settings} actions={who && <Button href={to("new")}>{say.allForms}</Button>} />
+      <Tabs
+        label={say.settings}
+        of={names}
+        current={tab}
+        titles={say}
+        href={(name) => to("settings", name)}
+      />
       {tab === "keys" && (who ? <Keys oid={who.oid} /> : <SignInRequired isPart />)}
       {tab === "notices" && (who ? <Notices who={who} operator={operator} /> : <SignInRequired isPart />)}
       {tab === "connection" && (

@@ -1,9 +1,8 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { allRows } from "../../ledger/all_pages.ts";
 import { titleColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -30,9 +29,7 @@ export function Department({ oid, reader }: { oid: string; reader: string }) {
         title={<Organisation oid={oid} />}
         proof={<Badge>{say.unverified}</Badge>}
       />
-      <Answer of={overdue} isPart>
-        {(rows) => rows.length > 0 && <Table caption={say.figures.overdue} columns={columns} rows={rows} />}
-      </Answer>
+      <LoadedTable of={overdue} isOptional caption={say.figures.overdue} columns={columns} />
       <Requests of={`org/${oid}`} side="provider" />
       <Requests of={`org/${oid}`} side="receiver" />
     </>

@@ -9,7 +9,7 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { linkedColumn, nameColumn, textColumn } from "../../ledger/columns.tsx";
+import { countColumn, linkedColumn, nameColumn, textColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
 
@@ -21,18 +21,11 @@ const meanDays = (total: number, answered: number) =>
 
 function columns(): Column<Row>[] {
   const say = words();
-  const figure = (name: keyof typeof say.figures, isMinor = false): Column<Row> => ({
-    title: say.figures[name],
-    figures: true,
+  const figure = (name: keyof typeof say.figures, isMinor = false) => ({
+    ...countColumn<Row>(say.figures[name], (row) => row[name]),
     isMinor,
-    show: (row) =>
-      name === "overdue" && row.overdue > 0 ? (
-        <Badge tone="overdue">{count(row.overdue)}</Badge>
-      ) : (
-        count(row[name])
-      ),
-    csv: (row) => String(row[name]),
   });
+  const late = (row: Row) => (row.overdue > 0 ? <Badge tone="overdue">{count(row.overdue)}</Badge> : "0");
   return [
     nameColumn(say.department, "sharing", ({ oid, name }) => ({ id: oid, name })),
     linkedColumn(figure("entries", true), ({ oid }) => to("catalogue", { tab: "entries", provider: oid })),
@@ -44,7 +37,7 @@ function columns(): Column<Row>[] {
       figures: true,
     },
     figure("answered_late"),
-    figure("overdue"),
+    { ...figure("overdue"), show: late },
   ];
 }
 

@@ -1,5 +1,4 @@
 import { type PageProps, to } from "../../address.ts";
-import { ask } from "../../api.ts";
 import type { Subject, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
@@ -10,9 +9,9 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { isRegulator } from "../../ledger/access.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { readSubject, subjectFields } from "../../ledger/queries.ts";
 import { awaitsReview, contentOf, type EntryFields, EntryStatus } from "../../ledger/sharing/entry.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Enquiry } from "../../messages/Enquiry.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
@@ -34,7 +33,7 @@ export default function Entry({ path: [id = "", operation], who }: PageProps) {
 
 async function load(id: string, who: Who | undefined, signal: AbortSignal) {
   const [entry, credential] = await Promise.all([
-    ask<Subject<EntryFields>>(`/v1/subjects/catalogue/${encodeURIComponent(id)}`, { signal }),
+    readSubject<EntryFields>(`catalogue/${encodeURIComponent(id)}`, signal),
     who && subjectFields(`attestation/${who.oid}/credential/department`, signal),
   ]);
   return { entry, isDepartment: Boolean(credential) };
@@ -132,7 +131,7 @@ function Publication({ of: { subject, fields } }: { of: Subject<EntryFields> }) 
       <Facts
         rows={[
           [say.published, date(published_at_s)],
-          [say.updated, updated_at_s !== published_at_s && date(updated_at_s)],
+          [say.lastChanged, updated_at_s !== published_at_s && date(updated_at_s)],
           [say.submitted, date(review?.submitted_at_s)],
           [say.reviewedBy, review?.reviewed_by && <Organisation oid={review.reviewed_by} />],
         ]}

@@ -1,7 +1,7 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import { ask } from "../../api.ts";
-import type { Subject, Who } from "../../api_types.ts";
+import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { FileCheck } from "../../components/FileCheck.tsx";
@@ -15,6 +15,7 @@ import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { readSubject } from "../../ledger/queries.ts";
 import type { Duty } from "../../ledger/security/duties.ts";
 import { dutyColumns } from "../../ledger/security/duty_columns.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
@@ -36,9 +37,7 @@ function Request({ path: [id = ""], who }: MemberPageProps) {
 }
 
 async function load(id: string, signal: AbortSignal) {
-  const request = await ask<Subject<RequestFields>>(`/v1/subjects/share/${encodeURIComponent(id)}`, {
-    signal,
-  });
+  const request = await readSubject<RequestFields>(`share/${encodeURIComponent(id)}`, signal);
   const { duties, ledger_time_ms } = await ask<Shape<"Duties">>(`/v1/duties?of=${request.subject}`, {
     signal,
   });

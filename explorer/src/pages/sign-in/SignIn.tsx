@@ -40,10 +40,10 @@ async function leaveIfSignedIn(next: string): Promise<void> {
 function Methods({ next, isFromLink }: { next: string | undefined; isFromLink: boolean }) {
   const say = words();
   const acceptsKeys = useLoaded(canSignHere, []);
-  const retry = <Button onClick={() => location.reload()}>{say.retry}</Button>;
+  const retry = <Button onClick={() => location.reload()}>{say.tryAgain}</Button>;
   return (
     <>
-      <PageHeader title={say.title} />
+      <PageHeader title={say.signIn} />
       {sessionToken() ? (
         <Banner tone="down" title={say.unchecked} actions={retry} />
       ) : (
@@ -79,7 +79,7 @@ function WithKey() {
   return (
     <Columns side={side}>
       <Section>
-        <UnlockKeys signsIn submit={say.title} />
+        <UnlockKeys signsIn submit={say.signIn} />
         <KeyRequests />
       </Section>
       <Section title={say.whichKeys}>

@@ -2,11 +2,9 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "Sign in",
     expired: "This sign-in link has expired",
     expiredWhy: "Links are valid for 1 hour. Sign in below, or request a new link.",
     unchecked: "The node could not confirm your session",
-    retry: "Try again",
     whichKeys: "Key types",
     chooseAll:
       "Any key signs you in. Choose all of yours at once, so that you are not asked again when you sign. If you applied in a browser, your key backup (circula-….pem) replaces the files below.",
@@ -17,7 +15,6 @@ export const words = inBothLanguages(
     },
     checkNode: "Check the node address",
     checkNodeWhy: "Sign in only if the address shown is the one that you saw during setup.",
-    settings: "Settings",
     rehearsal: "Rehearsal",
     rehearsalWhy:
       "This page accepts keys only because it is a rehearsal on your computer. For real keys, use the signing app, circula.html.",
@@ -27,11 +24,9 @@ export const words = inBothLanguages(
       "Never give your key file to a website, including this one. The signing app has the same pages, but runs from your computer, so no server can read your key.",
   },
   {
-    title: "登录",
     expired: "登录链接已失效",
     expiredWhy: "链接有效期为 1 小时。请按下方提示登录，或重新获取链接。",
     unchecked: "节点未能确认您的登录状态",
-    retry: "重试",
     whichKeys: "密钥用途",
     chooseAll:
       "任一密钥均可登录。建议一次选中您持有的全部密钥，签署时无需再选。在线申请的，只需选择密钥备份（circula-….pem），无需下列文件。",
@@ -42,7 +37,6 @@ export const words = inBothLanguages(
     },
     checkNode: "核对节点地址",
     checkNodeWhy: "请确认所示地址与首次连接时的一致，再登录。",
-    settings: "设置",
     rehearsal: "演练环境",
     rehearsalWhy: "本页面仅在本机演练时接受密钥。正式密钥请在签署应用 circula.html 中使用。",
     useApp: "使用签署应用",

@@ -1,8 +1,7 @@
-import { Answer } from "../../components/Answer.tsx";
-import { Table } from "../../components/Table.tsx";
+import { type Column, LoadedTable } from "../../components/Table.tsx";
 import { nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { asTitle, type Title, type TitleFields } from "../../ledger/holdings.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
 import { refresh } from "./queue.ts";
@@ -13,32 +12,18 @@ const noticeEndMs = ({ fields }: Title) => Number(fields.notice_ends_s) * 1000;
 /** Approved applications, which have no task until their notice period ends. */
 export function InNotice({ registrar, nowMs }: { registrar: string; nowMs: number }) {
   const say = words();
-  const applications = useLoaded(
-    (signal) => relatedTo<TitleFields>(`org/${registrar}`, ["asset", "product"], signal, { open: true }),
-    [registrar],
-    refresh,
-  );
-  return (
-    <Answer of={applications} isPart>
-      {(subjects) => {
-        const rows = subjects
-          .filter(({ fields }) => fields.status === "notice" && fields.registrar === registrar)
-          .map(asTitle)
-          .filter((title) => noticeEndMs(title) > nowMs)
-          .sort((one, other) => noticeEndMs(one) - noticeEndMs(other));
-        if (rows.length === 0) return null;
-        return (
-          <Table<Title>
-            caption={say.inNotice}
-            rows={rows}
-            columns={[
-              nameColumn(say.data, "title", (title) => title),
-              organisationColumn(say.party, ({ fields }) => fields.applicant ?? fields.maker),
-              { title: say.certificate, show: (title) => say.issuableFrom(moment(noticeEndMs(title))) },
-            ]}
-          />
-        );
-      }}
-    </Answer>
-  );
+  const load = async (signal: AbortSignal) =>
+    (await relatedTo<TitleFields>(`org/${registrar}`, ["asset", "product"], signal, { open: true }))
+      .filter(({ fields }) => fields.status === "notice" && fields.registrar === registrar)
+      .map(asTitle)
+
+      .sort((one, other) => noticeEndMs(one) - noticeEndMs(other));
+  const columns: Column<Title>[] = [
+    nameColumn(say.dataOrProduct, "title", (title) => title),
+    organisationColumn(say.party, ({ fields }) => fields.applicant ?? fields.maker),
+    { title: say.certificate, show: (title) => say.issuableFrom(moment(noticeEndMs(title))) },
+  ];
+  const loaded = useLoaded(load, [registrar], refresh);
+  const value = loaded.value?.filter((title) => noticeEndMs(title) > nowMs);
+  return <LoadedTable of={{ ...loaded, value }} isOptional caption={say.inNotice} columns={columns} />;
 }

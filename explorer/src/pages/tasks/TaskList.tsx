@@ -28,7 +28,7 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
   return (
     <>
       <Figures>
-        <Figure label={say.open} value={count(toDo.length)} />
+        <Figure label={say.openTasks} value={count(toDo.length)} />
         <Figure label={say.overdue} value={count(toDo.filter(({ next }) => next.overdue).length)} />
         <Figure label={say.dueSoon} value={count(dueSoon.length)} />
       </Figures>
@@ -52,7 +52,7 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
 }
 
 /** The first selected task determines the action of the batch. */
-export function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
+function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
   const say = words();
   const [addresses, setAddresses] = useState<readonly string[]>([]);
   const select = (chosen: readonly Task[]) => setAddresses(chosen.slice(0, maxBatch).map(addressOf));

@@ -37,18 +37,17 @@ function Form(props: MemberPageProps) {
 function Queue({ who, query }: MemberPageProps) {
   const say = words();
   const view = views.find((name) => name === query.get("view")) ?? "own";
-  const tabs = views.map((name) => ({
-    title: say.views[name],
-    href: name === "own" ? to("tasks") : to("tasks", { view: name }),
-    isCurrent: name === view,
-  }));
+  const address = (view: string) => to("tasks", ...(view === "own" ? [] : [{ view }]));
   return (
     <Answer of={useToDo(who)}>
       {(queue) => (
         <>
-          <PageHeader title={say.title} actions={<Button href={to("draft")}>{say.openDraft}</Button>} />
+          <PageHeader
+            title={say.pages.tasks}
+            actions={<Button href={to("draft")}>{say.openDraftFile}</Button>}
+          />
           <RecoveryWarnings tasks={queue.tasks} hasLink />
-          <Tabs label={say.title} tabs={tabs} />
+          <Tabs label={say.pages.tasks} of={views} current={view} titles={say.views} href={address} />
           {view === "own" ? (
             <>
               {homeOf(who) === "tasks" && <FirstSteps who={who} />}

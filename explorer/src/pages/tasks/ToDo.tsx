@@ -22,7 +22,7 @@ export function ToDo({ who }: { who: Who }) {
           <>
             <RecoveryWarnings tasks={tasks} hasLink />
             <Table
-              caption={say.title}
+              caption={say.pages.tasks}
               columns={taskColumns(rows)}
               rows={rows}
               rowKey={addressOf}

@@ -36,7 +36,7 @@ export function TaskBadges({
   return (
     <>
       {next.overdue && <Badge tone="overdue">{say.overdue}</Badge>}{" "}
-      {frozen_by && <Badge tone="frozen">{say.frozen}</Badge>}{" "}
+      {frozen_by && <Badge tone="frozen">{say.accountFrozen}</Badge>}{" "}
       {isDisputed && <Badge tone="warning">{dealWords().disputed}</Badge>}{" "}
       {next.blocked && <Badge tone="warning">{say.blocked}</Badge>}{" "}
       {approval && <Badge tone="pending">{needsSignature ? say.toSign : say.inInbox}</Badge>}
@@ -84,7 +84,7 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
         </div>
       ),
     },
-    ...ifUsed(titleOf, titleColumn(say.data, titleOf)),
+    ...ifUsed(titleOf, titleColumn(say.dataOrProduct, titleOf)),
     ...ifUsed(partyOf, organisationColumn(say.party, partyOf)),
     ...ifUsed(
       amountOf,

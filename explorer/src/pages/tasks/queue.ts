@@ -1,9 +1,8 @@
 import type { Shape } from "circula";
 import { imported } from "../../components/lazy.tsx";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { disputeAbout, openDisputes } from "../../ledger/deal/disputed.ts";
 import { byDeadline, loadTasks } from "../../ledger/deal/next.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
 import { type Queue, type Task, tasksIn } from "./task.ts";
 
 export const refresh = { everyMs: 10_000 };

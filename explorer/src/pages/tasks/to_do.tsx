@@ -15,13 +15,14 @@ export interface ToDoQueue extends Queue {
 
 const { notify, useChanges } = changeNotifier();
 const counts = new Map<string, number>();
+const slowMs = 60_000;
 
 /** The sources load separately, so that a portal's outage does not delay the ledger's tasks. */
-export function useToDo(who: Who, options: { everyMs?: number } = refresh): Loaded<ToDoQueue> {
+export function useToDo(who: Who, options: { everyMs: number; on?: string } = refresh): Loaded<ToDoQueue> {
   const { oid } = who;
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
   const portal = useLoaded((signal) => loadPortalWork(who, signal), [oid], options);
-  const sales = useLoaded((signal) => loadSales(who, signal), [oid], options);
+  const sales = useLoaded((signal) => loadSales(who, signal), [oid], { ...options, everyMs: slowMs });
   const others = [...(portal.value ?? []), ...(sales.value ?? [])];
   const isListed = (task: Task) => isActionable(task) && !others.some(({ includes }) => includes === task.id);
   const value = queue.value && { ...queue.value, toDo: [...queue.value.tasks.filter(isListed), ...others] };
@@ -33,18 +34,13 @@ export function useToDo(who: Who, options: { everyMs?: number } = refresh): Load
   const again = () => {
     for (const source of [queue, portal, sales]) source.again();
   };
-  return { ...queue, value, again };
+  return { ...queue, value, again, problem: queue.problem ?? portal.problem ?? sales.problem };
 }
 
 /** Shows the latest count that any part of the page has loaded, so that the menu never disagrees with a list. */
 export function ToDoCount({ who }: { who: Who }) {
-  const { again } = useToDo(who, { everyMs: 30_000 });
+  useToDo(who, { everyMs: slowMs, on: "circula-submitted" });
   useChanges();
-  useEffect(() => {
-    const stop = new AbortController();
-    for (const name of ["hashchange", "circula-submitted"])
-      addEventListener(name, again, { signal: stop.signal });
-    return () => stop.abort();
-  }, []);
+
   return counts.get(who.oid) ? <Badge>{counts.get(who.oid)}</Badge> : null;
 }

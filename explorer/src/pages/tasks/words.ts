@@ -1,13 +1,8 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    title: "To do",
     views: { own: "For us", waiting: "Waiting for others", finished: "Finished requests" },
-    openDraft: "Open draft file",
     otherActions: {
       review_application: "Review the application",
       assess: "Assess the data",
@@ -19,21 +14,15 @@ export const words = inBothLanguages(
     viewAll: (count: number) => `View all (${count})`,
     empty: "No open tasks",
     emptyHint: "Tasks and signature requests appear here when your organisation needs to act.",
-    allForms: "All forms",
-    open: "Open tasks",
     dueSoon: "Due within 7 days",
     counted: (name: string, count: number) => `${name} (${count})`,
     byDeadline: "Tasks by deadline",
     optional: "Optional actions",
     inNotice: "In public notice",
     issuableFrom: (start: string) => `Can be issued from ${start}`,
-    task: "Task",
-    data: "Data or product",
     party: "Organisation",
     ifMissed: (outcome: string) => `After the deadline, ${outcome}`,
     milestone: (number: number, count: number) => `Milestone ${number} of ${count}`,
-    frozen: "Account frozen",
-    blocked: "Blocked",
     inInbox: "Awaiting other signers",
     toSign: "Ready to sign",
     batchHint: (limit: number) =>
@@ -57,9 +46,7 @@ export const words = inBothLanguages(
     },
   },
   {
-    title: "待办",
     views: { own: "待我方办理", waiting: "待他方签署", finished: "已办结会签" },
-    openDraft: "打开草稿文件",
     otherActions: {
       review_application: "审核申请",
       assess: "办理评估申请",
@@ -71,21 +58,15 @@ export const words = inBothLanguages(
     viewAll: (count) => `查看全部（${count}）`,
     empty: "暂无待办事项",
     emptyHint: "需要本机构办理或签署的事项将显示在这里。",
-    allForms: "全部表单",
-    open: "待办事项",
     dueSoon: "7 天内到期",
     counted: (name, count) => `${name}（${count}）`,
     byDeadline: "待办列表（按期限排序）",
     optional: "可选操作",
     inNotice: "公示中的申请",
     issuableFrom: (start) => `${start} 起可核发`,
-    task: "事项",
-    data: "数据或产品",
     party: "相关机构",
     ifMissed: (outcome) => `逾期后${outcome}`,
     milestone: (number, count) => `第 ${number} 个履约阶段，共 ${count} 个`,
-    frozen: "账户已冻结",
-    blocked: "暂无法办理",
     inInbox: "待他方签署",
     toSign: "待本机构签署",
     batchHint: (limit) => `勾选同类事项即可批量办理，一次签名最多 ${limit} 项。`,

@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { relatedAttestations, statusOf } from "../../ledger/assessments/reports.ts";
 import { pledgesAt } from "../../ledger/pledged.ts";
-import { subjectFields } from "../../ledger/subject_fields.ts";
+import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { titleOrderActions } from "../regulatory-orders/buttons.tsx";

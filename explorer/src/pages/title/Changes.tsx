@@ -39,7 +39,7 @@ export function Changes({ register, ms, isSignedIn }: Props) {
     <>
       {hasMoved && <SharesChart rights={rights} ms={ms} nowMs={nowMs} endedMs={endedMs} />}
       <Table
-        caption={say.changes}
+        caption={say.chainOfTitle}
         columns={columns(register, isSignedIn)}
         rows={rows}
         empty={say.noHolders}

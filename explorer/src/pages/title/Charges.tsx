@@ -1,16 +1,16 @@
 import type { Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import { share } from "../../amount.ts";
-import { ask } from "../../api.ts";
 import type { Subject, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { ifReadable, isSupervisor } from "../../ledger/access.ts";
+import { isSupervisor } from "../../ledger/access.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { PledgedShare } from "../../ledger/pledged.ts";
+import { ifReadable, readSubject } from "../../ledger/queries.ts";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionCause } from "../../ledger/restriction/Restriction.tsx";
 import type { Recalls } from "../../ledger/security/recalls.ts";
@@ -104,9 +104,7 @@ function loadCharges(
     lines: (subject: Subject<Required<Fields>>) => ComponentChildren[],
   ) =>
     ids.map(async (id): Promise<Charge> => {
-      const subject = await ifReadable(
-        ask<Subject<Required<Fields>>>(`/v1/subjects/${kind}/${id}`, { signal }),
-      );
+      const subject = await ifReadable(readSubject<Required<Fields>>(`${kind}/${id}`, signal));
       return subject
         ? { kind, id, text: lines(subject).map((line) => <div>{line}</div>) }
         : { kind, text: say.private };

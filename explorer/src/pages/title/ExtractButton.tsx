@@ -1,7 +1,4 @@
-import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
-import { Button } from "../../components/Button.tsx";
-import { FieldError } from "../../components/Field.tsx";
+import { DownloadButton } from "../../components/DownloadButton.tsx";
 import { downloadText } from "../../download.ts";
 import { words } from "./words.ts";
 
@@ -13,27 +10,14 @@ interface Props {
   readonly kind?: "primary";
 }
 
-export function ExtractButton({ id, certificate, date, disabled, kind }: Props) {
-  const say = words();
-  const [isSaving, setSaving] = useState(false);
-  const [failure, setFailure] = useState<string>();
+export function ExtractButton({ id, certificate, date, ...button }: Props) {
   const save = async () => {
-    setSaving(true);
-    setFailure(undefined);
-    try {
-      const { extractOf } = await import("./extract.ts");
-      downloadText(`extract-${certificate || id}-${date}.html`, "text/html", await extractOf(id, date));
-    } catch (fault) {
-      setFailure(say.extractFailed(fault instanceof Error ? fault.message : String(fault)));
-    }
-    setSaving(false);
+    const { extractOf } = await import("./extract.ts");
+    downloadText(`extract-${certificate || id}-${date}.html`, "text/html", await extractOf(id, date));
   };
   return (
-    <div>
-      <Button kind={kind} icon={Download} disabled={disabled || isSaving} onClick={save}>
-        {isSaving ? say.preparing : say.extract}
-      </Button>
-      <FieldError>{failure}</FieldError>
-    </div>
+    <DownloadButton {...button} save={save}>
+      {words().extract}
+    </DownloadButton>
   );
 }

@@ -3,10 +3,9 @@ import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
 import { CertificateLink } from "./CertificateLink.tsx";
@@ -25,7 +24,7 @@ export function Property({ register }: { register: Register }) {
         rows={[
           [say.type, wordFor(say.types, kind)],
           [say.description, summary && <UserText text={summary} />],
-          [say.applicant, listed(applicantsOf(register).map((oid) => <Organisation key={oid} oid={oid} />))],
+          [say.applicant, <Organisations of={applicantsOf(register)} />],
           [say.region, region && regionName(region)],
           [say.industry, industry && industryName(industry)],
         ]}
@@ -56,7 +55,7 @@ export function CertificateCard({ register, standing }: { register: Register; st
           [say.nationalNumber, entries.national_no && <UserText text={entries.national_no} />],
           [say.registrar, number && registrar && <Organisation oid={registrar} />],
           [say.issued, number && day(issuedMs)],
-          [say.until, number && lastMoment(endsMs)],
+          [say.validUntil, number && lastMoment(endsMs)],
           [wordFor(say.dates, state), state in say.dates && (state === "notice" ? lastMoment(ms) : day(ms))],
           [say.reason, note && <UserText text={note} />],
         ]}

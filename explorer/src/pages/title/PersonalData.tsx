@@ -19,12 +19,8 @@ import type { Standing } from "./standing.ts";
 
 const words = inBothLanguages(
   {
-    title: "Personal information",
-    source: "Source",
     basis: "Lawful basis",
     persons: "Persons covered",
-    purposes: "Purposes",
-    until: "Valid until",
     missing: "Not filed",
     private: "Visible only to the holders and their supervisors",
     atSource: "Shown to its holders on the source's page",
@@ -34,12 +30,8 @@ const words = inBothLanguages(
     recipients: "View recipients",
   },
   {
-    title: "个人信息",
-    source: "数据来源",
     basis: "合法性基础",
     persons: "涉及人数",
-    purposes: "用途",
-    until: "有效期至",
     missing: "尚未备案",
     private: "仅持有人及其监督机构可见",
     atSource: "持有人可在数据来源的页面查看",
@@ -74,7 +66,7 @@ export default function PersonalData({ register, standing: { rights }, who }: Pr
     asset !== id ? say.atSource : isOwner || who?.reads === "all" ? say.missing : say.private;
   return (
     <Section
-      title={say.title}
+      title={say.personalInformation}
       actions={<Badge>{optionLabel("personal_information", personal_information)}</Badge>}
     >
       {items.map((asset) => {
@@ -120,6 +112,6 @@ function basisRows({ subject, fields }: Subject<AttestationFields>, nowMs: numbe
     ],
     [say.persons, count(persons)],
     [say.purposes, <Purposes of={purposes} />],
-    [say.until, lastValid(fields.to_s ?? "0")],
+    [say.validUntil, lastValid(fields.to_s ?? "0")],
   ] as const;
 }

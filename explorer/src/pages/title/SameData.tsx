@@ -14,7 +14,7 @@ export function SameData({ register: { id, others, registered } }: { register: R
     titleColumn(say.name, (title) => title.id),
     organisationColumn(say.applicant, (title) => title.applicant),
     certificateColumn((title) => title.certificate),
-    dayColumn(say.until, (title) => Number(title.valid_to_s) * 1000 - 1),
+    dayColumn(say.validUntil, (title) => Number(title.valid_to_s) * 1000 - 1),
   ];
   return (
     <>

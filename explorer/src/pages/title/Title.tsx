@@ -1,8 +1,7 @@
-import { Printer } from "lucide-preact";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Button } from "../../components/Button.tsx";
+import { Button, PrintButton } from "../../components/Button.tsx";
 import { FilterBar } from "../../components/FilterBar.tsx";
 import { Columns } from "../../components/Layout.tsx";
 import { lazy } from "../../components/lazy.tsx";
@@ -27,7 +26,7 @@ import { endOfDay } from "./day.ts";
 import { ExtractButton } from "./ExtractButton.tsx";
 import { Holders } from "./Holders.tsx";
 import { Lineage } from "./Lineage.tsx";
-import { ListingButton, Listings, useListings } from "./Listings.tsx";
+import { Listings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
 import { titleProofs } from "./proofs.ts";
 import type { Register } from "./register.ts";
@@ -66,20 +65,16 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   const standing = standingAt(register, ms);
   const pledges = pledgesAt(register.pledges, isToday ? undefined : ms);
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
-  const address = (change: Record<string, string>) =>
-    to("title", id, { ...Object.fromEntries(query), ...change });
+  const address = (at: string) => to("title", id, { ...Object.fromEntries(query), at });
   const assessed = useLoaded(
     async (signal) =>
       tab === "assessments" ? loadAttestations(`${registered.kind}/${id}`, signal) : undefined,
     [id, tab],
   );
-  const listings = useListings(id);
+
   const actions = (
     <>
-      <ListingButton listings={listings} />
-      <Button icon={Printer} onClick={() => print()}>
-        {say.print}
-      </Button>
+      <PrintButton />
       {register.rights.length > 0 && (
         <>
           <ExtractButton
@@ -97,7 +92,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   const side = (
     <>
       <CertificateCard register={register} standing={standing} />
-      {isToday && registered.kind === "product" && <Listings listings={listings} />}
+      {isToday && registered.kind === "product" && <Listings id={id} />}
     </>
   );
   return (
@@ -127,19 +122,12 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       {inherited && <RestrictionNotice of={inherited} />}
       <div class="spread">
         <FilterBar>
-          <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address({ at }))} />
+          <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address(at))} />
           {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
         </FilterBar>
         {who && <Actions register={register} standing={standingAt(register, nowMs)} who={who} />}
       </div>
-      <Tabs
-        label={say.sections}
-        tabs={tabs.map((one) => ({
-          title: say.tabs[one],
-          href: address({ tab: one }),
-          isCurrent: one === tab,
-        }))}
-      />
+      <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
       {tab === "entry" && (
         <Columns side={side}>
           <Property register={register} />

@@ -1,9 +1,7 @@
 import { Badge } from "../../components/Badge.tsx";
 import type { Tone } from "../../components/tone.ts";
-import { titleSubject } from "../../ledger/names.ts";
 import type { Restriction } from "../../ledger/restriction/load.ts";
-import { RestrictionBadge, RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
-import { Status } from "../../ledger/Status.tsx";
+import { RestrictionBadge } from "../../ledger/restriction/Restriction.tsx";
 import type { Standing, State } from "./standing.ts";
 import { words } from "./words.ts";
 
@@ -38,15 +36,5 @@ export function TitleBadges({ standing: { state, entries, isRecalled }, inherite
       {isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
       {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
     </>
-  );
-}
-
-/** The same for a row of a list, which has only the title's current status. */
-export function TitleStatus({ id, status }: { id: string; status: string }) {
-  const badge = <Status of={status} />;
-  return status === "certified" ? (
-    <RestrictionMark subject={titleSubject(id)}>{badge}</RestrictionMark>
-  ) : (
-    badge
   );
 }

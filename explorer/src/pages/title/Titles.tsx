@@ -7,19 +7,17 @@ import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
 import { capitalised, locale } from "../../language.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
-import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
+import { nameColumn, organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { titleSubject } from "../../ledger/names.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { ledgerTime, publicSubjects } from "../../ledger/queries.ts";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import type { KnownTitle } from "../../ledger/titles.ts";
 import { knownTitle, stateOf } from "../../ledger/titles.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { certificateColumn } from "./CertificateLink.tsx";
-import { TitleStatus } from "./TitleBadges.tsx";
 import { typeName, words } from "./words.ts";
 
 type Row = KnownTitle & { readonly applicant: string | undefined };
@@ -57,7 +55,7 @@ export default function Titles({ query }: PageProps) {
               )}
             </FilterBar>
             <Table
-              caption={say.titles}
+              caption={say.pages.titles}
               columns={columns()}
               rows={rows.filter(matches)}
               empty={say.noTitles}
@@ -74,21 +72,13 @@ export default function Titles({ query }: PageProps) {
 function columns(): Column<Row>[] {
   const say = words();
   return [
-    {
-      title: say.name,
-      show: ({ id, name }) => (
-        <a href={to("title", id)}>
-          <UserText text={name} />
-        </a>
-      ),
-      csv: ({ name }) => name,
-    },
+    nameColumn(say.name, "title", (row) => row),
     { ...textColumn(say.type, ({ id }: Row) => typeName(id)), isMinor: true },
     organisationColumn(say.applicant, ({ applicant }) => applicant),
     certificateColumn(({ certificate }) => certificate),
     {
       ...statusColumn<Row>(({ status }) => status),
-      show: ({ id, status }) => <TitleStatus key={id} id={id} status={status} />,
+      show: ({ id, status }) => <LiveStatus subject={titleSubject(id)} status={status} />,
     },
   ];
 }

@@ -1,11 +1,9 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { ask, askForText } from "../../api.ts";
+import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
-import { Button } from "../../components/Button.tsx";
-import { downloadText } from "../../download.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
-import { listed } from "../../listed.ts";
+import { Organisations } from "../../ledger/NameLinks.tsx";
+import { Receipt } from "../../ledger/Receipt.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
 
@@ -33,22 +31,16 @@ export function TransferTerms({ record }: { record: string }) {
   const say = words();
   const { contract, price_minor, currency } = deal.transfer;
   const price = price_minor && currency && money(price_minor, currency);
-  const save = async () => {
-    // To the byte, as `circula verify` and verify.html want it.
-    const receipt = await askForText(`/v1/records/${record}/receipt`);
-    downloadText(`${record.slice(0, 16)}.receipt.json`, "application/json", receipt);
-  };
+
   return (
     <>
       <div>
-        {price} {contract && <a href={to("deal", contract)}>{say.contract}</a>}
+        {price} {contract && <a href={to("deal", contract)}>{say.viewContract}</a>}
       </div>
       <div class="quiet">
-        {say.signedBy} {listed(deal.signed.map((oid) => <Organisation key={oid} oid={oid} />))}
+        {say.signedBy} <Organisations of={deal.signed} />
       </div>
-      <Button kind="link" onClick={save}>
-        {say.receipt}
-      </Button>
+      <Receipt id={record} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { titleSubject } from "../../ledger/names.ts";
-import { relatedTo } from "../../ledger/related.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { itemsMax, loadEach } from "../case/load_each.ts";
 
 export async function derivedFrom(id: string, signal: AbortSignal): Promise<string[]> {

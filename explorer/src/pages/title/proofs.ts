@@ -1,7 +1,6 @@
-import type { Subject } from "../../api_types.ts";
 import type { History } from "../../ledger/history.ts";
 import { until } from "../../ledger/history.ts";
-import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
+import { historyProof, valueProof } from "../../proof/same.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
 import { dayAfter, startOf } from "./day.ts";
 import type { Register } from "./register.ts";
@@ -23,16 +22,6 @@ export const holdingHistories = ({ rights, pledges }: Register): History[] => [
   ...rights.map(({ history }) => history),
   ...(pledges ? [pledges] : []),
 ];
-
-export const valueProof = (value: Pick<Subject<object>, "subject" | "version" | "fields">): Checkable => ({
-  href: `/v1/proofs/${value.subject}`,
-  agrees: agreesWith(value),
-});
-
-export const historyProof = (history: History): Checkable => ({
-  href: `/v1/proofs/${history.subject}?history=1`,
-  agrees: agreesWithHistory(history),
-});
 
 /** The holders follow from every earlier change, so the proven period starts at time 0. */
 export const datedProofPath = ({ subject }: History, day: string) =>

@@ -13,12 +13,12 @@ import {
   RightTransferred,
   type TitleChange,
 } from "circula";
-import { ApiProblem, ask } from "../../api.ts";
+import { ApiProblem } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
 import { type History, type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { type PledgeHistory, pledgeHistory } from "../../ledger/pledged.ts";
+import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { loadProtection, type Protection } from "../../ledger/security/protection.ts";
 import { type Recalls, recallsAmong } from "../../ledger/security/recalls.ts";
@@ -88,9 +88,7 @@ export function applicantsOf({ title, registered: { fields } }: Register): reado
 }
 
 export async function readRegister(typedId: string, signal: AbortSignal): Promise<Register> {
-  const registered = await ask<Subject<RegisteredFields>>(`/v1/subjects/${titleSubject(typedId)}`, {
-    signal,
-  });
+  const registered = await readSubject<RegisteredFields>(titleSubject(typedId), signal);
   const { id, fields } = registered;
   const [registration, title, certificate, rights, nowMs, restriction] = await Promise.all([
     historyOf<RegistrationEvent>(titleSubject(id), signal),

@@ -1,13 +1,9 @@
-import type { ComponentChildren } from "preact";
-import { capitalised, inBothLanguages } from "../../language.ts";
+import { capitalised, inBothLanguages, type Part } from "../../language.ts";
 import { words as ledgerWords } from "../../ledger/words.ts";
-
-type Part = ComponentChildren;
 
 export const words = inBothLanguages(
   {
     register: "Title register",
-    titles: "Titles",
     noTitles: "No titles found",
     limit:
       "Reported by the node, unverified. The list loads up to 10,000 assets, and 10,000 products and product versions. Use the main search to find any others.",
@@ -37,11 +33,8 @@ export const words = inBothLanguages(
     badDate: (today: string) => `Enter a valid date, no later than ${today}.`,
     today: "Today",
     extract: "Download extract",
-    registrarMessages: "Messages with the registrar",
     extractHint:
       "The extract proves the holders and pledges, and omits freezes. To check it, open it in verify.html, which your IT staff provide with circula.html.",
-    preparing: "Preparing…",
-    extractFailed: (cause: string) => `The download failed (${cause}). Try again.`,
     sell: "Sell",
     continueSelling: "Continue selling",
     transfer: "Transfer",
@@ -60,14 +53,10 @@ export const words = inBothLanguages(
     },
 
     property: "A. Property",
-    description: "Description",
     id: "Title ID",
     digest: "Data digest",
     notIssued: "No certificate has been issued.",
     number: "Number",
-    nationalNumber: "National number",
-    issued: "Issued",
-    until: "Valid until",
     dates: {
       applied: "Applied on",
       notice: "Notice until",
@@ -76,10 +65,8 @@ export const words = inBothLanguages(
       deregistered: "Deregistered on",
     },
     code: "Scan to check this certificate",
-    listings: "Listings",
     notListed: "Not listed at any exchange",
     exchange: "Exchange",
-    viewListing: "View listing",
 
     holders: "B. Holders",
     lastHolders: "B. Last holders",
@@ -116,7 +103,6 @@ export const words = inBothLanguages(
     royalty: (rate: string) => `Royalty: ${rate}`,
     inheritedUnknown: "Restrictions inherited from this title's sources are not shown for past dates.",
 
-    changes: "Chain of title",
     chart: "Shares of each right over time. The table below contains the same data.",
     otherHolders: "Other holders",
     right: "Right",
@@ -127,19 +113,15 @@ export const words = inBothLanguages(
     surrender: "Surrender",
     seizure: "Seizure",
     enforcement: "Pledge enforced",
-    pledge: "Pledge",
     pledged: "Pledged",
     pledgedTo: (holder: Part, share: string, right: string, lender: Part): Part => [
       holder,
       ` has pledged ${share} of the ${right}. Lender: `,
       lender,
     ],
-    contract: "View contract",
     signedBy: "Signed by",
-    receipt: "Download receipt",
     forParties: "Prices and contracts are visible only to the parties and their supervisors.",
 
-    sources: "Sources",
     noSources: "No sources were declared.",
     unregistered: "Data outside the register",
     origin: "Origin",
@@ -151,12 +133,9 @@ export const words = inBothLanguages(
       derived: "Derived",
       input: "Input of the latest version",
     },
-    derived: "Derived products and assets",
-    noDerived: "No derived products or assets",
   },
   {
     register: "产权登记簿",
-    titles: "产权登记",
     noTitles: "未找到产权登记",
     limit:
       "列表由节点报告，未经验证，最多加载 10,000 项数据资产，以及 10,000 项产品及其版本。其余登记请通过全站搜索查找。",
@@ -186,11 +165,8 @@ export const words = inBothLanguages(
     badDate: (today) => `请输入有效日期，且不晚于${today}。`,
     today: "今天",
     extract: "下载权属摘录",
-    registrarMessages: "与登记机构的消息",
     extractHint:
       "摘录证明权利人和质押情况，不含冻结情况。可用 verify.html 验证，该文件由运维人员随 circula.html 一并提供。",
-    preparing: "正在生成……",
-    extractFailed: (cause) => `下载失败（${cause}），请重试。`,
     sell: "出售",
     continueSelling: "继续销售流程",
     transfer: "转让",
@@ -209,14 +185,10 @@ export const words = inBothLanguages(
     },
 
     property: "一、登记对象",
-    description: "简介",
     id: "登记标识",
     digest: "数据摘要",
     notIssued: "未核发登记凭证。",
     number: "凭证编号",
-    nationalNumber: "国家统一编号",
-    issued: "发证日期",
-    until: "有效期至",
     dates: {
       applied: "申请日期",
       notice: "公示截止日",
@@ -225,10 +197,8 @@ export const words = inBothLanguages(
       deregistered: "注销日期",
     },
     code: "扫码查验登记凭证",
-    listings: "挂牌",
     notListed: "暂无挂牌",
     exchange: "交易机构",
-    viewListing: "查看挂牌",
 
     holders: "二、权利人",
     lastHolders: "二、原权利人",
@@ -261,7 +231,6 @@ export const words = inBothLanguages(
     royalty: (rate) => `许可使用费：${rate}`,
     inheritedUnknown: "历史日期不显示因数据来源而产生的限制。",
 
-    changes: "权属沿革",
     chart: "各项权利份额的变化，数据与下表相同。",
     otherHolders: "其他权利人",
     right: "权利",
@@ -272,15 +241,11 @@ export const words = inBothLanguages(
     surrender: "放弃",
     seizure: "强制划转",
     enforcement: "实现质权",
-    pledge: "质押",
     pledged: "已质押",
     pledgedTo: (holder, share, right, lender) => [holder, ` 已将 ${share} 的${right}质押给 `, lender],
-    contract: "查看合同",
     signedBy: "签署方：",
-    receipt: "下载回执",
     forParties: "价款和合同仅当事方及其监管机构可见。",
 
-    sources: "数据来源",
     noSources: "未申报数据来源。",
     unregistered: "登记簿以外的数据",
     origin: "取得方式",
@@ -292,8 +257,6 @@ export const words = inBothLanguages(
       derived: "加工形成",
       input: "最新版本的输入",
     },
-    derived: "衍生产品和数据资产",
-    noDerived: "暂无衍生产品或数据资产",
   },
 );
 

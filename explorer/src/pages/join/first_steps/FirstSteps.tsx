@@ -6,7 +6,7 @@ import { Section } from "../../../components/Layout.tsx";
 import { Timeline } from "../../../components/Timeline.tsx";
 import { newKeys } from "../../../identity/keys.ts";
 import { isCurrent, organisationKeys } from "../../../identity/registered.ts";
-import { subjectFields } from "../../../ledger/subject_fields.ts";
+import { subjectFields } from "../../../ledger/queries.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { memberLinks } from "../../../navigation.ts";
 import { askPortal, portalFor } from "../../../portal/client.ts";

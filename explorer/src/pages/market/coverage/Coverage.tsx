@@ -1,4 +1,5 @@
 // The market's tabs on standards and Chief Data Officers. `?figure=` and `?of=` open the items behind a figure.
+
 import type { Shape } from "circula";
 import { to, useAddress } from "../../../address.ts";
 import { count, share } from "../../../amount.ts";
@@ -6,13 +7,13 @@ import { ask } from "../../../api.ts";
 import type { RelatedSubject } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Button } from "../../../components/Button.tsx";
-import { type Column, Table } from "../../../components/Table.tsx";
+import { type Column, LoadedTable, Table } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { capitalised } from "../../../language.ts";
 import { allPages } from "../../../ledger/all_pages.ts";
 import { knownStandards, Standard, standardTitle } from "../../../ledger/assessments/Standard.tsx";
 import { words as terms } from "../../../ledger/assessments/words.ts";
-import { linkedColumn, textColumn } from "../../../ledger/columns.tsx";
+import { countColumn, linkedColumn, textColumn } from "../../../ledger/columns.tsx";
 import { regionName } from "../../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { noteCutShort, useLoaded } from "../../../loaded.ts";
@@ -56,12 +57,7 @@ function figureColumns<Row extends Partial<Record<Figure, number>>>(
 ): Column<Row>[] {
   return figuresOf[tab].map((figure) =>
     linkedColumn<Row>(
-      {
-        title: words().figures[figure],
-        figures: true,
-        show: (row) => count(row[figure] ?? 0),
-        csv: (row) => String(row[figure]),
-      },
+      countColumn(words().figures[figure], (row) => row[figure] ?? 0),
       (row) => (row[figure] ? to("market", year, { tab, figure, of: codeOf(row) }) : undefined),
     ),
   );
@@ -138,16 +134,12 @@ function Items({ year, tab, figure, of }: Props & { figure: Figure; of: string }
     textColumn(say.type, ({ kind }) => capitalised(wordFor(ledgerWords().kinds, kind))),
   ];
   return (
-    <Answer of={loaded} isPart>
-      {(rows) => (
-        <Table
-          caption={[say.figures[figure], " · ", <UserText text={tab === "cdo" ? provinceName(of) : of} />]}
-          columns={columns}
-          rows={rows}
-          file="coverage-items"
-          actions={<Button href={to("market", year, { tab })}>{say.back}</Button>}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={loaded}
+      caption={[say.figures[figure], " · ", <UserText text={tab === "cdo" ? provinceName(of) : of} />]}
+      columns={columns}
+      file="coverage-items"
+      actions={<Button href={to("market", year, { tab })}>{say.back}</Button>}
+    />
   );
 }

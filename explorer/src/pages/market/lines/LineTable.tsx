@@ -14,7 +14,7 @@ export function LineTable({ found }: { found: Lines }) {
       columns={columns}
       rows={lines}
       {...(total && { total })}
-      empty={say.nothing}
+      empty={say.noEntries}
       file={["market", to, shown, of, exchange, role].filter(Boolean).join("-").replaceAll(",", "-")}
     />
   );

@@ -72,7 +72,7 @@ function Selection(found: Found) {
       rows={[
         [say.period, figure === "sales" && spanText(from, found.to)],
         [say.kind, figure === "institutions" && of && kindName(of)],
-        [say.province, isByProvince && (regionName(of) || say.wholeCountry)],
+        [say.province, isByProvince && (regionName(of) || say.nationwide)],
         [say.exchange, exchanges && listed(exchanges.split(",").map(placeName))],
         [say.roles, role && listed(role.split(",").map(kindName))],
         [say.count, isWhole ? count(lines.length) : say.moreThan(count(lines.length))],

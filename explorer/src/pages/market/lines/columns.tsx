@@ -6,7 +6,7 @@ import { figure, moneyWithCode } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { csvHeadings } from "../../../csv/headings.ts";
-import { organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
+import { nameColumn, organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
 import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { nameOf } from "../../../ledger/names.ts";
@@ -22,9 +22,7 @@ type Columns<Fields> = readonly Column<Line<Fields>>[];
 /** One kind, exchange or province: the summary names it, so no column does. */
 type Only = string | undefined;
 
-const named = (page: string, id: string, name: string | undefined) => (
-  <a href={to(page, id)}>{name ? <UserText text={name} most={80} /> : id}</a>
-);
+const named = (page: string, id: string, name = id) => <UserText text={name} most={80} href={to(page, id)} />;
 
 const unless = <Fields,>(only: Only, column: Column<Line<Fields>>) => (only === undefined ? [column] : []);
 
@@ -43,11 +41,7 @@ function state<Fields extends { readonly status: string }>(): Column<Line<Fields
 export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
   const say = words();
   return [
-    {
-      title: say.name,
-      show: ({ id, fields }) => named("organisation", id, fields.profile?.name),
-      csv: ({ id, fields }) => fields.profile?.name ?? id,
-    },
+    nameColumn(say.name, "organisation", ({ id, fields }) => ({ id, name: fields.profile?.name ?? id })),
     ...unless(only, {
       title: say.kind,
       heading: csvHeadings().marketLines.kind,
@@ -56,7 +50,7 @@ export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
     }),
     {
       title: say.region,
-      show: ({ fields }) => regionName(fields.profile?.region ?? "") || say.wholeCountry,
+      show: ({ fields }) => regionName(fields.profile?.region ?? "") || say.nationwide,
       csv: ({ fields }) => fields.profile?.region ?? "",
     },
     state(),
@@ -117,7 +111,7 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
   const say = words();
   return [
     {
-      title: say.title,
+      title: say.name,
       heading: csvHeadings().marketLines.title,
       show: ({ id, fields }) => (
         <span>
@@ -129,7 +123,7 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
     organisationColumn(say.applicant, ({ fields }) => fields.applicant),
     ...unless(only, {
       title: say.province,
-      show: ({ of }) => regionName(of) || say.wholeCountry,
+      show: ({ of }) => regionName(of) || say.nationwide,
       csv: ({ of }) => of,
     }),
     state(),
@@ -147,7 +141,7 @@ export function saleColumns(
   return [
     titleColumn(say.product, ({ fields }) => fields.product),
     {
-      title: say.between,
+      title: say.sellerToBuyer,
       text: async ({ fields }) =>
         `${await nameOf(`org/${fields.seller}`)} ${await nameOf(`org/${fields.buyer}`)}`,
       show: ({ fields }) => [

@@ -1,6 +1,6 @@
 import type { Answer } from "circula";
 import { allPages } from "../../../ledger/all_pages.ts";
-import { ledgerTime } from "../../../ledger/clock.ts";
+import { ledgerTime } from "../../../ledger/queries.ts";
 import { wasCutShort } from "../../../loaded.ts";
 import type { Figure } from "./address.ts";
 

@@ -1,4 +1,5 @@
 // The market's tab on data that has never been used. `?province=` narrows the holders, and `?holder=` lists the data.
+
 import type { Shape } from "circula";
 import { to, useAddress } from "../../../address.ts";
 import { count, share } from "../../../amount.ts";
@@ -6,20 +7,19 @@ import type { Found, SearchAnswer } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Button } from "../../../components/Button.tsx";
 import { EmptyState } from "../../../components/EmptyState.tsx";
-import { type Column, Table } from "../../../components/Table.tsx";
+import { type Column, LoadedTable, Table } from "../../../components/Table.tsx";
 import { allRows } from "../../../ledger/all_pages.ts";
-import { linkedColumn, nameColumn, textColumn } from "../../../ledger/columns.tsx";
+import { countColumn, linkedColumn, nameColumn, textColumn } from "../../../ledger/columns.tsx";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { regionName } from "../../../ledger/places.ts";
 import { useLoaded } from "../../../loaded.ts";
-import { words as marketWords } from "../words.ts";
 import { words } from "./words.ts";
 
 type Group = Shape<"Unused">["groups"][number];
 type Counts = Pick<Group, "province" | "total" | "unused">;
 type Link = (query?: Record<string, string>) => string;
 
-const provinceName = ({ province }: Counts) => regionName(province) || marketWords().wholeCountry;
+const provinceName = ({ province }: Counts) => regionName(province) || words().nationwide;
 const unusedShare = ({ unused, total }: Counts) => share(Math.round((unused / total) * 1000) * 1000);
 const ranked = <Row extends Counts>(rows: readonly Row[]) =>
   rows.filter(({ unused }) => unused > 0).sort((a, b) => b.unused - a.unused);
@@ -46,15 +46,13 @@ export function Unused({ year }: { year: string }) {
 
 function countColumns<Row extends Counts>(href: (row: Row) => string): Column<Row>[] {
   const say = words();
-  const column = (title: string, name: "unused" | "total"): Column<Row> => ({
-    title,
-    figures: true,
-    show: (row) => count(row[name]),
-    csv: (row) => String(row[name]),
-  });
+
   return [
-    linkedColumn(column(say.unused, "unused"), (row) => (row.unused > 0 ? href(row) : undefined)),
-    column(say.all, "total"),
+    linkedColumn(
+      countColumn<Row>(say.unused, (row) => row.unused),
+      (row) => (row.unused > 0 ? href(row) : undefined),
+    ),
+    countColumn(say.all, (row) => row.total),
     { ...textColumn<Row>(say.share, unusedShare), figures: true, isMinor: true },
   ];
 }
@@ -121,22 +119,18 @@ function Items({ query, link }: { query: URLSearchParams; link: Link }) {
   const path = `/v1/unused/items?${new URLSearchParams({ holder, kind, province, limit: "1000" })}`;
   const loaded = useLoaded((signal) => allRows(path, ({ found }: SearchAnswer) => found, signal), [path]);
   return (
-    <Answer of={loaded} isPart>
-      {(rows) => (
-        <Table
-          caption={[say.unused, " · ", <Organisation oid={holder} />]}
-          columns={[
-            nameColumn<Found>(say.name, kind === "asset" ? "title" : "entry", ({ id, title = id }) => ({
-              id,
-              name: title,
-            })),
-          ]}
-          rows={rows}
-          file="unused-items"
-          empty={say.none}
-          actions={<Button href={link({ province })}>{say.back}</Button>}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={loaded}
+      caption={[say.unused, " · ", <Organisation oid={holder} />]}
+      columns={[
+        nameColumn<Found>(say.name, kind === "asset" ? "title" : "entry", ({ id, title = id }) => ({
+          id,
+          name: title,
+        })),
+      ]}
+      file="unused-items"
+      empty={say.none}
+      actions={<Button href={link({ province })}>{say.back}</Button>}
+    />
   );
 }

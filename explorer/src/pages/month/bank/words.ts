@@ -8,7 +8,6 @@ export const words = inBothLanguages(
       resolve: "Resolve differences",
     },
     statement: "Bank statement",
-    choose: "Choose file",
     statementHint:
       "Or drop it here: CSV, .xlsx or camt XML, up to 64 MiB, with a date and an amount on each line, and preferably a reference and a balance. The file is not uploaded.",
     unreadable: (file: string, cause: string) => `“${file}” cannot be read: ${cause}`,
@@ -52,10 +51,6 @@ export const words = inBothLanguages(
     exchangeName: "Exchange name",
     ledgerTime: "Ledger time",
     balances: "Balances",
-    opening: "Opening balance",
-    closing: "Closing balance",
-    bank: "Bank",
-    ledger: "Ledger",
     balanceDifference: "Difference",
 
     toResolve: "Differences",
@@ -147,7 +142,6 @@ export const words = inBothLanguages(
   {
     steps: { file: "导入银行对账单", balance: "确认期末余额", resolve: "处理差异" },
     statement: "银行对账单",
-    choose: "选择文件",
     statementHint:
       "也可拖放到此处。支持 CSV、.xlsx 和 camt XML，最大 64 MiB。须含日期和金额，建议包含流水号和余额。文件不会上传。",
     unreadable: (file, cause) => `无法读取“${file}”。${cause}`,
@@ -187,10 +181,6 @@ export const words = inBothLanguages(
     exchangeName: "交易机构名称",
     ledgerTime: "账本时间",
     balances: "余额核对",
-    opening: "期初余额",
-    closing: "期末余额",
-    bank: "银行",
-    ledger: "账本",
     balanceDifference: "差额",
 
     toResolve: "差异明细",

@@ -33,11 +33,7 @@ export function ApprovalLog({ oid, rows }: { oid: string; rows: readonly Row[] }
       ({ record = "" }) => to("record", record),
     ),
     { title: say.concerns, show: objectOf },
-    amountColumn(
-      say.amount,
-      ({ fields }) => fields.amount_minor,
-      ({ fields }) => fields.currency ?? "",
-    ),
+    amountColumn(say.amount, ({ fields }) => fields.amount_minor),
     textColumn(say.approvedBy, approversOf),
   ];
   return (

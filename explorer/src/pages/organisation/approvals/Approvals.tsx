@@ -59,7 +59,7 @@ function Cdo({ appointment, keys, isOwn, nowMs }: PartProps) {
         rows={[
           [say.appointment, appointment ? <Status of={statusAt(nowMs, to_s, revoked_by)} /> : say.none],
           [say.since, from_s && day(`${from_s}000`)],
-          [say.through, to_s && !revoked_by && lastValid(to_s)],
+          [say.validUntil, to_s && !revoked_by && lastValid(to_s)],
           [say.cdoKeys, cdoKeys.join(" · ") || say.none],
         ]}
       />

@@ -36,7 +36,7 @@ export function Mandates({ mandates, isOwn, reader, nowMs }: Props) {
     linkedColumn(textColumn(say.scope, scope), ({ id }) => subjectAddress(id)),
     amountColumn(say.perDeal, (row) => terms(row).deal_limit_minor, currency),
     amountColumn(say.remaining, (row) => (isActive(row) ? String(remainingMinor(row)) : undefined), currency),
-    { title: say.through, show: (row) => lastValid(terms(row).to_s) },
+    { title: say.validUntil, show: (row) => lastValid(terms(row).to_s) },
     statusColumn((row) => mandateStatus(row, nowMs)),
   ];
   const revoke = (row: Mandate) =>

@@ -2,7 +2,6 @@
 
 import { to } from "../../../address.ts";
 import { ask } from "../../../api.ts";
-import type { Subject } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Button } from "../../../components/Button.tsx";
 import type { MemberPageProps } from "../../../components/members_only.tsx";
@@ -14,9 +13,10 @@ import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
 import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isLive, type Listing } from "../../../ledger/offers.ts";
+import { readSubject } from "../../../ledger/queries.ts";
+import { LiveStatus } from "../../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../../loaded.ts";
 import { Assessment } from "../Assessment.tsx";
-import { ListingStatus } from "../ListingTable.tsx";
 import { attestedAmong, loadSeller } from "../progress.ts";
 import { words as flowWords } from "../words.ts";
 import { words } from "./words.ts";
@@ -25,7 +25,7 @@ async function load(id: string, oid: string, signal: AbortSignal) {
   const listing = await ask<Listing>(`/v1/subjects/listing/${encodeURIComponent(id)}`, { signal });
   const { product, product_version, model, status } = listing.fields;
   const [subject, seller] = await Promise.all([
-    ask<Subject<TitleFields>>(`/v1/subjects/product/${product}`, { signal }),
+    readSubject<TitleFields>(`product/${product}`, signal),
     loadSeller(oid, signal),
   ]);
   const attested = await attestedAmong([`${product}/compliance/${product_version}`], seller, signal);
@@ -59,7 +59,7 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
             <PageHeader
               context={<a href={to("listings")}>{title}</a>}
               title={<UserText text={product.name} most={80} />}
-              status={<ListingStatus listing={listing} />}
+              status={<LiveStatus subject={`listing/${listing.id}`} status={listing.fields.status} />}
               actions={<Button href={to("listing", id)}>{say.viewPage}</Button>}
             >
               {listingPrice(listing.fields)} · <Organisation oid={exchange} />
@@ -68,11 +68,9 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
               <>
                 <Tabs
                   label={flowWords().manage}
-                  tabs={operations.map((tab) => ({
-                    title: say.operations[tab],
-                    href: to("listings", id, { tab }),
-                    isCurrent: tab === operation,
-                  }))}
+                  of={operations}
+                  current={operation}
+                  titles={say.operations}
                 />
                 <p>{say.effects[operation]}</p>
                 {operation === "resume" && lacksAssessment && <Assessment product={product.id} />}

@@ -1,7 +1,7 @@
 import type { Shape } from "circula";
 import { useState } from "preact/hooks";
 import { currencyUnit, money } from "../../../amount.ts";
-import { Field } from "../../../components/Field.tsx";
+import { Field, TextInput } from "../../../components/Field.tsx";
 import { firstSale } from "../../../ledger/income/first_sale.ts";
 import { words as incomeWords } from "../../../ledger/income/words.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
@@ -27,11 +27,7 @@ export function SplitPreview({ terms, confidential, price, currency }: Props) {
       <h3>{confidential ? say.confidentialPreview : say.preview}</h3>
       {price === undefined && (
         <Field label={say.samplePrice}>
-          <input
-            inputMode="decimal"
-            value={sample}
-            onInput={(event) => setSample(event.currentTarget.value)}
-          />
+          <TextInput inputMode="decimal" value={sample} onText={setSample} />
           <span class="quiet">{currencyUnit(currency)}</span>
         </Field>
       )}

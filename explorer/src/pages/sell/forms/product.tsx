@@ -8,10 +8,9 @@ import { readForm } from "../../../forms/read_form.ts";
 import { readValues } from "../../../forms/read_values.ts";
 import { formSpec } from "../../../forms/spec.ts";
 import { textOf } from "../../../forms/values.ts";
-import { words as terms } from "../../../ledger/assessments/words.ts";
 import { gradeOf } from "../../../ledger/holdings.ts";
+import { subjectFields } from "../../../ledger/queries.ts";
 import { personalRank } from "../../../ledger/security/protection.ts";
-import { subjectFields } from "../../../ledger/subject_fields.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { halfWidth } from "../../../numbers.ts";
 import { personalInformation, registersOnly } from "./data.tsx";
@@ -103,7 +102,7 @@ function Lowered(props: Pick<Context, "chosen"> & { least: number; level: unknow
 export function assessmentPart({ seller, assessors }: Context): Part | undefined {
   const [first, ...others] = assessors;
   const source = { list: () => [...assessors] };
-  const inputs = [customInput("assessor", terms().assessor, { source, hint: words().assessorHint })];
+  const inputs = [customInput("assessor", words().assessor, { source, hint: words().assessorHint })];
   const defaults = { assessor: others.length === 0 ? first?.[0] : "" };
   return first && { spec: { by: seller.oid, inputs }, defaults, read: async () => ({ errors: {} }) };
 }

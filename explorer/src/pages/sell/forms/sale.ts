@@ -4,7 +4,7 @@ import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
 import { isProduct, loadTitles } from "../../../ledger/holdings.ts";
 import { subjectsById, subjectsOfTitles } from "../../../ledger/lookup.ts";
-import { publicSubjects } from "../../../ledger/public_subjects.ts";
+import { publicSubjects } from "../../../ledger/queries.ts";
 import { type Agreement, type Progress, type Seller, versionInForce } from "../progress.ts";
 import type { Source } from "./sources.ts";
 

@@ -2,7 +2,7 @@
 import type { Shape } from "circula";
 import { loadApplications, loadRights, loadTitles, type Title, titleIds } from "../../../ledger/holdings.ts";
 import { titleSubject } from "../../../ledger/names.ts";
-import { relatedTo } from "../../../ledger/related.ts";
+import { relatedTo } from "../../../ledger/queries.ts";
 import { stateOf } from "../../../ledger/titles.ts";
 import type { Seller } from "../progress.ts";
 

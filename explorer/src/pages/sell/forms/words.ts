@@ -1,7 +1,4 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -21,7 +18,6 @@ export const words = inBothLanguages(
     holdersOnly: "Only a holder of the right to operate can take this step.",
 
     dataName: "Name of the data",
-    description: "Description",
     dataFile: "Data file",
     origin: "Origin of the data",
     origins: {
@@ -43,7 +39,6 @@ export const words = inBothLanguages(
     derived: (products: Part): Part => ["You have already made products from this data: ", products],
     notUsable: "To make a product from this data, you need a share of its right to use, or a licence.",
     productName: "Product name",
-    source: "Source",
     sourceHint: (most: number) =>
       `Select up to ${most} certified assets or products that you hold or license.`,
     licensed: "licensed",
@@ -71,7 +66,6 @@ export const words = inBothLanguages(
     payees: "Payees",
     payeesHint: "Payees share the income after fees and royalties. Each needs an account at the exchange.",
     tooManyPayees: (most: number) => `Enter at most ${most} payees.`,
-    organisation: "Organisation",
     share: "Share",
     confidential: "Keep the terms confidential",
     confidentialHint:
@@ -131,7 +125,6 @@ export const words = inBothLanguages(
     holdersOnly: "此步骤须由数据经营权的权利人办理。",
 
     dataName: "数据名称",
-    description: "简介",
     dataFile: "数据文件",
     origin: "数据取得方式",
     origins: {
@@ -152,7 +145,6 @@ export const words = inBothLanguages(
     derived: (products) => ["本机构已使用该数据创建产品：", products],
     notUsable: "使用该数据创建产品，须享有其数据使用权份额或取得许可。",
     productName: "产品名称",
-    source: "数据来源",
     sourceHint: (most) => `请选择本机构持有或已获许可、且已取得登记凭证的数据或产品，最多 ${most} 项。`,
     licensed: "已获许可",
     process: "加工说明文件",
@@ -177,7 +169,6 @@ export const words = inBothLanguages(
     payees: "收款方",
     payeesHint: "收款方分配扣除各项费用后的收入，均须在该交易机构开有账户。",
     tooManyPayees: (most) => `请将收款方减至 ${most} 个以内。`,
-    organisation: "机构",
     share: "比例",
     confidential: "对分配条款保密",
     confidentialHint: "保密后，仅收款方、权利人及其监管方和节点运维方可查看；否则对所有人公开。",

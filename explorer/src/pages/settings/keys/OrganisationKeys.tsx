@@ -1,20 +1,16 @@
 import { useState } from "preact/hooks";
 import { to } from "../../../address.ts";
-import { Answer } from "../../../components/Answer.tsx";
 import { Badge } from "../../../components/Badge.tsx";
 import { Button } from "../../../components/Button.tsx";
-import { Field } from "../../../components/Field.tsx";
-import { Form } from "../../../components/Form.tsx";
 import { Id } from "../../../components/Id.tsx";
 import { Section } from "../../../components/Layout.tsx";
-import { Problem } from "../../../components/Problem.tsx";
-import { Table } from "../../../components/Table.tsx";
+import { LoadedTable } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { bytesOf } from "../../../draft/context.ts";
 import { loadKeyNames, maxNameBytes } from "../../../identity/key_names.ts";
 import { type UnlockedKey, useUnlockedKeys } from "../../../identity/keys.ts";
 import { isCurrent, organisationKeys, type RegisteredKey } from "../../../identity/registered.ts";
-import { useAttempt } from "../../../identity/use_attempt.ts";
+import { TextForm } from "../../../identity/TextForm.tsx";
 import { keyText, usageName } from "../../../identity/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, type Portal, portalFor } from "../../../portal/client.ts";
@@ -57,10 +53,10 @@ export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (ke
       {isCurrent(row) && (
         <Button
           kind="link"
-          label={`${say.revoke}: ${keyText(row, nameOf(row))}`}
+          label={`${say.confirmRevoke}: ${keyText(row, nameOf(row))}`}
           onClick={() => onRevoke(row.key)}
         >
-          {say.revoke}
+          {say.confirmRevoke}
         </Button>
       )}
     </div>
@@ -71,25 +67,21 @@ export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (ke
   };
   return (
     <>
-      <Answer of={keys} isPart>
-        {(rows) => (
-          <Table<RegisteredKey>
-            caption={say.title}
-            rows={rows}
-            rowKey={({ key }) => key}
-            actions={<Button href={to("new", "key add")}>{say.addByForm}</Button>}
-            columns={[
-              { title: say.usage, show: ({ usage }) => usageName(usage) },
-              ...(portal
-                ? [{ title: say.name, show: (row: RegisteredKey) => <UserText text={nameOf(row) || "—"} /> }]
-                : []),
-              { title: say.publicKey, show: ({ key }) => <Id value={key} /> },
-              { title: say.status, show: status },
-              { title: say.actions, show: actions },
-            ]}
-          />
-        )}
-      </Answer>
+      <LoadedTable<RegisteredKey>
+        of={keys}
+        caption={say.title}
+        rowKey={({ key }) => key}
+        actions={<Button href={to("new", "key add")}>{say.addByForm}</Button>}
+        columns={[
+          { title: say.keyUsage, show: ({ usage }) => usageName(usage) },
+          ...(portal
+            ? [{ title: say.name, show: (row: RegisteredKey) => <UserText text={nameOf(row) || "—"} /> }]
+            : []),
+          { title: say.publicKey, show: ({ key }) => <Id value={key} /> },
+          { title: say.status, show: status },
+          { title: say.actions, show: actions },
+        ]}
+      />
       {portal && renamed && (
         <Rename key={renamed.key} portal={portal} of={renamed} name={nameOf(renamed)} close={close} />
       )}
@@ -112,38 +104,23 @@ const namer = (unlocked: readonly UnlockedKey[], named: string) =>
 function Rename({ portal, of, name: before, close }: RenameProps) {
   const say = words();
   const unlocked = useUnlockedKeys();
-  const [typed, setTyped] = useState(before);
-  const [error, setError] = useState<string>();
-  const { attempt, isBusy, problem } = useAttempt();
-  const save = async () => {
-    const name = typed.trim();
+  const save = async (name: string) => {
     const seed = namer(unlocked, of.key)?.seedFor(bytesOf(portal.chain_id));
-    if (!seed) return setError(say.needsOfficer);
-    if (byteLength(name) > maxNameBytes) return setError(joinWords().errors.tooLong(maxNameBytes));
+    if (!seed) return say.needsOfficer;
+    if (byteLength(name) > maxNameBytes) return joinWords().errors.tooLong(maxNameBytes);
     await askPortal(portal, `/v1/keys/${of.key}`, { method: "POST", json: { name }, seed });
-    close();
+    return void close();
   };
   return (
     <Section title={keyText(of)}>
-      <Form
+      <TextForm
         submit={say.save}
-        isBusy={isBusy}
-        onSubmit={() => attempt(save)}
-        actions={<Button onClick={close}>{joinWords().cancel}</Button>}
-      >
-        <Field label={say.name} hint={say.nameHint} error={error}>
-          <input
-            type="text"
-            maxLength={1024}
-            ref={focus}
-            value={typed}
-            onInput={(event) => setTyped(event.currentTarget.value)}
-          />
-        </Field>
-        {problem && <Problem problem={problem} />}
-      </Form>
+        label={say.name}
+        hint={say.nameHint}
+        initial={before}
+        send={save}
+        onCancel={close}
+      />
     </Section>
   );
 }
-
-const focus = (input: HTMLInputElement | null) => input?.focus();

@@ -45,11 +45,10 @@ export default function Notices({ who, operator }: { who: Who; operator: string 
           {all.length > 1 && (
             <Tabs
               label={say.portals}
-              tabs={all.map((one) => ({
-                title: <OperatorName portal={one} />,
-                href: to("settings", "notices", one.operator),
-                isCurrent: one.url === portal?.url,
-              }))}
+              of={all.map(({ operator }) => operator)}
+              current={portal?.operator}
+              titles={(oid) => all.map((one) => one.operator === oid && <OperatorName portal={one} />)}
+              href={(oid) => to("settings", "notices", oid)}
             />
           )}
           {portal ? (

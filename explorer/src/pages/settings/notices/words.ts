@@ -2,7 +2,6 @@ import { inBothLanguages } from "../../../language.ts";
 
 export const words = inBothLanguages(
   {
-    portals: "Portals",
     noPortal: "Notices require a portal",
     noPortalWhy:
       "Ask your exchange whether it runs one. In the signing app, add its address under Connection.",
@@ -41,11 +40,9 @@ export const words = inBothLanguages(
     noSummary: "None",
     needsSummary: "Choose a time, or turn on notices for each new task and message.",
     language: "Language of notices",
-    save: "Save",
     saved: "Saved. Each new channel receives a confirmation.",
   },
   {
-    portals: "门户",
     noPortal: "通知功能需要门户",
     noPortalWhy: "请向数据交易机构咨询是否设有门户。在签署应用中，可在“连接设置”添加门户地址。",
     about: "通知说明",
@@ -81,7 +78,6 @@ export const words = inBothLanguages(
     noSummary: "不发送",
     needsSummary: "请选择汇总时间，或开启即时通知。",
     language: "通知语言",
-    save: "保存",
     saved: "已保存。新增的渠道将收到一条确认消息。",
   },
 );

@@ -1,5 +1,5 @@
 import { Badge } from "../../../components/Badge.tsx";
-import { Field } from "../../../components/Field.tsx";
+import { Field, TextInput } from "../../../components/Field.tsx";
 import { digestOf } from "../../../forms/reference.ts";
 import { type Item, stateOf } from "./items.ts";
 import { words } from "./words.ts";
@@ -26,12 +26,7 @@ export function AccountCheck({ item, text, onText }: Props) {
       hint={say.hint}
       error={accountDiffers(item, text) ? say.differs : undefined}
     >
-      <input
-        autocomplete="off"
-        maxLength={200}
-        value={text}
-        onInput={(event) => onText(event.currentTarget.value)}
-      />
+      <TextInput autocomplete="off" maxLength={200} value={text} onText={onText} />
       <span role="status">{matches && <Badge tone="valid">{say.matches}</Badge>}</span>
     </Field>
   );

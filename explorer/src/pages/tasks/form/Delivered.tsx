@@ -4,7 +4,7 @@ import { count } from "../../../amount.ts";
 import { Banner } from "../../../components/Banner.tsx";
 import { FileButton } from "../../../components/Button.tsx";
 import { Facts } from "../../../components/Facts.tsx";
-import { Field } from "../../../components/Field.tsx";
+import { Field, TextInput } from "../../../components/Field.tsx";
 import { FileCheck } from "../../../components/FileCheck.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { words as formWords } from "../../../forms/words.ts";
@@ -92,7 +92,7 @@ function AddressCheck({ digest, onWarning }: { digest: string } & Pick<Props, "o
   return (
     <>
       <Field label={say.checkAddress}>
-        <input maxLength={2000} value={address} onInput={(event) => check(event.currentTarget.value)} />
+        <TextInput maxLength={2000} value={address} onText={check} />
       </Field>
       {address && (
         <Banner tone={matches ? "valid" : "warning"}>

@@ -11,7 +11,6 @@ import { useLoaded } from "../../../loaded.ts";
 import { TaskBadges } from "../columns.tsx";
 import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
 import { addressOf, canBatch, detailsAddress, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
-import { words as listWords } from "../words.ts";
 import { Blocked } from "./Blocked.tsx";
 import { loadEntries } from "./entries.ts";
 import { loadItems } from "./items.ts";
@@ -40,7 +39,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
     if (request) location.replace(to("inbox", request));
   }, []);
   const [first] = tasks;
-  const context = <a href={to("tasks")}>{listWords().title}</a>;
+  const context = <a href={to("tasks")}>{words().pages.tasks}</a>;
   if (!first) {
     const back = (
       <Button kind="primary" href={to("tasks")}>
@@ -96,7 +95,7 @@ function Warnings({ task, reader }: { task: Task; reader: string }) {
           title={say.inInbox}
           actions={
             <Button kind="primary" href={to("inbox", approval)}>
-              {say.openRequest}
+              {say.viewRequest}
             </Button>
           }
         >

@@ -1,7 +1,6 @@
-import type { ComponentChildren } from "preact";
 import { Button } from "../../../components/Button.tsx";
 import { Section } from "../../../components/Layout.tsx";
-import { inBothLanguages } from "../../../language.ts";
+import { inBothLanguages, type Part } from "../../../language.ts";
 import { type AttestationFields, renewalAddress } from "../../../ledger/attestation_forms.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
@@ -9,8 +8,8 @@ import { Organisation } from "../../../ledger/NameLinks.tsx";
 const words = inBothLanguages(
   {
     renew: "Renew",
-    askRegulator: (issuer: ComponentChildren) => ["Ask ", issuer, " to renew the credential."],
-    askAssessor: (issuer: ComponentChildren) => [
+    askRegulator: (issuer: Part) => ["Ask ", issuer, " to renew the credential."],
+    askAssessor: (issuer: Part) => [
       "Ask ",
       issuer,
       " or another accredited assessor for a new report. It will appear under To do for your signature.",

@@ -55,8 +55,8 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
   ];
   const brief: Row[] = [
     [dealWords().orderNumber, isDeal(item) && orderNumber(item)],
-    [common.data, title && <TitleName id={title} />],
-    [role ? say[role === "maker" ? "applicant" : role] : common.party, !item.payment && parties],
+    [common.dataOrProduct, title && <TitleName id={title} />],
+    [role ? common[role === "maker" ? "applicant" : role] : common.party, !item.payment && parties],
     [say.debtor, organisation(item.payment?.from)],
     [say.creditor, organisation(item.payment?.to)],
     [
@@ -90,34 +90,23 @@ function dealRows(item: Item): Row[] {
   const payout = stateOf(item, "payout");
   const dispute = stateOf(item, "dispute");
   const milestone = milestoneState(item);
+  const settled = item.next.action.startsWith("settle") ? stateOf(item, "contract") : undefined;
+  const split = settled && to("object", "agreement", settled.agreement, String(settled.agreement_version));
   return [
     [dealWords().quantity, order && !item.isMetered && quantityText(order.quantity, item.ordered?.unit)],
     [meteringWords().month, milestone?.trigger === "usage" && milestone.due_s !== "0" && monthOf(milestone)],
     [meteringWords().sellerCount, item.usage && count(item.usage.seller_count?.units ?? 0)],
     [meteringWords().buyerCount, item.usage?.buyer_count && count(item.usage.buyer_count.units ?? 0)],
     [dealWords().purpose, order?.purpose && <CodeLabel list="purposes" code={order.purpose} />],
-    [say.region, text(order?.territory && regionName(order.territory))],
+    [words().region, text(order?.territory && regionName(order.territory))],
     [dealWords().exchange, organisation(payout?.exchange)],
     [say.method, choice("mode", milestone?.mode)],
     [say.delivered, time(milestone?.delivered_at_s)],
     [say.accepted, time(milestone?.accepted_at_s)],
-    ...settlementRows(item),
+    [words().seller, organisation(settled?.seller)],
+    [say.split, split && <a href={split}>{say.viewShares}</a>],
     ...(dispute ? claimRows(dispute) : []),
     [say.requested, time(payout?.ordered_at_s)],
-  ];
-}
-
-function settlementRows(item: Item): Row[] {
-  const say = words().facts;
-  const contract = stateOf(item, "contract");
-  if (!contract || !item.next.action.startsWith("settle")) return [];
-  const { seller, agreement, agreement_version } = contract;
-  return [
-    [say.seller, organisation(seller)],
-    [
-      say.split,
-      <a href={to("object", "agreement", agreement, String(agreement_version))}>{say.viewShares}</a>,
-    ],
   ];
 }
 
@@ -134,13 +123,13 @@ function applicationRows(item: Item): Row[] {
   ];
   return [
     [say.description, text(asset?.summary)],
-    [product ? say.productType : say.type, choice("form", asset?.form ?? product?.kind)],
+    [product ? say.productType : words().type, choice("form", asset?.form ?? product?.kind)],
     [say.dataClass, choice("asset_class", asset?.asset_class)],
     [say.grade, description.grade],
-    [say.personal, choice("personal_information", description.personal_information)],
-    [say.industry, text(industryName(asset?.industry ?? ""))],
-    [say.region, text(regionName(asset?.region ?? ""))],
-    [say.sources, sources.length > 0 && listed(sources)],
+    [words().personalInformation, choice("personal_information", description.personal_information)],
+    [words().industry, text(industryName(asset?.industry ?? ""))],
+    [words().region, text(regionName(asset?.region ?? ""))],
+    [words().sources, sources.length > 0 && listed(sources)],
     [
       say.rights,
       rights.length > 0 &&

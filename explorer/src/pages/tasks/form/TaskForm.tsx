@@ -20,7 +20,6 @@ import type { AccountAt } from "../../balance/address.ts";
 import { PriceNotice } from "../../deal/PriceNotice.tsx";
 import { Evidence } from "../../disputes/Evidence.tsx";
 import { isDeal } from "../task.ts";
-import { words as listWords } from "../words.ts";
 import { AskAssessor } from "./AskAssessor.tsx";
 import type { Entry } from "./entries.ts";
 import { acceptanceOf, type Item, stateOf } from "./items.ts";
@@ -140,7 +139,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
             : [batch.sharedFields(first, first.response.shared ?? []), entries.map(batchItem)]}
         </Form>
       ) : (
-        <EmptyState title={say.noForm} action={<Button href={to("new")}>{listWords().allForms}</Button>}>
+        <EmptyState title={say.noForm} action={<Button href={to("new")}>{words().allForms}</Button>}>
           {say.noFormWhy}
         </EmptyState>
       )}

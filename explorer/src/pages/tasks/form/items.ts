@@ -1,17 +1,15 @@
 // Loads the subjects, other than the task's own, that its form and its facts require.
 
 import type { Shape } from "circula";
-import { ask } from "../../../api.ts";
-import type { Status } from "../../../api_types.ts";
+import { imported } from "../../../components/lazy.tsx";
 import { hasTariff } from "../../../forms/kinds/metering.ts";
 import type { DisputeFields } from "../../../ledger/deal/disputed.ts";
 import { orderedProduct } from "../../../ledger/deal/quantity.ts";
 import { historyOf } from "../../../ledger/history.ts";
+import { rulesInForce, subjectFields } from "../../../ledger/queries.ts";
 import { isPersonal } from "../../../ledger/security/protection.ts";
-import { subjectFields } from "../../../ledger/subject_fields.ts";
 import { knownAgreedTotal } from "../../../messages/agreed_price.ts";
 import { availableFunds } from "../../balance/load.ts";
-import { rehearse } from "../../deal/rehearsal.ts";
 import type { Task } from "../task.ts";
 
 interface States {
@@ -65,21 +63,22 @@ export async function loadItems(
   nowMs: number,
   signal: AbortSignal,
 ): Promise<Item[]> {
-  const { rules } = await ask<Status>("/v1/status", { signal });
+  const rules = await rulesInForce(signal);
   return Promise.all(
     tasks.map(async (task) => ({
       ...task,
       ...(await extrasOf(task, by, signal)),
       // Without an inbox, the acceptance would travel to the other signers in the contract's draft file.
-      acceptsAlone: tasks.length === 1 && rules.in_force >= 3 && (await acceptsAlone(task, by, signal)),
+      acceptsAlone: tasks.length === 1 && rules >= 3 && (await acceptsAlone(task, by, signal)),
       nowMs,
-      rules: rules.in_force,
+      rules,
     })),
   );
 }
 
 async function acceptsAlone({ id, next }: Task, by: string, signal: AbortSignal): Promise<boolean> {
   if (next.action !== "answer_order") return false;
+  const { rehearse } = await imported(import("../../new/offers.ts"));
   const run = await rehearse(by, [acceptanceOf(id)], signal).catch(() => undefined);
   return run?.forecast[0]?.code === "E_OK" && [...run.draft.oids.values()].every((oid) => oid === by);
 }

@@ -130,15 +130,13 @@ const finishDelivery: Responder = (item) => {
 
 const countOf = ({ id, next }: Item) => ({ "count.contract": id, "count.milestone": String(next.milestone) });
 
-const finalCount = (item: Item, name: "finalCount" | "confirmCount"): TaskResponse => ({
-  name,
+const finalCount = (item: Item): TaskResponse => ({
   kind: "usage count",
   fixed: { ...countOf(item), "count.final": true },
   each: ["count.units", "count.log"],
 });
 
 const settlement = (item: Item): TaskResponse => ({
-  name: "settle",
   kind: "settle",
   fixed: { ...milestone(item), amount_minor: amount(item) },
   each: ["invoice"],
@@ -232,9 +230,9 @@ const responders: Readonly<Record<string, Responder>> = {
   start_metering: (item) => [
     { name: "startMetering", kind: "usage count", fixed: { ...countOf(item), "count.units": "0" } },
   ],
-  final_count: (item) => [finalCount(item, "finalCount")],
-  confirm_count: (item) => [finalCount(item, "confirmCount")],
-  end: ({ id }) => [{ name: "end", kind: "contract terminate", fixed: { "terminate.contract": id } }],
+  final_count: (item) => [finalCount(item)],
+  confirm_count: (item) => [finalCount(item)],
+  end: ({ id }) => [{ kind: "contract terminate", fixed: { "terminate.contract": id } }],
   accept: (item) =>
     (["accept", "reject"] as const).map((name) => ({
       name,

@@ -1,14 +1,10 @@
-import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../../language.ts";
-
-type Part = ComponentChildren;
+import { inBothLanguages, type Part } from "../../../language.ts";
 
 export const words = inBothLanguages(
   {
     gone: "Task not found",
     goneWhy: "It has been completed, has expired, or belongs to another organisation.",
     backToList: "Back to to-do list",
-    viewDetails: "View details",
     omitted: (count: number) => `${count} of the selected tasks can no longer be included.`,
     frozen: (regulator: Part): Part => [
       regulator,
@@ -19,7 +15,6 @@ export const words = inBothLanguages(
     inInbox: "Already sent for signature",
     inInboxWhy:
       "The task is complete once all parties have signed. To change the details, decline the request first.",
-    openRequest: "View request",
     noForm: "This task has no form of its own",
     noFormWhy: "Check its details, then choose the matching form.",
     summary: "Summary",
@@ -70,11 +65,6 @@ export const words = inBothLanguages(
 
     facts: {
       agreedPrice: "Agreed price",
-      buyer: "Buyer",
-      seller: "Seller",
-      payee: "Payee",
-      objector: "Objector",
-      applicant: "Applicant",
       account: "Bank account",
       unregistered:
         "The request contains only a digest (a digital fingerprint). Pay to the account in your own records.",
@@ -82,20 +72,15 @@ export const words = inBothLanguages(
       method: "Delivery method",
       split: "Revenue split",
       viewShares: "View the agreed shares",
-      region: "Region",
       debtor: "Paying exchange",
       creditor: "Receiving exchange",
       delivered: "Delivered",
       accepted: "Accepted",
       requested: "Requested",
       description: "Description",
-      type: "Type",
       productType: "Product type",
       dataClass: "Data class",
       grade: "Security grade",
-      personal: "Personal information",
-      industry: "Industry",
-      sources: "Sources",
       rights: "Rights claimed",
       basis: "Origin of the data",
       restrictions: "Restrictions",
@@ -147,9 +132,6 @@ export const words = inBothLanguages(
       providedShare: "Provide the data on the sharing platform first.",
       startMetering:
         "Do this before you serve the month's first call. The buyer can then no longer release the held funds.",
-      finalCount: "This count sets the bill and cannot be changed. The buyer then checks it.",
-      confirmCount:
-        "If your count is lower but within the tariff's tolerance, you pay for your count. If it is lower still and costs less, a dispute opens.",
       enforcePledge:
         "The purchaser, the registrar and the holder must also sign. With a court order, name a regulator under More options to sign instead of the holder.",
       releaseEarly:
@@ -161,17 +143,13 @@ export const words = inBothLanguages(
       yearlyRisk: "One assessment covers all of your important data for the year.",
       erasure:
         "Erase the data first, including copies and backups. The provider and regulators can read your report.",
-      acceptAndSign: "The buyer and the exchange then sign the contract.",
       cancelPolicy: "If you agree with the change, no action is needed.",
       sign: "Only one party fills in this form, usually the seller. The others then receive a signature request.",
       hold: "The amount is held in your account. The seller is paid only after the delivery is accepted.",
       start:
         "This is the first of two steps. After signing, send the data to the buyer outside the ledger; the next task records the delivery as finished.",
       accept: "Acceptance is final, and allows the exchange to pay the seller.",
-      settle: "The amount is shared according to the revenue agreement.",
-      end: "Undelivered milestones end, and their holds return to the buyer.",
       paid: "Make the transfer in your banking system first, then record it here.",
-      returned: "The amount returns to the payee's balance.",
       takeOver: "First establish whether the former bank has already transferred the money.",
       publish:
         "You can issue the certificate when the notice period ends. Your to-do list then shows the date.",
@@ -181,14 +159,12 @@ export const words = inBothLanguages(
     gone: "未找到该事项",
     goneWhy: "该事项已办结、已失效，或不由本机构办理。",
     backToList: "返回待办",
-    viewDetails: "查看详情",
     omitted: (count) => `所选事项中有 ${count} 项已无法批量办理。`,
     frozen: (regulator) => [regulator, "已冻结收款方账户。出金前请先与监管机构确认。"],
     viewOrder: "查看监管命令",
     blocked: (cause) => `暂无法办理：${cause}`,
     inInbox: "已发起会签",
     inInboxWhy: "各方签署后即办结。如需修改内容，请先拒签该请求。",
-    openRequest: "查看请求",
     noForm: "该事项没有专用表单",
     noFormWhy: "请查看详情，再选择相应的表单。",
     summary: "概要",
@@ -238,31 +214,21 @@ export const words = inBothLanguages(
 
     facts: {
       agreedPrice: "商定价格",
-      buyer: "买方",
-      seller: "卖方",
-      payee: "收款方",
-      objector: "异议人",
-      applicant: "申请人",
       account: "收款账户",
       unregistered: "申请中只有账户的哈希值（数字指纹），请向收款方的预留账户出金。",
       withdrawn: "（申请后已撤销）",
       method: "交付方式",
       split: "收益分配",
       viewShares: "查看约定的分配比例",
-      region: "地区",
       debtor: "付款机构",
       creditor: "收款机构",
       delivered: "交付时间",
       accepted: "验收时间",
       requested: "申请时间",
       description: "说明",
-      type: "类型",
       productType: "产品类型",
       dataClass: "数据类别",
       grade: "安全等级",
-      personal: "个人信息",
-      industry: "行业",
-      sources: "来源",
       rights: "申请的权利",
       basis: "数据来源方式",
       restrictions: "限制条件",
@@ -311,8 +277,6 @@ export const words = inBothLanguages(
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",
       providedShare: "请先通过共享平台提供数据。",
       startMetering: "请在提供当月首次调用前完成。此后买方不能再释放预留款项。",
-      finalCount: "账单以此调用量为准，上报后不可更改。随后由买方核对。",
-      confirmCount: "您的计量较低但在资费容差之内的，按您的计量计费；超出容差且费用更低的，将自动发起争议。",
       enforcePledge:
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
       releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",
@@ -322,16 +286,12 @@ export const words = inBothLanguages(
       risk: "请评估向该接收方提供数据的风险，或委托具备资质的评估机构备案。接收方可查看此备案。",
       yearlyRisk: "一份评估涵盖本机构该年度的全部重要数据。",
       erasure: "请先删除数据，包括副本和备份。提供方和监管机构可查看此报告。",
-      acceptAndSign: "随后由买方和数据交易机构会签合同。",
       cancelPolicy: "如同意该变更，无需任何操作。",
       sign: "本表只需一方填写，通常为卖方；其他各方随后会收到会签请求。",
       hold: "验收通过后，款项才会支付给卖方。",
       start: "请在账本之外向买方传送数据，再登记完成交付。",
       accept: "验收后不可撤回，数据交易机构即可向卖方结算。",
-      settle: "价款按收益分配协议分配。",
-      end: "未交付的履约阶段随之终止，其预留款项退回买方。",
       paid: "请先在银行系统中完成出金，再在此登记。",
-      returned: "款项将退回收款方的余额。",
       takeOver: "请先核实原结算银行是否已经出金。",
       publish: "公示期满后即可核发登记凭证。",
     },

@@ -1,0 +1,15 @@
+import { chooseLanguage, language } from "../language.ts";
+
+/** `redraw` must render the whole page again, because no component listens for the language. */
+export function LanguageSwitch({ redraw }: { redraw: () => void }) {
+  const other = language() === "en" ? "zh" : "en";
+  const choose = () => {
+    chooseLanguage(other);
+    redraw();
+  };
+  return (
+    <button type="button" class="link" lang={other} onClick={choose}>
+      {other === "zh" ? "中文" : "English"}
+    </button>
+  );
+}

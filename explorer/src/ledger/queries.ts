@@ -1,0 +1,67 @@
+import type { Answer } from "circula";
+import { ask, hasCode } from "../api.ts";
+import type { RelatedSubject, Subject } from "../api_types.ts";
+import { allPages } from "./all_pages.ts";
+
+/** In milliseconds. */
+export async function ledgerTime(signal: AbortSignal): Promise<number> {
+  return Number((await ask<Answer<"getClock">>("/v1/clock", { signal })).ledger_time_ms);
+}
+
+/** Nodes of 0.1.0 report no version. */
+export async function rulesInForce(signal?: AbortSignal): Promise<number> {
+  return (await ask<Answer<"getStatus">>("/v1/status", { signal })).rules?.in_force ?? 1;
+}
+
+/** `key` is "kind/id". */
+export const readSubject = <Fields>(key: string, signal?: AbortSignal) =>
+  ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+
+const unless =
+  (...codes: string[]) =>
+  <Value>(response: Promise<Value>): Promise<Value | undefined> =>
+    response.catch((fault) =>
+      codes.some((code) => hasCode(fault, code)) ? undefined : Promise.reject(fault),
+    );
+
+/** Resolves to undefined if the requested object does not exist. */
+export const ifFound = unless("E_NOT_FOUND");
+
+/** Resolves to undefined if the node refuses to show the response to this reader. */
+export const ifReadable = unless("E_SESSION", "E_NOT_PARTY");
+
+export async function subjectFields<Fields>(key: string, signal?: AbortSignal): Promise<Fields | undefined> {
+  return (await ifFound(readSubject<Fields>(key, signal)))?.fields;
+}
+
+/**
+ * `to` is a subject key such as "org/91…" or "product/pd-…"; the newest change comes first. Only what the one who is signed
+ * in may read. `open`: only what still waits for something.
+ */
+export async function relatedTo<Fields = object>(
+  to: string,
+  kinds: readonly string[],
+  signal: AbortSignal,
+  { open = false } = {},
+): Promise<readonly RelatedSubject<Fields>[]> {
+  const query = new URLSearchParams({ to, kind: kinds.join(","), limit: "1000", ...(open && { open: "1" }) });
+  return allPages<RelatedSubject<Fields>>(`/v1/related?${query}`, signal);
+}
+
+/** All that everybody may read and whose key begins so: "objection/" has those of a kind. */
+export function publicSubjects<Fields>(prefix: string, signal: AbortSignal) {
+  return allPages<RelatedSubject<Fields>>(`/v1/subjects?prefix=${prefix}&view=1&limit=1000`, signal);
+}
+
+/** The limit of GET /v1/subjects. */
+const idsMax = 100;
+
+/** Reads public subjects of one kind in batches, and omits those that do not exist. */
+export async function subjectsWithIds<Fields>(kind: string, ids: readonly string[], signal?: AbortSignal) {
+  const pages: Promise<{ subjects: RelatedSubject<Fields>[] }>[] = [];
+  for (let at = 0; at < ids.length; at += idsMax) {
+    const batch = ids.slice(at, at + idsMax).map(encodeURIComponent);
+    pages.push(ask(`/v1/subjects?prefix=${kind}/&view=1&ids=${batch.join(",")}`, { signal }));
+  }
+  return (await Promise.all(pages)).flatMap(({ subjects }) => subjects);
+}
