@@ -88,6 +88,12 @@ void add_decided_prices(RecordChanges& changes) {
                  {"before_minor", to_string(after.amount_minor())},
                  {"after_minor", to_string(after.price_minor())},
                  {"refund_minor", to_string(after.refunded_minor())}});
+    const auto is_reply = [&claimant = after.claimant()](const auto& one) { return one.by() != claimant; };
+    if (after.status() == proto::DISPUTE_STATUS_RULED && changes.now.time_s() < after.reply_by_s() &&
+        std::ranges::none_of(after.submissions(), is_reply))
+      changes.add(kUnusual, "unanswered", key,
+                  {{"oid", after.claimant() == after.buyer() ? after.seller() : after.buyer()},
+                   {"due_s", to_string(after.reply_by_s())}});
   }
 }
 

@@ -5,6 +5,8 @@
 #include "crypto/try.h"
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/format/common.pb.h"
+#include "ledger/metering/usage.h"
+#include "ledger/trade/acceptance.h"
 #include "node/api/fields.h"
 #include "node/api/readable.h"
 
@@ -68,6 +70,12 @@ ledger::Result<Oids> signers_at(const Backend& backend, const Caller& caller, st
   return signers;
 }
 
+// The findings of a buyer's count are its gateway's log, which is not a document.
+bool is_count(const Backend& backend, std::uint64_t index) {
+  const auto record = find_record(backend, index, nullptr);
+  return record && record->record().fields.type() == ledger::kRecordUsage;
+}
+
 }  // namespace
 
 ledger::Result<std::vector<Document>> documents_of(const Backend& backend, const Caller& caller,
@@ -88,6 +96,7 @@ ledger::Result<std::vector<Document>> documents_of(const Backend& backend, const
   std::vector<std::uint64_t> entries;
   for (const ledger::HistoryRow& row : rows) {
     CIRCULA_TRY(const auto effect, ledger::decode_effect(row.effect));
+    if (effect.type == ledger::kEffectMilestoneAccepted && is_count(backend, row.log_index)) continue;
     if (const auto fields = effect_message(effect.type, effect.fields)) add_documents(*fields, found);
     entries.resize(found.size(), row.log_index);
   }

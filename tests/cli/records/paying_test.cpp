@@ -42,11 +42,12 @@ class Paying : public ::testing::Test {
         if (fails)
           return respond(
               node::Response::problem(ledger::error(ledger::Code::E_UNAVAILABLE, ""), request.trace));
-        route.handler(request, [this, respond](node::Response response) {
+        const auto pass_on = [this, respond](node::Response response) {
           const std::size_t at = response.body.find("\"irreversible\"");
           if (is_unusual_ && at != std::string::npos) response.body.replace(at, 14, "\"unusual\"");
           respond(std::move(response));
-        });
+        };
+        route.handler(request, node::Respond(pass_on));
       };
     }
     server_ =

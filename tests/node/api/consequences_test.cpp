@@ -102,6 +102,17 @@ TEST_F(Consequences, of_a_low_count_include_the_dispute_that_it_opens) {
   EXPECT_EQ(tolerated.at("bill/before_minor") + " " + tolerated.at("bill/after_minor"), "131500 131000");
 }
 
+TEST_F(Consequences, of_a_count_do_not_include_a_document) {
+  const ShortId id = counted_month();
+  chain.must(made::count_spec("provider", id, 1, 2'300'000, true));
+  chain.must(made::count_spec("buyer", id, 1, 2'290'000, true));
+  backend.finalise();
+  const auto readers = get("/v1/readers?documents=1&of=" + ledger::contract_key(id), "buyer").json();
+  const auto& documents = readers.at("documents").as_array();
+  ASSERT_EQ(documents.size(), 1U);
+  EXPECT_EQ(documents[0].at("field"), "text");
+}
+
 TEST_F(Consequences, of_a_price_change_have_the_old_price) {
   const made::OnSale sale = on_sale();
   const auto priced = [&](std::int64_t price_minor) {
@@ -176,9 +187,12 @@ TEST_F(Consequences, of_a_settlement_and_a_ruling_are_their_amounts) {
   EXPECT_THAT(predict(agree, "buyer").codes, ElementsAre("money decided_price")) << "and no balance";
   const ShortId dispute =
       chain.made_by(made::spec("buyer", ledger::kRecordDispute, made::dispute_open_body(contract, 1, 0)));
+  const RecordSpec rule =
+      made::spec("arbitrator", ledger::kRecordDispute, made::dispute_rule_body(dispute, 700));
+  EXPECT_EQ(predict(rule, "arbitrator").at("unanswered/oid"), chain.oid("provider"));
   chain.must(made::spec("provider", ledger::kRecordDispute, made::dispute_reply_body(dispute)));
-  const Predicted ruling = predict(
-      made::spec("arbitrator", ledger::kRecordDispute, made::dispute_rule_body(dispute, 700)), "arbitrator");
+  const Predicted ruling = predict(rule, "arbitrator");
+  EXPECT_THAT(ruling.codes, Not(Contains("unusual unanswered")));
   EXPECT_EQ(ruling.at("decided_price/refund_minor"), "300");
   EXPECT_THAT(ruling.codes, Contains("irreversible ended"));
   EXPECT_THAT(ruling.codes, Not(Contains("money balance")));
