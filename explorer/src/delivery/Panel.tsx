@@ -1,11 +1,13 @@
 // The node's report decides what the panel offers. The connector is contacted only when the user presses a button.
+
 import { type Answer, findConnector } from "circula";
 import { useEffect } from "preact/hooks";
-import { ask, hasCode } from "../api.ts";
+import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { isSigningApp } from "../connection.ts";
+import { unless } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
 import { FromProofs } from "../proof/FromProofs.tsx";
@@ -18,13 +20,8 @@ const refreshMs = 5000;
 
 /** Undefined if the node is too old to report it. */
 async function loadEntitlement(subject: string, signal: AbortSignal) {
-  try {
-    const path = `/v1/entitlements?of=${subjectKey(subject)}`;
-    return (await ask<Answer<"listEntitlements">>(path, { signal })).entitlements[0];
-  } catch (fault) {
-    if (hasCode(fault, "E_NO_ROUTE")) return undefined;
-    throw fault;
-  }
+  const path = `/v1/entitlements?of=${subjectKey(subject)}`;
+  return (await unless("E_NO_ROUTE")(ask<Answer<"listEntitlements">>(path, { signal })))?.entitlements[0];
 }
 
 interface Props {

@@ -1,8 +1,6 @@
 // Selects the portal for an object's documents and threads.
 
-import { ask } from "../api.ts";
-import type { Subject } from "../api_types.ts";
-import { ifFound, ifReadable } from "../ledger/queries.ts";
+import { ifReadable, subjectFields } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
 import { isPortalDown, type Portal, portalFor, portals } from "../portal/client.ts";
 import { fault } from "./fault.ts";
@@ -13,9 +11,9 @@ async function exchangeIn(text: string): Promise<string | undefined> {
   const [id] =
     /\b((ls|or|ct|dp|ev)-[0-9a-z]{26}|(listing|order|contract|dispute|event)\/[0-9a-f]{32})\b/.exec(text) ??
     [];
-  const path = `/v1/subjects/${subjectKey(id ?? "")}`;
-  const subject = id ? await ifFound(ifReadable(ask<Subject<{ exchange?: string }>>(path))) : undefined;
-  return subject?.fields.exchange || undefined;
+  return (
+    (id && (await ifReadable(subjectFields<{ exchange?: string }>(subjectKey(id))))?.exchange) || undefined
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 import { currencyDecimals } from "circula";
 import { Plus, X } from "lucide-preact";
-import { type ComponentChildren, Fragment } from "preact";
+import { type ComponentChildren, Fragment, type RenderableProps } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { count, currencyUnit } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
@@ -267,17 +267,9 @@ function List(props: EntryProps) {
   );
 }
 
-function Fieldset({
-  input,
-  error,
-  context,
-  children,
-}: {
-  input: Input;
-  error: string | undefined;
-  context: Context;
-  children: ComponentChildren;
-}) {
+type FieldsetProps = Pick<EntryProps, "input" | "context"> & { error: string | undefined };
+
+function Fieldset({ input, error, context, children }: RenderableProps<FieldsetProps>) {
   const hint = hintOf(input, context);
   return (
     <fieldset aria-invalid={Boolean(error)} tabIndex={-1}>

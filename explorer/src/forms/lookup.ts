@@ -1,21 +1,16 @@
 // Reads the ledger state on which a form depends.
 
 import type { Shape } from "circula";
-import { ask, hasCode } from "../api.ts";
-import { readSubject } from "../ledger/queries.ts";
+import { ask } from "../api.ts";
+import { readSubject, unless } from "../ledger/queries.ts";
 import { isObjectId, subjectKey } from "../ledger/subject_address.ts";
 import type { Input, InputSet, Values } from "./model.ts";
 import { currentValue, textOf } from "./values.ts";
 
 /** Undefined if the subject does not exist or is not readable. */
 export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefined> {
-  try {
-    return (await readSubject<Fields>(subjectKey(keyOrId))).fields;
-  } catch (fault) {
-    if (["E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST", "E_NO_ROUTE"].some((code) => hasCode(fault, code)))
-      return undefined;
-    throw fault;
-  }
+  const ifPresent = unless("E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST", "E_NO_ROUTE");
+  return (await ifPresent(readSubject<Fields>(subjectKey(keyOrId))))?.fields;
 }
 
 /** A founding member was admitted by no exchange, so it has a default only if just one exchange keeps accounts. */

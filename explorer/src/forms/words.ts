@@ -86,6 +86,7 @@ export const words = inBothLanguages(
     failed: (code: string) =>
       `The record could not be prepared (${code}). Check your entries and your connection, then try again.`,
     hints: {
+      maturity_s: "It must be before the last day of the title's certificate.",
       approval_rules: "These rules replace the whole policy. Each requires at least one key.",
       min_amount_minor:
         "For deals, payouts, pledges and mandates. Any amount in another currency also counts.",
@@ -209,6 +210,7 @@ export const words = inBothLanguages(
     noMilestone: "合同中没有此履约阶段，请核对序号。",
     failed: (code) => `无法生成记录（${code}），请检查填写内容和网络连接后重试。`,
     hints: {
+      maturity_s: "须早于该产权登记凭证有效期的最后一日。",
       approval_rules: "这些规则将替换整个策略。每条规则须至少要求一个密钥。",
       min_amount_minor: "适用于交易、出金、质押和授权委托。其他币种的金额一律视为达到门槛。",
       "join.limit_minor": "其他交易机构对本机构的欠款上限。须由结算银行共同签署。",

@@ -1,8 +1,8 @@
 // An organisation's shares of rights, and the titles to which they belong.
+
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
-import { subjectsById } from "./lookup.ts";
-import { relatedTo } from "./queries.ts";
+import { relatedTo, subjectsById } from "./queries.ts";
 import { knownTitle } from "./titles.ts";
 
 export type Right = RelatedSubject<Shape<"RightState">>;

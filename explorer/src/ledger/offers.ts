@@ -1,9 +1,10 @@
 // Listings, joined with their products.
+
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
 import { loadTitles, type Title } from "./holdings.ts";
-import { subjectsOfTitles } from "./lookup.ts";
-import { relatedTo } from "./queries.ts";
+import { titleSubject } from "./names.ts";
+import { publicSubjects, relatedTo } from "./queries.ts";
 
 export type Listing = RelatedSubject<Shape<"ListingState">>;
 
@@ -34,4 +35,21 @@ export async function loadOffers(
     const product = byId.get(listing.fields.product);
     return product ? [{ product, listing }] : [];
   });
+}
+
+/** Above this number of objects, all subjects of the kind are listed and filtered. */
+const lookupsMax = 50;
+
+/** The listings or agreements of the given assets and products. */
+export async function subjectsOfTitles<Fields extends { product: string }>(
+  kind: "listing" | "agreement",
+  ids: Iterable<string>,
+  signal: AbortSignal,
+) {
+  const wanted = new Set(ids);
+  const lists =
+    wanted.size > lookupsMax
+      ? [publicSubjects<Fields>(`${kind}/`, signal)]
+      : Array.from(wanted, (id) => relatedTo<Fields>(titleSubject(id), [kind], signal));
+  return (await Promise.all(lists)).flat().filter(({ fields }) => wanted.has(fields.product));
 }

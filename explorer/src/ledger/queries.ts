@@ -17,7 +17,8 @@ export async function rulesInForce(signal?: AbortSignal): Promise<number> {
 export const readSubject = <Fields>(key: string, signal?: AbortSignal) =>
   ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
 
-const unless =
+/** Resolves a response to undefined if the node refuses it with one of these codes. */
+export const unless =
   (...codes: string[]) =>
   <Value>(response: Promise<Value>): Promise<Value | undefined> =>
     response.catch((fault) =>
@@ -64,4 +65,11 @@ export async function subjectsWithIds<Fields>(kind: string, ids: readonly string
     pages.push(ask(`/v1/subjects?prefix=${kind}/&view=1&ids=${batch.join(",")}`, { signal }));
   }
   return (await Promise.all(pages)).flatMap(({ subjects }) => subjects);
+}
+
+/** In the order of `ids`. */
+export async function subjectsById<Fields>(kind: string, ids: Iterable<string>, signal: AbortSignal) {
+  const wanted = [...new Set(ids)];
+  const found = new Map((await subjectsWithIds<Fields>(kind, wanted, signal)).map((one) => [one.id, one]));
+  return wanted.flatMap((id) => found.get(id) ?? []);
 }

@@ -124,7 +124,7 @@ function Editor({ source, sheets, onChange }: Props & { sheets: readonly Sheet[]
         <Unreadable cause={proposed} />
       ) : (
         <Banner tone={sample ? "warning" : "down"} title={sample ? say.becomesPublic : say.noSample}>
-          {sample && say.checkRows}
+          {sample && [rows >= all.rows.length && <strong>{say.isWhole} </strong>, say.checkRows]}
         </Banner>
       )}
       {sample && <SampleRows {...sample} />}

@@ -157,7 +157,7 @@ describe.skipIf(!program || !chromiumPath)(
       await openTask(seller, "final_count");
       await count("20000000")(seller);
       await review(seller);
-      await seller.getByText("far above the running count").waitFor();
+      await seller.getByText("further calls are not billed").waitFor();
       const sign = seller.locator(".confirmation .primary");
       expect(await sign.isDisabled()).toBe(true);
       await seller.getByLabel("I have checked the unusual values").check();

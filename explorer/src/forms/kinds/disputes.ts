@@ -5,6 +5,7 @@ const words = inBothLanguages(
   {
     price: "The total that the buyer should pay for the milestone, not the refund. It can be 0.",
     claimed: "Price claimed",
+
     evidence: "Describe the problem in one file, with your proof. The arbitrator and the other side need it.",
     reject: "Also reject the delivery",
     grounds: {

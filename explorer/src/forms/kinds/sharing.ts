@@ -12,7 +12,8 @@ const words = inBothLanguages(
     needed: "Required with this sharing attribute.",
     revision: "The number of the revision that you have reviewed.",
     asRequested: "Leave empty to grant as requested.",
-    basis: "The document that establishes your department's legal duty.",
+    basis:
+      "The document that establishes your department's legal duty. Unless the portal's operator admitted or supervises one of the two departments, also send it to the provider.",
     retention: "Counted from the end of sharing. Leave empty to keep the data.",
     extension: "The deadline can be extended once. Your regulator must also sign.",
   },
@@ -23,7 +24,7 @@ const words = inBothLanguages(
     needed: "选择此共享属性时必填。",
     revision: "填写已审阅内容的修订号。",
     asRequested: "留空则与申请一致。",
-    basis: "证明本部门法定职责的文件。",
+    basis: "证明本部门法定职责的文件。如双方部门均不由门户运营方准入或监管，请同时另行发给提供方。",
     retention: "自共享终止时起算。留空则可保留数据。",
     extension: "只能延期一次，须由监管机构共同签署。",
   },

@@ -1,8 +1,7 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import type { AttestationFields } from "../attestation_forms.ts";
-import { subjectsById } from "../lookup.ts";
-import { ledgerTime, publicSubjects } from "../queries.ts";
+import { ledgerTime, publicSubjects, subjectsById } from "../queries.ts";
 import { accreditsAssessor, attestedId, statusOf } from "./reports.ts";
 
 /** The active assessors with a credential in force: for this activity, if one is given. */

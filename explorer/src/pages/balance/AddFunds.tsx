@@ -1,13 +1,12 @@
 import type { Shape } from "circula";
 import { currencyName, money } from "../../amount.ts";
-import type { Subject } from "../../api_types.ts";
+import type { RelatedSubject } from "../../api_types.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { allPages } from "../../ledger/all_pages.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
-import { subjectFields } from "../../ledger/queries.ts";
+import { publicSubjects, subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Portal, portals } from "../../portal/client.ts";
 import { ExchangeContact, OperatorName } from "../../portal/Operator.tsx";
@@ -15,12 +14,12 @@ import { ownAccounts } from "./load.ts";
 import { MoveFunds } from "./MoveFunds.tsx";
 import { words } from "./words.ts";
 
-type Bank = Subject<Shape<"BankState">>;
+type Bank = RelatedSubject<Shape<"BankState">>;
 
 /** The wanted "exchange/currency", or else the member's own exchanges, or else all. */
 async function loadBanks(oid: string, wanted: string, signal: AbortSignal): Promise<Bank[]> {
   const [banks, member, accounts] = await Promise.all([
-    allPages<Bank>("/v1/subjects?prefix=bank/&view=1&limit=1000", signal),
+    publicSubjects<Bank["fields"]>("bank/", signal),
     subjectFields<Shape<"OrgState">>(`org/${oid}`, signal),
     ownAccounts(oid, signal),
   ]);

@@ -7,6 +7,7 @@ import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { loadDuties } from "../../ledger/security/duties.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoMoment, lastValid } from "../../time.ts";
@@ -15,7 +16,7 @@ import { words as disputeWords } from "../disputes/words.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { Action } from "../new/offers.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
-import { DealStatus, NextTask } from "./status.tsx";
+import { DealStatus, milestoneStatus, NextTask } from "./status.tsx";
 import { words } from "./words.ts";
 
 type Row = Milestone & { readonly number: number };
@@ -37,7 +38,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     {
       title: say.status,
       show: (row) => [
-        <DealStatus of={disputeOf(row) ? "disputed" : row.status} />,
+        <DealStatus of={disputeOf(row) ? "disputed" : milestoneStatus(row)} />,
         <Settlement of={row} hasSplit={mayOpenSales(deal, reader)} currency={currency} />,
       ],
       csv: ({ status }) => status,
@@ -46,7 +47,11 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
       title: say.next,
       show: (row) => (
         <>
-          <NextTask of={tasksOf(row)} reader={reader} />
+          {deal.metering && row.status === "delivering" && tasksOf(row).length === 0 ? (
+            say.countsAfterMonth
+          ) : (
+            <NextTask of={tasksOf(row)} reader={reader} />
+          )}
           <div>
             <ObjectActions
               key={`${deal.contract?.version} ${row.status}`}
@@ -57,7 +62,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
         </>
       ),
     },
-    amountColumn(say.amount, (row) => row.amount_minor, currency),
+    amountColumn(deal.metering ? meteringWords().budget : say.amount, (row) => row.amount_minor, currency),
   ];
   const rows = deal.milestones.map((milestone, index) => ({ ...milestone, number: index + 1 }));
   const total = [say.total, "", "", "", figure(total_minor, currency)];
@@ -107,7 +112,7 @@ function Settlement({ of, currency, hasSplit }: { of: Milestone; currency: strin
   const say = words();
   return (
     <>
-      {event && settled_minor !== amount_minor && ` ${money(settled_minor, currency)}`}
+      {event && settled_minor !== amount_minor && say.partlySettled(money(settled_minor, currency))}
       {event && hasSplit && (
         <div>
           <Button kind="link" href={to("sale", event)}>

@@ -13,7 +13,7 @@ const stages = {
   order: ["open"],
   contract: ["confirmed"],
   funding: ["signed"],
-  delivery: ["signed", "funded", "delivering"],
+  delivery: ["signed", "funded", "delivering", "redelivering"],
   acceptance: ["delivered"],
   settlement: ["accepted"],
 };

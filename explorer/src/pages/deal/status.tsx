@@ -24,11 +24,13 @@ const finalTones: Readonly<Record<string, Tone>> = {
 
 export const isInProgress = (status: string) => !(status in finalTones);
 
+export const milestoneStatus = ({ status, rejected }: Contract["milestones"][number]) =>
+  status === "delivering" && rejected ? "redelivering" : status;
+
 /** The status of a purchase order, or of a contract's first unfinished milestone. An open dispute overrides both. */
 export function dealStatus(deal: Shape<"OrderState"> | Contract, isDisputed: boolean, nowMs: number): string {
   if (isDisputed) return "disputed";
-  if ("milestones" in deal)
-    return deal.milestones.find(({ status }) => isInProgress(status))?.status ?? deal.status;
+  if ("milestones" in deal) return deal.milestones.map(milestoneStatus).find(isInProgress) ?? deal.status;
   // The ledger stores an expiry only with its next block.
   if (isInProgress(deal.status) && Number(deal.open_until_s) * 1000 <= nowMs) return "expired";
   return deal.status === "accepted" ? "confirmed" : deal.status;

@@ -9,6 +9,8 @@ export const words = inBothLanguages(
     covers:
       "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
     cancel: "Cancel order",
+    countsAfterMonth: "The seller reports the final count after the month ends",
+    partlySettled: (amount: string) => ` ${amount}; the rest returned to the buyer`,
     statuses: {
       open: "Awaiting seller",
       confirmed: "Awaiting contract",
@@ -18,6 +20,7 @@ export const words = inBothLanguages(
       signed: "Contract signed",
       funded: "Funded",
       delivering: "In delivery",
+      redelivering: "Delivery rejected",
       delivered: "Delivered",
       disputed: shared.en.disputed,
       blocked: "Blocked",
@@ -113,6 +116,8 @@ export const words = inBothLanguages(
     covers:
       "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经核验。",
     cancel: "取消订单",
+    countsAfterMonth: "月末之后由卖方上报最终调用量",
+    partlySettled: (amount) => ` ${amount}，其余已退回买方`,
     statuses: {
       open: "待卖方接受",
       confirmed: "待签合同",
@@ -122,6 +127,7 @@ export const words = inBothLanguages(
       signed: "已签约",
       funded: "款项已预留",
       delivering: "交付中",
+      redelivering: "已拒收，待重新交付",
       delivered: "已交付",
       disputed: shared.zh.disputed,
       blocked: "无法办理",

@@ -34,10 +34,7 @@ function Disputes({ who }: MemberPageProps) {
           <>
             <Table
               caption={say.openDisputes}
-              columns={columns(
-                nowMs,
-                dayColumn(say.ruleBy, ({ fields }) => Number(fields.rule_by_s) * 1000 - 1),
-              )}
+              columns={columns(nowMs, true)}
               rows={open}
               file="open-disputes"
               empty={
@@ -49,10 +46,7 @@ function Disputes({ who }: MemberPageProps) {
             {ended.length > 0 && (
               <Table
                 caption={say.endedDisputes}
-                columns={columns(
-                  nowMs,
-                  dayColumn(say.endedOn, ({ fields }) => `${fields.ended_at_s}000`),
-                )}
+                columns={columns(nowMs, false)}
                 rows={ended}
                 file="ended-disputes"
               />
@@ -73,7 +67,7 @@ async function load(oid: string, signal: AbortSignal) {
   return { isSupported: all !== undefined, nowMs, open, ended };
 }
 
-function columns(nowMs: number, date: Column<Dispute>): Column<Dispute>[] {
+function columns(nowMs: number, isOpen: boolean): Column<Dispute>[] {
   const say = words();
   return [
     linkedColumn<Dispute>(
@@ -86,7 +80,9 @@ function columns(nowMs: number, date: Column<Dispute>): Column<Dispute>[] {
     organisationColumn(words().buyer, ({ fields }) => fields.buyer),
     organisationColumn(words().seller, ({ fields }) => fields.seller),
     amountColumn(say.amount, ({ fields }) => fields.amount_minor),
-    date,
+    isOpen
+      ? dayColumn(say.ruleBy, ({ fields }) => Number(fields.rule_by_s) * 1000 - 1)
+      : dayColumn(say.endedOn, ({ fields }) => `${fields.ended_at_s}000`),
     {
       title: words().status,
       show: ({ fields }) => <Stage of={fields} nowMs={nowMs} />,

@@ -36,7 +36,14 @@ export function Evidence({ id, of: fields }: { id: string; of: DisputeFields }) 
       <Documents
         of={[`dispute/${id}`]}
         version={String(steps.length)}
-        labels={new Map(steps.map(({ digest = "", title }) => [digest, title]))}
+        labels={
+          new Map(
+            steps.map(({ digest = "", title }) => [
+              digest,
+              digest === fields.document?.digest ? say.award : title,
+            ]),
+          )
+        }
         isPart
         hasCheck
       />

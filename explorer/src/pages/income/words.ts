@@ -44,7 +44,6 @@ export const words = inBothLanguages(
 
     accountsHint: "Income from reported deals does not pass through an exchange account.",
     noAccounts: "No accounts to show for this period",
-    exchange: "Exchange",
     bankAccount: "Bank account",
     unregistered: "Not registered",
 
@@ -96,7 +95,6 @@ export const words = inBothLanguages(
 
     accountsHint: "申报交易的收入不经过交易机构账户。",
     noAccounts: "本期没有可显示的账户",
-    exchange: "交易机构",
     bankAccount: "收款账户",
     unregistered: "未登记",
 

@@ -34,7 +34,7 @@ export function ThreadPage({ id, request, reader }: Props) {
         title={say.kinds[kind]}
         actions={<Button href={addressOf(id)}>{say.open[kind]}</Button>}
       >
-        {object && <Subject id={id} />}
+        {object ? <Subject id={id} /> : kind === "request" && oid === reader && say.describeNeed}
       </PageHeader>
       <div class="narrow stack">
         {kind === "title" && object && oid === reader && <Attest title={object} assessor={reader} />}

@@ -1,11 +1,11 @@
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { dayColumn, linkedColumn, organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import type { OperationFields } from "../../ledger/operation/terms.ts";
 import { ledgerTime, publicSubjects, rulesInForce } from "../../ledger/queries.ts";
@@ -27,6 +27,13 @@ async function load(signal: AbortSignal) {
 export default function Operations({ who }: PageProps) {
   const loaded = useLoaded(load, []);
   const say = words();
+  const { isSupported, rows, nowMs = 0 } = loaded.value ?? {};
+  const browse = <Button href={to("catalogue")}>{say.browse}</Button>;
+  const empty = (
+    <EmptyState title={say.none} action={browse}>
+      {isSupported ? say.howToStart : say.needsUpgrade}
+    </EmptyState>
+  );
   const isDepartment = who?.kinds.includes("department");
   return (
     <>
@@ -41,21 +48,13 @@ export default function Operations({ who }: PageProps) {
       >
         {say.summary}
       </PageHeader>
-      <Answer of={loaded} isPart>
-        {({ isSupported, rows, nowMs }) => (
-          <Table
-            caption={say.operations}
-            columns={columns(nowMs)}
-            rows={rows}
-            file="authorised-operations"
-            empty={
-              <EmptyState title={say.none} action={<Button href={to("catalogue")}>{say.browse}</Button>}>
-                {isSupported ? say.howToStart : say.needsUpgrade}
-              </EmptyState>
-            }
-          />
-        )}
-      </Answer>
+      <LoadedTable
+        of={{ ...loaded, value: rows }}
+        caption={say.operations}
+        columns={columns(nowMs)}
+        file="authorised-operations"
+        empty={empty}
+      />
     </>
   );
 }

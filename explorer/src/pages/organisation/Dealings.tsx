@@ -8,23 +8,17 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { titleColumn } from "../../ledger/columns.tsx";
-import { subjectsById } from "../../ledger/lookup.ts";
+import { dayColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { relatedTo } from "../../ledger/queries.ts";
+import { relatedTo, subjectsById } from "../../ledger/queries.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { isoDay, shortDay } from "../../time.ts";
+import { shortDay } from "../../time.ts";
 import { words } from "./words.ts";
 
 async function loadContracts(oid: string, signal: AbortSignal) {
   const contracts = await relatedTo<Shape<"ContractState">>(`org/${oid}`, ["contract"], signal);
-  return contracts.map(({ id, fields }) => ({
-    ...fields,
-    id,
-    total: money(fields.total_minor, fields.currency),
-    csvTotal: moneyWithCode(fields.total_minor, fields.currency),
-  }));
+  return contracts.map(({ id, fields }) => ({ ...fields, id }));
 }
 
 export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolean }) {
@@ -57,8 +51,8 @@ export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolea
         {
           title: say.amount,
           figures: true,
-          show: (row) => <a href={to("deal", row.id)}>{row.total}</a>,
-          csv: (row) => row.csvTotal,
+          show: (row) => <a href={to("deal", row.id)}>{money(row.total_minor, row.currency)}</a>,
+          csv: (row) => moneyWithCode(row.total_minor, row.currency),
         },
       ]}
     />
@@ -90,12 +84,8 @@ export function Agreements({ oid }: { oid: string }) {
       empty={say.noAgreements}
       columns={[
         titleColumn(say.product, (row) => row.product),
-        { title: say.from, show: (row) => shortDay(row.fromMs), csv: (row) => isoDay(row.fromMs) },
-        {
-          title: say.until,
-          show: ({ toMs }) => (toMs ? shortDay(toMs - 1) : "—"),
-          csv: ({ toMs }) => (toMs ? isoDay(toMs - 1) : ""),
-        },
+        dayColumn(say.from, (row) => row.fromMs),
+        dayColumn(say.until, ({ toMs }) => (toMs ? toMs - 1 : undefined)),
         {
           title: say.agreement,
           show: ({ id }) => <a href={to("object", "agreement", id)}>{say.view}</a>,

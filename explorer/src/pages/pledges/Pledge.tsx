@@ -1,7 +1,6 @@
 import { to } from "../../address.ts";
 import { money, share } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { Subject, Who } from "../../api_types.ts";
+import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
@@ -35,7 +34,7 @@ async function load(id: string, signal: AbortSignal) {
   const pledge = await readSubject<PledgeFields>(`pledge/${encodeURIComponent(id)}`, signal);
   const key = titleSubject(pledge.fields.subject);
   const [title, restriction, nowMs] = await Promise.all([
-    ask<Subject<{ status: string; valid_to_s: string }>>(`/v1/subjects/${key}`, { signal }),
+    readSubject<{ status: string; valid_to_s: string }>(key, signal),
     restrictionOf(key),
     ledgerTime(signal),
   ]);
@@ -97,7 +96,10 @@ function Details(props: Props) {
             ]}
           />
         </Section>
-        <Documents of={[pledge.subject]} />
+        <Documents
+          of={[pledge.subject]}
+          labels={new Map([[fields.valuation.document?.digest ?? "", say.valuation]])}
+        />
       </Columns>
     </>
   );

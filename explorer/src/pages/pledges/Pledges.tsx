@@ -19,6 +19,7 @@ import {
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { memberLinks } from "../../navigation.ts";
 import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
 import { words } from "./words.ts";
 
@@ -30,9 +31,12 @@ export default membersOnly(Pledges);
 function Pledges({ who }: MemberPageProps) {
   const loaded = useLoaded((signal) => load(who.oid, signal), [who.oid]);
   const say = words();
+  const choose = <Button href={to("organisation", who.oid, { tab: "titles" })}>{say.findTitle}</Button>;
   return (
     <>
-      <PageHeader title={say.pages.pledges}>{say.summary}</PageHeader>
+      <PageHeader title={say.pages.pledges} actions={memberLinks(who).includes("data") && choose}>
+        {say.summary}
+      </PageHeader>
       <Answer of={loaded} isPart>
         {({ isSupported, open, ended, nowMs }) => (
           <>

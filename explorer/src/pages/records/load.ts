@@ -1,8 +1,7 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
 import type { CommonFields } from "../../ledger/deal/next.ts";
-import { subjectsById } from "../../ledger/lookup.ts";
-import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
+import { ledgerTime, relatedTo, subjectsById } from "../../ledger/queries.ts";
 import { knownTitle, stateOf } from "../../ledger/titles.ts";
 
 const subjectKinds = {

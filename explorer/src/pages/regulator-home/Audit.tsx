@@ -10,6 +10,7 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { useDrop } from "../../drop.ts";
+import { countColumn } from "../../ledger/columns.tsx";
 import { day } from "../../time.ts";
 import {
   type AuditFinding,
@@ -92,12 +93,7 @@ function Findings({ of: { details, observed, guarantees, names } }: { of: AuditR
       ),
       csv: ({ text }) => named(text),
     },
-    {
-      title: say.block,
-      figures: true,
-      show: (finding) => count(finding.height),
-      csv: (finding) => String(finding.height),
-    },
+    countColumn(say.block, ({ height }) => height),
   ];
   const table = (caption: string, rows: readonly AuditFinding[], file: string) =>
     rows.length > 0 && (

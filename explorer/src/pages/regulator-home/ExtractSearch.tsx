@@ -48,12 +48,8 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
   const say = words();
   const titles = useLoaded(
     async (signal) => {
-      const { found } = await ask<SearchAnswer>(
-        `/v1/search?${new URLSearchParams({ q: search, kind: "asset,product" })}`,
-        {
-          signal,
-        },
-      );
+      const query = new URLSearchParams({ q: search, kind: "asset,product" });
+      const { found } = await ask<SearchAnswer>(`/v1/search?${query}`, { signal });
       return found.filter(({ kind, certificate }) => certificate && (kind === "asset" || kind === "product"));
     },
     [search],

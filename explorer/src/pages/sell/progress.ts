@@ -1,4 +1,5 @@
 // Derives from the ledger how far an asset or product is from being on sale.
+
 import type { Answer, Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
@@ -7,8 +8,8 @@ import { statusOf } from "../../ledger/assessments/reports.ts";
 import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { byDeadline, loadTasks, type Next, titleOf } from "../../ledger/deal/next.ts";
 import { isProduct, type Title } from "../../ledger/holdings.ts";
-import { subjectsById, subjectsOfTitles } from "../../ledger/lookup.ts";
-import { subjectFields } from "../../ledger/queries.ts";
+import { subjectsOfTitles } from "../../ledger/offers.ts";
+import { subjectFields, subjectsById } from "../../ledger/queries.ts";
 import { stateOf } from "../../ledger/titles.ts";
 import type { StageRequest } from "./requests.ts";
 

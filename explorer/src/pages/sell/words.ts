@@ -3,7 +3,8 @@ import { inBothLanguages, type Part } from "../../language.ts";
 export const words = inBothLanguages(
   {
     sell: "Sell data",
-    signatures: (count: number) => `You fill in one application, and sign ${count} times.`,
+    signatures: (count: number) =>
+      `You fill in one application, and sign ${count} times. A compliance report is signed with the listing, unless you sign it earlier under To do.`,
     stages: {
       data: "Register the data",
       product: "Register the product",
@@ -113,7 +114,8 @@ export const words = inBothLanguages(
   },
   {
     sell: "出售数据",
-    signatures: (count) => `填写一份申请，共签署 ${count} 次。`,
+    signatures: (count) =>
+      `填写一份申请，共签署 ${count} 次。合规报告随挂牌一并签署；如在待办中提前签署，则多签 1 次。`,
     stages: {
       data: "登记数据",
       product: "登记产品",

@@ -2,10 +2,9 @@ import type { Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import { share } from "../../amount.ts";
 import type { Subject, Who } from "../../api_types.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
-import { Table } from "../../components/Table.tsx";
+import { LoadedTable } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -53,6 +52,7 @@ export function Charges({ entries, recalls, pledges, inherited, reader }: Props)
     const isReadable = reader?.oid === one.holder || reader?.oid === one.lender || isSupervisor(reader);
     return { kind: "pledge", ...(isReadable && { id: one.pledge }), text: <PledgeLine of={one} /> };
   });
+  const value = loaded.value && [...fromSource, ...pledged, ...loaded.value, ...notesOf(entries)];
   const columns: Column<Charge>[] = [
     {
       title: say.type,
@@ -68,16 +68,7 @@ export function Charges({ entries, recalls, pledges, inherited, reader }: Props)
     { title: say.particulars, show: ({ text }) => text },
   ];
   return (
-    <Answer of={loaded} isPart>
-      {(found) => (
-        <Table
-          caption={say.charges}
-          columns={columns}
-          rows={[...fromSource, ...pledged, ...found, ...notesOf(entries)]}
-          empty={say.noCharges}
-        />
-      )}
-    </Answer>
+    <LoadedTable of={{ ...loaded, value }} caption={say.charges} columns={columns} empty={say.noCharges} />
   );
 }
 

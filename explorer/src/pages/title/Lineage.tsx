@@ -1,9 +1,8 @@
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Table } from "../../components/Table.tsx";
 import { textColumn, titleColumn } from "../../ledger/columns.tsx";
 import { TitleName } from "../../ledger/NameLinks.tsx";
+import { readSubject } from "../../ledger/queries.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { derivedFrom } from "./derived.ts";
@@ -44,7 +43,7 @@ export function Lineage({ register }: { register: Register }) {
 
 async function sourcesOf({ id, registered: { fields } }: Register, signal: AbortSignal) {
   if (fields.description) return fields.description.sources;
-  const path = `/v1/subjects/product/${id}/${fields.versions}`;
-  const version = await ask<Subject<{ description: { inputs: { subject: string }[] } }>>(path, { signal });
+  const key = `product/${id}/${fields.versions}`;
+  const version = await readSubject<{ description: { inputs: { subject: string }[] } }>(key, signal);
   return version.fields.description.inputs.map(({ subject }) => ({ asset: subject, how: "input" }));
 }

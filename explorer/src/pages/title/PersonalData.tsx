@@ -14,6 +14,7 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { lastValid } from "../../time.ts";
 import { Purposes } from "../listing/offer.tsx";
+import { words as securityWords } from "../security/words.ts";
 import { applicantsOf, type Register } from "./register.ts";
 import type { Standing } from "./standing.ts";
 
@@ -26,8 +27,6 @@ const words = inBothLanguages(
     atSource: "Shown to its holders on the source's page",
     file: "File lawful basis",
     update: "Update lawful basis",
-    withdraw: "Record withdrawn consent",
-    recipients: "View recipients",
   },
   {
     basis: "合法性基础",
@@ -37,8 +36,6 @@ const words = inBothLanguages(
     atSource: "持有人可在数据来源的页面查看",
     file: "备案合法性基础",
     update: "更新合法性基础",
-    withdraw: "登记撤回同意",
-    recipients: "查看接收方",
   },
 );
 
@@ -54,7 +51,7 @@ export default function PersonalData({ register, standing: { rights }, who }: Pr
   const { assets = [], personal_information = "" } = protection?.state.fields ?? {};
   const { items, pager } = usePaged(assets, 4);
   if (!protection) return null;
-  const say = words();
+  const [say, { withdrawal }] = [words(), securityWords()];
   const owners =
     rights.length > 0
       ? rights.flatMap(({ holders }) => holders.map(({ oid }) => oid))
@@ -90,9 +87,9 @@ export default function PersonalData({ register, standing: { rights }, who }: Pr
             </Button>
           )}
           {own && !own.fields.revoked_by && (
-            <Button href={to("security", "withdrawal", id)}>{say.withdraw}</Button>
+            <Button href={to("security", "withdrawal", id)}>{withdrawal.title}</Button>
           )}
-          <Button href={to("case", id, { tab: "recipients" })}>{say.recipients}</Button>
+          <Button href={to("case", id, { tab: "recipients" })}>{withdrawal.recipients}</Button>
         </div>
       )}
     </Section>

@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { Organisations } from "../../ledger/NameLinks.tsx";
+import { readSubject } from "../../ledger/queries.ts";
 import { Receipt } from "../../ledger/Receipt.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
@@ -51,7 +51,7 @@ async function readDeal(record: string, signal: AbortSignal): Promise<KnownDeal>
   const { transfer = {}, answer } = body;
   if (!answer) return { transfer, signed };
   // The registrar's answer makes a move count that the parties had agreed before.
-  const path = `/v1/subjects/title_request/${answer.title_request}`;
-  const { fields } = await ask<Subject<{ transfer?: Transfer; by: string }>>(path, { signal });
+  const key = `title_request/${answer.title_request}`;
+  const { fields } = await readSubject<{ transfer?: Transfer; by: string }>(key, signal);
   return { transfer: fields.transfer ?? {}, signed: [fields.by, ...signed] };
 }

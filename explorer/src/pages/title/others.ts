@@ -1,8 +1,7 @@
 // Several may have titles to the same data, and none excludes another.
 
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
+import { readSubject } from "../../ledger/queries.ts";
 import type { DataEvent, TitleEvent } from "./events.ts";
 
 export interface OtherTitle {
@@ -34,8 +33,8 @@ export async function othersOn(
   ids.delete(id);
   const states = await Promise.all(
     [...ids].map(async (other) => {
-      const path = `/v1/subjects/asset/${other}`;
-      const { fields } = await ask<Subject<OtherTitle & { readonly status: string }>>(path, { signal });
+      const key = `asset/${other}`;
+      const { fields } = await readSubject<OtherTitle & { readonly status: string }>(key, signal);
       return { ...fields, id: other };
     }),
   );

@@ -66,7 +66,6 @@ export const words = inBothLanguages(
     },
     code: "Scan to check this certificate",
     notListed: "Not listed at any exchange",
-    exchange: "Exchange",
 
     holders: "B. Holders",
     lastHolders: "B. Last holders",
@@ -198,7 +197,6 @@ export const words = inBothLanguages(
     },
     code: "扫码查验登记凭证",
     notListed: "暂无挂牌",
-    exchange: "交易机构",
 
     holders: "二、权利人",
     lastHolders: "二、原权利人",

@@ -1,10 +1,11 @@
 // The ledger state on which a revenue split and a listing depend.
+
 import type { Shape } from "circula";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
 import { isProduct, loadTitles } from "../../../ledger/holdings.ts";
-import { subjectsById, subjectsOfTitles } from "../../../ledger/lookup.ts";
-import { publicSubjects } from "../../../ledger/queries.ts";
+import { subjectsOfTitles } from "../../../ledger/offers.ts";
+import { publicSubjects, subjectsById } from "../../../ledger/queries.ts";
 import { type Agreement, type Progress, type Seller, versionInForce } from "../progress.ts";
 import type { Source } from "./sources.ts";
 

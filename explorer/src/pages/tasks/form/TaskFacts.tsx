@@ -1,5 +1,6 @@
 // The information on which a task is decided.
 
+import type { Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import { to } from "../../../address.ts";
 import { count, money } from "../../../amount.ts";
@@ -34,6 +35,8 @@ type Row = readonly [string, ComponentChildren];
 const text = (value: string | undefined) => value && <UserText text={value} most={400} />;
 const choice = (field: string, value: string | undefined) =>
   value && value !== "unspecified" && optionLabel(field, value);
+const reading = (of: Shape<"MeterReading"> | undefined) =>
+  of && `${count(of.units ?? 0)} · ${meteringWords()[of.final ? "final" : "soFar"]}`;
 const organisation = (oid: string | undefined) => oid && <Organisation oid={oid} />;
 const time = (seconds: string | undefined) => Number(seconds) > 0 && moment(`${seconds}000`);
 
@@ -91,19 +94,20 @@ function dealRows(item: Item): Row[] {
   const dispute = stateOf(item, "dispute");
   const milestone = milestoneState(item);
   const settled = item.next.action.startsWith("settle") ? stateOf(item, "contract") : undefined;
+  const seller = (settled ?? dispute)?.seller;
   const split = settled && to("object", "agreement", settled.agreement, String(settled.agreement_version));
   return [
     [dealWords().quantity, order && !item.isMetered && quantityText(order.quantity, item.ordered?.unit)],
     [meteringWords().month, milestone?.trigger === "usage" && milestone.due_s !== "0" && monthOf(milestone)],
-    [meteringWords().sellerCount, item.usage && count(item.usage.seller_count?.units ?? 0)],
-    [meteringWords().buyerCount, item.usage?.buyer_count && count(item.usage.buyer_count.units ?? 0)],
+    [meteringWords().sellerCount, reading(item.usage?.seller_count)],
+    [meteringWords().buyerCount, reading(item.usage?.buyer_count)],
     [dealWords().purpose, order?.purpose && <CodeLabel list="purposes" code={order.purpose} />],
     [words().region, text(order?.territory && regionName(order.territory))],
     [dealWords().exchange, organisation(payout?.exchange)],
     [say.method, choice("mode", milestone?.mode)],
     [say.delivered, time(milestone?.delivered_at_s)],
     [say.accepted, time(milestone?.accepted_at_s)],
-    [words().seller, organisation(settled?.seller)],
+    [words().seller, seller !== item.party && organisation(seller)],
     [say.split, split && <a href={split}>{say.viewShares}</a>],
     ...(dispute ? claimRows(dispute) : []),
     [say.requested, time(payout?.ordered_at_s)],

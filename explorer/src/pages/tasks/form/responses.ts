@@ -231,7 +231,7 @@ const responders: Readonly<Record<string, Responder>> = {
     { name: "startMetering", kind: "usage count", fixed: { ...countOf(item), "count.units": "0" } },
   ],
   final_count: (item) => [finalCount(item)],
-  confirm_count: (item) => [finalCount(item)],
+  confirm_count: (item) => [{ ...finalCount(item), name: "confirmCount" }],
   end: ({ id }) => [{ kind: "contract terminate", fixed: { "terminate.contract": id } }],
   accept: (item) =>
     (["accept", "reject"] as const).map((name) => ({

@@ -130,6 +130,8 @@ export const words = inBothLanguages(
         "A request for unconditionally shared data can be refused only if it can no longer be granted.",
       askShare: "You can ask only once. The time limit restarts when the documents arrive.",
       providedShare: "Provide the data on the sharing platform first.",
+      confirmCount:
+        "If your count is lower but within the tariff's tolerance, you pay for your count. If it is lower still and costs less, a dispute opens.",
       startMetering:
         "Do this before you serve the month's first call. The buyer can then no longer release the held funds.",
       enforcePledge:
@@ -276,6 +278,7 @@ export const words = inBothLanguages(
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",
       providedShare: "请先通过共享平台提供数据。",
+      confirmCount: "您的计量较低但在资费容差之内的，按您的计量计费；超出容差且费用更低的，将自动发起争议。",
       startMetering: "请在提供当月首次调用前完成。此后买方不能再释放预留款项。",
       enforcePledge:
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
@@ -289,7 +292,7 @@ export const words = inBothLanguages(
       cancelPolicy: "如同意该变更，无需任何操作。",
       sign: "本表只需一方填写，通常为卖方；其他各方随后会收到会签请求。",
       hold: "验收通过后，款项才会支付给卖方。",
-      start: "请在账本之外向买方传送数据，再登记完成交付。",
+      start: "交付分两步：先签署开始交付，再在账本之外向买方传送数据，并通过下一项待办登记完成交付。",
       accept: "验收后不可撤回，数据交易机构即可向卖方结算。",
       paid: "请先在银行系统中完成出金，再在此登记。",
       takeOver: "请先核实原结算银行是否已经出金。",
