@@ -437,6 +437,16 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(buyer, "Which rows are wrong?");
     });
 
+    test("a request for data that is not listed reaches the exchange", async () => {
+      await openPage(buyer, "#/catalogue");
+      await buyer.getByRole("link", { name: "Request data" }).click();
+      await shows(buyer, "Describe the data that you need");
+      await sendMessage(buyer, "We need tide tables.");
+      await openPage(exchange, "#/messages");
+      await exchange.getByRole("link", { name: "Request for data" }).click();
+      await shows(exchange, "We need tide tables.");
+    });
+
     test("a regulator's case file contains the documents", async () => {
       const regulator = await signIn("regulator");
       await openPage(regulator, `#/case/${asset}?tab=documents`);
