@@ -214,7 +214,7 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
     expect(await panel(served).getByRole("button").count()).toBe(0);
     const commands = await panel(served)
       .locator("code", { hasText: /^circula / })
-      .allInnerTexts();
+      .allTextContents();
     expect(commands).toHaveLength(3);
     for (const command of commands) market.cli("buyer", command.replace("circula ", ""));
 

@@ -443,7 +443,7 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(buyer, "Describe the data that you need");
       await sendMessage(buyer, "We need tide tables.");
       await openPage(exchange, "#/messages");
-      await exchange.getByRole("link", { name: "Request for data" }).click();
+      await exchange.getByRole("link", { name: "数据需求" }).click();
       await shows(exchange, "We need tide tables.");
     });
 

@@ -5,6 +5,7 @@ export const words = inBothLanguages(
     covers:
       "The proofs cover the balance of each listed account. Held and in-transit amounts are reported by the node.",
     byExchange: "Balance by exchange",
+    exchange: "Exchange",
     parts: {
       avail: "Available",
       held: "Held",
@@ -50,6 +51,7 @@ export const words = inBothLanguages(
   {
     covers: "证明涵盖所列各账户的余额。预留和在途金额由节点报告，未经验证。",
     byExchange: "各交易机构余额",
+    exchange: "交易机构",
     parts: {
       avail: "可用余额",
       held: "预留款项",

@@ -17,6 +17,7 @@ export const words = inBothLanguages(
     positions: "Positions",
     positionHint:
       "The position is the money moved in, less the money moved out, since the last cut. Receivable and payable amounts belong to earlier cycles.",
+    exchange: "Exchange",
     position: "Position",
     receivable: "Receivable",
     payable: "Payable",
@@ -57,6 +58,7 @@ export const words = inBothLanguages(
     needsUpgrade: "清算需要规则版本 3，本链尚未启用。",
     positions: "头寸",
     positionHint: "头寸为上次轧差以来的划入额减划出额。应收、应付金额来自此前的清算批次。",
+    exchange: "交易机构",
     position: "头寸",
     receivable: "应收",
     payable: "应付",

@@ -10,7 +10,7 @@ export const words = inBothLanguages(
       "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
     cancel: "Cancel order",
     countsAfterMonth: "The seller reports the final count after the month ends",
-    partlySettled: (amount: string) => ` ${amount}; the rest returned to the buyer`,
+    partlySettled: (amount: string) => ` ${amount}; the buyer is not charged the rest`,
     statuses: {
       open: "Awaiting seller",
       confirmed: "Awaiting contract",
@@ -117,7 +117,7 @@ export const words = inBothLanguages(
       "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经核验。",
     cancel: "取消订单",
     countsAfterMonth: "月末之后由卖方上报最终调用量",
-    partlySettled: (amount) => ` ${amount}，其余已退回买方`,
+    partlySettled: (amount) => ` ${amount}，其余不向买方收取`,
     statuses: {
       open: "待卖方接受",
       confirmed: "待签合同",

@@ -17,7 +17,6 @@ function Payouts({ who }: MemberPageProps) {
   const isBank = who.kinds.includes("bank");
   const further = [
     isBank ? "payout-account confirm" : "payout-account register",
-
     who.kinds.includes("exchange") && "payout residual",
   ] as const;
   const loaded = useLoaded(

@@ -14,7 +14,6 @@ export const words = inBothLanguages(
     forms: {
       "payout-account register": "Register a bank account",
       "payout-account confirm": "Confirm a bank account",
-
       "payout residual": "Pay out a former member or the guarantee fund",
     },
 
@@ -50,7 +49,6 @@ export const words = inBothLanguages(
     forms: {
       "payout-account register": "登记银行账户",
       "payout-account confirm": "确认银行账户",
-
       "payout residual": "清退已退出成员的资金或保障基金",
     },
 

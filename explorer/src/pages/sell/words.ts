@@ -3,8 +3,7 @@ import { inBothLanguages, type Part } from "../../language.ts";
 export const words = inBothLanguages(
   {
     sell: "Sell data",
-    signatures: (count: number) =>
-      `You fill in one application, and sign ${count} times. A compliance report is signed with the listing, unless you sign it earlier under To do.`,
+    signatures: (count: number) => `You fill in one application, and sign ${count} times.`,
     stages: {
       data: "Register the data",
       product: "Register the product",
@@ -16,7 +15,7 @@ export const words = inBothLanguages(
       data: "You sign. ",
       product: "You sign once the data is certified. ",
       assessment:
-        "An accredited assessor can start as soon as you apply for the product. Agree its fee and time.",
+        "An accredited assessor can start as soon as you apply for the product. Agree its fee and time. You sign its report with the listing; signing it earlier under To do adds a signature.",
       listing:
         "You sign the split and the listing together. The exchange and any other payee each sign once.",
     },
@@ -114,8 +113,7 @@ export const words = inBothLanguages(
   },
   {
     sell: "出售数据",
-    signatures: (count) =>
-      `填写一份申请，共签署 ${count} 次。合规报告随挂牌一并签署；如在待办中提前签署，则多签 1 次。`,
+    signatures: (count) => `填写一份申请，共签署 ${count} 次。`,
     stages: {
       data: "登记数据",
       product: "登记产品",
@@ -126,7 +124,8 @@ export const words = inBothLanguages(
     plan: {
       data: "由您签署。",
       product: "数据取得登记凭证后，由您签署。",
-      assessment: "申请登记产品后，具备资质的评估机构即可开始评估，费用和用时由双方商定。",
+      assessment:
+        "申请登记产品后，具备资质的评估机构即可开始评估，费用和用时由双方商定。报告随挂牌一并签署；如在待办中提前签署，则多签 1 次。",
       listing: "您一并签署收益分配和挂牌，数据交易机构及其他收款方各签署一次。",
     },
     examination: "登记机构审查申请，",
