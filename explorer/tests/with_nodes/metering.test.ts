@@ -192,6 +192,23 @@ describe.skipIf(!program || !chromiumPath)(
       const month = `${contract} --milestone 2 --yes`;
       run("buyer", `submit hold place ${month} --expires 2026-07-01`);
       run("provider", `submit usage count ${month} --units 0`);
+
+      // The first month is settled, and a metered month has no delivery to record.
+      await openPage(seller, `#/deal/${contract}`);
+      await seller.getByRole("button", { name: "More actions" }).click();
+      const count = seller.locator("[popover] a[href*='count.contract']");
+      await count.waitFor();
+      const links = await seller.locator("[popover] a").all();
+      const addresses = await Promise.all(links.map((link) => link.getAttribute("href")));
+      expect(addresses.map((address) => /new\/(.*)\?/.exec(decodeURI(address ?? ""))?.[1])).toEqual([
+        "contract amend",
+        "usage count",
+        "dispute open",
+        "dispute agree",
+      ]);
+      await count.click();
+      expect(await seller.getByLabel("Milestone").inputValue()).toBe("2");
+
       run("exchange-a", "clock advance --by 30d");
       for (const member of ["provider", "buyer"])
         run(member, `submit usage count ${month} --units 3000000 --final --log policy.txt`);

@@ -32,7 +32,7 @@ import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
 import { PriceNotice } from "./PriceNotice.tsx";
 import { NextAction, Progress } from "./Progress.tsx";
-import { DealStatus, dealStatus, ProductName } from "./status.tsx";
+import { DealStatus, dealStatus, isInProgress, ProductName } from "./status.tsx";
 import { Usage } from "./Usage.tsx";
 import { words } from "./words.ts";
 
@@ -99,6 +99,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
   // A refresh that changes any displayed value restarts the checks.
   const shown = JSON.stringify([subjects.map(({ fields }) => fields), histories.map(({ rows }) => rows)]);
   const sales = milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
+  const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
   const toFund = own?.action === "hold" && milestones[(own.milestone ?? 1) - 1];
   return (
     <>
@@ -118,6 +119,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
                 id={contract.id}
                 by={reader}
                 more={[[terms.buyer, terms.seller].includes(reader) && "contract amend"]}
+                milestones={[current, current + 1, current - 1].filter((n) => milestones[n - 1])}
               />
             )}
             {order && status === "open" && terms.buyer === reader && (

@@ -2,25 +2,15 @@ import { useId, useState } from "preact/hooks";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { imported } from "../../components/lazy.tsx";
-import type { FormKind } from "../../forms/catalogue.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { Action, furtherActions } from "./offers.ts";
+import type { Action, Offer } from "./offers.ts";
 import { words } from "./words.ts";
-
-interface Props {
-  /** An object id or an organisation code. */
-  readonly id?: string;
-  /** The reader's organisation. A visitor has no actions. */
-  readonly by: string | undefined;
-  readonly main?: readonly (Action | false | undefined)[];
-  /** Adds "More actions", with the object's other forms. Lists any that the dry run cannot confirm, if they suit the reader. */
-  readonly more?: readonly (FormKind | false)[];
-}
 
 const offers = () => imported(import("./offers.ts"));
 
 /** Buttons for the forms that the ledger would accept from the reader. */
-export function ObjectActions({ id = "", by, main = [], more }: Props) {
+export function ObjectActions(props: Offer) {
+  const { id = "", by, main = [], more } = props;
   const chosen = main.flatMap((action) => action || []);
   const { value: offered } = useLoaded(
     async (signal) => (by && chosen.length > 0 ? (await offers()).chosenActions(id, chosen, by, signal) : []),
@@ -33,12 +23,12 @@ export function ObjectActions({ id = "", by, main = [], more }: Props) {
           {label}
         </Button>
       ))}
-      {offered && more && by && <MoreActions id={id} by={by} chosen={chosen} likely={more} />}
+      {offered && more && by && <MoreActions {...props} />}
     </>
   );
 }
 
-function MoreActions(props: Parameters<typeof furtherActions>[0]) {
+function MoreActions(props: Offer) {
   const say = words();
   const list = useId();
   const [isWanted, setWanted] = useState(false);

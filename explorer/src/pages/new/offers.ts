@@ -4,8 +4,7 @@ import { bodyFromForm, buildRecord, type DryRun, dryRun, type Json, newDraft } f
 import { to } from "../../address.ts";
 import { thisNode } from "../../api.ts";
 import { bytesOf, signingContext } from "../../draft/context.ts";
-import type { NewRecord } from "../../draft/new_record.ts";
-import { anyDocument } from "../../draft/new_record.ts";
+import { anyDocument, type NewRecord } from "../../draft/new_record.ts";
 import { isAccepted, prepare } from "../../draft/prepare.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { keyRing, keysFor } from "../../draft/signing_keys.ts";
@@ -27,6 +26,18 @@ export interface Action {
   readonly record?: NewRecord;
 }
 
+export interface Offer {
+  /** An object id or an organisation code. */
+  readonly id?: string;
+  /** The reader's organisation. A visitor has no actions. */
+  readonly by: string | undefined;
+  readonly main?: readonly (Action | false | undefined)[];
+  /** Adds "More actions", with the object's other forms. Lists any that the dry run cannot confirm, if they suit the reader. */
+  readonly more?: readonly (FormKind | false)[];
+  /** The numbers of a contract's milestones to try. A form opens on the first that passes. */
+  readonly milestones?: readonly number[];
+}
+
 /** Of each kind, the first of these actions that the ledger would not refuse whatever the user enters. */
 export async function chosenActions(id: string, actions: readonly Action[], by: string, signal: AbortSignal) {
   const offered: Action[] = [];
@@ -40,29 +51,25 @@ export async function chosenActions(id: string, actions: readonly Action[], by: 
   return offered;
 }
 
-/**
- * The other forms that have a field for this object, and whose rule requires the reader's signature. The page names in
- * `likely` those that suit the reader, but whose dry run ends before the rule names a signer.
- */
-export async function furtherActions(
-  {
-    id,
-    by,
-    chosen,
-    likely,
-  }: { id: string; by: string; chosen: readonly Action[]; likely: readonly (FormKind | false)[] },
-  signal: AbortSignal,
-) {
+/** The other forms that have a field for this object, and whose rule requires the reader's signature. */
+export async function furtherActions({ id = "", by = "", ...page }: Offer, signal: AbortSignal) {
   const offered: Action[] = [];
   const signer = await signerFor(by);
   for (const kind of forms.keys()) {
-    if (!fieldFor(kind, id, by) || chosen.some((action) => action.kind === kind)) continue;
-    const action = { kind, label: formTitle(kind), href: formAddress(kind, id, by) };
-    const verdict = await verdictOn(action, id, signer, signal);
-    if (verdict === "permitted" || (verdict === "unknown" && likely.includes(kind))) offered.push(action);
+    if (!fieldFor(kind, id, by) || page.main?.some((action) => action && action.kind === kind)) continue;
+    const path = formSpec(kind, { by }).inputs.find((input) => namesMilestone(input.path))?.path;
+    for (const sample of path && page.milestones ? page.milestones.map((n) => ({ [path]: `${n}` })) : [{}]) {
+      const action = { kind, sample, label: formTitle(kind), href: formAddress(kind, id, by, sample) };
+      const verdict = await verdictOn(action, id, signer, signal);
+      if (verdict === "refused" || (verdict === "unknown" && !page.more?.includes(kind))) continue;
+      offered.push(action);
+      break;
+    }
   }
   return offered;
 }
+
+const namesMilestone = (path: string) => /\bmilestone$/.test(path);
 
 /** The field that names the object on which the form acts. */
 function fieldFor(kind: FormKind, id: string, by: string): Input | undefined {
@@ -74,9 +81,9 @@ function fieldFor(kind: FormKind, id: string, by: string): Input | undefined {
   return first?.kind === "object" && first.objects.some((one) => one === idKind) ? first : undefined;
 }
 
-function formAddress(kind: FormKind, id: string, by: string): string {
+function formAddress(kind: FormKind, id: string, by: string, values = {}): string {
   const field = fieldFor(kind, id, by);
-  return field && !field.hidden ? to("new", kind, { [field.path]: id }) : to("new", kind);
+  return field && !field.hidden ? to("new", kind, { [field.path]: id, ...values }) : to("new", kind);
 }
 
 async function loadSigner(oid: string) {
@@ -146,8 +153,8 @@ function verdictOf(
   target: string,
   by: string,
 ) {
-  const isSampleRefused =
-    ![target, "", "author", "signers"].includes(field.replace(/^body\.?/, "")) && !finalCodes.includes(code);
+  const isFixed = [target, "", "author", "signers"].includes(field.replace(/^body\.?/, ""));
+  const isSampleRefused = !isFixed && !namesMilestone(field) && !finalCodes.includes(code);
   const canPass = code === "E_OK" || code === "E_POLICY" || isSampleRefused;
   if (canPass && (requirements.length === 0 || code === "E_FORMAT")) return "unknown";
   return canPass && requirements.some(({ oid, policy }) => oid === by && !policy) ? "permitted" : "refused";
