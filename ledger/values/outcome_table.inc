@@ -526,6 +526,10 @@ CIRCULA_CODE(9015, E_NO_VIEWS, kNode, 501, false, 9,
              "This node runs without views, so it offers no search, tasks, lists of related objects or market figures.",
              "Use a node that serves readers, usually a learner. Ask the operator for its address.",
              "Not offered by this node", "本节点不提供此查询")
+CIRCULA_CODE(9016, E_WITHHELD, kNode, 451, false, 5,
+             "The response would contain a text that the node's operator withholds, and a proof cannot be edited.",
+             "Read the object without a proof, or ask a national regulator or an auditor for the proof.",
+             "Withheld by the operator", "内容已被运营方屏蔽")
 CIRCULA_CODE(9101, E_STORAGE_CORRUPT, kNode, 500, false, 20,
              "Stored data is missing, is malformed or fails its integrity check.",
              "Keep the directory unchanged, and see docs/operations/monitoring.md, \"Storage damage\".",
