@@ -12,6 +12,7 @@
 
 #include "cli/shell/passwords.h"
 #include "cli/shell/program.h"
+#include "cli/shell/tarball.h"
 #include "crypto/ed25519.h"
 #include "ledger/values/rule_fault.h"
 
@@ -59,6 +60,7 @@ void abort_on_rule_fault(std::string_view activity, std::string_view cause) {
 int main(int argc, char** argv) {
   const std::vector<std::string> words = take_arguments({argv + std::min(argc, 1), argv + argc});
   keep_standard_streams();
+  circula::cli::adapt_to_tarball();
   std::signal(SIGPIPE, SIG_IGN);
   if (auto ready = circula::crypto::init(); !ready) {
     std::cerr << "circula: " << ready.error().detail << '\n';

@@ -22,6 +22,7 @@
 #include <thread>
 
 #include "cli/shell/local_file.h"
+#include "cli/shell/tarball.h"
 
 namespace circula::cli {
 namespace {
@@ -65,7 +66,7 @@ ledger::Error system_failure(const std::string& action) {
 
 // Runs in the child: never returns.
 [[noreturn]] void execute(const std::vector<std::string>& words) {
-  std::vector<std::string> copy{"circula"};
+  std::vector<std::string> copy = own_command();
   copy.insert(copy.end(), words.begin(), words.end());
   std::vector<char*> pointers;
   for (std::string& word : copy) pointers.push_back(word.data());

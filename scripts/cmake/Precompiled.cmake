@@ -28,10 +28,14 @@ function(circula_headers_hash name)
   list(JOIN lines "" text)
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/${name}.h CONTENT "${text}")
   file(RELATIVE_PATH root ${CMAKE_BINARY_DIR} ${CMAKE_SOURCE_DIR})
+  if(CMAKE_SYSROOT)
+    file(RELATIVE_PATH sysroot ${CMAKE_BINARY_DIR} ${CMAKE_SYSROOT})
+    string(PREPEND sysroot --sysroot=)
+  endif()
   set(sum CMakeFiles/${name}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum)
   add_custom_command(OUTPUT ${sum} DEPFILE ${name}.d DEPENDS ${CMAKE_BINARY_DIR}/${name}.h circula_ledger_proto_sources
                      COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -I ${root} -I proto -E -dD -MD -MF ${name}.d -MT ${sum}
-                             -x c++ ${name}.h -o ${name}.ii
+                             ${sysroot} -x c++ ${name}.h -o ${name}.ii
                      COMMAND ${CMAKE_COMMAND} -E sha256sum ${name}.ii > ${sum}
                      COMMENT "Hashing ${name}" VERBATIM)
   target_sources(${name} PRIVATE ${CMAKE_BINARY_DIR}/${sum})

@@ -10,8 +10,13 @@ if(CIRCULA_CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 endif()
 find_program(CIRCULA_MOLD mold)
-if(CIRCULA_MOLD)
+if(CIRCULA_MOLD AND NOT CMAKE_CROSSCOMPILING)
   add_link_options(-fuse-ld=mold)
+endif()
+
+# Every node must compute what x86-64 does, where char is signed and a multiplication is rounded before an addition.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-fsigned-char -ffp-contract=off)
 endif()
 
 # Each compiler release adds warnings, which must not stop a user's build. These two are the compilers of CI.

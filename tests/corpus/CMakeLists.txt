@@ -12,3 +12,9 @@ circula_test(corpus_test LABEL quick TIMEOUT 900 FILES corpus_test.cpp audit_key
 gtest_discover_tests(corpus_test TEST_PREFIX "corpus_test." TEST_FILTER "${further_audits}" TEST_LIST corpus_resumed
                      DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 900 COST 900 LABELS older-rules)
 circula_part(older-rules corpus_test)
+
+# The tests whose results must not depend on the processor. scripts/packaging/check runs them under qemu.
+if(CMAKE_CROSSCOMPILING)
+  file(GLOB golden CONFIGURE_DEPENDS ../ledger/format/golden*_test.cpp)
+  circula_test(portable_test LABEL quick FILES corpus_test.cpp ${golden} LINK circula_corpus circula_ledger_fixtures)
+endif()
