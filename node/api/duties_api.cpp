@@ -102,7 +102,11 @@ ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& c
     for (const views::Name& name : names)
       lists.push_back({name == views::owed_by({}) ? joint_duties_list(kind, party) : name, kind});
   }
-  return read_task_page(rows, lists, query);
+  // A regulator also reads the duties that it ordered, but an exchange must not count a title's licences elsewhere.
+  const bool is_restricted = filter.title && caller.is_exchange() && !caller.is_regulator_in_part();
+  return read_task_page(rows, lists, query, [&](const SubjectKey& key) {
+    return !is_restricted || caller.may_read_subject(key);
+  });
 }
 
 std::string_view duty_status(const ledger::Duty& duty, std::uint64_t now_ms) {

@@ -9,6 +9,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/values/organisation_code.h"
 #include "node/api/parameters.h"
+#include "node/views/related_page.h"
 
 namespace circula::node::api {
 
@@ -45,23 +46,28 @@ ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller&
 }
 
 ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows,
-                                        std::span<const views::RelatedList> lists, const TaskQuery& query) {
+                                        std::span<const views::RelatedList> lists, const TaskQuery& query,
+                                        const std::function<bool(const SubjectKey&)>& is_visible) {
   const std::size_t rows_max = query.limit + ledger::rule_book().newest().limits().subjects_per_entry;
-  std::set<views::RelatedPlace> places;
-  for (const views::RelatedList& list : lists) {
-    CIRCULA_TRY(const auto listed, views::related_places(rows, list, query.after, rows_max));
-    places.insert(listed.begin(), listed.end());
-    while (places.size() > rows_max) places.erase(std::prev(places.end()));
-  }
   TaskPage page;
-  for (const views::RelatedPlace& place : places) {
-    if (page.places.size() >= query.limit && place.before_end != page.places.back().before_end) {
-      page.cursor = ~place.before_end;
-      break;
+  std::optional<views::RelatedPlace> after = query.after;
+  for (views::ScanLimit limit;;) {
+    std::set<views::RelatedPlace> places;
+    for (const views::RelatedList& list : lists) {
+      CIRCULA_TRY(const auto listed, views::related_places(rows, list, after, rows_max));
+      places.insert(listed.begin(), listed.end());
+      while (places.size() > rows_max) places.erase(std::prev(places.end()));
     }
-    page.places.push_back(place);
+    for (const views::RelatedPlace& place : places) {
+      if (const auto end = limit.end_before(place)) return TaskPage{std::move(page.places), ~end->before_end};
+      if (!is_visible(place.key)) continue;
+      if (page.places.size() >= query.limit && place.before_end != page.places.back().before_end)
+        return TaskPage{std::move(page.places), ~place.before_end};
+      page.places.push_back(place);
+    }
+    if (places.size() < rows_max) return page;
+    after = *places.rbegin();
   }
-  return page;
 }
 
 std::string next_task_page(std::string_view path, const Request& request, std::uint64_t cursor) {

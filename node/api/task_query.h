@@ -25,9 +25,10 @@ struct TaskPage {
   std::vector<views::RelatedPlace> places;
   std::optional<std::uint64_t> cursor;
 };
-[[nodiscard]] ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows,
-                                                      std::span<const views::RelatedList> lists,
-                                                      const TaskQuery& query);
+// Only visible subjects count, so that the cursor reveals no others.
+[[nodiscard]] ledger::Result<TaskPage> read_task_page(
+    const ledger::WriteBehind& rows, std::span<const views::RelatedList> lists, const TaskQuery& query,
+    const std::function<bool(const ledger::SubjectKey&)>& is_visible);
 [[nodiscard]] std::string next_task_page(std::string_view path, const Request& request, std::uint64_t cursor);
 
 // Other callers page only through their own lists, which do not reveal how many private subjects others have.

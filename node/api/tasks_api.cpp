@@ -93,7 +93,8 @@ ledger::Result<std::vector<views::RelatedList>> candidate_lists(const Backend& b
 ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Caller& caller,
                                                const TaskQuery& query, const ledger::WriteBehind& rows) {
   CIRCULA_TRY(const auto lists, candidate_lists(backend, caller, query, rows));
-  CIRCULA_TRY(const auto listed, read_task_page(rows, lists, query));
+  CIRCULA_TRY(const auto listed,
+              read_task_page(rows, lists, query, std::bind_front(&Caller::may_read_subject, &caller)));
   const bool is_scoped = caller.is_regulator_in_part() && query.actor.empty() && query.object.empty();
   TaskCandidates page{{}, listed.cursor};
   // The object itself bypasses the index, which lacks changes that are not final yet.
@@ -111,7 +112,7 @@ ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Cal
       if (!matches || place.key == query.object) continue;
     }
     if (is_scoped && views::is_for_registrars(kind) && !looks_after(backend, caller)(place.key)) continue;
-    if (caller.may_read_subject(place.key)) page.keys.push_back(place.key);
+    page.keys.push_back(place.key);
   }
   return page;
 }

@@ -80,6 +80,20 @@ json::object key_view(const Backend& backend, const std::string& key) {
   return object;
 }
 
+// Whether an effect is also shown to the organisations that it names. Anybody can name itself in a dry run, for example
+// as a pledge's lender, so list a kind only if its effect then reveals nothing from other private subjects.
+bool is_shown_to_named(ledger::SubjectKind kind, bool creates_subject) {
+  using enum ledger::SubjectKind;
+  // The subject of a dry run is not stored, so it has no parties yet.
+  constexpr std::array kWhenCreated{kAgent,    kApproval, kContract,     kCycle,  kDeposit,   kEvent,
+                                    kHold,     kLicence,  kMandate,      kPayout, kSeizure,   kShare,
+                                    kShareBar, kTerms,    kTitleRequest, kWaiver, kWithdrawal};
+  // The signer is not a party, or ceases to be one: a holder that rejects an order, for example.
+  constexpr std::array kAlways{kFiling, kOperationYear, kOrder, kPayoutBank};
+  return std::ranges::count(kAlways, kind) != 0 ||
+         (creates_subject && std::ranges::count(kWhenCreated, kind) != 0);
+}
+
 }  // namespace
 
 json::string number_text(std::uint64_t number) { return json::string(std::to_string(number)); }
@@ -137,17 +151,11 @@ void put_effect(json::object& object, const Backend& backend, crypto::ByteView e
   object["bytes"] = base64url_text(effect);
 }
 
-// An effect on a subject that does not stand in the state, as a dry run has it, is for those that it names.
 bool may_see_effect(const Caller& caller, const ledger::SubjectKey& subject, crypto::ByteView effect) {
   if (caller.may_read_subject(subject)) return true;
-  // Any member can name itself as a lender or purchaser, and would then see the valuation and the debt.
-  if (ledger::kind_of(subject) == ledger::SubjectKind::kPledge) return false;
-  // Naming the forum must not disclose a dispute to the forum's own exchange or regulators.
-  if (ledger::kind_of(subject) == ledger::SubjectKind::kDispute) return false;
-  if (visibility_of(ledger::kind_of(subject)) != Visibility::party || subject.starts_with("income/"))
-    return false;
   const auto decoded = ledger::decode_effect(effect);
-  const auto fields = decoded ? effect_message(decoded->type, decoded->fields) : nullptr;
+  if (!decoded || !is_shown_to_named(ledger::kind_of(subject), decoded->seq == 0)) return false;
+  const auto fields = effect_message(decoded->type, decoded->fields);
   return fields && caller.may_read(organisations_named(*fields));
 }
 

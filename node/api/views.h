@@ -35,7 +35,7 @@ void put_details(boost::json::object& object, const std::string& detail, const s
 
 // An entry of the log, without its bytes.
 [[nodiscard]] boost::json::object entry_view(std::uint64_t index, const ledger::proto::IndexedEntry& row);
-// Whether the caller may read the subject of an effect, or is named in it.
+// Whether the caller may read the subject of an effect, or is named in one of the few effects that allow this.
 [[nodiscard]] bool may_see_effect(const Caller& caller, const ledger::SubjectKey& subject,
                                   crypto::ByteView effect);
 [[nodiscard]] boost::json::object effect_view(const Backend& backend, const Caller& caller,

@@ -1,6 +1,7 @@
 #include "node/views/related_page.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "crypto/try.h"
 
@@ -12,6 +13,7 @@ using Places = ledger::Result<std::vector<RelatedPlace>>;
 
 // An exchange or a regulator may look at many deals of others before it comes to one that it may read.
 constexpr std::size_t kRelatedScanMax = 10'000;
+constexpr std::uint64_t kScanWindowEntries = 4'096;
 constexpr std::size_t kPlacesAtOnceMin = 100;
 
 // Reads the lists of several kinds as one.
@@ -90,15 +92,23 @@ class Lists {
 
 }  // namespace
 
+std::optional<RelatedPlace> ScanLimit::end_before(const RelatedPlace& place) {
+  const std::uint64_t previous = std::exchange(window_, place.before_end / kScanWindowEntries);
+  if (++scanned_ <= kRelatedScanMax || window_ == previous) return std::nullopt;
+  return RelatedPlace{(previous + 1) * kScanWindowEntries, {}};
+}
+
 ledger::Result<RelatedPage> related_page(const ledger::WriteBehind& rows, const RelatedQuestion& question,
                                          const RelatedReader& reader) {
   const Lists lists(rows, question, reader);
   RelatedPage page;
   std::optional<RelatedPlace> after = question.after;
   const std::size_t at_once = std::max(question.limit + 1, kPlacesAtOnceMin);
-  for (std::size_t looked_at = 0; looked_at < kRelatedScanMax; looked_at += at_once) {
+  for (ScanLimit limit;;) {
     CIRCULA_TRY(const auto places, lists.next(after, at_once));
     for (const RelatedPlace& place : places) {
+      page.end = limit.end_before(place);
+      if (page.end) return page;
       CIRCULA_TRY(const auto concerns, lists.concerns(place));
       if (!concerns || place.key == question.to || !reader.may_read(place.key)) continue;
       if (page.places.size() == question.limit) {
@@ -110,8 +120,6 @@ ledger::Result<RelatedPage> related_page(const ledger::WriteBehind& rows, const 
     if (places.size() < at_once) return page;
     after = places.back();
   }
-  page.end = after;
-  return page;
 }
 
 }  // namespace circula::node::views

@@ -26,6 +26,18 @@ struct RelatedReader {
   std::function<bool(const ledger::SubjectKey&)> looks_after;
 };
 
+// Ends a scan that passes many places which its reader may not see. The cursor must not reveal one of them: two
+// organisations whose lists share an entry are counterparties. The scan therefore ends only at a round log index.
+class ScanLimit {
+ public:
+  // The cursor, if the scan must end before this place.
+  [[nodiscard]] std::optional<RelatedPlace> end_before(const RelatedPlace& place);
+
+ private:
+  std::size_t scanned_ = 0;
+  std::uint64_t window_ = 0;  // of the previous place
+};
+
 struct RelatedPage {
   std::vector<RelatedPlace> places;
   std::optional<RelatedPlace> end;  // there may be more behind it

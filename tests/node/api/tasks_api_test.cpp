@@ -53,11 +53,12 @@ TEST_F(TasksApi, filters_by_actor_object_and_kind) {
 TEST_F(TasksApi, hides_private_subjects_from_other_organisations) {
   EXPECT_EQ(actions("limit=2", "auditor"), "pay accept_application | answer_order hold ");
   for (const char* stranger : {"", "merchant", "exchange-2"}) {
-    EXPECT_EQ(actions("limit=9", stranger), "accept_application ");
-    EXPECT_EQ(actions("for=" + chain.oid("buyer"), stranger), "");
+    // An empty page would reveal a subject, and its cursor the entry that the subject's parties share.
+    EXPECT_EQ(actions("limit=1", stranger), "accept_application ");
+    EXPECT_EQ(actions("limit=1&for=" + chain.oid("buyer"), stranger), "");
+    EXPECT_EQ(actions("limit=1&of=" + ledger::product_key(sale_.product), stranger), "");
     EXPECT_EQ(actions("of=" + contract_, stranger), "");
   }
-  EXPECT_EQ(actions("limit=1", "merchant"), "accept_application ") << "no empty page reveals a subject";
 }
 
 TEST_F(TasksApi, lists_a_dispute_for_the_respondent_the_forum_and_then_regulators) {
