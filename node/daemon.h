@@ -217,7 +217,8 @@ class Daemon final : public Backend {
   void refuse(const Submission& submission, const ledger::Error& why);
   [[nodiscard]] ledger::Result<Charge> check_rate(const ledger::Envelope& envelope);
   [[nodiscard]] ledger::Result<Payer> payer_of(const ledger::Envelope& envelope) const;
-  void check_work(Submission submission, const Payer& payer);
+  [[nodiscard]] ledger::Result<void> check_by_dry_run(const ledger::Envelope& envelope, const Payer& payer);
+  void screen(Submission submission, const Payer& payer);
   void hand_to_replica(Submission submission);
   // The ledger time at which the envelope would be executed now.
   [[nodiscard]] std::uint64_t present_ms(const ledger::Envelope& envelope) const;

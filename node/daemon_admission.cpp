@@ -4,6 +4,7 @@
 #include "crypto/try.h"
 #include "node/budget/envelope_work.h"
 #include "node/daemon.h"
+#include "node/personal_data_screen.h"
 #include "node/runtime/clock.h"
 
 namespace circula::node {
@@ -24,6 +25,10 @@ EnvelopeStatus refused_status(const Digest& envelope_id, ledger::Error why) {
 
 ledger::Error forged() {
   return error(Code::E_SIG, "a signature does not verify for this chain", "signatures");
+}
+
+bool may_be_heavy(const ledger::Envelope& envelope, const Budgets& budgets) {
+  return envelope.records().size() > kUncheckedRecordsMax && budgets.envelope_accesses() != 0;
 }
 
 }  // namespace
@@ -87,22 +92,35 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
   // Anybody can name a key, but only its holder may learn the organisation's usage, or cause work in its name.
   if (const auto room = budgets_.check(*payer, envelope->bytes().size(), mono_ms()); !room)
     return refuse(submission, is_forged() ? forged() : room.error());
-  if (envelope->records().size() <= kUncheckedRecordsMax || budgets_.envelope_accesses() == 0)
+  if (!may_be_heavy(*envelope, budgets_) && !may_contain_personal_data(*envelope))
     return hand_to_replica(std::move(submission));
   if (is_forged()) return refuse(submission, forged());
-  check_work(std::move(submission), *payer);
+  screen(std::move(submission), *payer);
 }
 
-void Daemon::check_work(Submission submission, const Payer& payer) {
+ledger::Result<void> Daemon::check_by_dry_run(const ledger::Envelope& envelope, const Payer& payer) {
+  const bool is_personal = may_contain_personal_data(envelope);
+  if (may_be_heavy(envelope, budgets_)) {
+    // The screen for personal data runs every record, so a sample would not bound its work.
+    const WorkLimit limit{budgets_.envelope_accesses(),
+                          is_personal || budgets_.is_suspected(payer, mono_ms())};
+    if (auto light = check_envelope_work(*ledger_, envelope, present_ms(envelope), limit); !light) {
+      budgets_.suspect(payer, mono_ms());
+      return light;
+    }
+  }
+  return is_personal ? screen_personal_data(*ledger_, envelope, present_ms(envelope))
+                     : ledger::Result<void>();
+}
+
+void Daemon::screen(Submission submission, const Payer& payer) {
   const auto shared = std::make_shared<Submission>(std::move(submission));
   FairQueue::Task task;
   task.run = [this, shared, payer] {
     const auto began = thread_cpu_time();
-    const WorkLimit limit{budgets_.envelope_accesses(), budgets_.is_suspected(payer, mono_ms())};
-    const auto light = check_envelope_work(*ledger_, *shared->envelope, present_ms(*shared->envelope), limit);
+    const auto passed = check_by_dry_run(*shared->envelope, payer);
     budgets_.charge(payer, 0, thread_cpu_time() - began, mono_ms());
-    if (!light) budgets_.suspect(payer, mono_ms());
-    light ? hand_to_replica(std::move(*shared)) : refuse(*shared, light.error());
+    passed ? hand_to_replica(std::move(*shared)) : refuse(*shared, passed.error());
   };
   task.reject = [this, shared] {
     refuse(*shared, error(Code::E_QUOTA, "too many envelopes are waiting for verification"));

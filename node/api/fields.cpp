@@ -50,8 +50,10 @@ MessagePtr body_message(std::uint32_t type, std::uint32_t version, const std::st
 }
 
 // Not by ListFields(), which asks every number whether it is set, and sorts.
-void each_string(const google::protobuf::Message& message, const StringVisitor& visit) {
+void each_string(const google::protobuf::Message& message, const StringVisitor& visit,
+                 const std::function<void(const google::protobuf::Message&)>& enter) {
   using google::protobuf::FieldDescriptor;
+  if (enter) enter(message);
   const google::protobuf::Descriptor& type = *message.GetDescriptor();
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   std::string unused;  // for strings that Protobuf keeps in pieces
@@ -68,9 +70,9 @@ void each_string(const google::protobuf::Message& message, const StringVisitor& 
                                        : reflection.GetStringReference(message, field, &unused);
         if (!value.empty()) visit(*field, value);
       } else if (is_list) {
-        each_string(reflection.GetRepeatedMessage(message, field, at), visit);
+        each_string(reflection.GetRepeatedMessage(message, field, at), visit, enter);
       } else if (reflection.HasField(message, field)) {
-        each_string(reflection.GetMessage(message, field), visit);
+        each_string(reflection.GetMessage(message, field), visit, enter);
       }
     }
   }

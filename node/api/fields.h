@@ -23,7 +23,9 @@ using MessagePtr = std::unique_ptr<google::protobuf::Message>;
 
 // Every value of a text or bytes field that is not empty, at any depth.
 using StringVisitor = std::function<void(const google::protobuf::FieldDescriptor&, const std::string&)>;
-void each_string(const google::protobuf::Message& message, const StringVisitor& visit);
+// `enter` is called for the message, and for each one inside it.
+void each_string(const google::protobuf::Message& message, const StringVisitor& visit,
+                 const std::function<void(const google::protobuf::Message&)>& enter = {});
 // Whether such a value is the code of an organisation.
 [[nodiscard]] bool is_organisation(const google::protobuf::FieldDescriptor& field, const std::string& value);
 
