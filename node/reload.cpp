@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "crypto/try.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/whole_file.h"
 
@@ -38,6 +39,19 @@ ledger::Result<std::optional<HttpTls>> read_certificate(const NodeConfig& config
 Reload::Reload(std::filesystem::path config_file, NodeConfig config)
     : config_file_(std::move(config_file)), config_(std::move(config)) {
   if (auto tls = read_certificate(config_)) in_force_ = std::move(*tls);
+}
+
+ledger::Result<void> Reload::open() {
+  CIRCULA_TRY(withheld_->reload(config_.withheld_file));
+  if (config_.access_log.empty()) return {};
+  access_log_ = std::make_shared<api::AccessLog>();
+  return access_log_->open(config_.access_log);
+}
+
+void Reload::withheld_texts() {
+  const auto changed = withheld_->reload(config_.withheld_file);
+  if (!changed) return keep("withheld", changed.error());
+  if (*changed) log_event(LogLevel::kInfo, "reloaded", {{"changed", "withheld"}});
 }
 
 bool Reload::renew_certificate(const Users& users) {
@@ -96,6 +110,13 @@ void Reload::everything(const Users& users) {
   const auto moved = log_file_.reopen();
   if (!moved) fails("log", moved.error());
   if (moved && *moved) note(changed, "log");
+  if (access_log_) {
+    if (const auto opened = access_log_->open(config_.access_log); !opened)
+      fails("log.access", opened.error());
+  }
+  const auto withheld = withheld_->reload(config_.withheld_file);
+  if (!withheld) fails("withheld", withheld.error());
+  if (withheld && *withheld) note(changed, "withheld");
   const auto wanted = read_config(config_file_);
   if (!wanted) fails("configuration", wanted.error());
   const bool needs_restart = wanted && take_over(*wanted, users, changed);

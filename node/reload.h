@@ -1,6 +1,5 @@
-// What a running node takes anew from its files, without a restart: the certificate of its HTTPS, the file that
-// its log goes to, the addresses of other nodes, and the voters to ignore. What is broken stays as it was, and
-// the log says why.
+// Reloads a running node's files: its HTTPS certificate, its logs, the withheld texts and some settings. If a file is
+// invalid, the previous value stays in force and the log gives the reason.
 //
 // Thread rule: one thread.
 #pragma once
@@ -12,7 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "node/api/access_log.h"
 #include "node/chain/config.h"
+#include "node/chain/withheld_list.h"
 #include "node/http/http_server.h"
 #include "node/runtime/log_file.h"
 
@@ -32,13 +33,20 @@ class Reload {
   };
   Reload(std::filesystem::path config_file, NodeConfig config);
 
+  // Reads the withheld texts and opens the access log. A node must not serve without them.
+  [[nodiscard]] ledger::Result<void> open();
+
   // As far as it is in force.
   [[nodiscard]] const NodeConfig& config() const { return config_; }
+  [[nodiscard]] std::shared_ptr<const WithheldList> withheld() const { return withheld_; }
+  [[nodiscard]] std::shared_ptr<api::AccessLog> access_log() const { return access_log_; }  // null: none
 
   // As the operator wishes: everything, and the event `reloaded`.
   void everything(const Users& users);
   // From time to time: whoever renews certificates may forget to say so.
   void certificate(const Users& users);
+  // Likewise.
+  void withheld_texts();
 
  private:
   // Whether there was a new one, and it is good.
@@ -49,6 +57,8 @@ class Reload {
   const std::filesystem::path config_file_;
   NodeConfig config_;
   const LogFile log_file_;
+  const std::shared_ptr<WithheldList> withheld_ = std::make_shared<WithheldList>();
+  std::shared_ptr<api::AccessLog> access_log_;
   std::optional<HttpTls> in_force_;
   std::string fault_;  // of the files that are there now, as it was logged; empty: none
 };

@@ -102,7 +102,7 @@ int fail(const ledger::Error& problem) {
 constexpr int kRestartSignal = SIGUSR1;
 enum class Restart : std::uint8_t { kNo, kToSkipAhead, kToRebuild };
 
-// How often the files of the certificate are looked at.
+// How often the certificate and the withheld texts are checked for changes.
 constexpr timespec kLookAgain{60, 0};
 
 // A process that somebody started at a terminal has one until that is closed.
@@ -124,7 +124,9 @@ int wait_for_end(const Signals& signals, const std::atomic<Restart>& restart, Re
   for (;;) {
     const int number = sigtimedwait(&signals.awaited, nullptr, &kLookAgain);
     if (number < 0) {
-      if (errno == EAGAIN) files.certificate(users);
+      if (errno != EAGAIN) continue;
+      files.certificate(users);
+      files.withheld_texts();
     } else if (number == SIGHUP && !(signals.ends_with_terminal && !has_terminal())) {
       files.everything(users);
     } else if (number != kRestartSignal || restart != Restart::kNo) {
@@ -167,6 +169,9 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
   options.random = [](std::span<std::uint8_t> out) { crypto::random_bytes(out); };
   options.has_views = config.has_views;
   options.portals = config.http_portals;
+  options.filing_number = config.http_filing_number;
+  options.withheld = files.withheld();
+  options.access_log = files.access_log();
   options.views_directory = (config.data_dir / "views").string();
   options.on_views_damaged = [&damage](const ledger::Error& failure) {
     damage.report(ledger::Instance::kViews, failure);
@@ -241,6 +246,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   // Protobuf would write a line of its own for every malformed text that a peer sends.
   google::protobuf::SetLogHandler(nullptr);
   Reload files(config_file, config);
+  if (const auto opened = files.open(); !opened) return fail(opened.error());
   StorageDamage damage(config.data_dir / "damage");
   auto ended = serve(files, {version, pages, words}, signals, damage, false);
   while (ended && *ended != Restart::kNo)

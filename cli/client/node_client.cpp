@@ -12,6 +12,7 @@
 #include "crypto/try.h"
 #include "ledger/values/text.h"
 #include "node/chain/config.h"
+#include "node/chain/withheld_list.h"
 #include "node/http/session.h"
 
 namespace circula::cli {
@@ -106,6 +107,11 @@ std::string with_required_witnesses(Shell& shell, const std::string& target) {
   return target + (path == target ? "?" : "&") + witness_query(required);
 }
 
+bool withholds_text(const node::HttpReply& reply) {
+  return reply.status == ledger::outcome_row(Code::E_WITHHELD).http_status ||
+         reply.body.find(node::kWithheldMark) != std::string::npos;
+}
+
 }  // namespace
 
 Error error_of_problem(std::uint16_t status, std::string_view body) {
@@ -173,6 +179,9 @@ Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
   const bool lacks_session = reads_signed_in_ && request.method == "GET" && tokens_[current_].empty();
   if (!lacks_session) {
     auto reply = send(request);
+    // A public route does not ask for the session with which a regulator or an auditor receives a withheld text.
+    if (reply && request.method == "GET" && tokens_[current_].empty() && withholds_text(*reply) && sign_in())
+      return send(request);
     if (!reply || reply->status != kUnauthorised) return reply;
   }
   CIRCULA_TRY(sign_in());

@@ -77,7 +77,9 @@ std::optional<std::string> origin_in_process(std::string_view process) {
 Result<std::string> find_connector(NodeClient& client, const Deal& deal, const Arguments& arguments) {
   if (arguments.has("connector")) return connector_origin(arguments.text("connector"));
   if (!deal.delivering_connector.empty()) return deal.delivering_connector;
-  CIRCULA_TRY(const auto contact, contact_url(client, deal));
+  const auto proven = contact_url(client, deal);
+  if (!proven && proven.error().code != Code::E_WITHHELD) return proven.error();
+  const std::string contact = proven ? *proven : "";
   if (auto origin = connector_origin(contact); origin && contact.ends_with(kContactPath)) return origin;
   return error(Code::E_USAGE, fmt::format("the ledger names no connector for {}; ask the provider for its "
                                           "address, and pass it with --connector",

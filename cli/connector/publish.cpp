@@ -31,15 +31,23 @@ Result<bool> aim_at_contract(NodeClient& client, const PublishTarget& target, Pu
   return is_personal_title(client, deal.title, deal.title_version);
 }
 
+// 0 if there is no such product. One with a withheld title has no proof, but its buyers are still owed the data.
+Result<std::uint32_t> product_versions(NodeClient& client, const ledger::ObjectId& id) {
+  const auto proven = proven_fields<ledger::proto::ProductState>(client, ledger::product_key(id));
+  if (proven) return *proven ? (*proven)->versions() : 0;
+  if (proven.error().code != Code::E_WITHHELD) return proven.error();
+  CIRCULA_TRY(const auto reported, client.get("/v1/subjects/" + ledger::product_key(id)));
+  return static_cast<std::uint32_t>(number_at(object_at(reported, "fields"), "versions"));
+}
+
 Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, const PublishTarget& target,
                             Publication& publication) {
-  CIRCULA_TRY(const auto product,
-              proven_fields<ledger::proto::ProductState>(client, ledger::product_key(id)));
-  if (!product) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", target.id));
-  if (target.version > product->versions())
+  CIRCULA_TRY(const auto versions, product_versions(client, id));
+  if (versions == 0) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", target.id));
+  if (target.version > versions)
     return error(Code::E_USAGE, fmt::format("{} has the versions 1 to {}; choose one with --product-version",
-                                            target.id, product->versions()));
-  publication.version = target.version == 0 ? product->versions() : target.version;
+                                            target.id, versions));
+  publication.version = target.version == 0 ? versions : target.version;
   return is_personal_title(client, id, publication.version);
 }
 

@@ -18,6 +18,7 @@ namespace proto = ledger::proto;
 
 constexpr std::string_view kAdmit = "decide admit MEMBER";
 constexpr std::string_view kAppoint = "decide bank EXCHANGE CNY BANK";
+constexpr std::string_view kReplace = "voter replace NODE INVITE";
 
 class Gaps {
  public:
@@ -31,6 +32,7 @@ class Gaps {
     look_at_others();
     look_at_calendar();
     look_at_voters();
+    look_at_operators();
     return std::move(gaps_);
   }
 
@@ -145,12 +147,37 @@ class Gaps {
           "voter add INVITE --vote");
     }
   }
+  void look_at_operators() {
+    const bool has_rivals = all_of(proto::ORG_KIND_EXCHANGE).size() > 1;
+    for (const auto& organisation : genesis_.organisations()) {
+      bool runs_node = false, is_replaceable = true;
+      for (const auto& member : genesis_.configuration().members()) {
+        if (member.oid() != organisation.oid()) continue;
+        runs_node = true;
+        is_replaceable = is_replaceable && ledger::may_run(member, organisation.kinds());
+      }
+      if (runs_node && has_rivals && std::ranges::count(organisation.kinds(), proto::ORG_KIND_EXCHANGE) != 0)
+        add(reads_rivals_warning(name(organisation)), kReplace);
+      if (!is_replaceable)
+        add(fmt::format("{} cannot replace its node if it fails: after genesis, only exchanges and banks can "
+                        "add voters, and regulators and auditors learners",
+                        name(organisation)),
+            kReplace);
+    }
+  }
 
   const proto::Genesis& genesis_;
   std::vector<Gap> gaps_;
 };
 
 }  // namespace
+
+std::string reads_rivals_warning(const std::string& exchange) {
+  return fmt::format(
+      "With a node, {} can read the deals of competing exchanges; let banks run the nodes "
+      "(docs/operations/neutral-operators.md)",
+      exchange);
+}
 
 std::vector<Gap> founding_gaps(const proto::Genesis& genesis) { return Gaps(genesis).found(); }
 

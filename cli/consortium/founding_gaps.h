@@ -16,4 +16,6 @@ struct Gap {
 // The most important first.
 [[nodiscard]] std::vector<Gap> founding_gaps(const ledger::proto::Genesis& genesis);
 
+[[nodiscard]] std::string reads_rivals_warning(const std::string& exchange);
+
 }  // namespace circula::cli

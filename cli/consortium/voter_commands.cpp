@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/consortium/founding_gaps.h"
 #include "cli/consortium/member_plan.h"
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
@@ -13,6 +14,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/govern.pb.h"
 
@@ -73,6 +75,18 @@ const RecordKind& kind_of(std::string_view path) {
   return *std::ranges::find(govern_kinds().kinds, path, &RecordKind::path);
 }
 
+// For each exchange that gets its first node.
+Result<void> warn_of_exchanges(Terminal& terminal, const MemberPlan& plan, Names& names) {
+  for (const ledger::proto::Member& member : plan.next.members()) {
+    if (std::ranges::count(plan.now.members(), member.oid(), &ledger::proto::Member::oid) != 0) continue;
+    CIRCULA_TRY(const auto owner, names.fields("org/" + member.oid()));
+    if (std::ranges::count(array_at(owner, "kinds"), boost::json::value("exchange")) == 0) continue;
+    const std::string warning = translated(reads_rivals_warning(names.described(member.oid())));
+    terminal.complain(terminal.attention() + " " + sentence_rows(warning, {2, 2, terminal.width()}) + "\n");
+  }
+  return {};
+}
+
 Result<int> change(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
   if (auto one = at_most_one(arguments, {"--dry-run", "--output"}); !one) return one.error();
   auto client = NodeClient::make(shell);
@@ -93,6 +107,7 @@ Result<int> change(Shell& shell, const RecordKind& kind, const Arguments& argume
   options.expects = {"config/voters=" + std::to_string(plan->version)};
   auto drafted = draft_record(shell, *client, names, *input, options);
   if (!drafted) return drafted.error();
+  CIRCULA_TRY(warn_of_exchanges(shell.terminal(), *plan, names));
   if (arguments.has("dry-run")) {
     boost::json::object answer = plan_json(*plan);
     answer["dry_run"] = drafted->dry_run;

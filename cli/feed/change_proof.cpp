@@ -13,6 +13,7 @@
 #include "ledger/format/subject.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
+#include "node/chain/withheld_list.h"
 
 namespace circula::cli {
 namespace {
@@ -130,7 +131,7 @@ Result<bool> verify_entry_effects(std::uint64_t index, const CommittedEffects& c
   return is_proven;
 }
 
-Result<bool> verify_entry_changes(const FeedPage& page, std::size_t position, EntryChanges changes) {
+Result<bool> verify_entry_changes(FeedPage& page, std::size_t position, EntryChanges changes) {
   const FeedEntry& entry = page.entries[position];
   const CommittedEffects committed = committed_effects(entry.entry);
   if (changes.size() > committed.changes() ||
@@ -143,12 +144,36 @@ Result<bool> verify_entry_changes(const FeedPage& page, std::size_t position, En
   const boost::json::array& effects =
       array_at(object_in(array_at(page.proof(), "entries")[position]), "effects");
   if (effects.empty()) return changes.empty();
-  return verify_entry_effects(page.first + position, committed, changes, effects);
+  const auto has_withheld_text = [](const boost::json::value& effect) {
+    return text_at(object_in(effect), "bytes") == node::kWithheldMark;
+  };
+  if (page.reads_everything() || std::ranges::none_of(effects, has_withheld_text))
+    return verify_entry_effects(page.first + position, committed, changes, effects);
+  page.warnings.push_back(fmt::format(
+      "the node withholds a text in entry {}, so that entry's changes have no proof", page.first + position));
+  return true;
+}
+
+template <auto is_same_text>
+bool is_same_json(const boost::json::value& one, const boost::json::value& other) {
+  if (one.is_string() && other.is_string()) return is_same_text(one.get_string(), other.get_string());
+  if (one.is_array() && other.is_array())
+    return std::ranges::equal(one.get_array(), other.get_array(), is_same_json<is_same_text>);
+  if (!one.is_object() || !other.is_object()) return one == other;
+  return one.get_object().size() == other.get_object().size() &&
+         std::ranges::all_of(one.get_object(), [&other](const boost::json::key_value_pair& field) {
+           const boost::json::value* value = other.get_object().if_contains(field.key());
+           return value != nullptr && is_same_json<is_same_text>(field.value(), *value);
+         });
+}
+
+bool is_same_id_or_withheld(std::string_view one, std::string_view other) {
+  return is_same_id(one, other) || one == node::kWithheldMark || other == node::kWithheldMark;
 }
 
 }  // namespace
 
-Result<bool> verify_changes(const FeedPage& page) {
+Result<bool> verify_changes(FeedPage& page) {
   EntryChanges rest(page.changes().data(), page.changes().size());
   bool is_proven = page.proof().contains("block");
   for (std::size_t position = 0; position < page.entries.size(); ++position) {
@@ -163,15 +188,11 @@ Result<bool> verify_changes(const FeedPage& page) {
 }
 
 bool is_same_view(const boost::json::value& one, const boost::json::value& other) {
-  if (one.is_string() && other.is_string()) return is_same_id(one.get_string(), other.get_string());
-  if (one.is_array() && other.is_array())
-    return std::ranges::equal(one.get_array(), other.get_array(), is_same_view);
-  if (!one.is_object() || !other.is_object()) return one == other;
-  return one.get_object().size() == other.get_object().size() &&
-         std::ranges::all_of(one.get_object(), [&other](const boost::json::key_value_pair& field) {
-           const boost::json::value* value = other.get_object().if_contains(field.key());
-           return value != nullptr && is_same_view(field.value(), *value);
-         });
+  return is_same_json<is_same_id>(one, other);
+}
+
+bool is_same_unless_withheld(const boost::json::value& one, const boost::json::value& other) {
+  return is_same_json<is_same_id_or_withheld>(one, other);
 }
 
 Error false_change(const boost::json::object& change, std::string_view part) {

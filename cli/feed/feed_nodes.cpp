@@ -40,12 +40,12 @@ Result<SecondOpinion> second_opinion(NodeClient& client, const FeedPage& page) {
 
 // Only these fields, because a newer node may send more.
 bool is_same_change(const boost::json::value& one, const boost::json::value& other) {
-  return std::ranges::all_of(std::array{"index", "time_ms", "subject", "version", "effect", "value"},
-                             [&](const char* field) {
-                               const boost::json::value* mine = object_in(one).if_contains(field);
-                               const boost::json::value* theirs = object_in(other).if_contains(field);
-                               return mine != nullptr && theirs != nullptr && is_same_view(*mine, *theirs);
-                             });
+  return std::ranges::all_of(
+      std::array{"index", "time_ms", "subject", "version", "effect", "value"}, [&](const char* field) {
+        const boost::json::value* mine = object_in(one).if_contains(field);
+        const boost::json::value* theirs = object_in(other).if_contains(field);
+        return mine != nullptr && theirs != nullptr && is_same_unless_withheld(*mine, *theirs);
+      });
 }
 
 Result<void> check_agreement(const FeedPage& page, const SecondOpinion& opinion, const std::string& first_url,
@@ -145,7 +145,7 @@ Result<bool> FeedNodes::compare(FeedPage& page) {
     if (n > 1) std::swap(second, nodes_[(current_ + 1) % nodes_.size()]);  // to ask it first next time
     return true;
   }
-  page.warnings = std::move(failures);
+  std::ranges::move(failures, std::back_inserter(page.warnings));
   const auto ended = Clock::now();
   next_comparison_ =
       ended + std::max<Clock::duration>(kComparisonPause, (ended - began) * kComparisonPauseFactor);

@@ -131,7 +131,8 @@ Result<AskedEvents> asked_events(NodeClient& client, Names& names, const std::st
     proven = prove(client, *subject, arguments, *policy);
   }
   const bool is_shown_all_the_same =
-      !proven && (proven.error().code == Code::E_TRUST || proven.error().code == Code::E_LIMIT);
+      !proven && (proven.error().code == Code::E_TRUST || proven.error().code == Code::E_LIMIT ||
+                  proven.error().code == Code::E_WITHHELD);
   if (!proven && !is_shown_all_the_same) return proven.error();
   auto list = policy && proven ? fetch(client, path, *proven)
                                : client.get_all("/v1/history/" + path + "?limit=1000" + *query, "rows");

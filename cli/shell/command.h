@@ -111,6 +111,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> demo_commands();
 [[nodiscard]] std::span<const Command> verify_commands();
 [[nodiscard]] std::span<const Command> voter_commands();
+[[nodiscard]] std::span<const Command> withhold_commands();
 [[nodiscard]] std::span<const Command> decide_commands();
 [[nodiscard]] std::span<const Command> rules_commands();
 [[nodiscard]] std::span<const Command> reconcile_commands();

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "crypto/try.h"
+#include "node/chain/withheld_list.h"
 
 namespace circula::cli {
 
@@ -22,6 +23,9 @@ std::string approval_text(const DraftFile& draft) {
 
 Result<InboxDraft> fetch_approval(NodeClient& client, const Digest& chain_id, const std::string& id) {
   CIRCULA_TRY(const auto subject, client.get("/v1/subjects/approval/" + id));
+  if (text_at(object_at(subject, "fields"), "draft") == node::kWithheldMark)
+    return error(Code::E_WITHHELD,
+                 fmt::format("the draft in {} contains a withheld text; ask its author for a new draft", id));
   InboxDraft found;
   CIRCULA_TRY(ledger::message_from_json(object_at(subject, "fields"), found.state, {}, Code::E_PROOF));
   found.draft.chain_id = chain_id;

@@ -26,6 +26,7 @@
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/values/object_id.h"
+#include "node/personal_data_screen.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
@@ -107,7 +108,14 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
     }
     if (last_only && at + 1 < envelope.records().size()) continue;
     const std::string id = text_at(row, "record");
-    CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
+    auto fetched = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
+    if (!fetched && fetched.error().code == Code::E_WITHHELD) {
+      row["verified"] = is_settled = false;
+      row["not_verified"] = fetched.error().detail;
+      row.erase("receipt");
+      continue;
+    }
+    CIRCULA_TRY(const auto receipt, std::move(fetched));
     const auto proven = check_receipt(shell, receipt, row);
     if (!proven && proven.error().code == Code::E_PROOF) return proven.error();
     // Others vote by now than the trust policy says, or the node makes it up.
@@ -155,6 +163,11 @@ bool has_left_chain(const Error& problem) {
 bool is_of_address(Code code) {
   return code == Code::E_CHAIN || code == Code::E_EXPECTED_HOST || code == Code::E_NO_ROUTE ||
          code == Code::E_HTTP_METHOD || code == Code::E_REQUEST;
+}
+
+// Checked here too, so that a dishonest node cannot use this refusal to have a payment signed twice.
+bool is_screened_out(const Error& problem, const OutboxEntry& entry) {
+  return problem.code == Code::E_PI_FIELD && node::may_contain_personal_data(*entry.envelope);
 }
 
 // That the ledger has passed the last record's expiry: no later block takes it. A node that says so too early
@@ -294,7 +307,7 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
       if (!told && !has_left_chain(last))
         shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
       told = true;
-    } else if (expired && !is_of_address(answer.error().code)) {
+    } else if ((expired && !is_of_address(answer.error().code)) || is_screened_out(answer.error(), entry)) {
       remove_entry(shell, entry);
       return answer.error();
     } else {
@@ -418,8 +431,11 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
       }
       text += submission_row(tr("receipt"), receipt) +
               tr("  Verify the receipt offline: {}\n", terminal.command(verify));
-      if (const std::string why = text_at(row, "not_verified"); !why.empty())
-        text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why);
+    }
+    if (const std::string why = text_at(row, "not_verified"); !why.empty()) {
+      text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why);
+      if (receipt.empty())
+        remedy = tr("When a regulator or an auditor has confirmed the record, delete that file.");
     }
     if (const std::string why = text_at(row, "not_kept"); !why.empty()) {
       text += tr("{} The receipt could not be written: {}\n", terminal.attention(), why);

@@ -13,6 +13,7 @@
 #include "node/api/coverage_view.h"
 #include "node/api/followed_names.h"
 #include "node/api/unused_view.h"
+#include "node/api/withholding.h"
 #include "node/http/header_fields.h"
 #include "node/runtime/metrics.h"
 #include "node/views/disposals_view.h"
@@ -261,8 +262,12 @@ ledger::Result<RouteTable> Api::routes() const {
     if (!is_of_node) wait_for_history(context_, routes);
     all.insert(all.end(), std::make_move_iterator(routes.begin()), std::make_move_iterator(routes.end()));
   }
+  for (Route& route : all) withhold_texts(route, context_);
   all.push_back(openapi_route(context_, all));
-  for (Route& route : all) measure_requests(route, context_->request_metrics);
+  for (Route& route : all) {
+    measure_requests(route, context_->request_metrics);
+    if (const auto& log = context_->options.access_log) log_access(route, context_->backend, log);
+  }
   return RouteTable::make(std::move(all));
 }
 

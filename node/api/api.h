@@ -7,7 +7,8 @@
 //  3. what is called final stands below the newest final checkpoint of this node;
 //  4. every answer carries Ledger-Seq, and no-store unless it can never change again;
 //  5. no response is built from a failed read of state/ or index/. Helpers may treat such a read as an absent row,
-//     because every response is checked against Backend::is_state_damaged() after it is built.
+//     because every response is checked against Backend::is_state_damaged() after it is built;
+//  6. a text from the ledger is served as a whole JSON string or inside encoded bytes, so that withholding.h finds it.
 //
 // Thread rule: routes start on any network thread and never wait. Reads continue on a queue (read_queues.h), also
 // after a callback of the backend, whose threads serve submissions.
@@ -23,7 +24,9 @@
 #include <string_view>
 
 #include "crypto/policy.h"
+#include "node/api/access_log.h"
 #include "node/api/backend.h"
+#include "node/chain/withheld_list.h"
 #include "node/http/route_table.h"
 
 namespace circula::node {
@@ -47,6 +50,9 @@ struct ApiOptions {
   WitnessService* witnesses = nullptr;            // if any are configured; outlives the Api
   bool has_views = true;
   std::vector<std::string> portals = {};  // origins
+  std::string filing_number = {};
+  std::shared_ptr<const WithheldList> withheld = std::make_shared<WithheldList>();
+  std::shared_ptr<AccessLog> access_log = {};  // null: none
 };
 
 // The trust policy of the voters in the executed state.

@@ -16,6 +16,7 @@
 #include "node/api/parameters.h"
 #include "node/api/stored_fields.h"
 #include "node/api/views.h"
+#include "node/api/withholding.h"
 #include "node/views/browse_rows.h"
 
 namespace circula::node::api {
@@ -131,8 +132,10 @@ Result<boost::json::object> browsed_entry(const Backend& backend, const views::B
   return row;
 }
 
-Answer get_browsed(const Backend& backend, const Request& request, views::HeldViews& rows) {
+Answer get_browsed(const Context& context, const Request& request, views::HeldViews& rows) {
+  const Backend& backend = context.backend;
   CIRCULA_TRY(auto query, parse_browse_query(request));
+  query.is_withheld = withheld_from_search(context, request);
   query.now = static_cast<ledger::Seconds>(backend.status().ledger_time_ms / 1000);
   query.folded_name = [&backend](const std::string& oid) {
     const auto name = organisation_name(backend, oid);  // for failed reads see api.h, invariant 5
@@ -171,7 +174,7 @@ Routes browse_routes(const ContextPtr& context) {
            "/v1/browse",
            Visibility::public_,
            {"browse", "Search, filter and sort listings or catalogue entries", "Browsed"},
-           when_followed(context, std::bind_front(get_browsed, std::cref(context->backend))),
+           when_followed(context, std::bind_front(get_browsed, std::cref(*context))),
            std::move(parameters),
            {},
            {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};

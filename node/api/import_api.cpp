@@ -210,7 +210,7 @@ Routes import_routes(const ContextPtr& context) {
            {},
            RequestBody{"ImportRows"},
            {ledger::Code::E_LIMIT, ledger::Code::E_QUOTA, ledger::Code::E_UNAVAILABLE,
-            ledger::Code::E_NO_VIEWS}}};
+            ledger::Code::E_NO_VIEWS, ledger::Code::E_WITHHELD}}};
 }
 
 }  // namespace circula::node::api

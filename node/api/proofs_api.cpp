@@ -190,7 +190,7 @@ Routes proof_routes(const ContextPtr& context) {
               [context](const Request& r, const Respond& respond) { receipt(context, r, respond); }),
        with_witness_parameters({{"wait_ms", "how long to wait for finality, default 0", "Patience"}}),
        {},
-       {Code::E_NOT_PARTY, Code::E_NOT_FOUND, Code::E_FINALITY_STALLED}},
+       {Code::E_NOT_PARTY, Code::E_NOT_FOUND, Code::E_FINALITY_STALLED, Code::E_WITHHELD}},
       {Method::get,
        "/v1/policy",
        Visibility::public_,
@@ -218,7 +218,7 @@ Routes proof_routes(const ContextPtr& context) {
   for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
     const std::string name(kind.prefix);
     const Visibility visibility = visibility_of(kind.kind);
-    std::vector<Code> errors = {Code::E_NOT_FOUND, Code::E_FINALITY_STALLED, Code::E_LIMIT};
+    std::vector<Code> errors = {Code::E_NOT_FOUND, Code::E_FINALITY_STALLED, Code::E_LIMIT, Code::E_WITHHELD};
     if (visibility != Visibility::public_) errors.push_back(Code::E_NOT_PARTY);
     routes.push_back(
         {Method::get,

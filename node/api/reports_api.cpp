@@ -60,7 +60,7 @@ Result<node::proto::MarketCounts> catch_up_with_view(Context& context, ChangedSu
 
 Answer market_report(Context& context, const Request& request) {
   const Caller caller = Caller::of(context.backend, request.caller);
-  if (!caller.reads_everything() && !caller.runs_node()) return Caller::not_party();
+  if (!caller.reads_everything() && !caller.runs_node() && !caller.is_exchange()) return Caller::not_party();
   CIRCULA_TRY(context.followed.check_has_views());
   const auto is_wanted = [](const ledger::SubjectKey& key) {
     return MarketTotals::includes(key) || views::MarketView::counts(ledger::kind_of(key));
@@ -143,7 +143,7 @@ Routes report_routes(const ContextPtr& context) {
   return {
       {Method::get,
        "/v1/reports/market",
-       Visibility::regulator,
+       Visibility::party,
        {"getMarketReport", "Summarise the members, trades, income and funds that the caller may read",
         "MarketReport"},
        queued(context, ReadQueue::kReport, market),

@@ -24,6 +24,7 @@
 #include "node/api/parameters.h"
 #include "node/api/stored_fields.h"
 #include "node/api/views.h"
+#include "node/api/withholding.h"
 
 namespace circula::node::api {
 namespace {
@@ -248,6 +249,7 @@ struct Question {
   std::size_t limit = 0;
   std::optional<PageEnd> cursor;
   std::vector<std::string> kinds;  // empty: all
+  std::function<bool(const SubjectKey&)> is_withheld;
 };
 
 ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) {
@@ -262,8 +264,9 @@ ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) 
   return kinds;
 }
 
-ledger::Result<Question> read_question(const Request& request) {
+ledger::Result<Question> read_question(const Context& context, const Request& request) {
   Question question;
+  question.is_withheld = withheld_from_search(context, request);
   question.text = request.query_value("q").value_or("");
   const std::size_t begin = question.text.find_first_not_of(' ');
   if (begin == std::string::npos) return error(Code::E_REQUEST, "the search text q is required", "q");
@@ -288,13 +291,21 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   std::vector<std::string> kinds = question.kinds;
   if (std::ranges::count(kinds, "asset") != 0 && std::ranges::count(kinds, "product") != 0)
     kinds.emplace_back("voucher");  // shown as its title, which can be of either kind
-  std::vector<NamePlace> places = names.find(question.text, after, question.limit + 1, in_pairs, kinds);
+  const auto find = [&] {
+    for (std::size_t wanted = question.limit + 1;; wanted *= 4) {
+      std::vector<NamePlace> found = names.find(question.text, after, wanted, in_pairs, kinds);
+      const bool is_all = found.size() < wanted;
+      std::erase_if(found, [&](const NamePlace& place) { return question.is_withheld(place.key); });
+      if (is_all || found.size() > question.limit) return found;
+    }
+  };
+  std::vector<NamePlace> places = find();
   if (places.empty() && !cursor) {
     in_pairs = true;
-    places = names.find(question.text, after, question.limit + 1, in_pairs, kinds);
+    places = find();
   }
   const bool more = places.size() > question.limit;
-  if (more) places.pop_back();
+  if (more) places.resize(question.limit);
   FoundKeys keys;
   for (const NamePlace& place : places) keys.push_back(place.key);
   auto rows = found_rows(backend, keys);
@@ -321,7 +332,7 @@ ledger::Result<json::array> found_by_itself(const Backend& backend, const Questi
 Routes search_routes(const ContextPtr& context) {
   // Whoever looks for one thing does not wait for those who look for words.
   const Handler handler = [&context = *context](const Request& request, const Respond& respond) {
-    const auto question = read_question(request);
+    const auto question = read_question(context, request);
     if (!question) return respond(Response::problem(question.error(), request.trace));
     auto rows = found_by_itself(context.backend, *question);
     if (!rows) return respond(Response::problem(rows.error(), request.trace));

@@ -96,6 +96,7 @@ json::object status_view(const Context& context) {
   view["views"] = context.options.has_views;
   if (const auto& portals = context.options.portals; !portals.empty())
     view["portals"] = boost::json::array(portals.begin(), portals.end());
+  if (!context.options.filing_number.empty()) view["filing_number"] = context.options.filing_number;
   view["read_only"] = status.read_only;
   view["in_doubt"] = status.in_doubt;
   if (!status.why_in_doubt.empty()) view["why_in_doubt"] = status.why_in_doubt;

@@ -57,6 +57,8 @@ constexpr ConfigKey kKeys[] = {
     {"http.portals", "list", "",
      "URLs of the portals that this node's web UI uses and offers to the signing app, such as "
      "`https://portal.example.org`."},
+    {"http.filing_number", "string", "",
+     "The service's filing number with the Cyberspace Administration, which the web UI shows in its footer."},
     {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
     {"ignore_voters", "list", "",
      "Ids of voters that this node excludes from consensus, such as `[2]`. Use it only to remove a censoring "
@@ -95,6 +97,8 @@ constexpr ConfigKey kKeys[] = {
     {"log.level", "string", "info", "Minimum severity to log: `debug`, `info`, `warn` or `error`."},
     {"log.format", "string", "json",
      "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},
+    {"log.access", "string", "",
+     "File that receives one JSON line for each request with a session, and for each operator request."},
 };
 
 class ConfigReader : SettingsReader {
@@ -112,6 +116,7 @@ class ConfigReader : SettingsReader {
     // Without a slash at its end, so that it has a parent.
     config_.keys_dir = (directory_ / value_of<std::string>("keys_dir", "keys") / "").parent_path();
     config_.invite = path_of("invite");
+    config_.withheld_file = directory_ / "withheld.json";
     config_.verifies_in_batches = one_of("signatures", {"single", "batches"}) == "batches";
     config_.has_views = value_of("views", config_.has_views);
     config_.listen_peers = address_of("listen.peers");
@@ -123,6 +128,7 @@ class ConfigReader : SettingsReader {
     read_origin();
     read_address_header();
     config_.http_portals = origins_of("http.portals");
+    config_.http_filing_number = value_of<std::string>("http.filing_number", "");
     read_budget();
     read_peers();
     read_ignored_voters();
@@ -138,6 +144,7 @@ class ConfigReader : SettingsReader {
     config_.subject_cache_bytes = count_of("storage.subject_cache_bytes", config_.subject_cache_bytes);
     config_.log_level = chosen_log_level();
     config_.log_format = chosen_log_format();
+    config_.access_log = path_of("log.access");
   }
 
  private:

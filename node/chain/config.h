@@ -34,6 +34,7 @@ struct NodeConfig {
   std::filesystem::path data_dir;
   std::filesystem::path keys_dir;  // transport.pem, node.pem, cosign.pem, log.pem
   std::filesystem::path invite;    // empty: none
+  std::filesystem::path withheld_file;
   HostPort listen_peers{"127.0.0.1", 0};
   HostPort listen_http{"127.0.0.1", 0};
   HostPort listen_operator{"127.0.0.1", 0};
@@ -43,6 +44,7 @@ struct NodeConfig {
   std::optional<PublicOrigin> http_origin;  // of the proxy in front, if there is one
   std::string http_address_header;          // in lower case; empty: none
   std::vector<std::string> http_portals;    // origins
+  std::string http_filing_number;
   BudgetConfig budget;
   std::vector<PeerConfig> peers;
   std::set<std::uint16_t> ignored_voters;
@@ -57,6 +59,7 @@ struct NodeConfig {
   bool verifies_in_batches = false;
   LogLevel log_level = LogLevel::kInfo;
   LogFormat log_format = LogFormat::kJson;
+  std::string access_log;  // a file; empty: none
 
   friend bool operator==(const NodeConfig&, const NodeConfig&) = default;
 };

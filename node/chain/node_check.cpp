@@ -2,6 +2,7 @@
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
+#include <unistd.h>
 
 #include <fmt/core.h>
 
@@ -13,6 +14,7 @@
 
 #include "node/chain/invite.h"
 #include "node/chain/node_files.h"
+#include "node/chain/withheld_list.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -59,6 +61,9 @@ class Checker {
     look_at_listeners();
     look_at_peers();
     look_at_certificate();
+    look_at_access_log();
+    if (const auto withheld = read_withholdings(config_.withheld_file); !withheld)
+      check_.faults.push_back(withheld.error());
     std::ranges::stable_partition(
         check_.faults, [](const ledger::Error& fault) { return !ledger::outcome_row(fault.code).retryable; });
     return std::move(check_);
@@ -218,6 +223,20 @@ class Checker {
         check_.warnings.push_back(
             fmt::format("peers: node {} has the same address as node {}", one->id, same->id));
     }
+  }
+
+  // Without creating it: the file would belong to whichever user runs the check.
+  void look_at_access_log() {
+    const std::filesystem::path file = config_.access_log;
+    if (file.empty()) return;
+    std::error_code failed;
+    const std::filesystem::path place =
+        std::filesystem::exists(file, failed) ? file : file.parent_path() / ".";
+    if (std::filesystem::is_directory(file, failed) || ::access(place.c_str(), W_OK) != 0)
+      fault(Code::E_CONFIG,
+            fmt::format("the node cannot write to {}; name a file in an existing, writable directory",
+                        file.string()),
+            "log.access");
   }
 
   void look_at_certificate() {

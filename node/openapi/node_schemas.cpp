@@ -51,6 +51,7 @@ Schema status_schema() {
        has("evidence", number()),
        has("views", flag()),
        may_have("portals", list_of(text())),
+       may_have("filing_number", text()),
        has("read_only", flag()),
        has("in_doubt", flag()),
        may_have("why_in_doubt", text()),

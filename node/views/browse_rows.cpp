@@ -66,6 +66,7 @@ class CardMatcher {
       if (!failed.empty() || is_cumulative_facet(name)) return;
       failed = name;
     }
+    if (query_.is_withheld(ledger::SubjectKey(key))) return;
     for (const std::string& facet : card.facets()) {
       if (failed.empty() || is_of_facet(facet, failed)) ++counts_[facet];
     }

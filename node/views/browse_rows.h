@@ -36,6 +36,8 @@ struct BrowseQuery {
   std::size_t offset = 0, limit = 0;
   ledger::Seconds now = 0;
   std::function<std::string(const std::string& oid)> folded_name;
+  // Such a subject is neither listed nor counted.
+  std::function<bool(const ledger::SubjectKey&)> is_withheld = [](const auto&) { return false; };
 };
 
 struct BrowseHit {

@@ -2,6 +2,7 @@
 
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
+#include "crypto/hash.h"
 #include "tests/patience.h"
 
 namespace circula::node::testing {
@@ -24,6 +25,7 @@ void ApiServer::serve(bool has_views) {
   api::ApiOptions settings{
       "1.2.3", {}, [this] { return now_ms; }, [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }};
   settings.has_views = has_views;
+  settings.withheld = withheld_;
   api = std::make_unique<api::Api>(backend, std::move(settings));
   HttpOptions options;
   options.operator_listener = HttpListener{};
@@ -38,6 +40,13 @@ void ApiServer::serve(bool has_views) {
   };
   client_ = connect(server->port());
   operator_client_ = connect(server->operator_port());
+}
+
+void ApiServer::withhold(const std::vector<std::string>& texts) {
+  std::vector<Withholding> list;
+  list.reserve(texts.size());
+  for (const std::string& one : texts) list.push_back({one.size(), crypto::sha256(one), {}, {}, {}, {}});
+  withheld_->replace(list);
 }
 
 ApiServer::~ApiServer() { server->stop(); }

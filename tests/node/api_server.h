@@ -32,6 +32,8 @@ class ApiServer : public ::testing::Test {
 
   // Replaces the server, on another port.
   void serve(bool has_views);
+  // Replaces the list of withheld texts.
+  void withhold(const std::vector<std::string>& texts);
 
   struct Reply {
     std::uint16_t status = 0;
@@ -71,6 +73,7 @@ class ApiServer : public ::testing::Test {
   Reply answer(const ledger::Result<HttpReply>& reply);
   HttpHeaders with_token(const std::string& as, HttpHeaders headers = {});
 
+  std::shared_ptr<WithheldList> withheld_ = std::make_shared<WithheldList>();
   std::unique_ptr<HttpClient> client_;
   std::unique_ptr<HttpClient> operator_client_;
   std::map<std::string, std::string> tokens_;

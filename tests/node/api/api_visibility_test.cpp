@@ -142,7 +142,7 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/readers", {"/v1/readers", kSession}},
         {"GET /v1/exports", {"/v1/exports", kSession}},
         {"GET /v1/restrictions", {"/v1/restrictions?of=asset/" + std::string(32, 'a'), kNotThere}},
-        {"GET /v1/reports/market", {"/v1/reports/market", kRegulator}},
+        {"GET /v1/reports/market", {"/v1/reports/market", {401, 403, 403, 200, 200, 200, 200}}},
         {"GET /v1/browse", {"/v1/browse", kEverybody}},
         {"GET /v1/unused", {"/v1/unused", kEverybody}},
         {"GET /v1/unused/items", {"/v1/unused/items?kind=asset&holder=" + chain.oid("exchange"), kEverybody}},

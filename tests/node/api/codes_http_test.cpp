@@ -134,6 +134,13 @@ TEST_F(Codes, E_NO_VIEWS) {
   EXPECT_EQ(get("/v1/subjects/org/" + chain.oid("buyer")).status, 200);
 }
 
+TEST_F(Codes, E_WITHHELD) {
+  const std::string id = record(chain.asset_spec("provider", "Unlawful"));
+  withhold({"Unlawful"});
+  expect_problem(get("/v1/records/" + id + "/receipt", "provider"));
+  expect_problem(get("/v1/proofs/asset/" + id.substr(0, 32)));
+}
+
 TEST_F(Codes, E_EXPECTED_HOST) {
   expect_problem(get("/v1/status", "", {{"Origin", "http://another.example"}}));
 }

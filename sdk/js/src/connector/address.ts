@@ -49,8 +49,8 @@ export function originInLink(link = ""): string | undefined {
 
 /**
  * The origin in the contract's newest delivery by a connector, or else in its listing or the request's catalogue entry.
- * Undefined if the ledger has none, as for any standalone licence. Requires a party's session. Throws E_PROOF unless
- * every proof verifies against the policy.
+ * Undefined if the ledger has none, as for any standalone licence, or if the node withholds its proof. Requires a
+ * party's session. Throws E_PROOF unless every proof verifies against the policy.
  */
 export async function findConnector(
   node: LedgerNode,
@@ -59,8 +59,13 @@ export async function findConnector(
 ): Promise<string | undefined> {
   const read = async <State extends object>(type: MessageType<State>, kind: string, id?: Uint8Array) => {
     if (!id?.length) return undefined;
-    const { facts } = await proveSubject(node, policy, `${kind}/${toHex(id)}`, { ask: "value" });
-    return facts.value && contentAs(type, facts.value.content);
+    try {
+      const { facts } = await proveSubject(node, policy, `${kind}/${toHex(id)}`, { ask: "value" });
+      return facts.value && contentAs(type, facts.value.content);
+    } catch (fault) {
+      if (fault instanceof LedgerError && fault.code === "E_WITHHELD") return undefined;
+      throw fault;
+    }
   };
   const { kind, id } = parseSubject(subject);
   if (kind === "grant") return undefined;
