@@ -22,3 +22,6 @@ export type Subject<Fields> = Shape<"Subject"> & {
 
 /** Of `GET /v1/related`. */
 export type RelatedSubject<Fields> = Omit<Subject<Fields>, "history" | "proof" | "history_root" | "value">;
+
+/** Replaces a text that the node's operator withholds, and any bytes that contain it. */
+export const withheldMark = "[withheld]";

@@ -59,6 +59,7 @@ function useExplanation({ code, title, detail, remedy }: ProblemDetails): Explan
     PORTAL_SESSION: { sentence: say.portalSession, remedy: say.portalSessionRemedy },
     E_SESSION: { sentence: say.signInRequired },
     E_NOT_PARTY: { sentence: say.notParty, remedy: say.notPartyRemedy },
+    E_WITHHELD: { sentence: say.withheld, remedy: say.withheldRemedy },
     E_NOT_FOUND: { sentence: say.notFound, remedy: detail && asSentence(detail) },
   };
   const known = Object.hasOwn(usual, code) ? usual[code] : undefined;

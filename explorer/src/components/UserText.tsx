@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
+import { withheldMark } from "../api_types.ts";
 import { visibleText } from "./visible_text.ts";
 import { words } from "./words.ts";
 
@@ -21,7 +22,7 @@ export function UserText({ text, most = 200, href }: Props) {
   const pieces = visibleText(shown, say.blanks).map(({ text: piece, named }) =>
     named ? <code>{piece}</code> : piece,
   );
-  const isolated = <bdi class="user-text">{pieces}</bdi>;
+  const isolated = <bdi class="user-text">{text === withheldMark ? say.withheldText : pieces}</bdi>;
   return (
     <>
       {href ? <a href={href}>{isolated}</a> : isolated}

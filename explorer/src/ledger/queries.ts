@@ -31,6 +31,9 @@ export const ifFound = unless("E_NOT_FOUND");
 /** Resolves to undefined if the node refuses to show the response to this reader. */
 export const ifReadable = unless("E_SESSION", "E_NOT_PARTY");
 
+/** Resolves to undefined for a proof that contains a withheld text. */
+export const unlessWithheld = unless("E_WITHHELD");
+
 export async function subjectFields<Fields>(key: string, signal?: AbortSignal): Promise<Fields | undefined> {
   return (await ifFound(readSubject<Fields>(key, signal)))?.fields;
 }

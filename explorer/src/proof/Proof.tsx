@@ -10,7 +10,7 @@ import { OtherNode } from "./compare/OtherNode.tsx";
 import { detailsOf } from "./details.ts";
 import { ProofSteps } from "./ProofSteps.tsx";
 import { agreesWith } from "./same.ts";
-import { type Agreement, type ProofState, useProof } from "./use_proof.ts";
+import { type Agreement, type NotCheckedReason, type ProofState, useProof } from "./use_proof.ts";
 import { words } from "./words.ts";
 
 export interface Coverage {
@@ -89,13 +89,7 @@ function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: 
   }
 }
 
-export function NotChecked({
-  why,
-  trust,
-}: {
-  why: "changed" | "otherSigners" | "noProof" | "unreadable";
-  trust: () => void;
-}) {
+export function NotChecked({ why, trust }: { why: NotCheckedReason; trust: () => void }) {
   const say = words();
   return (
     <p>

@@ -3,10 +3,12 @@ import { ApiProblem, askForText } from "../api.ts";
 import { checkProof } from "./check.ts";
 import type { Checked, Proven } from "./checked.ts";
 
+export type NotCheckedReason = "changed" | "otherSigners" | "noProof" | "withheld" | "unreadable";
+
 export type ProofState =
   | { readonly state: "checking" | "waiting" }
   | { readonly state: "matches" | "differs"; readonly file: string; readonly checked: Checked }
-  | { readonly state: "not-checked"; readonly why: "changed" | "otherSigners" | "noProof" | "unreadable" };
+  | { readonly state: "not-checked"; readonly why: NotCheckedReason };
 
 /** Of a page that shows the figures of the proof itself: a good one is a match, unless it is about something else. */
 export function stateOf(file: string, checked: Checked, isAnswer: boolean): ProofState {
@@ -56,7 +58,7 @@ export async function lookAt(
     if (!(fault instanceof ApiProblem)) return { state: "not-checked", why: "unreadable" };
     return fault.problem.code === "E_FINALITY_STALLED"
       ? { state: "waiting" }
-      : { state: "not-checked", why: "noProof" };
+      : { state: "not-checked", why: fault.problem.code === "E_WITHHELD" ? "withheld" : "noProof" };
   }
 }
 

@@ -23,6 +23,7 @@ export const words = inBothLanguages(
     otherSignersHow: "The voters may have changed, or this may be another chain. Ask the node operator.",
     trust: "Trust the current signers",
     noProof: "the node did not return a proof",
+    withheld: "the proof contains a withheld text",
     unreadable: "the proof is unreadable",
     save: "Save the proof",
     served:
@@ -95,6 +96,7 @@ export const words = inBothLanguages(
     otherSignersHow: "投票节点可能已变更，或这是另一个账本。请向节点的运维方确认。",
     trust: "信任目前的签署者",
     noProof: "节点没有相应的证明",
+    withheld: "证明中含有已屏蔽的文本",
     unreadable: "本页面无法读取该证明",
     save: "保存证明",
     served:

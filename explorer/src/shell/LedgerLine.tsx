@@ -17,6 +17,7 @@ export function LedgerLine() {
     <p>
       {say.height(count(status.executed_height), moment(status.ledger_time_ms))}
       {status.rehearsal && ` · ${say.rehearsal}`}
+      {status.filing_number && ` · ${status.filing_number}`}
     </p>
   );
 }

@@ -98,7 +98,7 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
           <Content full={full} />
         ) : (
           <Banner tone="info" actions={!isMember && <Button href={signInLink()}>{say.signIn}</Button>}>
-            {say.restricted}
+            {record.isWithheld ? say.withheld : say.restricted}
           </Banner>
         )}
         {entry.outcome === 0 && <Effects title={full ? say.effects : say.publicEffects} effects={effects} />}

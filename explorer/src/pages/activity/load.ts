@@ -1,6 +1,7 @@
 import { type Answer, fromBase64Url, type LedgerRecord, readRecord, type Shape } from "circula";
 import { useEffect } from "preact/hooks";
 import { ask } from "../../api.ts";
+import { withheldMark } from "../../api_types.ts";
 import { ifFound, ifReadable } from "../../ledger/queries.ts";
 import type { Loaded } from "../../loaded.ts";
 
@@ -37,6 +38,7 @@ export interface FinalRecord {
   readonly effects: readonly Shape<"Effect">[];
   /** Only for parties and supervisors. */
   readonly full: (Shape<"Record"> & { readonly decoded: LedgerRecord }) | undefined;
+  readonly isWithheld: boolean;
 }
 
 type Found =
@@ -65,12 +67,13 @@ export async function loadRecord(
     get<Shape<"Block">>(`blocks/${entry.height}`).then((header) => closingEntry(header, signal)),
     isMember ? ifFound(ifReadable(get<Shape<"Record">>(`records/${entry.record}`))) : undefined,
   ]);
+  const isWithheld = record?.bytes === withheldMark;
   const full =
-    record?.index === entry.index
+    record?.index === entry.index && !isWithheld
       ? { ...record, decoded: readRecord(fromBase64Url(record.bytes) ?? new Uint8Array()) }
       : undefined;
   const { effects } = full ?? (await get<Answer<"getEntryEffects">>(`entries/${index}/effects`));
-  return { state: "final", entry, block, effects, full };
+  return { state: "final", entry, block, effects, full, isWithheld };
 }
 
 export function useRefreshWhile(isPending: boolean, { value, problem, again }: Loaded<unknown>): void {

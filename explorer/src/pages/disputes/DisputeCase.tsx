@@ -14,6 +14,7 @@ import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { unlessWithheld } from "../../ledger/queries.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { lastValid } from "../../time.ts";
@@ -130,8 +131,8 @@ function SaveProofs({ of: { id, fields }, proofs }: Pick<Props, "of" | "proofs">
     const names = [fields.seller, fields.buyer, fields.exchange, fields.forum].filter(Boolean);
     let text = "";
     // Sequential, because nodes limit concurrent requests.
-    for (const path of [...proofs, ...names.map((oid) => `/v1/proofs/org/${oid}`)])
-      text += await askForText(path);
+    for (const path of proofs) text += await askForText(path);
+    for (const oid of names) text += (await unlessWithheld(askForText(`/v1/proofs/org/${oid}`))) ?? "";
     downloadText(`case-${id}.proofs.json`, "application/json", text);
   };
   return (

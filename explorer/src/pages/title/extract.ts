@@ -3,6 +3,7 @@
 import { askForText } from "../../api.ts";
 import { until } from "../../ledger/history.ts";
 import { pledgesAt } from "../../ledger/pledged.ts";
+import { unlessWithheld } from "../../ledger/queries.ts";
 import { documentOf } from "../../proof/check.ts";
 import { momentsOf } from "../../proof/details.ts";
 import { isoDay } from "../../time.ts";
@@ -37,6 +38,6 @@ export async function extractOf(id: string, date: string): Promise<string> {
   const paths = [...subjects.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(histories)];
   let details = "";
   // Sequential, because nodes limit concurrent requests.
-  for (const path of paths.slice(0, detailsMax)) details += await askForText(path);
+  for (const path of paths.slice(0, detailsMax)) details += (await unlessWithheld(askForText(path))) ?? "";
   return documentOf(proofs, details);
 }
