@@ -31,8 +31,8 @@ class Gaps {
     look_at_switches();
     look_at_others();
     look_at_calendar();
-    look_at_voters();
     look_at_operators();
+    look_at_voters();
     return std::move(gaps_);
   }
 
