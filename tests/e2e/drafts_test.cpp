@@ -66,8 +66,7 @@ TEST_F(Drafts, five_parties_and_the_exchange_sign_an_agreement_in_any_order) {
   const Ended early = as("provider", {"submit", file("most.json")});
   EXPECT_EQ(early.exit, 4);
   EXPECT_NE(early.err.find("E_DRAFT"), std::string::npos) << early.err;
-  const std::string broker = value_at(read_text(net() + "/homes/broker/settings.json"), "/oid");
-  EXPECT_NE(early.err.find("not signed by " + broker), std::string::npos) << early.err;
+  EXPECT_NE(early.err.find("not signed by @broker"), std::string::npos) << early.err;
 
   ASSERT_EQ(run({"draft", "merge", file("broker.json"), file("most.json"), "-o", file("all.json")}, {}).exit,
             0);
