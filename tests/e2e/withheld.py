@@ -9,10 +9,10 @@ from one_node import run
 
 MARK = "[withheld]"
 # Every text contains these words. They differ in length, because a long one has a longer prefix in Protobuf.
-WORDS = "Zqxjv", "违禁词"
-TITLE = 'Zqxjv "违禁词" a/b'
-DESCRIPTION = "Zqxjv " + "违禁词" * 40
-NAME, REASON, KEYWORD = (f"Zqxjv 违禁词 {word}" for word in ("name", "reason", "keyword"))
+WORDS = "Zqxjvwkybf", "违禁词"
+TITLE = 'Zqxjvwkybf "违禁词" a/b'
+DESCRIPTION = "Zqxjvwkybf " + "违禁词" * 40
+NAME, REASON, KEYWORD = (f"Zqxjvwkybf 违禁词 {word}" for word in ("name", "reason", "keyword"))
 MOBILE = "13812345678"
 USAGE, REFUSED, DENIED, BAD_CONFIG = 2, 4, 5, 10
 
