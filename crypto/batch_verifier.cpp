@@ -10,14 +10,15 @@ std::vector<bool> BatchVerifier::verify(std::span<const VerifyJob> jobs) {
   std::vector<std::shared_ptr<const PointMultiples>> keys;  // kept until the end
   std::vector<PreparedJob> prepared;
   for (std::size_t i = 0; i < jobs.size(); ++i) {
-    if (auto key = keys_.find(jobs[i].key)) {
+    const bool is_ed25519 = !jobs[i].signature.is_sm2();
+    if (auto key = is_ed25519 ? keys_.find(jobs[i].key) : nullptr) {
       places.push_back(i);
       prepared.push_back({&jobs[i], key.get()});
       keys.push_back(std::move(key));
       continue;
     }
     verdicts[i] = verify_batch(jobs.subspan(i, 1)).front();
-    if (verdicts[i]) keys_.count_use(jobs[i].key);
+    if (verdicts[i] && is_ed25519) keys_.count_use(jobs[i].key);
   }
   const std::vector<bool> hold = do_equations_hold(prepared);
   for (std::size_t n = 0; n < places.size(); ++n) {

@@ -55,7 +55,7 @@ struct FixedBytes : std::array<std::uint8_t, N> {
 };
 
 using Digest = FixedBytes<32, struct DigestTag>;        // SHA-256
-using PublicKey = FixedBytes<32, struct PublicKeyTag>;  // Ed25519, RFC 8032
+using PublicKey = FixedBytes<32, struct PublicKeyTag>;  // Ed25519, RFC 8032; or an SM2 point's x
 using Signature = FixedBytes<64, struct SignatureTag>;  // Ed25519, RFC 8032
 using ShortId = FixedBytes<16, struct ShortIdTag>;      // first 16 bytes of a record id, a nonce
 

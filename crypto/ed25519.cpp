@@ -9,6 +9,7 @@
 #include "crypto/ed25519_arithmetic.h"
 #include "crypto/keyed_hash.h"
 #include "crypto/prime_subgroup.h"
+#include "crypto/sm2.h"
 
 namespace circula::crypto {
 namespace {
@@ -115,8 +116,11 @@ bool is_valid_key(const PublicKey& key) {
 std::vector<bool> verify_batch(std::span<const VerifyJob> jobs) {
   std::vector<bool> verdicts(jobs.size());
   for (std::size_t i = 0; i < jobs.size(); ++i) {
+    const auto& [key, message, signature] = jobs[i];
     verdicts[i] =
-        is_valid_key(jobs[i].key) && arithmetic::accepts(jobs[i].key, jobs[i].message, jobs[i].signature);
+        signature.is_sm2()
+            ? verify_sm2(key, message, Sm2Signature::from(signature.view()))
+            : is_valid_key(key) && arithmetic::accepts(key, message, Signature::from(signature.view()));
   }
   return verdicts;
 }

@@ -12,6 +12,7 @@
 #include <span>
 
 #include "crypto/bytes.h"
+#include "crypto/member_signature.h"
 #include "crypto/result.h"
 
 namespace circula::crypto {
@@ -63,10 +64,10 @@ class SigningKey {
 struct VerifyJob {
   PublicKey key;
   ByteView message;
-  Signature signature;
+  MemberSignature signature;
 };
 
-// One verdict a job, in order.
+// One verdict a job, in order. SM2 signatures follow the rule of sm2.h.
 [[nodiscard]] std::vector<bool> verify_batch(std::span<const VerifyJob> jobs);
 // That, or something with the same answers.
 using Verify = std::function<std::vector<bool>(std::span<const VerifyJob> jobs)>;

@@ -1,6 +1,3 @@
-// The low-level SHA-256 functions are deprecated in OpenSSL 3 in favour of EVP, which is slower for short
-// inputs; they remain part of its ABI for all of 3.x.
-#define OPENSSL_SUPPRESS_DEPRECATED
 #include "crypto/hash.h"
 
 #include "crypto/hmac.h"

@@ -9,9 +9,9 @@
 
 #include <fmt/core.h>
 
-#include <memory>
-
+#include "crypto/openssl.h"
 #include "crypto/private_file.h"
+#include "crypto/try.h"
 
 namespace circula::crypto {
 namespace {
@@ -21,17 +21,10 @@ constexpr int kPbkdf2Iterations = 600'000;           // OWASP's figure for PBKDF
 constexpr std::string_view kPlainLabel = "PRIVATE KEY";
 constexpr std::string_view kEncryptedLabel = "ENCRYPTED PRIVATE KEY";
 
-template <auto free_function>
-struct Free {
-  template <class T>
-  void operator()(T* object) const {
-    free_function(object);
-  }
-};
-using Bio = std::unique_ptr<BIO, Free<BIO_free_all>>;
-using PrivateKey = std::unique_ptr<EVP_PKEY, Free<EVP_PKEY_free>>;
-using Pkcs8 = std::unique_ptr<PKCS8_PRIV_KEY_INFO, Free<PKCS8_PRIV_KEY_INFO_free>>;
-using EncryptedPkcs8 = std::unique_ptr<X509_SIG, Free<X509_SIG_free>>;
+using Bio = Owned<BIO, BIO_free_all>;
+using PrivateKey = Owned<EVP_PKEY, EVP_PKEY_free>;
+using Pkcs8 = Owned<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free>;
+using EncryptedPkcs8 = Owned<X509_SIG, X509_SIG_free>;
 
 // Wipes a buffer with key material when it goes.
 class Wiped {
@@ -46,10 +39,7 @@ class Wiped {
 };
 
 Error library_fault(const std::string& what) {
-  std::array<char, 256> text{};
-  ERR_error_string_n(ERR_get_error(), text.data(), text.size());
-  ERR_clear_error();
-  return {Fault::kEnvironment, what + ": " + text.data()};
+  return {Fault::kEnvironment, what + ": " + take_openssl_error()};
 }
 
 Error not_a_key(const std::string& detail) {
@@ -91,16 +81,18 @@ Result<Pkcs8> decrypt(const Bytes& der, std::optional<std::string_view> passphra
   return info;
 }
 
-Result<SigningKey> signing_key_of(const PKCS8_PRIV_KEY_INFO& info) {
+Result<MemberKey> signing_key_of(const PKCS8_PRIV_KEY_INFO& info) {
   const PrivateKey key(EVP_PKCS82PKEY(&info));
-  if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519) return not_a_key("expected an Ed25519 key");
+  if (auto sm2 = key ? Sm2Key::from_openssl(*key) : std::nullopt) return MemberKey(std::move(*sm2));
+  if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519)
+    return not_a_key("expected a valid Ed25519 or SM2 key");
   std::array<std::uint8_t, SigningKey::kSeedBytes> seed;
   const Wiped wiped(seed);
   std::size_t length = seed.size();
   if (EVP_PKEY_get_raw_private_key(key.get(), seed.data(), &length) != 1 || length != seed.size()) {
     return not_a_key("expected a 32-byte Ed25519 key");
   }
-  return SigningKey::from_seed(seed);
+  return MemberKey(SigningKey::from_seed(seed));
 }
 
 // PKCS8_encrypt() would take 2,048 iterations.
@@ -117,14 +109,9 @@ Result<EncryptedPkcs8> encrypt(PKCS8_PRIV_KEY_INFO& info, std::string_view passp
   return encrypted;
 }
 
-}  // namespace
-
-Result<std::string> key_to_pem(const SigningKey& key, std::optional<std::string_view> passphrase) {
+Result<std::string> pkcs8_pem(const EVP_PKEY* key, std::optional<std::string_view> passphrase) {
   if (passphrase && passphrase->empty()) return Error{Fault::kPassphrase, "the passphrase must not be empty"};
-  const auto seed = key.seed();
-  const PrivateKey private_key(
-      EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size()));
-  const Pkcs8 info(private_key ? EVP_PKEY2PKCS8(private_key.get()) : nullptr);
+  const Pkcs8 info(key != nullptr ? EVP_PKEY2PKCS8(key) : nullptr);
   const Bio output(BIO_new(BIO_s_secmem()));  // wiped when freed
   if (!info || !output) return library_fault("cannot write the key");
   if (passphrase) {
@@ -140,7 +127,33 @@ Result<std::string> key_to_pem(const SigningKey& key, std::optional<std::string_
   return std::string(data, static_cast<std::size_t>(length));
 }
 
-Result<SigningKey> key_from_pem(std::string_view pem, std::optional<std::string_view> passphrase) {
+Result<void> write_pem(const std::filesystem::path& path, Result<std::string> pem) {
+  if (!pem) return pem.error();
+  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
+  return write_private_file(path, *pem);
+}
+
+template <auto parse>
+auto read_pem(const std::filesystem::path& path, std::optional<std::string_view> passphrase)
+    -> decltype(parse({}, {})) {
+  Result<std::string> pem = read_private_file(path, kMaxKeyFileBytes);
+  if (!pem) return pem.error();
+  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
+  auto key = parse(*pem, passphrase);
+  if (!key) return Error{key.error().fault, path.string() + ": " + key.error().detail};
+  return key;
+}
+
+}  // namespace
+
+Result<std::string> key_to_pem(const SigningKey& key, std::optional<std::string_view> passphrase) {
+  const auto seed = key.seed();
+  const PrivateKey private_key(
+      EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size()));
+  return pkcs8_pem(private_key.get(), passphrase);
+}
+
+Result<MemberKey> member_key_from_pem(std::string_view pem, std::optional<std::string_view> passphrase) {
   if (pem.size() > kMaxKeyFileBytes) return not_a_key("more than 16384 bytes");
   Result<PemBlock> block = first_pem_block(pem);
   if (!block) return block.error();
@@ -158,22 +171,41 @@ Result<SigningKey> key_from_pem(std::string_view pem, std::optional<std::string_
   return signing_key_of(*info);
 }
 
+Result<SigningKey> key_from_pem(std::string_view pem, std::optional<std::string_view> passphrase) {
+  CIRCULA_TRY(auto key, member_key_from_pem(pem, passphrase));
+  if (auto* ed25519 = std::get_if<SigningKey>(&key)) return std::move(*ed25519);
+  return not_a_key("expected an Ed25519 key");
+}
+
 Result<void> write_key_file(const std::filesystem::path& path, const SigningKey& key,
                             std::optional<std::string_view> passphrase) {
-  Result<std::string> pem = key_to_pem(key, passphrase);
-  if (!pem) return pem.error();
-  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
-  return write_private_file(path, *pem);
+  return write_pem(path, key_to_pem(key, passphrase));
+}
+
+Result<void> write_key_file(const std::filesystem::path& path, const Sm2Key& key,
+                            std::optional<std::string_view> passphrase) {
+  return write_pem(path, pkcs8_pem(&key.openssl(), passphrase));
 }
 
 Result<SigningKey> read_key_file(const std::filesystem::path& path,
                                  std::optional<std::string_view> passphrase) {
-  Result<std::string> pem = read_private_file(path, kMaxKeyFileBytes);
-  if (!pem) return pem.error();
-  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
-  Result<SigningKey> key = key_from_pem(*pem, passphrase);
-  if (!key) return Error{key.error().fault, path.string() + ": " + key.error().detail};
-  return key;
+  return read_pem<key_from_pem>(path, passphrase);
+}
+
+Result<MemberKey> read_member_key_file(const std::filesystem::path& path,
+                                       std::optional<std::string_view> passphrase) {
+  return read_pem<member_key_from_pem>(path, passphrase);
+}
+
+std::optional<MemberPublicKey> member_public_key(const EVP_PKEY* key) {
+  if (key == nullptr) return std::nullopt;
+  if (const auto x = sm2_public_key(*key)) return MemberPublicKey{*x, Scheme::kSm2};
+  MemberPublicKey ed25519;
+  std::size_t size = ed25519.key.size();
+  if (EVP_PKEY_get_id(key) != EVP_PKEY_ED25519 ||
+      EVP_PKEY_get_raw_public_key(key, ed25519.key.data(), &size) != 1)
+    return std::nullopt;
+  return ed25519;
 }
 
 Result<bool> key_file_is_encrypted(const std::filesystem::path& path) {

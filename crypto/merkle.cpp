@@ -152,6 +152,16 @@ Digest tree_head(std::span<const Digest> leaves) {
   return range.root();
 }
 
+Inclusion inclusion_in(std::vector<Digest> leaves, std::size_t index, NodeHash node) {
+  HashPath path;
+  for (std::size_t width = leaves.size(); width > 1; width = (width + 1) / 2, index /= 2) {
+    if ((index ^ 1) < width) path.push_back(leaves[index ^ 1]);
+    for (std::size_t left = 0; left < width; left += 2)
+      leaves[left / 2] = left + 1 < width ? node(leaves[left], leaves[left + 1]) : leaves[left];
+  }
+  return {leaves.at(0), std::move(path)};
+}
+
 Result<Digest> head_at(const HashSource& source, std::uint64_t size) { return node_head(source, 0, size); }
 
 Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index, std::uint64_t size) {
@@ -211,7 +221,7 @@ Result<HashPath> prove_range(const HashSource& source, std::uint64_t begin, std:
 }
 
 Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint64_t size,
-                              std::span<const Digest> path, const Digest& root) {
+                              std::span<const Digest> path, const Digest& root, NodeHash node) {
   if (index >= size) {
     return out_of_range(fmt::format("inclusion: no leaf {} in a tree of size {}", index, size));
   }
@@ -221,13 +231,13 @@ Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint
   for (const Digest& sibling : path) {
     if (sn == 0) return path_too_long();
     if ((fn & 1) != 0 || fn == sn) {
-      head = node_hash(sibling, head);
+      head = node(sibling, head);
       while ((fn & 1) == 0 && fn != 0) {
         fn >>= 1;
         sn >>= 1;
       }
     } else {
-      head = node_hash(head, sibling);
+      head = node(head, sibling);
     }
     fn >>= 1;
     sn >>= 1;

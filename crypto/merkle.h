@@ -19,6 +19,7 @@
 namespace circula::crypto {
 
 using HashPath = std::vector<Digest>;
+using NodeHash = Digest (*)(const Digest& left, const Digest& right);
 
 // An inclusion or consistency path of a 64-bit tree is no longer than this.
 inline constexpr std::size_t kMaxPathHashes = 64;
@@ -81,6 +82,13 @@ class MemoryTree final : public HashSource {
 // The head over these leaf hashes.
 [[nodiscard]] Digest tree_head(std::span<const Digest> leaves);
 
+// The root and one leaf's inclusion path, with any hash function. REQUIRES: index < leaves.size().
+struct Inclusion {
+  Digest root{};
+  HashPath path;
+};
+[[nodiscard]] Inclusion inclusion_in(std::vector<Digest> leaves, std::size_t index, NodeHash node);
+
 // Making proofs. A fault is kOutOfRange for indices outside the tree, or the source's own.
 [[nodiscard]] Result<Digest> head_at(const HashSource& source, std::uint64_t size);
 [[nodiscard]] Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index,
@@ -95,7 +103,8 @@ class MemoryTree final : public HashSource {
 // Checking proofs. Inclusion: RFC 9162 section 2.1.3.2; consistency: 2.1.4.2 (size 0 is the caller's case,
 // not a proof).
 [[nodiscard]] Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint64_t size,
-                                            std::span<const Digest> path, const Digest& root);
+                                            std::span<const Digest> path, const Digest& root,
+                                            NodeHash node = node_hash);
 [[nodiscard]] Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root,
                                               std::uint64_t size, const Digest& root,
                                               std::span<const Digest> path);

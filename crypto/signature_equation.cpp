@@ -22,7 +22,7 @@ std::array<std::uint8_t, 32> challenge(const VerifyJob& job) {
   crypto_hash_sha512_state state;
   std::array<std::uint8_t, crypto_hash_sha512_BYTES> hash;
   crypto_hash_sha512_init(&state);
-  crypto_hash_sha512_update(&state, job.signature.data(), 32);
+  crypto_hash_sha512_update(&state, job.signature.view().data(), 32);
   crypto_hash_sha512_update(&state, job.key.data(), job.key.size());
   crypto_hash_sha512_update(&state, job.message.data(), job.message.size());
   crypto_hash_sha512_final(&state, hash.data());
@@ -37,7 +37,7 @@ std::vector<bool> do_equations_hold(std::span<const PreparedJob> jobs) {
   std::vector<Point> points;
   points.reserve(jobs.size());
   for (const auto& [job, key] : jobs) {
-    const auto s = std::span(job->signature).last<32>();
+    const auto s = job->signature.view().last<32>();
     points.push_back(is_below_order(s)
                          ? PointMultiples::difference(multiples_of_base(), s, *key, challenge(*job))
                          : kNeutralPoint);  // which no R may be
@@ -45,7 +45,7 @@ std::vector<bool> do_equations_hold(std::span<const PreparedJob> jobs) {
   const auto encoded = encode_points(points);
   std::vector<bool> verdicts(jobs.size());
   for (std::size_t i = 0; i < jobs.size(); ++i) {
-    const auto r = std::span(jobs[i].job->signature).first<32>();
+    const auto r = jobs[i].job->signature.view().first<32>();
     verdicts[i] = !is_neutral(r) && std::ranges::equal(r, encoded[i]);
   }
   return verdicts;

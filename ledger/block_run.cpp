@@ -44,6 +44,15 @@ Result<void> check_signers(Execution& execution, const RecordType& type, ByteVie
   return {};
 }
 
+Result<void> check_schemes(const Execution& execution, const Envelope& envelope) {
+  std::string_view field = "author";
+  for (const Signer& signer : execution.signers()) {
+    CIRCULA_TRY(check_scheme(signer, envelope.scheme_of(signer.key), field));
+    field = "signers";
+  }
+  return {};
+}
+
 // Browsers are signed in with an audit key, and whoever gets hold of it must be able to sign nothing. In rules 1
 // each rule asks for usages by itself.
 Result<void> check_no_audit_key(const Execution& execution) {
@@ -209,7 +218,8 @@ Result<void> BlockRun::check_first(const SignedRecord& record) const {
   return {};
 }
 
-Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record, DryRun* dry) const {
+Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record, const Envelope* envelope,
+                                DryRun* dry) const {
   const proto::Record& fields = record.fields;
   const RecordType* type = chain_.rules.find_record_type(fields.type(), fields.version());
   if (type == nullptr || !is_active(chain_, fields)) {
@@ -233,6 +243,9 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
     signers.push_back(*signer);
   }
   execution.set_signers(std::move(signers));
+  if (envelope != nullptr) {
+    CIRCULA_TRY(check_schemes(execution, *envelope));
+  }
   if (auto good = check_no_audit_key(execution); !good) return good;
 
   if (auto good = check_signers(execution, *type, crypto::as_bytes(fields.body())); !good) return good;
@@ -270,10 +283,10 @@ Result<void> BlockRun::check_room(const Execution& execution) const {
       "the block has reached its limit of 32 MiB of effects; sign the record again and submit it later");
 }
 
-Error BlockRun::decide(Execution& execution, const SignedRecord& record) {
+Error BlockRun::decide(Execution& execution, const SignedRecord& record, const Envelope& envelope) {
   Error outcome{};
   const bool has_outcome = attempt(execution, record, [&] {
-    Result<void> done = run_rule(execution, record);
+    Result<void> done = run_rule(execution, record, &envelope);
     if (done) done = check_room(execution);
     if (!done) {
       outcome = done.error();
@@ -303,7 +316,7 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   // What is out of time or spent already spends nothing: the same bytes may come again.
   const Result<void> is_new = check_first(record);
   const bool decides = is_new.has_value();
-  const Error outcome = decides ? decide(execution, record) : is_new.error();
+  const Error outcome = decides ? decide(execution, record, envelope) : is_new.error();
 
   proto::IndexedEntry& row = record_row_;
   row.Clear();
@@ -330,7 +343,7 @@ DryRun BlockRun::dry_record(const SignedRecord& record, bool explains) {
   Execution execution = begin(&record, time_ms_, true);
   Result<void> done = check_first(record);
   DryRun result{};
-  if (done && contain("dry run", [&] { done = run_rule(execution, record, &result); }))
+  if (done && contain("dry run", [&] { done = run_rule(execution, record, nullptr, &result); }))
     done = rule_fault_error();
   result.accesses = execution.accesses();
   result.error = done ? Error{Code::E_OK, {}, {}} : done.error();

@@ -41,12 +41,12 @@ class BlockRun {
   template <class Source, class Work>
   [[nodiscard]] bool attempt(Execution& execution, const Source& source, const Work& work);
   // Runs a record that is in time and unspent, and spends it. Returns its outcome.
-  [[nodiscard]] Error decide(Execution& execution, const SignedRecord& record);
+  [[nodiscard]] Error decide(Execution& execution, const SignedRecord& record, const Envelope& envelope);
   // Time and replay: E_TIME, E_EARLY, E_EXPIRED, E_REPLAY.
   [[nodiscard]] Result<void> check_first(const SignedRecord& record) const;
-  // In a dry run, `dry` receives the signatures that policies require.
+  // A dry run has no signed envelope, and `dry` receives the signatures that policies require.
   [[nodiscard]] Result<void> run_rule(Execution& execution, const SignedRecord& record,
-                                      DryRun* dry = nullptr) const;
+                                      const Envelope* envelope, DryRun* dry = nullptr) const;
   [[nodiscard]] Result<void> check_room(const Execution& execution) const;
   [[nodiscard]] Result<void> check_expectations(const Execution& execution,
                                                 const proto::Record& record) const;

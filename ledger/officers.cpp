@@ -30,12 +30,14 @@ Result<std::string> officer_of(const Ledger& ledger, const std::string& officer,
                                ByteView text) {
   const auto key = PublicKey::from(crypto::as_bytes(officer));
   const std::string name = crypto::to_hex(key.view());
-  const crypto::VerifyJob job{key, text, Signature::from(crypto::as_bytes(signature))};
-  if (!crypto::verify_batch({&job, 1}).front())
+  const auto parsed = MemberSignature::parse(crypto::as_bytes(signature));
+  const crypto::VerifyJob job{key, text, parsed.value_or(MemberSignature())};
+  if (!parsed || !crypto::verify_batch({&job, 1}).front())
     return error(Code::E_SIG, fmt::format("the signature by {} is invalid", name), "approvals");
   const auto state = read<proto::KeyState>(ledger, key_key(key));
   if (!state && state.error().code != Code::E_NOT_FOUND) return state.error();
-  if (!state) return error(Code::E_POLICY, fmt::format("key {} is not registered", name), "approvals");
+  if (!state || scheme_of(*state) != parsed->scheme())
+    return error(Code::E_POLICY, fmt::format("key {} is not registered", name), "approvals");
   const auto now_s = static_cast<std::int64_t>(ledger.time_ms() / 1000);
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= now_s;
   if (state->usage() != proto::KEY_USAGE_OFFICER || state->revoked_at_s() != 0 || late ||

@@ -99,11 +99,18 @@ Result<void> check_approval_keys(Execution& execution, const proto::ApprovalStat
 }
 
 // REQUIRES: the key has 32 bytes.
-bool is_draft_signature(const proto::EnvelopeSignature& given, ByteView signed_bytes) {
-  if (given.signature().size() != Signature::kSize) return false;
-  const crypto::VerifyJob job{PublicKey::from(crypto::as_bytes(given.public_key())), signed_bytes,
-                              Signature::from(crypto::as_bytes(given.signature()))};
-  return crypto::verify_batch({&job, 1})[0];
+Result<void> check_draft_signature(Execution& execution, ByteView draft,
+                                   const proto::EnvelopeSignature& given, const std::string& field) {
+  CIRCULA_TRY(const Signer signer,
+              active_signer(execution, PublicKey::from(crypto::as_bytes(given.public_key())), field));
+  if (const auto signature = parse_member_signature(execution.rules().number(), given.signature())) {
+    CIRCULA_TRY(check_scheme(signer, signature->scheme(), field));
+    const Bytes signed_bytes = envelope_signing_bytes(execution.chain().chain_id,
+                                                      {Bytes(draft.begin(), draft.end())}, signer.scheme);
+    const crypto::VerifyJob job{signer.key, signed_bytes, *signature};
+    if (crypto::verify_batch({&job, 1})[0]) return {};
+  }
+  return error(Code::E_COSIGN, fmt::format("the signature by {} is invalid", signer.oid), field);
 }
 
 Result<void> add_approval_signatures(
@@ -112,8 +119,6 @@ Result<void> add_approval_signatures(
   const Signer& author = execution.signers().at(0);
   if (std::ranges::count(given, author.key.text(), &proto::EnvelopeSignature::public_key) == 0)
     return error(Code::E_COSIGN, "the signatures must include one by the author's key", field);
-  const Bytes signed_bytes = envelope_signing_bytes(execution.chain().chain_id,
-                                                    {crypto::leaf_hash(crypto::as_bytes(approval.draft()))});
   auto& signers = *approval.mutable_signers();
   for (const proto::EnvelopeSignature& one : given) {
     const auto signer = std::ranges::find(signers, one.public_key(), &proto::ApprovalSigner::public_key);
@@ -122,8 +127,7 @@ Result<void> add_approval_signatures(
     if (!signer->signature().empty())
       return error(Code::E_DUPLICATE, fmt::format("{} has already signed with this key", signer->oid()),
                    field);
-    if (!is_draft_signature(one, signed_bytes))
-      return error(Code::E_COSIGN, fmt::format("the signature by {} is invalid", signer->oid()), field);
+    CIRCULA_TRY(check_draft_signature(execution, crypto::as_bytes(approval.draft()), one, field));
     signer->set_signature(one.signature());
   }
   execution.note_signed(author.oid, usage(author.usage));

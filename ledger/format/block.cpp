@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/format/recovery.h"
@@ -226,6 +227,7 @@ Result<void> check_block(const Block& block, const ParentLink& parent, proto::Cl
   std::size_t bytes = 0;
   std::size_t records = 0;
   for (const EnvelopePtr& body : block.bodies) {
+    CIRCULA_TRY(body->check_suite(rules_of(members.now)));
     bytes += body->bytes().size();
     records += body->records().size();
   }

@@ -7,7 +7,9 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/sm2.h"
 #include "ledger/format/canonical.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -20,6 +22,10 @@ Result<void> check_key_size(const std::string& bytes, const std::string& field) 
   if (bytes.size() == PublicKey::kSize) return {};
   return error(Code::E_CANONICAL, fmt::format("a public key must be 32 bytes long, not {}", bytes.size()),
                field);
+}
+
+Error unexpected_suite(std::uint32_t suite) {
+  return error(Code::E_SUITE, fmt::format("expected suite 1, found {}", suite), "suite");
 }
 
 }  // namespace
@@ -57,16 +63,25 @@ Result<void> check_record(const proto::Record& record, const std::string& field)
   return {};
 }
 
-Bytes envelope_signing_bytes(const Digest& chain_id, std::uint32_t count, const Digest& root) {
+Bytes envelope_signing_bytes(const Digest& chain_id, std::uint32_t count, const Digest& root, Scheme scheme) {
   Bytes rest;
   crypto::put_u32be(rest, count);
   crypto::put_bytes(rest, root.view());
-  return statement(kEnvelopeContext, chain_id, rest);
+  return statement(scheme == Scheme::kSm2 ? kSm2EnvelopeContext : kEnvelopeContext, chain_id, rest);
 }
 
 Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Digest>& record_ids) {
   return envelope_signing_bytes(chain_id, static_cast<std::uint32_t>(record_ids.size()),
                                 crypto::tree_head(record_ids));
+}
+
+Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Bytes>& records, Scheme scheme) {
+  const bool is_sm2 = scheme == Scheme::kSm2;
+  std::vector<Digest> leaves(records.size());
+  std::ranges::transform(records, leaves.begin(), is_sm2 ? crypto::sm3_leaf_hash : crypto::leaf_hash);
+  if (!is_sm2) return envelope_signing_bytes(chain_id, leaves);
+  const Digest root = crypto::inclusion_in(std::move(leaves), 0, crypto::sm3_node_hash).root;
+  return envelope_signing_bytes(chain_id, static_cast<std::uint32_t>(records.size()), root, scheme);
 }
 
 Result<std::shared_ptr<const Envelope>> Envelope::decode(Bytes bytes, const Digest& chain_id) {
@@ -81,9 +96,11 @@ Result<std::shared_ptr<const Envelope>> Envelope::decode(Bytes bytes, const Dige
 Result<void> Envelope::read(const Digest& chain_id) {
   auto message = parse_canonical<proto::Envelope>(bytes_, Code::E_CANONICAL);
   if (!message) return message.error();
-  if (message->suite() != kSuiteEd25519) {
-    return error(Code::E_SUITE, fmt::format("expected suite 1, found {}", message->suite()), "suite");
+  for (const proto::EnvelopeSignature& one : message->signatures()) {
+    if (crypto::scheme_of_signature(one.signature()) == Scheme::kSm2) ++sm2_signatures_;
   }
+  if (message->suite() != kSuiteEd25519 && (message->suite() != kSuiteSm2 || sm2_signatures_ == 0))
+    return unexpected_suite(message->suite());
   const auto count = static_cast<std::size_t>(message->records_size());
   if (count == 0 || count > kEnvelopeRecordsMax) {
     return error(Code::E_LIMIT, fmt::format("an envelope must contain 1 to 4,096 records, not {}", count),
@@ -118,6 +135,10 @@ Result<void> Envelope::read(const Digest& chain_id) {
   }
   if (auto good = check_signers(*message); !good) return good;
   signing_bytes_ = envelope_signing_bytes(chain_id, ids);
+  if (sm2_signatures_ != 0) {
+    sm2_signing_bytes_ = envelope_signing_bytes(chain_id, static_cast<std::uint32_t>(count),
+                                                inclusion(0, Scheme::kSm2).root, Scheme::kSm2);
+  }
   id_ = crypto::sha256(signing_bytes_);
   body_hash_ = crypto::sha256(bytes_);
   return {};
@@ -146,13 +167,33 @@ Result<void> Envelope::check_signers(const proto::Envelope& message) {
                       crypto::to_hex(crypto::as_bytes(found.public_key()))),
           field);
     }
-    if (found.signature().size() != Signature::kSize) {
+    const auto signature = MemberSignature::parse(crypto::as_bytes(found.signature()));
+    if (!signature || (signature->is_sm2() && message.suite() != kSuiteSm2)) {
       return error(Code::E_CANONICAL, "a signature must be 64 bytes long", field);
     }
     keys_.push_back(PublicKey::from(crypto::as_bytes(key)));
-    signatures_.push_back(Signature::from(crypto::as_bytes(found.signature())));
+    signatures_.push_back(*signature);
   }
   return {};
+}
+
+Scheme Envelope::scheme_of(const PublicKey& key) const {
+  return signatures_.at(static_cast<std::size_t>(std::ranges::find(keys_, key) - keys_.begin())).scheme();
+}
+
+Result<void> Envelope::check_suite(std::uint64_t rules) const {
+  if (sm2_signatures_ == 0 || has_feature(rules, Feature::kSm2Keys)) return {};
+  return unexpected_suite(kSuiteSm2);
+}
+
+crypto::Inclusion Envelope::inclusion(std::size_t position, Scheme scheme) const {
+  const bool is_sm2 = scheme == Scheme::kSm2;
+  std::vector<Digest> leaves;
+  leaves.reserve(records_.size());
+  for (const SignedRecord& record : records_)
+    leaves.push_back(is_sm2 ? crypto::sm3_leaf_hash(record.bytes) : record.id);
+  return crypto::inclusion_in(std::move(leaves), position,
+                              is_sm2 ? crypto::sm3_node_hash : crypto::node_hash);
 }
 
 std::uint64_t Envelope::latest_created_at_ms() const {
@@ -171,30 +212,30 @@ std::vector<crypto::VerifyJob> Envelope::signature_jobs() const {
   std::vector<crypto::VerifyJob> jobs;
   jobs.reserve(keys_.size());
   for (std::size_t number = 0; number < keys_.size(); ++number) {
-    jobs.push_back({keys_[number], signing_bytes_, signatures_[number]});
+    const MemberSignature& signature = signatures_[number];
+    jobs.push_back({keys_[number], signature.is_sm2() ? sm2_signing_bytes_ : signing_bytes_, signature});
   }
   return jobs;
 }
 
-Bytes seal_envelope(const Digest& chain_id, const std::vector<Bytes>& records,
-                    const std::vector<const crypto::SigningKey*>& keys) {
-  std::vector<Digest> ids;
+Bytes encode_envelope(const std::vector<Bytes>& records, const Signatures& signatures) {
   proto::Envelope message;
-  message.set_suite(kSuiteEd25519);
-  for (const Bytes& record : records) {
-    ids.push_back(crypto::leaf_hash(record));
-    message.add_records(std::string(crypto::as_text(record)));
-  }
-  const Bytes signing_bytes = envelope_signing_bytes(chain_id, ids);
-  std::vector<const crypto::SigningKey*> ordered = keys;
-  std::sort(ordered.begin(), ordered.end(),
-            [](const auto* left, const auto* right) { return left->public_key() < right->public_key(); });
-  for (const crypto::SigningKey* key : ordered) {
-    proto::EnvelopeSignature& signature = *message.add_signatures();
-    signature.set_public_key(std::string(key->public_key().text()));
-    signature.set_signature(std::string(key->sign(signing_bytes).text()));
+  message.set_suite(has_sm2_signature(signatures) ? kSuiteSm2 : kSuiteEd25519);
+  for (const Bytes& record : records) message.add_records(std::string(crypto::as_text(record)));
+  for (const auto& [key, signature] : signatures) {
+    proto::EnvelopeSignature& entry = *message.add_signatures();
+    entry.set_public_key(std::string(key.text()));
+    entry.set_signature(std::string(signature.text()));
   }
   return serialise_canonical(message);
+}
+
+Bytes seal_envelope(const Digest& chain_id, const std::vector<Bytes>& records,
+                    const std::vector<const crypto::SigningKey*>& keys) {
+  const Bytes signing_bytes = envelope_signing_bytes(chain_id, records, Scheme::kEd25519);
+  Signatures signatures;
+  for (const crypto::SigningKey* key : keys) signatures[key->public_key()] = key->sign(signing_bytes);
+  return encode_envelope(records, signatures);
 }
 
 }  // namespace circula::ledger

@@ -24,6 +24,7 @@
 namespace circula::ledger {
 
 inline constexpr std::uint32_t kSuiteEd25519 = 1;
+inline constexpr std::uint32_t kSuiteSm2 = 2;  // at least one signature is SM2
 inline constexpr std::size_t kRecordBytesMax = 32 * 1024;
 inline constexpr std::size_t kEnvelopeBytesMax = 1024 * 1024;
 inline constexpr std::size_t kEnvelopeRecordsMax = 4096;
@@ -55,6 +56,13 @@ class Envelope {
   [[nodiscard]] std::uint64_t latest_created_at_ms() const;
   [[nodiscard]] std::uint64_t earliest_expiry_ms() const;
   [[nodiscard]] const std::vector<PublicKey>& keys() const { return keys_; }
+  [[nodiscard]] std::size_t sm2_signatures() const { return sm2_signatures_; }
+  // REQUIRES: the key is one of keys().
+  [[nodiscard]] Scheme scheme_of(const PublicKey& key) const;
+  // E_SUITE unless these rules support its suite.
+  [[nodiscard]] Result<void> check_suite(std::uint64_t rules) const;
+  // A record's place in the Merkle tree whose root the scheme's keys sign.
+  [[nodiscard]] crypto::Inclusion inclusion(std::size_t position, Scheme scheme) const;
 
   // One job a signature; the views live as long as the envelope.
   [[nodiscard]] std::vector<crypto::VerifyJob> signature_jobs() const;
@@ -67,8 +75,10 @@ class Envelope {
   Bytes bytes_;
   std::vector<SignedRecord> records_;
   std::vector<PublicKey> keys_;
-  std::vector<Signature> signatures_;
+  std::vector<MemberSignature> signatures_;
+  std::size_t sm2_signatures_ = 0;
   Bytes signing_bytes_;
+  Bytes sm2_signing_bytes_;  // empty in suite 1
   Digest id_{};
   Digest body_hash_{};
 };
@@ -78,8 +88,14 @@ using EnvelopePtr = std::shared_ptr<const Envelope>;
 
 // What every signature of an envelope covers:
 //   "circula/v1/envelope\n" || chain_id[32] || u32be(count) || RFC 9162 head over the records
-[[nodiscard]] Bytes envelope_signing_bytes(const Digest& chain_id, std::uint32_t count, const Digest& root);
+// SM2 keys sign another context line, and the head computed with SM3.
+[[nodiscard]] Bytes envelope_signing_bytes(const Digest& chain_id, std::uint32_t count, const Digest& root,
+                                           Scheme scheme = Scheme::kEd25519);
 [[nodiscard]] Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Digest>& record_ids);
+[[nodiscard]] Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Bytes>& records,
+                                           Scheme scheme);
+
+[[nodiscard]] Bytes encode_envelope(const std::vector<Bytes>& records, const Signatures& signatures);
 
 // Builds and signs envelopes, on the client's side. `keys` are all authors and signers, in any order.
 [[nodiscard]] Bytes seal_envelope(const Digest& chain_id, const std::vector<Bytes>& records,

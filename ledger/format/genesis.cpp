@@ -9,6 +9,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/note.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/format/organisation_profile.h"
@@ -32,8 +33,10 @@ bool strictly_ascending(const List& list, Key key) {
   return true;
 }
 
-Result<void> check_key(const std::string& bytes, const std::string& field) {
-  if (bytes.size() != PublicKey::kSize || !crypto::is_valid_key(PublicKey::from(crypto::as_bytes(bytes)))) {
+// An SM2 key is validated by its proof of possession, which contains the rest of the point.
+Result<void> check_key(const std::string& bytes, bool is_sm2, const std::string& field) {
+  if (bytes.size() != PublicKey::kSize ||
+      (!is_sm2 && !crypto::is_valid_key(PublicKey::from(crypto::as_bytes(bytes))))) {
     return error(Code::E_FORMAT, "not a valid Ed25519 public key", field);
   }
   return {};
@@ -96,22 +99,27 @@ Result<void> check_organisation(std::uint32_t rules, const proto::GenesisOrganis
   bool has_officer = false;
   const Bytes possession = possession_statement(Digest{}, organisation.oid());
   for (const proto::GenesisKey& key : organisation.keys()) {
-    if (auto good = check_key(key.public_key(), field + ".keys"); !good) return good;
+    const auto proof = parse_member_signature(rules, key.possession());
+    CIRCULA_TRY(check_key(key.public_key(), proof && proof->is_sm2(), field + ".keys"));
     if (!keys.insert(key.public_key()).second)
       return error(Code::E_KEY_REUSED, "duplicate key", field + ".keys");
     if (key.usage() == proto::KEY_USAGE_UNSPECIFIED)
       return error(Code::E_FORMAT, "a key requires a usage", field + ".keys");
     has_officer = has_officer || key.usage() == proto::KEY_USAGE_OFFICER;
-    if (key.possession().size() != Signature::kSize)
-      return error(Code::E_POP, "a proof of possession must be 64 bytes long", field);
-    const crypto::VerifyJob job{PublicKey::from(crypto::as_bytes(key.public_key())), possession,
-                                Signature::from(crypto::as_bytes(key.possession()))};
+    if (!proof) return error(Code::E_POP, "a proof of possession must be 64 bytes long", field);
+    const crypto::VerifyJob job{PublicKey::from(crypto::as_bytes(key.public_key())), possession, *proof};
     if (!crypto::verify_batch({&job, 1})[0]) {
       return error(Code::E_POP, "a key's proof of possession does not verify", field + ".keys");
     }
   }
   if (!has_officer) return error(Code::E_LAST_KEY, "an organisation needs an officer key", field + ".keys");
   return {};
+}
+
+bool has_sm2_key(const proto::GenesisOrganisation& organisation) {
+  return std::ranges::any_of(organisation.keys(), [](const proto::GenesisKey& key) {
+    return crypto::scheme_of_signature(key.possession()) == Scheme::kSm2;
+  });
 }
 
 Result<Genesis> Genesis::decode(Bytes canonical) {
@@ -249,7 +257,7 @@ std::string unapproved_rules_text(std::uint64_t rules) {
 
 Bytes genesis_statement(const Digest& chain_id) { return statement(kGenesisContext, chain_id, {}); }
 
-Result<void> Genesis::check_signatures(const std::map<PublicKey, Signature>& signatures) const {
+Result<void> Genesis::check_signatures(const Signatures& signatures) const {
   std::map<PublicKey, std::string> owners;
   for (const proto::GenesisOrganisation& organisation : message_.organisations()) {
     for (const proto::GenesisKey& key : organisation.keys()) {
@@ -260,7 +268,7 @@ Result<void> Genesis::check_signatures(const std::map<PublicKey, Signature>& sig
   std::set<std::string> signed_by;
   for (const auto& [key, signature] : signatures) {
     const crypto::VerifyJob job{key, signed_bytes, signature};
-    if (!crypto::verify_batch({&job, 1})[0]) {
+    if (!parse_member_signature(message_.rules(), signature.text()) || !crypto::verify_batch({&job, 1})[0]) {
       return error(Code::E_SIG,
                    fmt::format("the genesis signature of {} does not verify", crypto::to_hex(key.view())));
     }

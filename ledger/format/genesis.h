@@ -6,7 +6,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,7 +19,7 @@ namespace circula::ledger {
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
 // The rules of a new production chain, and the newest that are approved for one.
 inline constexpr std::uint32_t kProductionRules = 3;
-inline constexpr std::uint32_t kNewestRules = 3;  // that this program has
+inline constexpr std::uint32_t kNewestRules = 4;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
 class Genesis {
@@ -36,7 +35,7 @@ class Genesis {
   // oids of the organisations that run a voter, ascending: each must sign.
   [[nodiscard]] std::vector<std::string> founders() const;
   // Each founder has signed with one of its own genesis keys.
-  [[nodiscard]] Result<void> check_signatures(const std::map<PublicKey, Signature>& signatures) const;
+  [[nodiscard]] Result<void> check_signatures(const Signatures& signatures) const;
   // Short form for people to compare by telephone: the chain id's first 16 bytes in groups of four hex.
   [[nodiscard]] std::string fingerprint() const;
 
@@ -65,6 +64,8 @@ class Genesis {
 [[nodiscard]] Result<void> check_organisation(std::uint32_t rules,
                                               const proto::GenesisOrganisation& organisation,
                                               const std::string& field, std::set<std::string>& keys);
+
+[[nodiscard]] bool has_sm2_key(const proto::GenesisOrganisation& organisation);
 
 // The waiting periods of a profile.
 [[nodiscard]] proto::Parameters default_parameters(proto::Profile profile);

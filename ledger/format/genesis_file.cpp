@@ -5,7 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
-#include "ledger/format/genesis.pb.h"
+#include "ledger/format/genesis.h"
 #include "ledger/format/json_text.h"
 #include "ledger/format/json_view.h"
 
@@ -13,6 +13,7 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::string_view kGenesisFormat = "circula-genesis-1";
+constexpr std::string_view kSm2GenesisFormat = "circula-genesis-2";
 
 }  // namespace
 
@@ -27,6 +28,7 @@ std::string write_genesis_file(const GenesisFile& file) {
   }
   out["signatures"] = std::move(signatures);
   if (auto message = parse_canonical<proto::Genesis>(file.genesis, Code::E_FORMAT); message) {
+    if (std::ranges::any_of(message->organisations(), has_sm2_key)) out["format"] = kSm2GenesisFormat;
     out["view"] = json_view(*message);
   }
   return boost::json::serialize(out) + "\n";
@@ -41,7 +43,8 @@ Result<GenesisFile> read_genesis_file(std::string_view text) {
   const auto* genesis = object == nullptr ? nullptr : object->if_contains("genesis");
   const auto* signatures = object == nullptr ? nullptr : object->if_contains("signatures");
   const auto* format = object == nullptr ? nullptr : object->if_contains("format");
-  if (format == nullptr || !format->is_string() || format->get_string() != kGenesisFormat) {
+  if (format == nullptr || !format->is_string() ||
+      (format->get_string() != kGenesisFormat && format->get_string() != kSm2GenesisFormat)) {
     return error(Code::E_FORMAT_VERSION,
                  fmt::format("unsupported genesis file format: expected {}", kGenesisFormat));
   }
@@ -62,8 +65,8 @@ Result<GenesisFile> read_genesis_file(std::string_view text) {
                    "signatures");
     }
     auto key_bytes = crypto::fixed_from_hex<PublicKey>(std::string_view(key->get_string()), "key");
-    auto signature_bytes = crypto::to_fixed<Signature>(
-        crypto::from_base64(std::string_view(signature->get_string())), "signature");
+    auto signature_bytes =
+        crypto::to_member_signature(crypto::from_base64(std::string_view(signature->get_string())));
     if (!key_bytes || !signature_bytes)
       return error(Code::E_FORMAT, "malformed key or signature", "signatures");
     if (!file.signatures.emplace(*key_bytes, *signature_bytes).second)

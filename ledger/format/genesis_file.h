@@ -1,7 +1,6 @@
 // genesis.json: how genesis travels between founders and to every node.
 #pragma once
 
-#include <map>
 #include <string>
 #include <string_view>
 
@@ -14,7 +13,7 @@ namespace circula::ledger {
 // is for people and never read.
 struct GenesisFile {
   Bytes genesis;
-  std::map<PublicKey, Signature> signatures;
+  Signatures signatures;
 };
 [[nodiscard]] std::string write_genesis_file(const GenesisFile& file);
 [[nodiscard]] Result<GenesisFile> read_genesis_file(std::string_view text);

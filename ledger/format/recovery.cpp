@@ -102,8 +102,9 @@ Result<void> check_recovery_step(const proto::Configuration& now, ByteView next,
   if (recovery.final_height() >= header.height)
     return fault("the last final block must precede the recovery");
   const auto& approvals = recovery.approvals();
-  const bool whole = std::ranges::all_of(approvals, [](const proto::RecoveryApproval& approval) {
-    return approval.officer().size() == PublicKey::kSize && approval.signature().size() == Signature::kSize;
+  const bool whole = std::ranges::all_of(approvals, [&](const proto::RecoveryApproval& approval) {
+    return approval.officer().size() == PublicKey::kSize &&
+           parse_member_signature(rules_of(now), approval.signature());
   });
   if (approvals.size() != kRecoveryOfficers || !whole ||
       !std::ranges::is_sorted(approvals, std::ranges::less_equal(), &proto::RecoveryApproval::officer))

@@ -46,7 +46,18 @@ Result<Signer> active_signer(Execution& execution, const PublicKey& key, const s
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= execution.time_s();
   if (early || late)
     return error(Code::E_KEY_EXPIRED, fmt::format("{} has expired or is not yet valid", name), field);
-  return Signer{key, state->oid(), state->usage()};
+  return Signer{key, state->oid(), state->usage(), scheme_of(*state)};
+}
+
+Scheme scheme_of(const proto::KeyState& key) {
+  return key.scheme() == proto::KEY_SCHEME_SM2 ? Scheme::kSm2 : Scheme::kEd25519;
+}
+
+Result<void> check_scheme(const Signer& signer, Scheme used, std::string_view field) {
+  if (signer.scheme == used) return {};
+  return error(Code::E_KEY_UNKNOWN,
+               fmt::format("{} is not registered as an {} key", key_key(signer.key), crypto::to_string(used)),
+               std::string(field));
 }
 
 bool supervises(const CodeBook& codes, const proto::OrgState& regulator, std::string_view region,
@@ -97,11 +108,11 @@ Result<void> check_new_key(Execution& execution, std::string_view oid, const std
   const std::string possession_field = key_field.substr(0, key_field.find('.')) + ".possession";
   if (public_key.size() != PublicKey::kSize)
     return error(Code::E_FORMAT, "the public key must be 32 bytes", key_field);
-  if (possession.size() != Signature::kSize)
-    return error(Code::E_FORMAT, "the signature must be 64 bytes", possession_field);
+  const auto proof = parse_member_signature(execution.rules().number(), possession);
+  if (!proof) return error(Code::E_FORMAT, "the signature must be 64 bytes", possession_field);
   const PublicKey key = PublicKey::from(crypto::as_bytes(public_key));
   const Bytes signed_bytes = possession_statement(execution.chain().chain_id, oid);
-  const crypto::VerifyJob job{key, signed_bytes, Signature::from(crypto::as_bytes(possession))};
+  const crypto::VerifyJob job{key, signed_bytes, *proof};
   if (!crypto::verify_batch({&job, 1})[0]) {
     return error(Code::E_POP,
                  fmt::format("the new key's proof of possession is not valid for {} on this chain", oid),
@@ -114,18 +125,21 @@ Result<void> check_new_key(Execution& execution, std::string_view oid, const std
   return {};
 }
 
-void add_key(Execution& execution, std::string_view oid, const std::string& public_key, proto::KeyUsage usage,
-             std::int64_t not_before_s, std::int64_t not_after_s) {
+void add_key(Execution& execution, std::string_view oid, const std::string& public_key,
+             const std::string& possession, proto::KeyUsage usage, std::int64_t not_before_s,
+             std::int64_t not_after_s) {
   proto::KeyAdded effect;
   effect.set_oid(std::string(oid));
   effect.set_usage(usage);
   effect.set_not_before_s(not_before_s);
   effect.set_not_after_s(not_after_s);
+  if (crypto::scheme_of_signature(possession) == Scheme::kSm2) effect.set_scheme(proto::KEY_SCHEME_SM2);
   proto::KeyState state;
   state.set_oid(std::string(oid));
   state.set_usage(usage);
   state.set_not_before_s(not_before_s);
   state.set_not_after_s(not_after_s);
+  state.set_scheme(effect.scheme());
   execution.change(key_key(PublicKey::from(crypto::as_bytes(public_key))), kEffectKeyAdded, effect, state);
 }
 
@@ -152,7 +166,7 @@ void found_organisation(Execution& execution, const proto::GenesisOrganisation& 
   }
   execution.change(org_key(organisation.oid()), kEffectOrgRegistered, effect, state);
   for (const proto::GenesisKey& key : organisation.keys()) {
-    add_key(execution, organisation.oid(), key.public_key(), key.usage(), 0, 0);
+    add_key(execution, organisation.oid(), key.public_key(), key.possession(), key.usage(), 0, 0);
   }
 }
 

@@ -30,6 +30,10 @@ inline constexpr std::uint16_t kEffectKeyAdded = 201;
 [[nodiscard]] Result<Signer> active_signer(Execution& execution, const PublicKey& key,
                                            const std::string& field);
 
+[[nodiscard]] crypto::Scheme scheme_of(const proto::KeyState& key);
+// The same 32 bytes are another key in the other scheme: E_KEY_UNKNOWN.
+[[nodiscard]] Result<void> check_scheme(const Signer& signer, crypto::Scheme used, std::string_view field);
+
 // A regulator's scope is the region and the industry of its profile; one without is national.
 [[nodiscard]] bool supervises(const CodeBook& codes, const proto::OrgState& regulator,
                               std::string_view region, std::string_view industry);
@@ -50,8 +54,9 @@ void adjust_open_items(Execution& execution, const std::map<std::string, int>& b
                                          const std::string& public_key, const std::string& possession,
                                          const std::string& key_field);
 // REQUIRES: check_new_key(). 0: no bound.
-void add_key(Execution& execution, std::string_view oid, const std::string& public_key, proto::KeyUsage usage,
-             std::int64_t not_before_s, std::int64_t not_after_s);
+void add_key(Execution& execution, std::string_view oid, const std::string& public_key,
+             const std::string& possession, proto::KeyUsage usage, std::int64_t not_before_s,
+             std::int64_t not_after_s);
 void add_officer(proto::OrgState& organisation, const std::string& public_key, std::int64_t not_before_s,
                  std::int64_t not_after_s);
 

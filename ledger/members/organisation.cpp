@@ -95,7 +95,7 @@ Result<void> register_org(Execution& execution, const proto::OrgRegister& body) 
   state.set_admitted_by(execution.author_oid());
   add_officer(state, body.first_key(), 0, 0);
   execution.change(org_key(body.oid()), kEffectOrgRegistered, effect, state);
-  add_key(execution, body.oid(), body.first_key(), proto::KEY_USAGE_OFFICER, 0, 0);
+  add_key(execution, body.oid(), body.first_key(), body.possession(), proto::KEY_USAGE_OFFICER, 0, 0);
   return {};
 }
 

@@ -87,7 +87,8 @@ Result<void> add(Execution& execution, const proto::KeyAdd& body) {
     add_officer(*organisation, body.public_key(), body.not_before_s(), body.not_after_s());
     write_officers(execution, oid, *organisation);
   }
-  add_key(execution, oid, body.public_key(), body.usage(), body.not_before_s(), body.not_after_s());
+  add_key(execution, oid, body.public_key(), body.possession(), body.usage(), body.not_before_s(),
+          body.not_after_s());
   return {};
 }
 
@@ -137,7 +138,7 @@ Result<void> rotate(Execution& execution, const proto::KeyRotate& body) {
   old->set_replaced_by(body.public_key());
   old->set_not_after_s(body.overlap_until_s());
   execution.change(key_subject(body.replaces()), kEffectKeyRotated, effect, *old);
-  add_key(execution, oid, body.public_key(), old->usage(), 0, 0);
+  add_key(execution, oid, body.public_key(), body.possession(), old->usage(), 0, 0);
   return {};
 }
 
@@ -244,7 +245,7 @@ Result<void> recover(Execution& execution, const proto::KeyRecover& body) {
   const std::int64_t from_s = not_before_s > execution.time_s() ? not_before_s : 0;
   add_officer(*organisation, body.public_key(), from_s, 0);
   write_officers(execution, body.oid(), *organisation);
-  add_key(execution, body.oid(), body.public_key(), proto::KEY_USAGE_OFFICER, from_s, 0);
+  add_key(execution, body.oid(), body.public_key(), body.possession(), proto::KEY_USAGE_OFFICER, from_s, 0);
   return {};
 }
 

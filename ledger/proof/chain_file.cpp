@@ -142,14 +142,14 @@ Result<void> ChainFileReader::read_head() {
     auto read = frame();
     if (!read) return read.error();
     if (read->tag == kSignatureTag && final_note_.empty()) {
-      if (read->content.size() != PublicKey::kSize + Signature::kSize)
-        return malformed("malformed signature");
       crypto::Reader in(read->content);
       const auto key = in.fixed<PublicKey>();
+      const auto signature = MemberSignature::parse(in.bytes(in.remaining()));
+      if (!signature) return malformed("malformed signature");
       if (!genesis_.signatures.empty() && !(genesis_.signatures.rbegin()->first < key)) {
         return malformed("signatures are not sorted by key");
       }
-      genesis_.signatures[key] = in.fixed<Signature>();
+      genesis_.signatures[key] = *signature;
     } else if (read->tag == kFinalTag && final_note_.empty()) {
       final_note_ = std::string(crypto::as_text(read->content));
     } else if (read->tag == kEndTag) {

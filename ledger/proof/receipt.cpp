@@ -7,6 +7,8 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/sm2.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/proof/trust_policy.h"
@@ -92,6 +94,18 @@ class ReceiptCheck {
     return fmt::format("{}, outcome {}", crypto::to_hex(id.view()), receipt_.outcome_name);
   }
 
+  // The log does not contain the SM3 root, so only the path binds it to the record.
+  Result<Bytes> sm2_signing_bytes() const {
+    if (!receipt_.has_sm2_signature()) return Bytes();
+    const auto included = crypto::verify_inclusion(
+        crypto::sm3_leaf_hash(receipt_.record), verdict_.entry->position, receipt_.envelope_records,
+        receipt_.sm3.path, receipt_.sm3.root, crypto::sm3_node_hash);
+    if (!included)
+      return proof_error(fmt::format("the record's path in its envelope: {}", included.error().detail));
+    return envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.sm3.root,
+                                  Scheme::kSm2);
+  }
+
   // The signatures stand for the envelope; the path shows that the record is part of it.
   Result<std::string> signatures() {
     const Bytes message =
@@ -112,8 +126,10 @@ class ReceiptCheck {
             [](const std::string& key, const Receipt::Signed& one) { return key == one.key.text(); })) {
       return proof_error("the signatures do not match the record's author and signers");
     }
+    CIRCULA_TRY(const Bytes sm2_message, sm2_signing_bytes());
     std::vector<crypto::VerifyJob> jobs;
-    for (const Receipt::Signed& one : receipt_.signatures) jobs.push_back({one.key, message, one.signature});
+    for (const Receipt::Signed& one : receipt_.signatures)
+      jobs.push_back({one.key, one.signature.is_sm2() ? sm2_message : message, one.signature});
     const std::vector<bool> good = crypto::verify_batch(jobs);
     for (std::size_t number = 0; number < jobs.size(); ++number) {
       if (!good[number]) {
@@ -171,6 +187,10 @@ class ReceiptCheck {
 };
 
 }  // namespace
+
+bool Receipt::has_sm2_signature() const {
+  return std::ranges::any_of(signatures, &MemberSignature::is_sm2, &Signed::signature);
+}
 
 std::string Receipt::shows() const {
   const auto decoded = decode_entry(entry);
@@ -238,18 +258,16 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
     receipt.effects.push_back({effect.subject(), Bytes(bytes.begin(), bytes.end()), std::nullopt});
   }
 
-  crypto::MemoryTree envelope;
-  for (const SignedRecord& one : body.records()) envelope.append(one.id);
-  auto envelope_path = crypto::prove_inclusion(envelope, found->position, envelope.size());
-  if (!envelope_path) return error(Code::E_STORAGE_CORRUPT, envelope_path.error().detail);
-  receipt.envelope_path = std::move(*envelope_path);
-  receipt.envelope_root = envelope.root();
-  receipt.envelope_records = static_cast<std::uint32_t>(envelope.size());
+  crypto::Inclusion place = body.inclusion(found->position, Scheme::kEd25519);
+  receipt.envelope_path = std::move(place.path);
+  receipt.envelope_root = place.root;
+  receipt.envelope_records = static_cast<std::uint32_t>(body.records().size());
   receipt.chain_id = chain_id;
   const std::set<std::string> keys = signer_keys(record.fields);
   for (const crypto::VerifyJob& job : body.signature_jobs()) {
     if (keys.contains(std::string(job.key.text()))) receipt.signatures.push_back({job.key, job.signature});
   }
+  if (receipt.has_sm2_signature()) receipt.sm3 = body.inclusion(found->position, Scheme::kSm2);
   return write_receipt(receipt);
 }
 

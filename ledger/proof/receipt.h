@@ -35,7 +35,7 @@ struct Receipt {
   };
   struct Signed {
     PublicKey key{};
-    Signature signature{};
+    MemberSignature signature{};
   };
 
   Bytes entry;   // RecordEntry
@@ -48,8 +48,10 @@ struct Receipt {
   Digest envelope_root{};
   crypto::HashPath envelope_path;
   std::vector<Signed> signatures;  // of the record's author and signers, ascending by key
+  crypto::Inclusion sm3;           // only with an SM2 signature
   crypto::TlogProof proof;
 
+  [[nodiscard]] bool has_sm2_signature() const;
   [[nodiscard]] std::string shows() const;
   [[nodiscard]] std::string does_not_show() const;
 };

@@ -10,6 +10,7 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::string_view kReceiptFormat = "circula-receipt-1";
+constexpr std::string_view kSm2ReceiptFormat = "circula-receipt-2";
 
 std::string write(const ReceiptFile& file) {
   const Receipt& receipt = file.receipt;
@@ -25,19 +26,24 @@ std::string write(const ReceiptFile& file) {
     signatures.push_back(
         {{"key", json_hex(one.key.view())}, {"signature", json_base64(one.signature.view())}});
   }
+  json::object envelope{{"chain_id", json_hex(receipt.chain_id.view())},
+                        {"records", json_number(receipt.envelope_records)},
+                        {"root", json_hex(receipt.envelope_root.view())},
+                        {"path", json_path(receipt.envelope_path)}};
+  if (receipt.has_sm2_signature()) {
+    envelope["sm3_root"] = json_hex(receipt.sm3.root.view());
+    envelope["sm3_path"] = json_path(receipt.sm3.path);
+  }
+  envelope["signatures"] = std::move(signatures);
   return proof_text(json::object{
-      {"format", kReceiptFormat},
+      {"format", receipt.has_sm2_signature() ? kSm2ReceiptFormat : kReceiptFormat},
       {"shows", file.shows},
       {"does_not_show", file.does_not_show},
       {"outcome", {{"number", json_number(receipt.outcome)}, {"name", receipt.outcome_name}}},
       {"entry", json_base64(receipt.entry)},
       {"record", json_base64(receipt.record)},
       {"effects", std::move(effects)},
-      {"envelope", json::object{{"chain_id", json_hex(receipt.chain_id.view())},
-                                {"records", json_number(receipt.envelope_records)},
-                                {"root", json_hex(receipt.envelope_root.view())},
-                                {"path", json_path(receipt.envelope_path)},
-                                {"signatures", std::move(signatures)}}},
+      {"envelope", std::move(envelope)},
       {"tlog_proof", receipt.proof.format()},
   });
 }
@@ -53,7 +59,9 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
   if (!parsed) return parsed.error();
   std::optional<Error> fault;
   ProofFields fields(*parsed, "", fault);
-  if (const std::string format = fields.text("format"); !fault && format != kReceiptFormat) {
+  const std::string format = fields.text("format");
+  const bool is_sm2 = format == kSm2ReceiptFormat;
+  if (!fault && !is_sm2 && format != kReceiptFormat) {
     return error(Code::E_PROOF, fmt::format("unsupported receipt format: expected {}", kReceiptFormat));
   }
   ReceiptFile file;
@@ -76,12 +84,13 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
   receipt.envelope_records = static_cast<std::uint32_t>(envelope.number("records"));
   receipt.envelope_root = envelope.hex<Digest>("root");
   receipt.envelope_path = envelope.path("path");
+  if (is_sm2) receipt.sm3 = {envelope.hex<Digest>("sm3_root"), envelope.path("sm3_path")};
   for (ProofFields& one : envelope.objects("signatures")) {
     const auto key = one.hex<PublicKey>("key");
-    const Bytes signature = one.base64("signature");
-    if (signature.size() != Signature::kSize)
+    const auto signature = MemberSignature::parse(one.base64("signature"));
+    if (!signature || (signature->is_sm2() && !is_sm2))
       return error(Code::E_PROOF, "a signature must be 64 bytes long");
-    receipt.signatures.push_back({key, Signature::from(signature)});
+    receipt.signatures.push_back({key, *signature});
   }
   auto proof = crypto::TlogProof::parse(fields.text("tlog_proof"));
   if (fault) return *fault;

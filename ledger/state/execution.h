@@ -23,6 +23,7 @@
 #include <typeindex>
 #include <vector>
 
+#include "crypto/member_signature.h"
 #include "ledger/format/decided.pb.h"
 #include "ledger/format/genesis.pb.h"
 #include "ledger/format/subject.h"
@@ -95,6 +96,7 @@ struct Signer {
   PublicKey key{};
   std::string oid;
   proto::KeyUsage usage = proto::KEY_USAGE_UNSPECIFIED;
+  crypto::Scheme scheme = crypto::Scheme::kEd25519;
 };
 
 // Sets of key usages, for require().

@@ -117,7 +117,7 @@ CIRCULA_CODE(32, E_CHAIN, kAdmission, 422, false, 4,
              "Wrong chain", "链标识不符")
 CIRCULA_CODE(33, E_SUITE, kAdmission, 422, false, 4,
              "The envelope uses an unsupported signature suite.",
-             "Use suite 1: Ed25519 with SHA-256.",
+             "Use suite 2 if a signature is SM2, and suite 1 otherwise. SM2 requires rules 4.",
              "Unsupported signature suite", "不支持的密码套件")
 CIRCULA_CODE(34, E_CANONICAL, kAdmission, 422, false, 4,
              "The envelope or one of its records is not canonically encoded.",

@@ -1,4 +1,4 @@
-# Runs make.py --check and proofs.py --check; skipped, visibly, where there is no Python 3.9.
+# Runs the generators with --check; skipped, visibly, where there is no Python 3.9.
 find_program(python3 python3)
 if(python3)
   execute_process(COMMAND ${python3} -c "import sys; sys.exit(sys.version_info < (3, 9))" RESULT_VARIABLE too_old)
@@ -7,7 +7,7 @@ if(NOT python3 OR too_old)
   message("skipped: python3 3.9 is not installed")
   return()
 endif()
-foreach(script make proofs)
+foreach(script make proofs sm2)
   execute_process(COMMAND ${python3} -B ${CMAKE_CURRENT_LIST_DIR}/${script}.py --check RESULT_VARIABLE differs)
   if(differs)
     message(FATAL_ERROR "what is committed is not what ${script}.py writes")
