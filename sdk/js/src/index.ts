@@ -64,6 +64,7 @@ export {
   type Policy,
   parsePolicy,
 } from "./crypto/policy.ts";
+export { type SignatureScheme, signatureSchemes } from "./crypto/scheme.ts";
 export { headsFromTiles, type TreeHeads } from "./crypto/tiles.ts";
 export { votingCosigners } from "./crypto/witness_policy.ts";
 export type { ChangedPassage } from "./documents/changes.ts";
@@ -129,7 +130,6 @@ export {
 } from "./records/draft.ts";
 export { isDraft, readDraft, recordView, writeDraft } from "./records/draft_file.ts";
 export {
-  envelopeStatement,
   joinEnvelope,
   readEnvelope,
   type SignedEnvelope,
@@ -146,7 +146,9 @@ export {
 } from "./records/key_file.ts";
 export { provePossession, provePossessionAsync, verifyPossession } from "./records/possession.ts";
 export { buildRecord, type LedgerRecord, type RecordHead, readRecord } from "./records/record.ts";
-export { publicKey, type Signer, type SigningKey } from "./records/signer.ts";
+export { newSeed } from "./records/seed.ts";
+export { keyScheme, publicKey, type Signer, type SigningKey } from "./records/signer.ts";
+export { envelopeStatement } from "./records/statement.ts";
 export { quotedText, shownText } from "./records/words/quoted.ts";
 export type { Language, SummaryOptions, SummaryValue, WordNames } from "./records/words/renderer.ts";
 export {

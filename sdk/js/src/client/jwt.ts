@@ -1,7 +1,7 @@
 // JWTs signed with a ledger key, as connectors and portals accept them.
 import { base64urlnopad } from "@scure/base";
 import { bytesOf, toHex } from "../crypto/bytes.ts";
-import { publicKey, type SigningKey, signWithKey } from "../records/signer.ts";
+import { keyScheme, publicKey, type SigningKey, signWithKey } from "../records/signer.ts";
 import { LedgerError } from "../values/problem.ts";
 
 /** The wall clock, which tokens use even on a chain with a scripted clock. */
@@ -18,9 +18,11 @@ export function validity(lifetimeSeconds: number, maxSeconds: number): { iat: nu
   return { iat, exp: iat + lifetimeSeconds };
 }
 
+const algorithms = { ed25519: "EdDSA", sm2: "SM2" };
+
 const encodePart = (json: object) => base64urlnopad.encode(bytesOf(JSON.stringify(json)));
 
 export async function signJwt(typ: string, claims: object, key: SigningKey): Promise<string> {
-  const signed = `${encodePart({ alg: "EdDSA", typ, kid: toHex(publicKey(key)) })}.${encodePart(claims)}`;
+  const signed = `${encodePart({ alg: algorithms[keyScheme(key)], typ, kid: toHex(publicKey(key)) })}.${encodePart(claims)}`;
   return `${signed}.${base64urlnopad.encode(await signWithKey(bytesOf(signed), key))}`;
 }

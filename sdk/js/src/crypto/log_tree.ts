@@ -8,12 +8,19 @@ import { concatBytes, equalBytes } from "./bytes.ts";
 const leafMark = Uint8Array.of(0);
 const nodeMark = Uint8Array.of(1);
 
-export function leafHash(data: Uint8Array): Uint8Array {
-  return sha256(concatBytes(leafMark, data));
+/** SHA-256, except in the tree that SM2 keys sign. */
+type Hash = (data: Uint8Array) => Uint8Array;
+
+export function leafHashWith(hash: Hash, data: Uint8Array): Uint8Array {
+  return hash(concatBytes(leafMark, data));
 }
 
-function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
-  return sha256(concatBytes(nodeMark, left, right));
+export function leafHash(data: Uint8Array): Uint8Array {
+  return leafHashWith(sha256, data);
+}
+
+function nodeHash(left: Uint8Array, right: Uint8Array, hash: Hash = sha256): Uint8Array {
+  return hash(concatBytes(nodeMark, left, right));
 }
 
 /** The largest power of two below `count`, which is at least 2. */
@@ -24,8 +31,8 @@ function split(count: number): number {
 }
 
 /** The head of a tree with these leaf hashes. */
-export function treeHead(leaves: readonly Uint8Array[]): Uint8Array {
-  return rangeHead(leaves, 0, leaves.length, []) ?? sha256(new Uint8Array());
+export function treeHead(leaves: readonly Uint8Array[], hash: Hash = sha256): Uint8Array {
+  return rangeHead(leaves, 0, leaves.length, [], hash) ?? hash(new Uint8Array());
 }
 
 /**
@@ -37,6 +44,7 @@ export function rangeHead(
   begin: number,
   size: number,
   path: readonly Uint8Array[],
+  hash: Hash = sha256,
 ): Uint8Array | undefined {
   const end = begin + leaves.length;
   if (leaves.length === 0 || end > size) return undefined;
@@ -47,7 +55,7 @@ export function rangeHead(
     const middle = from + split(to - from);
     const left = head(from, middle);
     const right = head(middle, to);
-    return left && right && nodeHash(left, right);
+    return left && right && nodeHash(left, right, hash);
   };
   const found = head(0, size);
   return used === path.length ? found : undefined;
@@ -71,6 +79,7 @@ export function isIncluded(
   size: number,
   path: readonly Uint8Array[],
   root: Uint8Array,
+  hash: Hash = sha256,
 ): boolean {
   if (index >= size) return false;
   let used = 0;
@@ -82,7 +91,7 @@ export function isIncluded(
     const inner = isLeft ? head(from, middle) : head(middle, to);
     const sibling = path[used++];
     if (!inner || !sibling) return undefined;
-    return isLeft ? nodeHash(inner, sibling) : nodeHash(sibling, inner);
+    return isLeft ? nodeHash(inner, sibling, hash) : nodeHash(sibling, inner, hash);
   };
   const found = head(0, size);
   return found !== undefined && used === path.length && equalBytes(found, root);

@@ -42,7 +42,10 @@ export function checkHeader({ header, configuration }: Block, parent: Parent, me
   }
 }
 
-/** The rest of it. REQUIRES the bodies that the block lists. */
+/**
+ * The rest of it. REQUIRES the bodies that the block lists.
+ * Either suite passes, because evidence does not prove which rules were in force at the block.
+ */
 export function checkBodies(
   { header }: Block,
   bodies: readonly SignedEnvelope[],

@@ -5,6 +5,7 @@
 // changes no member.
 import { equalBytes } from "../crypto/bytes.ts";
 import { isValidKey } from "../crypto/ed25519.ts";
+import { fitsRules } from "../crypto/scheme.ts";
 import { Configuration, type Member, type MemberRole, type RulesInForce } from "../generated/messages.ts";
 import { decode, encode, FormError } from "../wire/message.ts";
 
@@ -135,7 +136,7 @@ function checkRulesStep(now: Configuration, next: Configuration): void {
   if (isJoint(now) || !isSame({ members: now.members, rules }, next)) {
     throw step("a rules upgrade must not change the membership");
   }
-  if (rules.approvals.length > approvalsMax || !areApprovals(rules.approvals)) {
+  if (rules.approvals.length > approvalsMax || !areApprovals(rules.approvals, now)) {
     throw step("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   }
   // Later rules have a record for it.
@@ -145,10 +146,14 @@ function checkRulesStep(now: Configuration, next: Configuration): void {
 }
 
 /** Whole, and ascending by key. */
-export function areApprovals(approvals: readonly { officer: Uint8Array; signature: Uint8Array }[]): boolean {
+export function areApprovals(
+  approvals: readonly { officer: Uint8Array; signature: Uint8Array }[],
+  { rules }: Configuration,
+): boolean {
   return (
-    approvals.every(({ officer, signature }) => officer.length === 32 && signature.length === 64) &&
-    isAscending(approvals, (a, b) => precedes(a.officer, b.officer))
+    approvals.every(
+      ({ officer, signature }) => officer.length === 32 && fitsRules(signature, numberOf(rules)),
+    ) && isAscending(approvals, (a, b) => precedes(a.officer, b.officer))
   );
 }
 

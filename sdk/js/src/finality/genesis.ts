@@ -2,17 +2,17 @@
 // 5). Whoever has compared its fingerprint with people who were there can check all that follows.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesOf, concatBytes, fromBase64, fromHex, toHex } from "../crypto/bytes.ts";
-import { isSignature } from "../crypto/ed25519.ts";
+import { isMemberSignature } from "../crypto/member_signature.ts";
 import { verifierKey } from "../crypto/note.ts";
 import { formatPolicy, type Policy } from "../crypto/policy.ts";
 import { type Configuration, Genesis } from "../generated/messages.ts";
 import { isJsonObject, type Json, type JsonObject } from "../wire/json_text.ts";
 import { decode, FormError } from "../wire/message.ts";
 import { finalityQuorum, voterCount } from "./configuration.ts";
-import { checkGenesis } from "./genesis_rules.ts";
+import { checkGenesis, checkScheme } from "./genesis_rules.ts";
 import { parseObject } from "./json_file.ts";
 
-const fileFormat = "circula-genesis-1";
+const fileFormats = ["circula-genesis-1", "circula-genesis-2"]; // the second has SM2 keys
 const genesisContext = bytesOf("circula/v1/genesis\n");
 
 /** A genesis that holds together. */
@@ -40,16 +40,18 @@ export function decodeGenesis(bytes: Uint8Array): Founding {
 /** The text of genesis.json, signed by every founder. */
 export function readGenesis(text: string): Founding {
   const { format, genesis, signatures } = parseObject(text);
-  if (format !== fileFormat) {
-    throw new FormError(`unsupported genesis file format: expected ${fileFormat}`);
+  if (!fileFormats.some((known) => known === format)) {
+    throw new FormError(`unsupported genesis file format: expected ${fileFormats.join(" or ")}`);
   }
   if (typeof genesis !== "string" || !Array.isArray(signatures)) {
     throw new FormError('not a genesis file: expected an object with "genesis" and "signatures"');
   }
   const bytes = fromBase64(genesis);
   if (!bytes) throw new FormError("not base64", "genesis");
-  const signers = verifySigners(sha256(bytes), signatures.map(readSignature));
+  const signed = signatures.map(readSignature);
+  const signers = verifySigners(sha256(bytes), signed);
   const founding = decodeGenesis(bytes);
+  for (const { signature } of signed) checkScheme(signature, founding.genesis.rules, "signatures");
   checkFounders(founding, signers);
   return founding;
 }
@@ -80,7 +82,7 @@ function verifySigners(chainId: Uint8Array, signatures: readonly FounderSignatur
   for (const { key, signature } of signatures) {
     const name = toHex(key);
     if (signers.has(name)) throw new FormError("duplicate signature by the same key", "signatures");
-    if (!isSignature(signature, statement, key)) {
+    if (!isMemberSignature(signature, statement, key)) {
       throw new FormError(`the genesis signature of ${name} does not verify`, "signatures");
     }
     signers.add(name);

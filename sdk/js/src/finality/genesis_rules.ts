@@ -2,24 +2,25 @@
 //
 // Whether regions and industries have good codes, and names no personal data, is judged when a chain is founded, and not
 // here: nobody's signature counts more or less for it.
-import { bytesOf, concatBytes, toHex } from "../crypto/bytes.ts";
-import { isSignature, isValidKey } from "../crypto/ed25519.ts";
+import { bytesOf, toHex } from "../crypto/bytes.ts";
+import { isValidKey } from "../crypto/ed25519.ts";
 import { verifierKey } from "../crypto/note.ts";
+import { fitsRules, isSm2Signature } from "../crypto/scheme.ts";
 import {
   type Configuration,
   type Genesis,
   type GenesisOrganisation,
   OrgKind,
 } from "../generated/messages.ts";
+import { verifyPossession } from "../records/possession.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
 import { FormError } from "../wire/message.ts";
 import { checkMember, finalityQuorum, isAscending, keysOf, precedes, voterCount } from "./configuration.ts";
 
 const format = 1;
-const newestRules = 3; // that this verifier knows
+const newestRules = 4; // that this verifier knows
 const originBytesMax = 128;
 const votersMax = 9;
-const possessionContext = bytesOf("circula/v1/possession\n");
 
 const nameBytesMax = 120;
 
@@ -42,10 +43,23 @@ class UsedKeys {
 
 export function checkGenesis(genesis: Genesis): void {
   checkSettings(genesis);
+  if (genesis.rules < 4) refuseAdditionsOfRules4(genesis);
   const keys = new UsedKeys();
   checkOrganisations(genesis, keys);
   checkSettlementBanks(genesis);
   checkMembers(genesis, genesis.configuration ?? { members: [] }, keys);
+}
+
+export function checkScheme(signature: Uint8Array, rules: number, field: string): void {
+  if (isSm2Signature(signature) && !fitsRules(signature, rules))
+    throw new FormError(`rules ${rules} do not allow SM2 keys`, field);
+}
+
+function refuseAdditionsOfRules4({ organisations, parameters }: Genesis): void {
+  if (organisations.some(({ kinds }) => kinds.includes("node_operator")))
+    throw new FormError("a node operator requires rules 4", "organisations");
+  if (parameters?.outage_after_ms !== undefined)
+    throw new FormError("an outage threshold requires rules 4", "parameters.outage_after_ms");
 }
 
 function checkSettings(genesis: Genesis): void {
@@ -88,14 +102,14 @@ function checkSettings(genesis: Genesis): void {
   }
 }
 
-function checkOrganisations({ organisations }: Genesis, keys: UsedKeys): void {
+function checkOrganisations({ organisations, rules }: Genesis, keys: UsedKeys): void {
   if (!isAscending(organisations, (a, b) => a.oid < b.oid)) {
     throw new FormError("organisations must be sorted and unique", "organisations");
   }
   const codes = new Set<string>();
   organisations.forEach((organisation, i) => {
     const field = `organisations[${i}]`;
-    checkOrganisation(organisation, field, keys);
+    checkOrganisation(organisation, rules, field, keys);
     const code = organisation.registrar_code;
     if (codes.has(code)) throw new FormError("duplicate registrar code", `${field}.registrar_code`);
     if (code) codes.add(code);
@@ -106,7 +120,12 @@ function checkOrganisations({ organisations }: Genesis, keys: UsedKeys): void {
   });
 }
 
-function checkOrganisation(organisation: GenesisOrganisation, field: string, keys: UsedKeys): void {
+function checkOrganisation(
+  organisation: GenesisOrganisation,
+  rules: number,
+  field: string,
+  keys: UsedKeys,
+): void {
   const { oid, kinds, profile, registrar_code } = organisation;
   if (!isOrganisationCode(oid)) throw new FormError(`${oid} is no code of an organisation`, `${field}.oid`);
   if (!isPlain(profile?.name ?? "", nameBytesMax)) {
@@ -123,12 +142,14 @@ function checkOrganisation(organisation: GenesisOrganisation, field: string, key
   if (!isAscending(organisation.keys, (a, b) => precedes(a.public_key, b.public_key))) {
     throw new FormError("keys must be sorted and unique", `${field}.keys`);
   }
-  const possession = concatBytes(possessionContext, new Uint8Array(32), bytesOf(oid));
   for (const key of organisation.keys) {
-    if (!isValidKey(key.public_key)) throw new FormError("not a valid Ed25519 public key", `${field}.keys`);
+    checkScheme(key.possession, rules, `${field}.keys`);
+    // An SM2 key is validated with its proof, which contains the rest of the point.
+    if (!isSm2Signature(key.possession) && !isValidKey(key.public_key))
+      throw new FormError("not a valid Ed25519 public key", `${field}.keys`);
     keys.add(key.public_key, `${field}.keys`);
     if (key.usage === "unspecified") throw new FormError("a key requires a usage", `${field}.keys`);
-    if (!isSignature(key.possession, possession, key.public_key)) {
+    if (!verifyPossession(new Uint8Array(32), oid, key.public_key, key.possession)) {
       throw new FormError("a key's proof of possession does not verify", `${field}.keys`);
     }
   }

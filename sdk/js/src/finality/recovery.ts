@@ -80,7 +80,7 @@ export function checkRecoveryStep(now: Configuration, bytes: Uint8Array, header:
   if (lost.join() !== recovery.lost.join())
     throw fault("a recovery must list exactly the nodes that it removes");
   if (recovery.final_height >= header.height) throw fault("the last final block must precede the recovery");
-  if (recovery.approvals.length !== officers || !areApprovals(recovery.approvals)) {
+  if (recovery.approvals.length !== officers || !areApprovals(recovery.approvals, now)) {
     throw fault("a recovery requires the signatures of two officers, sorted by key");
   }
   return next;

@@ -3,9 +3,12 @@ import { ledgerTerms } from "../generated/terms.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 import type { EnumType } from "../wire/message.ts";
 
+const schemes = { ed25519: "Ed25519", sm2: "SM2" };
+
 /** The additions cannot go into words.json, because released documents must not change. */
 const labels: Record<DocumentLanguage, Readonly<Record<string, string>>> = {
   en: {
+    ...schemes,
     api: "API",
     tee: "trusted execution environment",
     mpc: "secure multi-party computation",
@@ -13,6 +16,7 @@ const labels: Record<DocumentLanguage, Readonly<Record<string, string>>> = {
   },
   zh: {
     ...ledgerTerms.zh.terms,
+    ...schemes,
     acceptance: "验收",
     description: "说明",
     rights: "权利",

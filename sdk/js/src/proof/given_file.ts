@@ -3,7 +3,7 @@
 import { noteBytesMax } from "../crypto/note.ts";
 import { tlogProofBytesMax, tlogProofFirstLine } from "../crypto/tlog_proof.ts";
 import { bundleFormat } from "./bundle_file.ts";
-import { receiptFormat } from "./receipt_file.ts";
+import { receiptFormat, sm2ReceiptFormat } from "./receipt_file.ts";
 
 export type ProofKind =
   "receipt" | "bundle" | "evidence" | "voters" | "tlog-proof" | "checkpoint" | "document";
@@ -23,8 +23,10 @@ interface ProofRow {
   readonly bytesMax: number;
 }
 
+const receipt: ProofRow = { kind: "receipt", name: "a receipt", bytesMax: 64 * mebibyte };
 const proofs: Readonly<Record<string, ProofRow>> = {
-  [receiptFormat]: { kind: "receipt", name: "a receipt", bytesMax: 64 * mebibyte },
+  [receiptFormat]: receipt,
+  [sm2ReceiptFormat]: receipt,
   [bundleFormat]: { kind: "bundle", name: "a proof bundle", bytesMax: 64 * mebibyte },
   "circula-evidence-2": { kind: "evidence", name: "evidence against a member", bytesMax: 256 * mebibyte },
   "circula-voters-1": { kind: "voters", name: "a list of voters", bytesMax: 64 * mebibyte },
@@ -40,11 +42,12 @@ const askForProof = "ask for a receipt or a proof bundle";
 
 // What else people have at hand: a name for it, and the way out.
 type OtherRow = readonly [string, string];
+/** By the name of a format without its version. */
 const otherFormats: Readonly<Record<string, OtherRow>> = {
-  "circula-draft-1": ["a draft that waits for signatures", askForProof],
-  "circula-rules-1": ["a plan for new rules that waits for signatures", askForProof],
-  "circula-genesis-1": ["the genesis of a chain", "give it beside evidence or a list of voters"],
-  "circula-member-1": ["what an organisation tells of itself before a founding", askForProof],
+  "circula-draft": ["a draft that waits for signatures", askForProof],
+  "circula-rules": ["a plan for new rules that waits for signatures", askForProof],
+  "circula-genesis": ["the genesis of a chain", "give it beside evidence or a list of voters"],
+  "circula-member": ["what an organisation tells of itself before a founding", askForProof],
 };
 const otherBeginnings: readonly (readonly [string, OtherRow])[] = [
   ["circula/v1/chain\n", ["an exported chain", "an audit executes it again"]],
@@ -83,7 +86,7 @@ function recognise(head: string): ProofRow | Exclude<GivenFile, { kind: ProofKin
 }
 
 function otherRow(head: string, format: string): OtherRow {
-  const known = otherFormats[format];
+  const known = otherFormats[format.replace(/-\d+$/, "")];
   if (known) return known;
   const beginning = otherBeginnings.find(([mark]) => head.startsWith(mark));
   if (beginning) return beginning[1];

@@ -1,14 +1,17 @@
 // Receipts: one record's entry in the log, in a file that anybody checks with nothing but the trust policy.
 import { sha256 } from "@noble/hashes/sha2.js";
-import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";
+import { bytesOf, equalBytes, toHex } from "../crypto/bytes.ts";
 import { parseCheckpoint } from "../crypto/checkpoint.ts";
-import { isSignature } from "../crypto/ed25519.ts";
 import { Fault } from "../crypto/fault.ts";
-import { isIncluded, leafHash, treeHead } from "../crypto/log_tree.ts";
+import { isIncluded, leafHash, leafHashWith, treeHead } from "../crypto/log_tree.ts";
+import { isMemberSignature } from "../crypto/member_signature.ts";
 import { parseNote } from "../crypto/note.ts";
 import type { AcceptedCheckpoint, Policy } from "../crypto/policy.ts";
+import { isSm2Signature } from "../crypto/scheme.ts";
+import { sm3 } from "../crypto/sm2.ts";
 import { Record as RecordMessage, recordTypes } from "../generated/messages.ts";
 import { outcomes } from "../generated/outcomes.ts";
+import { rootStatement } from "../records/statement.ts";
 import { decode, FormError } from "../wire/message.ts";
 import { decodeEntry, type RecordEntry } from "./entry.ts";
 import { originOf, verifyFinalNote } from "./final_note.ts";
@@ -158,9 +161,9 @@ function fieldsOf(record: Uint8Array): RecordMessage {
 }
 
 /** The signatures stand for the envelope; the path shows that the record is part of it. */
-function checkSignatures({ envelope }: Receipt, entry: RecordEntry, record: RecordMessage): void {
-  const { chainId, records, root, path, signatures } = envelope;
-  const message = concatBytes(bytesOf("circula/v1/envelope\n"), chainId, bigEndian(records, 4), root);
+function checkSignatures(receipt: Receipt, entry: RecordEntry, record: RecordMessage): void {
+  const { chainId, records, root, path, signatures } = receipt.envelope;
+  const message = rootStatement("ed25519", chainId, records, root);
   if (!equalBytes(sha256(message), entry.envelope_id)) {
     throw contradiction(
       "the envelope's chain, record count and root hash do not match the entry's envelope id",
@@ -173,8 +176,21 @@ function checkSignatures({ envelope }: Receipt, entry: RecordEntry, record: Reco
   if (keys.join() !== signatures.map(({ key }) => toHex(key)).join()) {
     throw contradiction("the signatures do not match the record's author and signers");
   }
-  const bad = signatures.find(({ key, signature }) => !isSignature(signature, message, key));
-  if (bad) throw contradiction(`the signature of ${toHex(bad.key)} does not verify`);
+  const sm2Message = sm2StatementOf(receipt, entry);
+  for (const { key, signature } of signatures) {
+    const signed = isSm2Signature(signature) ? sm2Message : message;
+    if (!signed || !isMemberSignature(signature, signed, key))
+      throw contradiction(`the signature of ${toHex(key)} does not verify`);
+  }
+}
+
+function sm2StatementOf({ envelope, record }: Receipt, entry: RecordEntry): Uint8Array | undefined {
+  const { chainId, records, sm3Tree } = envelope;
+  if (!sm3Tree) return undefined;
+  if (!isIncluded(leafHashWith(sm3, record), entry.position, records, sm3Tree.path, sm3Tree.root, sm3)) {
+    throw contradiction("the record's SM3 path in its envelope does not lead to the SM3 root");
+  }
+  return rootStatement("sm2", chainId, records, sm3Tree.root);
 }
 
 function checkEffects({ record, effects }: Receipt, entry: RecordEntry): void {

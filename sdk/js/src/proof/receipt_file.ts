@@ -1,10 +1,12 @@
 // The text of a receipt (docs/reference/proofs.md).
+import { hasSignatureLength, includesSm2 } from "../crypto/scheme.ts";
 import { parseTlogProof, type TlogProof } from "../crypto/tlog_proof.ts";
 import { Members } from "./members.ts";
 import { checkProofText, parseProofText } from "./proof_text.ts";
 import { ProofFault, reading } from "./verdict.ts";
 
 export const receiptFormat = "circula-receipt-1";
+export const sm2ReceiptFormat = "circula-receipt-2";
 
 /** An effect with the key of its subject, or the leaf alone of one that is not for the reader. */
 export type ReceiptEffect =
@@ -23,6 +25,8 @@ export interface Receipt {
     readonly records: number;
     readonly root: Uint8Array;
     readonly path: readonly Uint8Array[];
+    /** The tree that SM2 keys sign. Present exactly when one of them has signed. */
+    readonly sm3Tree?: { readonly root: Uint8Array; readonly path: readonly Uint8Array[] };
     readonly signatures: readonly { readonly key: Uint8Array; readonly signature: Uint8Array }[];
   };
   readonly proof: TlogProof;
@@ -31,8 +35,12 @@ export interface Receipt {
 export function readReceipt(text: string): Receipt {
   const value = parseProofText(text);
   const members = new Members(value);
-  if (members.text("format") !== receiptFormat) {
-    throw new ProofFault("damaged", `unsupported receipt format: expected ${receiptFormat}`);
+  const format = members.text("format");
+  if (format !== receiptFormat && format !== sm2ReceiptFormat) {
+    throw new ProofFault(
+      "damaged",
+      `unsupported receipt format: expected ${receiptFormat} or ${sm2ReceiptFormat}`,
+    );
   }
   const shows = members.text("shows");
   const doesNotShow = members.text("does_not_show");
@@ -45,7 +53,7 @@ export function readReceipt(text: string): Receipt {
     entry: members.base64("entry"),
     record: members.base64("record"),
     effects: members.objects("effects").map(readEffect),
-    envelope: readEnvelope(members.object("envelope")),
+    envelope: readEnvelope(members.object("envelope"), format === sm2ReceiptFormat),
     proof: readProof(members.text("tlog_proof")),
   };
   outcome.finish();
@@ -62,19 +70,26 @@ function readEffect(members: Members): ReceiptEffect {
   return effect;
 }
 
-function readEnvelope(members: Members): Receipt["envelope"] {
+function readEnvelope(members: Members, hasSm2: boolean): Receipt["envelope"] {
   const envelope = {
     chainId: members.hex("chain_id"),
     records: Number(members.number("records", 32)),
     root: members.hex("root"),
     path: members.path("path"),
+    ...(hasSm2 && { sm3Tree: { root: members.hex("sm3_root"), path: members.path("sm3_path") } }),
     signatures: members.objects("signatures").map((one) => {
       const signed = { key: one.hex("key"), signature: one.base64("signature") };
-      if (signed.signature.length !== 64) throw one.fault("signature", "a signature must be 64 bytes long");
+      if (!hasSignatureLength(signed.signature))
+        throw one.fault("signature", "a signature must be 64 or 65 bytes long");
       one.finish();
       return signed;
     }),
   };
+  if (includesSm2(envelope.signatures) !== hasSm2)
+    throw members.fault(
+      "signatures",
+      `the format must be ${sm2ReceiptFormat} exactly when a signature is SM2`,
+    );
   members.finish();
   return envelope;
 }

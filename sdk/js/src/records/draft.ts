@@ -3,11 +3,13 @@
 //  1. The records are canonical; who must sign follows from their bytes.
 //  2. Every signature is by one of these keys, and for these bytes and this chain.
 import { bytesOf, fromHex, toHex } from "../crypto/bytes.ts";
-import { isSignature } from "../crypto/ed25519.ts";
+import { isMemberSignature } from "../crypto/member_signature.ts";
+import { schemeOfSignature } from "../crypto/scheme.ts";
 import { LedgerError } from "../values/problem.ts";
-import { envelopeStatement, joinEnvelope, keysOf, type SignedEnvelope } from "./envelope.ts";
+import { joinEnvelope, keysOf, type SignedEnvelope } from "./envelope.ts";
 import { type LedgerRecord, readRecord } from "./record.ts";
-import { publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
+import { keyScheme, publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
+import { envelopeStatements } from "./statement.ts";
 
 export interface Draft {
   readonly chainId: Uint8Array;
@@ -57,24 +59,19 @@ export function missingSigners(draft: Draft): string[] {
   return signersOf(draft).filter((key) => !draft.signatures.has(key));
 }
 
-function statementOf(draft: Draft): Uint8Array {
-  return envelopeStatement(
-    draft.chainId,
-    draft.records.map(({ id }) => id),
-  );
-}
+const statementsOf = ({ chainId, records }: Draft) => envelopeStatements(chainId, records);
 
 /** The draft with one more signature. E_DRAFT when it does not ask for the key. */
 export function signDraft(draft: Draft, seed: Uint8Array): Draft {
   const key = requireSigner(draft, seed);
-  const signature = signWithSeed(statementOf(draft), seed, "signDraft");
+  const signature = signWithSeed(statementsOf(draft)[keyScheme(seed)], seed, "signDraft");
   return { ...draft, signatures: new Map(draft.signatures).set(key, signature) };
 }
 
 /** Like signDraft(), but also accepts a signer. */
 export async function signDraftAsync(draft: Draft, signingKey: SigningKey): Promise<Draft> {
   const key = requireSigner(draft, signingKey);
-  const signature = await signWithKey(statementOf(draft), signingKey);
+  const signature = await signWithKey(statementsOf(draft)[keyScheme(signingKey)], signingKey);
   return { ...draft, signatures: new Map(draft.signatures).set(key, signature) };
 }
 
@@ -93,7 +90,7 @@ function requireSigner(draft: Draft, signingKey: SigningKey): string {
 
 /** The signatures of both together. */
 export function mergeDrafts(left: Draft, right: Draft): Draft {
-  if (toHex(statementOf(left)) !== toHex(statementOf(right))) {
+  if (toHex(statementsOf(left).ed25519) !== toHex(statementsOf(right).ed25519)) {
     throw new LedgerError("E_DRAFT", "the drafts are of different chains, or hold different records");
   }
   return {
@@ -129,12 +126,12 @@ function described(draft: Draft, key: string): string {
 /** E_SIG for the first one that is not what invariant 2 says. */
 export function checkSignatures(draft: Draft): void {
   const signers = signersOf(draft);
-  const statement = statementOf(draft);
+  const statements = statementsOf(draft);
   for (const [key, signature] of draft.signatures) {
     if (!signers.includes(key)) {
       throw new LedgerError("E_SIG", `a signature by ${key}, which none of the records names`, "signatures");
     }
-    if (isSignature(signature, statement, bytesOfHex(key))) continue;
+    if (isMemberSignature(signature, statements[schemeOfSignature(signature)], bytesOfHex(key))) continue;
     const cause = "the draft was altered after it was signed, or is of another chain";
     throw new LedgerError(
       "E_SIG",

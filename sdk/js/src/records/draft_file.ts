@@ -1,9 +1,9 @@
-// Drafts as files that travel by mail, "circula-draft-1". `circula sign` and this module write the same bytes, so that one
-// file can go to and fro.
+// Drafts as files that travel by mail. `circula sign` and this module write the same bytes, so that one file can go to and fro.
 //
 // What such a file says for people is never trusted: `edited` names where it says something else than the records, and the
 // codes of organisations beside the keys are hearsay.
 import { fromBase64, fromHex, toBase64, toHex } from "../crypto/bytes.ts";
+import { hasSignatureLength, isSm2Signature } from "../crypto/scheme.ts";
 import { Record as RecordMessage } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
 import { isJsonObject, type Json, type JsonObject, parseJson } from "../wire/json_text.ts";
@@ -13,11 +13,15 @@ import { recordsMax } from "./envelope.ts";
 import type { LedgerRecord } from "./record.ts";
 
 const format = "circula-draft-1";
+const sm2Format = "circula-draft-2";
+
+const hasFormat = (file: Json): file is JsonObject =>
+  isJsonObject(file) && [format, sm2Format].includes(textAt(file, "format"));
 
 export function writeDraft(draft: Draft): string {
   const signatures = [...draft.signatures].sort(([a], [b]) => (a < b ? -1 : 1));
   const file = {
-    format,
+    format: signatures.some(([, signature]) => isSm2Signature(signature)) ? sm2Format : format,
     chain_id: toHex(draft.chainId),
     records: draft.records.map(({ bytes }) => toBase64(bytes)),
     view: draft.records.map(recordView),
@@ -49,8 +53,7 @@ export function recordView(record: LedgerRecord): JsonObject {
 
 export function isDraft(text: string): boolean {
   try {
-    const file = parseJson(text);
-    return isJsonObject(file) && textAt(file, "format") === format;
+    return hasFormat(parseJson(text));
   } catch {
     return false;
   }
@@ -58,7 +61,7 @@ export function isDraft(text: string): boolean {
 
 export function readDraft(text: string): Draft {
   const file = parseJson(text);
-  if (!isJsonObject(file) || textAt(file, "format") !== format) {
+  if (!hasFormat(file)) {
     throw wrong(`not a draft: "format": "${format}" is expected`, "format");
   }
   const chainId = hexAt(file, "chain_id", 32);
@@ -103,9 +106,9 @@ function readSignatures(list: Json = []): Map<string, Uint8Array> {
     list.map((item) => {
       const key = isJsonObject(item) && hexAt(item, "key", 32);
       const signature = isJsonObject(item) && fromBase64(textAt(item, "signature"));
-      if (!key || !signature || signature.length !== 64) {
+      if (!key || !signature || !hasSignatureLength(signature)) {
         throw wrong(
-          'a signature is {"key": 64 hex characters, "signature": base64 of 64 bytes}',
+          'a signature is {"key": 64 hex characters, "signature": base64 of 64 or 65 bytes}',
           "signatures",
         );
       }

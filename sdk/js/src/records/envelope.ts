@@ -1,19 +1,21 @@
 // Envelopes: records with the signatures of all who stand in them, as they are sent (docs/reference/formats.md, sections 3 and 4).
 // The bytes are kept as they came: a written-again envelope is another one.
 import { sha256 } from "@noble/hashes/sha2.js";
-import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";
-import { isSignature } from "../crypto/ed25519.ts";
-import { treeHead } from "../crypto/log_tree.ts";
+import { equalBytes, toHex } from "../crypto/bytes.ts";
+import { isMemberSignature } from "../crypto/member_signature.ts";
+import { includesSm2, schemeOfSignature } from "../crypto/scheme.ts";
 import { Envelope } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
 import { decode, encode } from "../wire/message.ts";
 import { checkRecord, distinct, inForm, type LedgerRecord, readRecord } from "./record.ts";
-import { publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
+import { keyScheme, publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
+import { envelopeStatements, type Statements } from "./statement.ts";
 
 export const recordsMax = 4096;
 const envelopeBytesMax = 1024 * 1024;
 const signaturesMax = 32;
-const suiteEd25519 = 1;
+
+const suiteOf = (signatures: readonly { signature: Uint8Array }[]) => (includesSm2(signatures) ? 2 : 1);
 
 export interface SignedEnvelope {
   bytes: Uint8Array;
@@ -28,12 +30,6 @@ export interface SignedEnvelope {
   keys: Uint8Array[];
 }
 
-/** What every signature of an envelope covers. */
-export function envelopeStatement(chainId: Uint8Array, recordIds: readonly Uint8Array[]): Uint8Array {
-  const context = bytesOf("circula/v1/envelope\n");
-  return concatBytes(context, chainId, bigEndian(recordIds.length, 4), treeHead(recordIds));
-}
-
 /** Who must sign: authors and signers, ascending. */
 export function keysOf(records: readonly LedgerRecord[]): Uint8Array[] {
   return distinct(records.flatMap(({ fields }) => [fields.author, ...fields.signers]));
@@ -45,11 +41,13 @@ export function sealEnvelope(
   records: readonly Uint8Array[],
   seeds: readonly Uint8Array[],
 ): SignedEnvelope {
-  const ids = records.map((bytes) => readRecord(bytes).id);
-  const statement = envelopeStatement(chainId, ids);
+  const statements = envelopeStatements(
+    chainId,
+    records.map((bytes) => readRecord(bytes)),
+  );
   const signatures = seeds.map((seed) => ({
     key: publicKey(seed),
-    signature: signWithSeed(statement, seed, "sealEnvelope"),
+    signature: signWithSeed(statements[keyScheme(seed)], seed, "sealEnvelope"),
   }));
   return joinEnvelope(chainId, records, signatures);
 }
@@ -60,11 +58,13 @@ export async function sealEnvelopeAsync(
   records: readonly Uint8Array[],
   keys: readonly SigningKey[],
 ): Promise<SignedEnvelope> {
-  const ids = records.map((bytes) => readRecord(bytes).id);
-  const statement = envelopeStatement(chainId, ids);
+  const statements = envelopeStatements(
+    chainId,
+    records.map((bytes) => readRecord(bytes)),
+  );
   const signatures = [];
   for (const key of keys)
-    signatures.push({ key: publicKey(key), signature: await signWithKey(statement, key) });
+    signatures.push({ key: publicKey(key), signature: await signWithKey(statements[keyScheme(key)], key) });
   return joinEnvelope(chainId, records, signatures);
 }
 
@@ -76,7 +76,7 @@ export function joinEnvelope(
 ): SignedEnvelope {
   const ordered = signatures.toSorted((a, b) => (toHex(a.key) < toHex(b.key) ? -1 : 1));
   const message = {
-    suite: suiteEd25519,
+    suite: suiteOf(signatures),
     records,
     signatures: ordered.map(({ key, signature }) => ({ public_key: key, signature })),
   };
@@ -91,8 +91,9 @@ export function readEnvelope(bytes: Uint8Array, chainId: Uint8Array): SignedEnve
     throw new LedgerError("E_SIZE", `the envelope has ${bytes.length} bytes; the limit is 1 MiB`);
   }
   const message = inForm("E_CANONICAL", "", () => decode(Envelope, bytes));
-  if (message.suite !== suiteEd25519) {
-    throw new LedgerError("E_SUITE", `expected suite 1, found ${message.suite}`, "suite");
+  const suite = suiteOf(message.signatures);
+  if (message.suite !== suite) {
+    throw new LedgerError("E_SUITE", `expected suite ${suite}, found ${message.suite}`, "suite");
   }
   if (message.records.length === 0 || message.records.length > recordsMax) {
     throw new LedgerError(
@@ -109,19 +110,16 @@ export function readEnvelope(bytes: Uint8Array, chainId: Uint8Array): SignedEnve
     checkRecord(read, `records[${i}]`);
     return read;
   });
-  const statement = envelopeStatement(
-    chainId,
-    records.map(({ id }) => id),
-  );
+  const statements = envelopeStatements(chainId, records);
   const keys = keysOf(records);
-  checkSignatures(message.signatures, keys, statement);
-  return { bytes, chainId, id: sha256(statement), bodyHash: sha256(bytes), records, keys };
+  checkSignatures(message.signatures, keys, statements);
+  return { bytes, chainId, id: sha256(statements.ed25519), bodyHash: sha256(bytes), records, keys };
 }
 
 function checkSignatures(
   signatures: Envelope["signatures"],
   keys: readonly Uint8Array[],
-  statement: Uint8Array,
+  statements: Statements,
 ): void {
   const found = signatures.map((entry) => toHex(entry.public_key));
   const missing = keys.map(toHex).filter((key) => !found.includes(key));
@@ -134,7 +132,7 @@ function checkSignatures(
       const detail = "there is one signature for each author and signer, ascending by key";
       throw new LedgerError("E_SIGNERS", detail, place);
     }
-    if (!isSignature(signature, statement, key)) {
+    if (!isMemberSignature(signature, statements[schemeOfSignature(signature)], key)) {
       throw new LedgerError(
         "E_SIG",
         `the signature by ${toHex(key)} is not for these records and this chain`,

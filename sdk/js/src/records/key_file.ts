@@ -1,25 +1,24 @@
-// Private keys as `circula key new` writes them: PKCS#8 in PEM (RFC 8410), with a passphrase encrypted by PBES2 (RFC 8018).
+// Private keys as `circula key new` writes them: PKCS#8 in PEM (RFC 8410, RFC 5915), optionally encrypted with PBES2 (RFC 8018).
 // A file can contain several keys, each after lines such as "Usage: cdo", which PEM readers skip (RFC 7468, section 5.2).
 // Nothing here keeps a key, or uses WebCrypto's ciphers, which pages opened from a disk or over plain HTTP may not have.
 import { cbc } from "@noble/ciphers/aes.js";
 import { pbkdf2Async } from "@noble/hashes/pbkdf2.js";
 import { sha256, sha512 } from "@noble/hashes/sha2.js";
 import { hexToBytes, randomBytes } from "@noble/hashes/utils.js";
-import { bigEndian, bytesOf, concatBytes, fromBase64, toBase64, toHex } from "../crypto/bytes.ts";
-import { publicKey } from "../crypto/ed25519.ts";
+import { bigEndian, bytesOf, fromBase64, toBase64, toHex } from "../crypto/bytes.ts";
+import { DerReader, der, identifier, integer, nothing, octets, sequence } from "../crypto/der.ts";
 import { LedgerError } from "../values/problem.ts";
+import { sm2SecretOf, toSm2Seed } from "./seed.ts";
+import { publicKey } from "./signer.ts";
 
 const fileCharactersMax = 16 * 1024; // a key has about 120 characters, encrypted about 320
 const roundsWritten = 600_000; // as `circula key new --encrypt`
 const roundsMax = 5_000_000; // a hostile file could ask for hours
 
-// Tags and object identifiers of DER, the latter without their length.
-const integer = 0x02;
-const octets = 0x04;
-const nothing = 0x05;
-const identifier = 0x06;
-const sequence = 0x30;
+// Object identifiers, without their tag and length.
 const ed25519 = "2b6570";
+const ecPublicKey = "2a8648ce3d0201";
+const sm2 = "2a811ccf5501822d";
 const pbes2 = "2a864886f70d01050d";
 const pbkdf2 = "2a864886f70d01050c";
 const hmacSha256 = "2a864886f70d0209";
@@ -59,7 +58,7 @@ export function isEncryptedKey(pem: string): boolean {
 }
 
 /**
- * The 32 bytes with which signatures are made. E_KEY_FILE: it is no such file, or the passphrase is missing or wrong.
+ * The seed of an Ed25519 or SM2 key. E_KEY_FILE: it is no such file, or the passphrase is missing or wrong.
  * An encrypted key takes about a second to open, on purpose; the page stays responsive meanwhile.
  */
 export async function readKeyFile(pem: string, passphrase?: string): Promise<Uint8Array> {
@@ -93,12 +92,7 @@ export async function writeKeyFile(keys: readonly StoredKey[], passphrase: strin
   );
   const blocks = keys.map(({ seed, usage }) => {
     const vector = randomBytes(16);
-    const plain = der(
-      sequence,
-      der(integer, Uint8Array.of(0)),
-      algorithm(ed25519),
-      der(octets, der(octets, seed)),
-    );
+    const plain = privateKeyInfo(seed);
     const scheme = algorithm(pbes2, der(sequence, derivation, algorithm(aes256, der(octets, vector))));
     const file = der(sequence, scheme, der(octets, cbc(key, vector).encrypt(plain)));
     plain.fill(0);
@@ -110,14 +104,20 @@ export async function writeKeyFile(keys: readonly StoredKey[], passphrase: strin
   return blocks.join("\n");
 }
 
-/** A value of under 256 bytes. */
-function der(tag: number, ...parts: Uint8Array[]): Uint8Array {
-  const length = parts.reduce((sum, part) => sum + part.length, 0);
-  return concatBytes(Uint8Array.from(length < 0x80 ? [tag, length] : [tag, 0x81, length]), ...parts);
-}
-
 const algorithm = (id: string, ...parameters: Uint8Array[]) =>
   der(sequence, der(identifier, hexToBytes(id)), ...parameters);
+
+function privateKeyInfo(seed: Uint8Array): Uint8Array {
+  const version = (number: number) => der(integer, Uint8Array.of(number));
+  const secret = sm2SecretOf(seed);
+  const [type, key] = secret
+    ? [
+        algorithm(ecPublicKey, der(identifier, hexToBytes(sm2))),
+        der(sequence, version(1), der(octets, secret)),
+      ]
+    : [algorithm(ed25519), der(octets, seed)];
+  return der(sequence, version(0), type, der(octets, key));
+}
 
 async function openBlocks(blocks: readonly Block[], passphrase: string | undefined): Promise<Uint8Array[]> {
   const derived: Derived = new Map();
@@ -140,23 +140,41 @@ async function openBlock({ label, content }: Block, passphrase: string | undefin
 function firstBlock(pem: string): Block {
   if (pem.length > fileCharactersMax) throw unusable(`more than ${fileCharactersMax} characters`);
   if (isExternalKey(pem)) throw unusable("its key is held by an external signer; pass a Signer instead");
-  const [, label, text = ""] = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/.exec(pem) ?? [];
+  // `openssl ecparam -genkey` writes the curve's parameters before the key.
+  const [, label, text = ""] =
+    /-----BEGIN (?!\w+ PARAMETERS)([A-Z0-9 ]+)-----([^-]*)-----END \1-----/.exec(pem) ?? [];
   const content = fromBase64(text.replaceAll(/\s/g, ""));
   if (label === undefined || !content) throw unusable('missing PEM block "-----BEGIN PRIVATE KEY-----"');
   return { label, content };
 }
 
 function seedOf(plain: Uint8Array): Uint8Array {
-  const info = new DerReader(plain).take(sequence);
+  const info = readerOf(plain).take(sequence);
   info.take(integer);
-  if (toHex(info.take(sequence).bytes(identifier)) !== ed25519) throw unusable("expected an Ed25519 key");
-  const seed = info.take(octets).bytes(octets);
+  const type = info.take(sequence);
+  const id = toHex(type.bytes(identifier));
+  const curve = type.next() === identifier && toHex(type.bytes(identifier));
+  if (id === ed25519) return ed25519SeedOf(info.take(octets));
+  // Some writers use the curve's identifier for the algorithm too.
+  if (curve === sm2 && (id === ecPublicKey || id === sm2)) return sm2SeedOf(info.take(octets).take(sequence));
+  throw unusable("expected an Ed25519 or SM2 key");
+}
+
+function ed25519SeedOf(key: DerReader): Uint8Array {
+  const seed = key.bytes(octets);
   if (seed.length !== 32) throw unusable("expected a 32-byte Ed25519 key");
   return seed;
 }
 
+function sm2SeedOf(key: DerReader): Uint8Array {
+  key.take(integer);
+  const seed = toSm2Seed(key.bytes(octets));
+  if (!seed) throw unusable("expected a 32-byte SM2 key between 1 and n - 2");
+  return seed;
+}
+
 async function decrypt(encrypted: Uint8Array, passphrase: string, derived: Derived): Promise<Uint8Array> {
-  const file = new DerReader(encrypted).take(sequence);
+  const file = readerOf(encrypted).take(sequence);
   const scheme = file.take(sequence);
   const content = file.bytes(octets);
   if (toHex(scheme.bytes(identifier)) !== pbes2) throw unsupported();
@@ -167,7 +185,7 @@ async function decrypt(encrypted: Uint8Array, passphrase: string, derived: Deriv
   const vector = cipher.bytes(octets);
   if (toHex(derivation.bytes(identifier)) !== pbkdf2 || keyBytes === undefined) throw unsupported();
   const settings = derivation.bytes(sequence);
-  const { salt, rounds, hash } = readDerivation(new DerReader(settings));
+  const { salt, rounds, hash } = readDerivation(readerOf(settings));
   const id = `${keyBytes} ${toHex(settings)}`;
   const key =
     derived.get(id) ?? (await pbkdf2Async(hash, bytesOf(passphrase), salt, { c: rounds, dkLen: keyBytes }));
@@ -191,44 +209,10 @@ function readDerivation(parameters: DerReader) {
   return { salt, rounds, hash };
 }
 
-/** The parts of a DER value, one after the other. */
-class DerReader {
-  readonly #bytes: Uint8Array;
-  #at = 0;
-
-  constructor(bytes: Uint8Array) {
-    this.#bytes = bytes;
-  }
-
-  next(): number | undefined {
-    return this.#bytes[this.#at];
-  }
-
-  take(tag: number): DerReader {
-    return new DerReader(this.bytes(tag));
-  }
-
-  bytes(tag: number): Uint8Array {
-    if (this.#byte() !== tag) throw unusable("its content is not PKCS#8");
-    let length = this.#byte();
-    if (length >= 0x80) {
-      const sizeBytes = length - 0x80;
-      if (sizeBytes < 1 || sizeBytes > 2) throw unusable("its content is not PKCS#8");
-      length = 0;
-      for (let i = 0; i < sizeBytes; ++i) length = length * 256 + this.#byte();
-    }
-    const content = this.#bytes.slice(this.#at, this.#at + length);
-    if (content.length !== length) throw unusable("it is cut short");
-    this.#at += length;
-    return content;
-  }
-
-  #byte(): number {
-    const byte = this.#bytes[this.#at++];
-    if (byte === undefined) throw unusable("it is cut short");
-    return byte;
-  }
-}
+const readerOf = (bytes: Uint8Array) =>
+  new DerReader(bytes, (cause) =>
+    unusable(cause === "truncated" ? "it is cut short" : "its content is not PKCS#8"),
+  );
 
 function unsupported(): LedgerError {
   const command = "openssl pkcs8 -topk8 -v2 aes-256-cbc -v2prf hmacWithSHA256";

@@ -1,6 +1,6 @@
 // Whoever registers a key shows that it is at hand: the key signs the organisation that it will belong to.
 import { bytesOf, concatBytes } from "../crypto/bytes.ts";
-import { isSignature } from "../crypto/ed25519.ts";
+import { isMemberSignature } from "../crypto/member_signature.ts";
 import { type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
 
 /** `possession` of a new key in records 1 ORG and 2 KEY (docs/reference/formats.md, section 3). */
@@ -19,7 +19,7 @@ export function verifyPossession(
   key: Uint8Array,
   proof: Uint8Array,
 ): boolean {
-  return isSignature(proof, possessionStatement(chainId, oid), key);
+  return isMemberSignature(proof, possessionStatement(chainId, oid), key);
 }
 
 function possessionStatement(chainId: Uint8Array, oid: string): Uint8Array {

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hexToBytes } from "@noble/hashes/utils.js";
-import { publicKey } from "../../src/crypto/ed25519.ts";
 import { readKeyFile } from "../../src/records/key_file.ts";
+import { publicKey } from "../../src/records/signer.ts";
 
 export const { CIRCULA_BIN: program = "" } = process.env;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf, concatBytes, fromHex, toBase64, toHex } from "../../src/crypto/bytes.ts";
-import { publicKey, sign } from "../../src/crypto/ed25519.ts";
+import { sign } from "../../src/crypto/ed25519.ts";
 import {
   decodeGenesis,
   fingerprint,
@@ -8,7 +8,10 @@ import {
   policyFile,
   readGenesis,
 } from "../../src/finality/genesis.ts";
-import { Genesis } from "../../src/generated/messages.ts";
+import { Genesis, type GenesisOrganisation } from "../../src/generated/messages.ts";
+import { provePossession } from "../../src/records/possession.ts";
+import { newSeed } from "../../src/records/seed.ts";
+import { publicKey } from "../../src/records/signer.ts";
 import { decode, encode, type Init } from "../../src/wire/message.ts";
 import { golden } from "../vectors.ts";
 import { acceptedFlips } from "./flipped.ts";
@@ -76,6 +79,7 @@ describe("a genesis", () => {
     ["known are format 1", { format: 2 }],
     ["known are format 1", { rules: 99 }],
     ["specify different rules", { rules: 2 }],
+    ["outage threshold requires rules 4", { parameters: { ...genesis.parameters, outage_after_ms: 1n } }],
     ["the origin must be", { origin: "two words" }],
     ["clock and profile", { profile: "unspecified" }],
     [
@@ -99,5 +103,19 @@ describe("a genesis", () => {
     ["must not contain a recovery", { configuration: { members, recovery: { final_height: 1n } } }],
   ])("is none when %s", (why, change) => {
     expect(refusal(change)).toContain(why);
+  });
+
+  const seed = newSeed("sm2");
+  const possession = provePossession(new Uint8Array(32), first?.oid ?? "", seed);
+
+  it.each<[string, Init<GenesisOrganisation>]>([
+    ["SM2 key", { keys: [{ public_key: publicKey(seed), usage: "officer", possession }] }],
+    ["node operator", { kinds: [...(first?.kinds ?? []), "node_operator"] }],
+  ])("has no %s before rules 4", (name, change) => {
+    const organisations = [{ ...first, ...change }, ...genesis.organisations.slice(1)];
+    const under = (rules: number) =>
+      refusal({ rules, organisations, configuration: { members, rules: { number: rules } } });
+    expect(under(3)).toContain(name);
+    expect(under(4)).toBe("");
   });
 });

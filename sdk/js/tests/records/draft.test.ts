@@ -78,7 +78,7 @@ describe("the file of a draft", () => {
       [{ records: ["AAAA"], signatures: [] }, "E_CANONICAL"],
       [{ records: [] }, "E_DRAFT"],
       [{ chain_id: "00" }, "E_DRAFT"],
-      [{ format: "circula-draft-2" }, "E_DRAFT"],
+      [{ format: "circula-draft-3" }, "E_DRAFT"],
     ];
     for (const [change, code] of altered) {
       const other = JSON.stringify({ ...file, ...change });

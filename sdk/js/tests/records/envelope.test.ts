@@ -3,8 +3,9 @@ import { describe, expect, it } from "vitest";
 import { toHex } from "../../src/crypto/bytes.ts";
 import { publicKey } from "../../src/crypto/ed25519.ts";
 import { Envelope as EnvelopeMessage, KeyRevoke, Record, Rights } from "../../src/generated/messages.ts";
-import { envelopeStatement, readEnvelope, sealEnvelope } from "../../src/records/envelope.ts";
+import { readEnvelope, sealEnvelope } from "../../src/records/envelope.ts";
 import { buildRecord, readRecord } from "../../src/records/record.ts";
+import { envelopeStatement } from "../../src/records/statement.ts";
 import { decode, encode } from "../../src/wire/message.ts";
 import { golden } from "../vectors.ts";
 

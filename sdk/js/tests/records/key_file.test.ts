@@ -73,7 +73,7 @@ describe("key files", () => {
     ["expected PRIVATE KEY, found PUBLIC KEY", example.replaceAll("PRIVATE", "PUBLIC")],
     ["not PKCS#8", example.replace(body, "AAAA")],
     ["cut short", example.replace(body, body.slice(0, 60))],
-    ["expected an Ed25519 key", example.replace("K2Vw", "K2Vu")],
+    ["expected an Ed25519 or SM2 key", example.replace("K2Vw", "K2Vu")],
     ["more than 16384 characters", "x".repeat(20_000)],
   ])("are refused: %s", async (why, pem) => {
     await expect(readKeyFile(pem)).rejects.toThrow(why);
