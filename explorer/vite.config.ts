@@ -38,7 +38,7 @@ export default defineConfig({
       },
     },
   },
-  plugins: [firstLoad({ mostBytes: 150_000 })],
+  plugins: [firstLoad({ mostBytes: 150_000, without: "sm-crypto-v2" })],
   server: {
     host: "127.0.0.1",
     proxy: { "^/(v1|errors|tile|checkpoint|readyz|livez)": fromTheNode },

@@ -89,6 +89,7 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   assessor: [...payee, "assessments", "records"],
   broker: payee,
   tax_authority: ["sharing"],
+  node_operator: ["records"],
 };
 
 export function memberLinks(who: Who): Link[] {

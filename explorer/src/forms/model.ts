@@ -46,7 +46,7 @@ export interface Traits {
   readonly range?: readonly [number, number];
   readonly limit?: { readonly most: number; readonly unit: "bytes" | "characters" };
   readonly format?: { readonly pattern: RegExp; readonly example: string };
-  readonly hexLength?: number;
+  readonly hexLengths?: readonly number[];
   readonly withTime?: boolean;
   /** The member of a repeated group that must total 100%. */
   readonly shares?: string;

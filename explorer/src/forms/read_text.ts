@@ -74,7 +74,7 @@ export function readText(input: Input, text: string, currency: string): Json {
         : refuse(message);
     }
     case "hex":
-      return readHex(plain, input.hexLength);
+      return readHex(plain, input.hexLengths);
     case "digest":
       return { suite: 1, digest: readHex(plain) };
     case "reference":
@@ -87,10 +87,10 @@ export function readText(input: Input, text: string, currency: string): Json {
   }
 }
 
-function readHex(text: string, length = 64): string {
-  const message = words().badHex(String(length));
+function readHex(text: string, lengths: readonly number[] = [64]): string {
+  const message = words().badHex(lengths);
   const hex = isObjectId(text) ? toHex(attempt(() => parseObjectId(text), message).id) : text.toLowerCase();
-  return hex.length === length && /^[0-9a-f]+$/.test(hex) ? hex : refuse(message);
+  return lengths.includes(hex.length) && /^[0-9a-f]+$/.test(hex) ? hex : refuse(message);
 }
 
 /** An end date includes its day, so the record gets the following midnight. An exact time is kept. */

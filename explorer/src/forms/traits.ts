@@ -59,10 +59,10 @@ export const traits: Readonly<Record<string, Traits>> = {
   parameter: { source: parameters },
   ...each("replaces revoke.public_key", { source: ownKeys }),
   ...each("remove promote", { source: nodes }),
-  decision: { source: objects("decision"), hexLength: 32 },
+  decision: { source: objects("decision"), hexLengths: [32] },
   ...each("Resolution.vote.decision Resolution.veto.decision Resolution.enact.decision", {
     source: objects("resolution"),
-    hexLength: 32,
+    hexLengths: [32],
   }),
 
   ...each("title name coverage beside_because waived_because", bytes(200)),
@@ -77,7 +77,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   }),
   ...each("sample_url terms_url contact_url", format(/^https:\/\/\S+$/, "https://example.com/data")),
   ...each("holidays workdays", { ...format(/^\d{4}-\d\d-\d\d$/, "2027-10-01"), sorted: true }),
-  ...each("possession signature", { hexLength: 128 }),
+  ...each("possession signature", { hexLengths: [128, 130] }),
   ...each("order.account order.reference", { kind: "reference" }),
   standards: { ...bytes(40), sorted: true },
 

@@ -3,13 +3,13 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { FileButton } from "../components/Button.tsx";
 import { Field } from "../components/Field.tsx";
 import { Form } from "../components/Form.tsx";
+import { imported } from "../components/lazy.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { isSigningApp, nodeUrl } from "../connection.ts";
 import { InputError } from "./input.ts";
-import { type KeyFile, readKeyFiles } from "./key_files.ts";
+import type { KeyFile } from "./key_files.ts";
 import { idleMinutes } from "./keys.ts";
-import { signIn, unlock } from "./unlock.ts";
 import { useAttempt } from "./use_attempt.ts";
 import { words } from "./words.ts";
 
@@ -25,7 +25,7 @@ interface Props {
 
 const maxPassphrase = 1024;
 
-/** Render only where `canSignHere()`. */
+/** Render only where `canSignHere()`. The signature libraries load once the user has chosen a file. */
 export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlocked }: Props) {
   const say = words();
   const [files, setFiles] = useState<readonly KeyFile[]>([]);
@@ -35,10 +35,12 @@ export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlock
 
   const choose = async (chosen: readonly File[]) => {
     setFiles([]);
+    const { readKeyFiles } = await imported(import("./key_files.ts"));
     setFiles(await readKeyFiles(chosen));
   };
   const open = async () => {
     if (files.length === 0) throw new InputError("keys", errorAt("keys") ?? say.noFile);
+    const { signIn, unlock } = await imported(import("./unlock.ts"));
     await (signsIn ? signIn : unlock)(files, passphrase.current?.value ?? "");
     setFiles([]);
     onUnlocked?.();

@@ -1,6 +1,6 @@
 // Creates the keys of an application, and the file that the applicant keeps.
 
-import { publicKey, toHex, writeKeyFile } from "circula";
+import { newSeed, publicKey, type SignatureScheme, toHex, writeKeyFile } from "circula";
 import type { NewApplication } from "../portal/types.ts";
 import type { NewKey } from "./keys.ts";
 
@@ -19,9 +19,10 @@ export const applicationIn = (pem: string) =>
 export async function createBackup(
   application: ApplicationKind,
   usages: readonly string[],
+  scheme: SignatureScheme,
   passphrase: string,
 ): Promise<Backup> {
-  const stored = usages.map((usage) => ({ usage, seed: crypto.getRandomValues(new Uint8Array(32)) }));
+  const stored = usages.map((usage) => ({ usage, seed: newSeed(scheme) }));
   const keys = stored.map((one) => ({ ...one, key: toHex(publicKey(one.seed)), application }));
   // The suffix keeps a second backup from replacing the first.
   const fileName = `circula-${usages.length > 1 ? "keys" : usages[0]}-${keys[0]?.key.slice(0, 6)}.pem`;

@@ -45,6 +45,7 @@ export const words = inBothLanguages(
       broker: "broker",
       department: "public body",
       tax_authority: "tax authority",
+      node_operator: "node operator",
     },
   },
   {
@@ -86,6 +87,7 @@ export const words = inBothLanguages(
       broker: zh.terms.broker,
       department: zh.terms.department,
       tax_authority: zh.terms.tax_authority,
+      node_operator: zh.terms.node_operator,
     },
   },
 );

@@ -47,7 +47,7 @@ export function withFile(given: Given, file: GivenFile): Given {
   const { name } = file;
   try {
     if (isDraft(text)) return { ...given, draft: { name, draft: readDraft(text) } };
-    if (text.includes('"circula-genesis-1"')) return { ...given, founding: readGenesis(text) };
+    if (text.includes('"circula-genesis-')) return { ...given, founding: readGenesis(text) };
     if (text.includes('"circula-recovery-')) return { ...given, recoveries: [...given.recoveries, text] };
     if (name.endsWith(".details")) return { ...given, details: text };
     if (text.includes("\n}\n{")) return { ...given, details: text, collection: name };

@@ -25,7 +25,7 @@ interface Words {
   contract: string;
 }
 
-const data = "port,containers\nnorth,12\n";
+export const data = "port,containers\nnorth,12\n";
 const evidence = "The file has no rows for May.";
 const identity = `
 [identity]
@@ -47,7 +47,7 @@ export function testNewcomer(words: Words): void {
   );
 }
 
-function listProduct(market: Market, title: string): void {
+export function listProduct(market: Market, title: string): void {
   market.write("data.csv", data);
   const asset = market.certify(market.submit("provider", "asset --title Calls --content data.csv"));
   const product = market.certify(
@@ -64,7 +64,7 @@ function listProduct(market: Market, title: string): void {
 }
 
 const press = (page: Page, name: RegExp) => page.getByRole("main").getByRole("button", { name }).click();
-const follow = (page: Page, name: RegExp) =>
+export const follow = (page: Page, name: RegExp) =>
   page.getByRole("main").getByRole("link", { name }).first().click();
 const shows = (page: Page, text: string | RegExp) => page.getByRole("main").getByText(text).first().waitFor();
 
@@ -84,7 +84,7 @@ async function subscribe(page: Page, address: string): Promise<void> {
 }
 
 /** The connector's link opens in a new tab. */
-async function downloadData(page: Page): Promise<string> {
+export async function downloadData(page: Page): Promise<string> {
   const started: Download[] = [];
   page.once("download", (one) => started.push(one));
   page.context().once("page", (tab) => tab.once("download", (one) => started.push(one)));

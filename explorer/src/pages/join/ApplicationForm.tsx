@@ -81,9 +81,8 @@ export default function ApplicationForm({ purpose, portal, keys, previous, onSen
     const through = (member && (await portalFor(member.admitted_by || ready.oid))) ?? portal;
     if (saved) return send(through, ready, saved);
     setRecipient(through);
-    setUnsaved(
-      await createBackup(ready.kind, ready.kind === "key" ? [ready.usage] : firstUsages, ready.passphrase),
-    );
+    const usages = ready.kind === "key" ? [ready.usage] : firstUsages;
+    setUnsaved(await createBackup(ready.kind, usages, ready.scheme, ready.passphrase));
   };
 
   if (unsaved) {

@@ -1,4 +1,4 @@
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode, signatureSchemes } from "circula";
 import type { ComponentChildren, JSX } from "preact";
 import { FileButton } from "../../components/Button.tsx";
 import { Field, FieldError, TextInput } from "../../components/Field.tsx";
@@ -8,6 +8,8 @@ import { isCurrent, organisationKeys } from "../../identity/registered.ts";
 import { keyText, usageName, usages } from "../../identity/words.ts";
 import { capitalised } from "../../language.ts";
 import { industryCodes, industryName, provinceCodes, regionName } from "../../ledger/places.ts";
+import { rulesInForce } from "../../ledger/queries.ts";
+import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { roleNames } from "../organisation/words.ts";
 import { findOrganisation, roles } from "./application.ts";
@@ -135,6 +137,7 @@ export function FormFields({
       {text("email", say.emailHint, { type: "email", autocomplete: "email" })}
       {text("phone", undefined, { inputMode: "tel", autocomplete: "tel" })}
       {!hasKeys && [
+        <Schemes key="schemes" entries={entries} change={change} />,
         text("passphrase", say.passphraseHint(minPassphrase), secret),
         text("repeated", undefined, secret),
       ]}
@@ -155,6 +158,27 @@ function Roles({ entries: { kinds }, errors, change }: Pick<Props, "entries" | "
         </Option>
       ))}
       <FieldError>{errors.kinds}</FieldError>
+    </fieldset>
+  );
+}
+
+function Schemes({ entries, change }: Pick<Props, "entries" | "change">) {
+  const say = words();
+  const schemes = signatureSchemes(useLoaded(rulesInForce, []).value ?? 1);
+  if (schemes.length === 1) return null;
+  return (
+    <fieldset>
+      <legend>{say.scheme}</legend>
+      {schemes.map((scheme) => (
+        <Option
+          key={scheme}
+          group="scheme"
+          checked={entries.scheme === scheme}
+          onChange={() => change({ scheme })}
+        >
+          {choiceWord(scheme)} <span class="quiet">{say.schemeHints[scheme]}</span>
+        </Option>
+      ))}
     </fieldset>
   );
 }

@@ -1,6 +1,6 @@
 // The values of the application form, and their checks.
 
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode, type SignatureScheme } from "circula";
 import type { ApplicationKind } from "../../identity/backup.ts";
 import { maxNameBytes } from "../../identity/key_names.ts";
 import { halfWidth } from "../../numbers.ts";
@@ -26,6 +26,8 @@ export type TextField =
 export interface Entries extends Readonly<Record<TextField, string>> {
   readonly kind: ApplicationKind;
   readonly kinds: readonly string[];
+  /** Of the keys that the form creates. */
+  readonly scheme: SignatureScheme;
   readonly licence?: File | undefined;
 }
 
@@ -47,6 +49,7 @@ export function initialEntries(kind: ApplicationKind, usage = "", from?: Applica
     person: from?.contact.name ?? "",
     email: from?.contact.email ?? "",
     phone: from?.contact.phone ?? "",
+    scheme: "ed25519",
     passphrase: "",
     repeated: "",
   };

@@ -61,6 +61,10 @@ export const words = inBothLanguages(
     contact: "Contact",
     email: "Email",
     emailHint: "For notices about this application.",
+    schemeHints: {
+      ed25519: "suits most organisations",
+      sm2: "if your organisation requires the Chinese national standard",
+    },
     passphraseHint: (least: number) =>
       `At least ${least} characters. It encrypts your key backup, and nobody can reset it.`,
     repeated: "Repeat the passphrase",
@@ -194,6 +198,7 @@ export const words = inBothLanguages(
     contact: "联系人",
     email: "电子邮箱",
     emailHint: "用于接收本申请的通知。",
+    schemeHints: { ed25519: "适用于大多数机构", sm2: "本机构要求使用国密算法时选择" },
     passphraseHint: (least) => `至少 ${least} 个字符，用于加密密钥备份。口令遗忘后无法重置。`,
     repeated: "再次输入口令",
     errors: {

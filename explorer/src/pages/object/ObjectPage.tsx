@@ -12,6 +12,7 @@ import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { attestationIn, revocationAddress } from "../../ledger/attestation_forms.ts";
 import { type SubjectFields, subjectName } from "../../ledger/describe.ts";
+import { schemeOf } from "../../ledger/key_scheme.ts";
 import { LinkedFields } from "../../ledger/LinkedFields.tsx";
 import { subjectLabel } from "../../ledger/labels/labels.ts";
 import { ifReadable, readSubject } from "../../ledger/queries.ts";
@@ -69,7 +70,8 @@ export default function ObjectPage({ path, who }: PageProps) {
         if (!found) return <PageHeader title={say.notFound}>{say.notFoundWhy}</PageHeader>;
         const { subject, owners, name, currency } = found;
         const { kind, id, fields, last } = subject;
-        const { status, ...view } = fields;
+        const { status, ...rest } = fields;
+        const view = kind === "key" ? { ...rest, scheme: schemeOf(fields) } : rest;
         const type = stateTypeOf(subject.subject);
         const mainPage = subjectAddress(subject.subject);
         const label = subjectLabel(kind, id);

@@ -12,6 +12,8 @@ import { type UnlockedKey, useUnlockedKeys } from "../../../identity/keys.ts";
 import { isCurrent, organisationKeys, type RegisteredKey } from "../../../identity/registered.ts";
 import { TextForm } from "../../../identity/TextForm.tsx";
 import { keyText, usageName } from "../../../identity/words.ts";
+import { schemeOf } from "../../../ledger/key_scheme.ts";
+import { choiceWord } from "../../../ledger/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, type Portal, portalFor } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
@@ -78,6 +80,7 @@ export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (ke
             ? [{ title: say.name, show: (row: RegisteredKey) => <UserText text={nameOf(row) || "—"} /> }]
             : []),
           { title: say.publicKey, show: ({ key }) => <Id value={key} /> },
+          { title: say.scheme, show: (row) => choiceWord(schemeOf(row)) },
           { title: say.status, show: status },
           { title: say.actions, show: actions },
         ]}
