@@ -35,4 +35,14 @@ class LibraryFailure : public std::runtime_error {
   LibraryFailure() : std::runtime_error("OpenSSL: " + take_openssl_error()) {}
 };
 
+inline void require_success(bool succeeded) {
+  if (!succeeded) throw LibraryFailure();
+}
+
+template <class T>
+T* created(T* object) {
+  require_success(object != nullptr);
+  return object;
+}
+
 }  // namespace circula::crypto

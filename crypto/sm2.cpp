@@ -23,16 +23,6 @@ using Number = Owned<BIGNUM, BN_clear_free>;
 using KeyContext = Owned<EVP_PKEY_CTX, EVP_PKEY_CTX_free>;
 using SignaturePair = Owned<ECDSA_SIG, ECDSA_SIG_free>;
 
-void require_success(bool succeeded) {
-  if (!succeeded) throw LibraryFailure();
-}
-
-template <class T>
-T* created(T* object) {
-  require_success(object != nullptr);
-  return object;
-}
-
 // OpenSSL returns 0 both for invalid input and for its own failures. Only the error queue distinguishes them.
 // Its SM2 module can report a failed allocation as a malformed signature, which we never pass to it.
 bool is_accepted(int status) {

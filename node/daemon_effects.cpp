@@ -148,7 +148,8 @@ void Daemon::carry_out(ReplicaEffects effects) {
   }
   for (Admission& admission : effects.admissions) settle_admission(std::move(admission));
   for (const PayerCost& used : effects.costs) {
-    budgets_.charge(used.payer, used.cost.stored_bytes, used.cost.time, mono_ms());
+    budgets_.charge(used.payer, used.cost.stored_bytes,
+                    used.cost.time + used.sm2_signatures * kSm2SignatureTime, mono_ms());
     if (Pacing::excess(used.records, used.cost.time).count() > 0) budgets_.suspect(used.payer, mono_ms());
   }
   for (const Digest& envelope : effects.expired) {
@@ -256,7 +257,7 @@ void Daemon::execute(std::vector<BlockPtr> blocks) {
       auto executed = execute_logged(*ledger_, *block, thread_cpu_time);
       if (!executed) end_process(exit_code_of_state(executed.error()), executed.error().detail);
       if (!executed->faults.empty()) read_rule_faults();
-      auto due = ledger_->next_due_ms();
+      auto due = ledger_->next_block_ms();
       if (!due) end_process(exit_code_of_state(due.error()), due.error().detail);
       if (const std::uint64_t took_ms = mono_ms() - began_ms; took_ms >= kSlowExecutionMs) {
         log_event(LogLevel::kWarn, "slow_execution",

@@ -16,6 +16,7 @@
 
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
+#include "crypto/sm2.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/api.h"
 #include "node/chain/node_check.h"
@@ -233,6 +234,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
                                                 "{}: raise it with `ulimit -n` or LimitNOFILE",
                                                 limit, kDescriptorsMin)));
   if (auto ready = crypto::init(); !ready) return fail(error(Code::E_UNAVAILABLE, ready.error().detail));
+  if (auto ready = crypto::test_sm2(); !ready) return fail(error(Code::E_UNAVAILABLE, ready.error().detail));
   const ConfigReading reading = read_whole_config(config_file);
   const NodeConfig& config = reading.config;
   set_up_event_log(config.log_format, config.log_level, config.node_id);

@@ -6,6 +6,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/members/identity.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/access.h"
 #include "node/api/browse_view.h"
@@ -218,7 +219,8 @@ crypto::Policy Context::policy() const { return current_policy(backend); }
 
 Api::Api(Backend& backend, ApiOptions options) {
   SessionTable::Seams seams{options.now_ms, options.random, [&backend](const crypto::PublicKey& key) {
-                              return active_key(backend, key).has_value();
+                              const auto state = active_key(backend, key);
+                              return state ? std::optional(ledger::scheme_of(*state)) : std::nullopt;
                             }};
   context_ = std::make_shared<Context>(backend, std::move(options), std::move(seams));
 }

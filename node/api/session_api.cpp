@@ -45,6 +45,11 @@ class ClaimReader {
     if (!value) fail(name, value.error().detail);
     return value ? *value : Fixed{};
   }
+  [[nodiscard]] crypto::MemberSignature signature(std::string_view name) {
+    const auto value = crypto::to_member_signature(crypto::from_hex(text(name)));
+    if (!value) fail(name, value.error().detail);
+    return value ? *value : crypto::MemberSignature();
+  }
   [[nodiscard]] std::uint64_t number(std::string_view name) {
     const auto value = crypto::u64_from_decimal(text(name));
     if (!value) fail(name, "expected a decimal number in a string");
@@ -68,7 +73,7 @@ Answer open(const Context& context, SessionTable& sessions, const Request& reque
   claim.nonce = in.hex<SessionNonce>("nonce");
   claim.expires_ms = in.number("expires_ms");
   claim.origin = in.text("origin");
-  claim.signature = in.hex<crypto::Signature>("signature");
+  claim.signature = in.signature("signature");
   if (in.fault()) return *in.fault();
   auto session = sessions.open(claim, request.origin);
   if (!session) return session.error();

@@ -16,6 +16,9 @@
 
 namespace circula::node {
 
+// Charged for each SM2 signature, because verifying one costs every node more than executing a typical record.
+inline constexpr std::chrono::microseconds kSm2SignatureTime{700};
+
 class Budgets {
  public:
   explicit Budgets(BudgetConfig config = {}) : config_(std::move(config)) {}

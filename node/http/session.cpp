@@ -68,7 +68,7 @@ ledger::Result<SessionTable::Session> SessionTable::open(const Claim& claim, std
                                      our_origin),
                          "origin");
   }
-  if (!seams_.is_active(claim.key)) {
+  if (seams_.active_scheme(claim.key) != claim.signature.scheme()) {
     return ledger::error(Code::E_KEY_UNKNOWN, "the key is not registered or not active", "key");
   }
   const crypto::Bytes statement = session_statement(chain_id_, claim.origin, claim.nonce, claim.expires_ms);
@@ -133,7 +133,7 @@ std::optional<crypto::PublicKey> SessionTable::authenticate(std::string_view tok
     if (found->second.expires_ms > now_ms) key = found->second.key;
     if (!key) sessions_.erase(found);
   }
-  if (key && !seams_.is_active(*key)) {
+  if (key && !seams_.active_scheme(*key)) {
     close(token);
     return std::nullopt;
   }

@@ -12,7 +12,7 @@
 //   2. A token is good for one key and one hour, and not after the key ceased to be active.
 //   3. The tables are bounded; only active keys can fill them.
 //
-// Thread rule: any thread. `is_active` is called without the table's lock.
+// Thread rule: any thread. `active_scheme` is called without the table's lock.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@
 #include <string>
 #include <string_view>
 
-#include "crypto/bytes.h"
+#include "crypto/member_signature.h"
 #include "ledger/values/outcome.h"
 #include "node/runtime/mutex.h"
 
@@ -49,7 +49,8 @@ class SessionTable {
   struct Seams {
     std::function<std::uint64_t()> now_ms;
     std::function<void(std::span<std::uint8_t>)> random;
-    std::function<bool(const crypto::PublicKey&)> is_active;  // registered, not revoked, in its period
+    // Empty unless the key is registered, not revoked and in its period.
+    std::function<std::optional<crypto::Scheme>(const crypto::PublicKey&)> active_scheme;
   };
   struct Challenge {
     SessionNonce nonce;
@@ -60,7 +61,7 @@ class SessionTable {
     SessionNonce nonce;
     std::uint64_t expires_ms;
     std::string origin;
-    crypto::Signature signature;
+    crypto::MemberSignature signature;
   };
   struct Session {
     std::string token;  // 32 random bytes in base64url

@@ -11,6 +11,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/member_signature.h"
 #include "ledger/market/listing.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/classification_code.h"
@@ -165,6 +166,7 @@ Value read_organisation(const CellCheck& cell, const std::string& text) {
 
 Value read_hex(const CellCheck& cell, const std::string& text) {
   const std::string hex = lower_case(text);
+  if (cell.column.field == "possession" && is_hex(hex, crypto::Sm2Signature::kSize)) return Value(hex);
   return is_hex(hex, cell.column.bytes) ? Value(hex)
                                         : cell.refuse("hex", text, std::to_string(2 * cell.column.bytes));
 }

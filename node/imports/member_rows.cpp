@@ -10,7 +10,7 @@ constexpr RecordVersion kOrgRecord{1};
 void check_first_key(Row& row, const proto::OrgRegister& admission) {
   if (admission.oid().empty() || admission.first_key().empty() || admission.possession().empty()) return;
   const auto key = crypto::PublicKey::from(crypto::as_bytes(admission.first_key()));
-  const auto proof = crypto::Signature::from(crypto::as_bytes(admission.possession()));
+  const auto proof = crypto::MemberSignature::parse(crypto::as_bytes(admission.possession())).value();
   const auto statement = ledger::possession_statement(row.request.chain_id, admission.oid());
   row.plan.keys.push_back({"first_key", ledger::key_key(key)});
   const crypto::VerifyJob job{key, statement, proof};

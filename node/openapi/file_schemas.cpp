@@ -11,14 +11,14 @@ Schema block_proof() { return object({has("entry", base64()), has("path", hash_p
 Schema receipt_schema() {
   return object(
       "A record's entry in the log",
-      {has("format", word_of({"circula-receipt-1"})), proof_words(),
+      {has("format", word_of({"circula-receipt-1", "circula-receipt-2"})), proof_words(),
        has("outcome", object({has("number", decimal()), has("name", text())})), has("entry", base64()),
        has("record", base64()),
        has("effects", list_of(any_of({object({has("subject", text()), has("effect", base64())}),
                                       object({has("withheld", hex())})}))),
        has("envelope",
            object({has("chain_id", hex()), has("records", decimal()), has("root", hex()),
-                   has("path", hash_path()),
+                   has("path", hash_path()), may_have("sm3_root", hex()), may_have("sm3_path", hash_path()),
                    has("signatures", list_of(object({has("key", hex()), has("signature", base64())})))})),
        has("tlog_proof", text())});
 }
@@ -51,7 +51,7 @@ Schemas file_schemas() {
                           {has("format", word_of({"circula-evidence-2"})), has("evidence", base64())})},
       {"GenesisFile",
        object("genesis.json",
-              {has("format", word_of({"circula-genesis-1"})), has("genesis", base64()),
+              {has("format", word_of({"circula-genesis-1", "circula-genesis-2"})), has("genesis", base64()),
                has("signatures", list_of(object({has("key", hex()), has("signature", base64())}))),
                may_have("view", named("Genesis"))})},
   };

@@ -290,7 +290,7 @@ class Replica {
 
   // replica_admission.cpp: envelopes on their way into the pool.
   [[nodiscard]] std::optional<ledger::Error> judge_submission(const ledger::Envelope& envelope) const;
-  [[nodiscard]] std::optional<ledger::Error> judge_dates(const ledger::Envelope& envelope) const;
+  [[nodiscard]] std::optional<ledger::Error> judge_orderable(const ledger::Envelope& envelope) const;
   void take_envelope(const ledger::EnvelopePtr& envelope, NodeNumber from);
   [[nodiscard]] ledger::EnvelopePtr find_envelope(const Digest& hash) const;
   void keep_envelope(const ledger::EnvelopePtr& envelope);

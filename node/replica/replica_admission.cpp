@@ -81,11 +81,14 @@ std::optional<ledger::Error> Replica::judge_submission(const ledger::Envelope& e
   if (read_only_) return ledger::error(Code::E_DISK_FULL, "this node's free disk space is below the reserve");
   if (!verifying_.has_room())
     return ledger::error(Code::E_QUOTA, "too many envelopes are waiting for verification");
-  return judge_dates(envelope);
+  return judge_orderable(envelope);
 }
 
 // What no block takes for a long time, or never, would only fill the pool.
-std::optional<ledger::Error> Replica::judge_dates(const ledger::Envelope& envelope) const {
+std::optional<ledger::Error> Replica::judge_orderable(const ledger::Envelope& envelope) const {
+  // The executed rules, because an upgrade that is only appended can still be truncated.
+  const auto supported = envelope.check_suite(ledger::rules_of(members_->before(log_.executed_height() + 1)));
+  if (!supported) return supported.error();
   const bool scripted = genesis_.message().clock() == ledger::proto::CLOCK_SCRIPTED;
   const std::uint64_t now_ms =
       scripted ? log_.executed_time_ms() : std::max(log_.executed_time_ms(), wall_.now_ms());
@@ -159,7 +162,7 @@ void Replica::keep_envelope(const EnvelopePtr& envelope) {
 
 // Also an envelope that a block lists, which may never be committed.
 std::optional<ledger::Error> Replica::add_to_pool(const EnvelopePtr& envelope, const Payer& payer) {
-  if (auto refusal = judge_dates(*envelope)) return refusal;
+  if (auto refusal = judge_orderable(*envelope)) return refusal;
   const auto added = pool_.add(envelope, payer);
   if (!added) return added.error();
   if (log_.lists(envelope->body_hash())) pool_.set_listed(envelope->body_hash(), true);
@@ -177,6 +180,7 @@ void Replica::account_for(const ledger::Block& block, std::span<const ledger::Bo
         is_new ? effects_.costs.emplace_back(PayerCost{share->payer}) : effects_.costs[place->second];
     sum.cost.stored_bytes += costs[at].stored_bytes;
     sum.cost.time += costs[at].time;
+    sum.sm2_signatures += block.bodies[at]->sm2_signatures();
     sum.records += block.bodies[at]->records().size();
   }
   for (const PayerCost& sum : std::span(effects_.costs).last(places.size()))
@@ -195,7 +199,7 @@ void Replica::take_envelope(const EnvelopePtr& envelope, NodeNumber from) {
   // An executed envelope is of use only when a later block lists it again: a leader that has forgotten it may
   // do so.
   const bool needed = exchange_.needs(hash);
-  const std::optional<ledger::Error> refusal = judge_dates(*envelope);
+  const std::optional<ledger::Error> refusal = judge_orderable(*envelope);
   if (!needed && (was_executed(envelope->id()) || refusal)) {
     exchange_.got(hash);  // nobody else has to be asked
     // Who keeps it drops it by the ledger's time, which stands still while nothing is ordered: a client could

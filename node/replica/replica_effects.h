@@ -59,6 +59,7 @@ struct PayerCost {
   Payer payer;
   ledger::BodyCost cost = {};
   std::size_t records = 0;
+  std::size_t sm2_signatures = 0;
 };
 
 struct ReplicaEffects {

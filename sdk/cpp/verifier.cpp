@@ -1,6 +1,7 @@
 #include "sdk/cpp/circula/verifier.h"
 
 #include "crypto/ed25519.h"
+#include "crypto/openssl.h"
 #include "crypto/policy.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/bundle_file.h"
@@ -39,8 +40,12 @@ Verification verify(std::string_view file, std::string_view policy) {
     const auto verdict = ledger::verify_bundle(file, *trusted);
     return told(verdict, "bundle", verdict.bundle);
   }
-  const auto verdict = ledger::verify_receipt(file, *trusted);
-  return told(verdict, "receipt", verdict.receipt);
+  try {
+    const auto verdict = ledger::verify_receipt(file, *trusted);
+    return told(verdict, "receipt", verdict.receipt);
+  } catch (const crypto::LibraryFailure& failure) {
+    return failed("library", failure.what());
+  }
 }
 
 }  // namespace circula

@@ -175,7 +175,9 @@ TEST_F(Ed25519Batch, threads_share_it) {
         std::vector<VerifyJob> jobs;
         for (const SigningKey& key : keys)
           jobs.push_back({key.public_key(), as_bytes("text"), key.sign("text")});
-        jobs[1].signature[0] ^= 1;
+        Signature altered = Signature::from(jobs[1].signature.view());
+        altered[0] ^= 1;
+        jobs[1].signature = altered;
         EXPECT_EQ(verifier_.verify(jobs), (std::vector<bool>{true, false, true, true}));
       }
     });

@@ -80,7 +80,7 @@ class Round {
       std::printf("DIFFERS: made %s, equation %s, single check %s\nkey %s\nmessage %s\nsignature %s\n",
                   word(cases[i].is_valid), word(hold[i]), is_asked ? word(single) : "not asked",
                   to_hex(jobs[i].key).c_str(), to_hex(jobs[i].message).c_str(),
-                  to_hex(jobs[i].signature).c_str());
+                  to_hex(jobs[i].signature.view()).c_str());
       return false;
     }
     return true;

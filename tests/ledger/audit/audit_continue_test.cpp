@@ -77,7 +77,7 @@ TEST_F(Continued, finds_a_chain_that_was_written_anew_or_cut_off) {
 }
 
 TEST_F(Continued, tells_of_earlier_findings_once_and_keeps_them) {
-  sample_.genesis.signatures.begin()->second[0] ^= 1;
+  sample_.genesis.signatures.begin()->second = Signature{};
   const auto first = audit(4);
   ASSERT_TRUE(first);
   EXPECT_EQ(rules_of(*first), "I03 ");

@@ -86,7 +86,7 @@ TEST(GenesisFile, is_of_its_version_and_names_each_key_once) {
     EXPECT_NE(at, std::string::npos) << from;
     return other.replace(at, from.size(), to);
   };
-  EXPECT_FALSE(read_genesis_file(replaced("circula-genesis-1", "circula-genesis-2")));
+  EXPECT_FALSE(read_genesis_file(replaced("circula-genesis-1", "circula-genesis-3")));
   EXPECT_FALSE(read_genesis_file(replaced("\"format\":\"circula-genesis-1\",", "")));
   const std::string one =
       text.substr(text.find("{\"key\""), text.find("}]", text.find("{\"key\"")) + 1 - text.find("{\"key\""));

@@ -38,7 +38,9 @@ class SessionTest : public ::testing::Test {
              [this](std::span<std::uint8_t> out) {
                for (std::uint8_t& byte : out) byte = static_cast<std::uint8_t>(++random_state * 167 >> 3);
              },
-             [this](const crypto::PublicKey& asked) { return active.contains(asked); }},
+             [this](const crypto::PublicKey& asked) {
+               return active.contains(asked) ? std::optional(scheme) : std::nullopt;
+             }},
             limits};
   }
   SessionTable::Claim claim(const SessionTable::Challenge& challenge, const crypto::SigningKey& with,
@@ -54,7 +56,14 @@ class SessionTest : public ::testing::Test {
   std::uint64_t random_state = 0;
   crypto::SigningKey key = key_number(1);
   std::set<crypto::PublicKey> active;
+  crypto::Scheme scheme = crypto::Scheme::kEd25519;
 };
+
+TEST_F(SessionTest, requires_the_registered_scheme) {
+  SessionTable table = make();
+  scheme = crypto::Scheme::kSm2;
+  EXPECT_EQ(code(table.open(claim(table.challenge(), key), kOrigin)), Code::E_KEY_UNKNOWN);
+}
 
 TEST_F(SessionTest, the_statement_has_the_bytes_of_the_specification) {
   SessionNonce nonce;
@@ -151,7 +160,7 @@ TEST_F(SessionTest, refuses_unknown_keys_and_wrong_signatures) {
   SessionTable table = make();
   EXPECT_EQ(code(table.open(claim(table.challenge(), key_number(2)), kOrigin)), Code::E_KEY_UNKNOWN);
   auto bad = claim(table.challenge(), key);
-  bad.signature[0] ^= 1;
+  bad.signature = key.sign("another statement");
   EXPECT_EQ(code(table.open(bad, kOrigin)), Code::E_SIG);
   EXPECT_EQ(table.size(), 0u);
 }
