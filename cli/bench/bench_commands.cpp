@@ -97,8 +97,8 @@ Result<BenchTarget> target_of(Shell& shell, const Arguments& arguments) {
   return BenchTarget::of_urls(split(*urls));
 }
 
-Result<std::vector<crypto::SigningKey>> keys_of(Shell& shell, const Arguments& arguments,
-                                                const BenchTarget& target) {
+Result<std::vector<ledger::KeyHandle>> keys_of(Shell& shell, const Arguments& arguments,
+                                               const BenchTarget& target) {
   std::vector<std::string> files = arguments.list("key");
   const bool given = !files.empty();
   if (!given && target.is_local()) files = key_files_of_cluster(target.directory);
@@ -107,7 +107,7 @@ Result<std::vector<crypto::SigningKey>> keys_of(Shell& shell, const Arguments& a
     if (!home) return home.error();
     files = key_files_of_home(home->directory);
   }
-  std::vector<crypto::SigningKey> keys;
+  std::vector<ledger::KeyHandle> keys;
   for (const std::string& file : files) {
     CIRCULA_TRY(require_private_key(file));
     auto encrypted = crypto::key_file_is_encrypted(file);
@@ -118,9 +118,9 @@ Result<std::vector<crypto::SigningKey>> keys_of(Shell& shell, const Arguments& a
       if (!asked) return asked.error();
       passphrase = *asked;
     }
-    auto key = crypto::read_key_file(file, passphrase);
+    auto key = crypto::read_member_key_file(file, passphrase);
     if (!key) return error(Code::E_KEY_FILE, file + ": " + key.error().detail);
-    keys.push_back(std::move(*key));
+    keys.push_back(ledger::KeyHandle::owning(std::move(*key)));
   }
   if (keys.empty()) return error(Code::E_KEY_FILE, "no key file found; specify one with --key FILE");
   return keys;

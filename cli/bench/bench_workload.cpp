@@ -79,7 +79,7 @@ void add_key_files(const fs::path& directory, std::vector<std::string>& files) {
 
 }  // namespace
 
-Result<BenchWorkload> BenchWorkload::make(std::vector<crypto::SigningKey> keys, const std::string& kind,
+Result<BenchWorkload> BenchWorkload::make(std::vector<ledger::KeyHandle> keys, const std::string& kind,
                                           std::size_t records_per_envelope, node::HttpClient& client) {
   BenchWorkload workload;
   workload.kind_ = kind;
@@ -97,7 +97,7 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<crypto::SigningKey> keys, 
   const bool scripted = text_at(*clock, "clock") == "scripted";
   workload.created_at_ms_ = scripted && ledger_time ? *ledger_time : node::wall_ms();
 
-  for (crypto::SigningKey& key : keys) {
+  for (ledger::KeyHandle& key : keys) {
     auto subject = get_object(client, "/v1/subjects/key/" + crypto::to_hex(key.public_key().view()));
     if (!subject && subject.error().code == Code::E_NOT_FOUND) continue;  // a node's key, or of elsewhere
     if (!subject) return subject.error();
@@ -139,7 +139,9 @@ BenchEnvelope BenchWorkload::envelope(std::uint64_t number) const {
     records.push_back(record(author));
     envelope.records.push_back(crypto::leaf_hash(records.back()));
   }
-  envelope.bytes = ledger::seal_envelope(chain_id_, records, {&author.key});
+  const auto signature =
+      author.key.sign(ledger::envelope_signing_bytes(chain_id_, records, author.key.scheme()));
+  envelope.bytes = ledger::encode_envelope(records, {{author.key.public_key(), signature.value()}});
   return envelope;
 }
 
@@ -158,7 +160,10 @@ std::vector<BenchEnvelope> BenchWorkload::prepare(std::uint64_t count) const {
 }
 
 std::string BenchWorkload::description() const {
-  const char* record = kind_ == "org" ? "1 ORG update" : "6 ASSET_REGISTER";
+  std::string record = kind_ == "org" ? "1 ORG update" : "6 ASSET_REGISTER";
+  if (std::ranges::all_of(authors_,
+                          [](const Author& one) { return one.key.scheme() == crypto::Scheme::kSm2; }))
+    record += " (SM2)";
   if (authors_.size() == 1) return fmt::format("{}, {} an envelope, 1 key", record, records_per_envelope_);
   return fmt::format("{}, {} an envelope, {} keys", record, records_per_envelope_, authors_.size());
 }

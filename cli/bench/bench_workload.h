@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "cli/bench/bench_target.h"
-#include "crypto/ed25519.h"
+#include "ledger/format/key_handle.h"
 #include "ledger/format/signing.h"
 #include "node/http/http_client.h"
 
@@ -25,7 +25,8 @@ struct BenchEnvelope {
 class BenchWorkload {
  public:
   // Keeps those of `keys` that belong to an organisation of the chain and may author such records.
-  [[nodiscard]] static Result<BenchWorkload> make(std::vector<crypto::SigningKey> keys,
+  // REQUIRES: none is held by an external signer.
+  [[nodiscard]] static Result<BenchWorkload> make(std::vector<ledger::KeyHandle> keys,
                                                   const std::string& kind, std::size_t records_per_envelope,
                                                   node::HttpClient& client);
 
@@ -39,7 +40,7 @@ class BenchWorkload {
 
  private:
   struct Author {
-    crypto::SigningKey key;
+    ledger::KeyHandle key;
     crypto::Bytes body;  // of an org update
   };
   BenchWorkload() = default;

@@ -88,7 +88,8 @@ Result<Cluster> plan_cluster(const std::string& directory, const ClusterPlan& pl
 }
 
 // As each member does on its own machine.
-Result<void> init_member(const Cluster& cluster, const ClusterMember& member, const std::string& name) {
+Result<void> init_member(const Cluster& cluster, const ClusterMember& member, const std::string& name,
+                         crypto::Scheme scheme) {
   std::vector<std::string> words{"org",    "init",      "--home", cluster.home(member.name),
                                  "--name", name,        "--oid",  member.oid,
                                  "--kind", member.kind, "--json"};
@@ -96,6 +97,7 @@ Result<void> init_member(const Cluster& cluster, const ClusterMember& member, co
     if (node.member != member.name) continue;
     words.insert(words.end(), {"--address", "127.0.0.1:" + std::to_string(node.peers_port)});
   }
+  if (scheme == crypto::Scheme::kSm2) words.insert(words.end(), {"--scheme", "sm2"});
   if (member.kind == "registrar") words.insert(words.end(), {"--registrar-code", "R1"});
   if (!member.region.empty()) words.insert(words.end(), {"--region", member.region});
   if (auto done = run_command(words); !done) return done.error();
@@ -113,7 +115,7 @@ Result<void> init_members(const Cluster& cluster, const ClusterPlan& plan) {
       const ClusterMember& member = cluster.members[at];
       const std::string name =
           plan.market ? fictional_institution(plan.language, at, member.name) : member.name;
-      if (auto done = init_member(cluster, member, name); !done) {
+      if (auto done = init_member(cluster, member, name, plan.scheme); !done) {
         const std::lock_guard lock(mutex);
         failed = done.error();
         next = cluster.members.size();

@@ -36,6 +36,7 @@ struct ClusterPlan {
   bool market = false;  // with all institutions of a national market (cli/consortium/institutions.h)
   Language language = Language::kEnglish;                 // of their names
   std::vector<std::string> holidays = {}, workdays = {};  // as `genesis assemble` takes them
+  crypto::Scheme scheme = crypto::Scheme::kEd25519;       // of all record keys
 };
 
 struct ClusterNode {

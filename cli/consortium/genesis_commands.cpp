@@ -291,6 +291,10 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
   std::map<std::string, const proto::GenesisOrganisation*> by_oid;
   for (const NamedMember& member : *members) {
     const auto& organisation = member.member.organisation;
+    if (ledger::has_sm2_key(organisation) && !has_feature(message.rules(), ledger::Feature::kSm2Keys))
+      return error(Code::E_USAGE,
+                   fmt::format("{} contains SM2 keys, which require rules {}; specify them with --rules",
+                               member.path, first_rules(ledger::Feature::kSm2Keys)));
     if (by_oid.emplace(organisation.oid(), &organisation).second) continue;
     const auto first = std::ranges::find(*members, organisation.oid(), [](const NamedMember& other) {
       return other.member.organisation.oid();

@@ -11,6 +11,7 @@
 #include "cli/consortium/official_holidays.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
@@ -301,6 +302,7 @@ Result<ClusterPlan> plan_of(const Arguments& arguments) {
   auto rules = arguments.number("rules", plan.rules);
   if (!rules) return rules.error();
   plan.rules = *rules;
+  CIRCULA_TRY(plan.scheme, scheme_option(arguments));
   plan.market = arguments.has("market");
   plan.holidays = arguments.list("holidays");
   plan.workdays = arguments.list("workdays");
@@ -447,6 +449,7 @@ constexpr Option kUpOptions[] = {
     {"--clock", "CLOCK", "Ledger clock: wall (real time, the default) or scripted (advances on command)"},
     {"--time", "TIME", "Start a scripted clock at TIME"},
     {"--rules", "N", "Rules version; use 1 to rehearse an upgrade (default: the latest)"},
+    kSchemeOption,
     {"--holidays", "DATES",
      "Weekday holidays, such as 2026-10-01/2026-10-07, or `official` for China's calendar", Take::kList},
     {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},

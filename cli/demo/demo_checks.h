@@ -37,6 +37,7 @@ void check_governance(DemoSubject& demo);      // attestations, controls, duties
 void check_refusals(DemoSubject& demo);        // a transfer by a non-holder, wrong keys
 void check_receipt(DemoSubject& demo);         // offline; with one bit changed
 void check_kill(DemoSubject& demo);
+void check_sm2_member(DemoSubject& demo);  // admits it; since rules 4
 // These return a service, which keeps running; null if it has not started.
 [[nodiscard]] std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo);
 [[nodiscard]] std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo);

@@ -163,6 +163,7 @@ DemoServices run_checks(DemoSubject& demo) {
   check_refusals(demo);
   check_receipt(demo);
   check_kill(demo);
+  check_sm2_member(demo);
   DemoServices services{check_portal(demo), check_delivery(demo)};
   check_audit(demo);
   return services;

@@ -26,6 +26,9 @@ using ledger::Result;
 namespace proto = ledger::proto;
 
 constexpr std::string_view kFormat = "circula-draft-1";
+constexpr std::string_view kSm2Format = "circula-draft-2";
+
+bool is_draft_format(std::string_view format) { return format == kFormat || format == kSm2Format; }
 
 std::string_view text_of(const boost::json::object& object, std::string_view key) {
   const boost::json::value* value = object.if_contains(key);
@@ -90,7 +93,9 @@ std::vector<Digest> DraftFile::record_ids() const {
   return ids;
 }
 
-Bytes DraftFile::signing_bytes() const { return ledger::envelope_signing_bytes(chain_id, record_ids()); }
+Bytes DraftFile::signing_bytes(crypto::Scheme scheme) const {
+  return ledger::envelope_signing_bytes(chain_id, records, scheme);
+}
 
 Result<void> DraftFile::sign(const ledger::KeyHandle& key) {
   CIRCULA_TRY(auto keys, required());
@@ -100,7 +105,7 @@ Result<void> DraftFile::sign(const ledger::KeyHandle& key) {
     return error(Code::E_DRAFT, fmt::format("key {} is not a signer of this draft, which requires {}",
                                             crypto::to_hex(key.public_key().view()), who));
   }
-  CIRCULA_TRY(const auto signature, key.sign(signing_bytes()));
+  CIRCULA_TRY(const auto signature, key.sign(signing_bytes(key.scheme())));
   signatures[key.public_key()] = signature;
   return {};
 }
@@ -112,15 +117,7 @@ Result<Bytes> DraftFile::seal() const {
     for (const PublicKey& key : absent) who += (who.empty() ? "" : ", ") + describe(key);
     return error(Code::E_DRAFT, fmt::format("the draft is not signed by {}", who), "signatures");
   }
-  proto::Envelope envelope;
-  envelope.set_suite(ledger::kSuiteEd25519);
-  for (const Bytes& record : records) envelope.add_records(std::string(crypto::as_text(record)));
-  for (const auto& [key, signature] : signatures) {
-    proto::EnvelopeSignature& entry = *envelope.add_signatures();
-    entry.set_public_key(std::string(key.text()));
-    entry.set_signature(std::string(signature.text()));
-  }
-  return ledger::serialise_canonical(envelope);
+  return ledger::encode_envelope(records, signatures);
 }
 
 std::string DraftFile::describe(const PublicKey& key) const {
@@ -142,7 +139,8 @@ boost::json::object record_view(const proto::Record& record) {
 }
 
 std::string write_draft(const DraftFile& draft) {
-  boost::json::object out{{"format", kFormat}, {"chain_id", crypto::to_hex(draft.chain_id.view())}};
+  boost::json::object out{{"format", ledger::has_sm2_signature(draft.signatures) ? kSm2Format : kFormat},
+                          {"chain_id", crypto::to_hex(draft.chain_id.view())}};
   boost::json::array records;
   for (const Bytes& record : draft.records) records.emplace_back(crypto::to_base64(record));
   out["records"] = std::move(records);
@@ -172,14 +170,14 @@ std::string write_draft(const DraftFile& draft) {
 bool looks_like_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
   const auto* object = parsed ? parsed->if_object() : nullptr;
-  return object != nullptr && text_of(*object, "format") == kFormat;
+  return object != nullptr && is_draft_format(text_of(*object, "format"));
 }
 
 Result<DraftFile> read_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
   if (!parsed) return malformed(fmt::format("not a draft: {}", parsed.error().detail), parsed.error().field);
   const auto* object = parsed->if_object();
-  if (object == nullptr || text_of(*object, "format") != kFormat) {
+  if (object == nullptr || !is_draft_format(text_of(*object, "format"))) {
     return malformed(fmt::format("not a draft: \"format\" must be \"{}\"", kFormat), "format");
   }
   DraftFile draft;
@@ -227,7 +225,7 @@ Result<DraftFile> merge_drafts(const DraftFile& left, const DraftFile& right) {
 
 Result<void> check_signatures(const DraftFile& draft) {
   CIRCULA_TRY(auto required, draft.required());
-  const Bytes bytes = draft.signing_bytes();
+  std::map<crypto::Scheme, Bytes> statements;
   for (const auto& [key, signature] : draft.signatures) {
     const std::string hex = crypto::to_hex(key.view());
     if (!std::binary_search(required.begin(), required.end(), key)) {
@@ -235,6 +233,8 @@ Result<void> check_signatures(const DraftFile& draft) {
                    fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
                    "signatures");
     }
+    Bytes& bytes = statements[signature.scheme()];
+    if (bytes.empty()) bytes = draft.signing_bytes(signature.scheme());
     const crypto::VerifyJob job{key, bytes, signature};
     if (!crypto::verify_batch({&job, 1})[0]) {
       return error(

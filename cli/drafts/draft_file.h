@@ -4,6 +4,8 @@
 //    "required": [{"key": hex, "oid", "signed"}], "signatures": [{"key": hex, "signature": base64}],
 //    "proofs": [bundle as a string]}
 //
+// With an SM2 signature, the format is "circula-draft-2".
+//
 // Invariants of a draft that was read
 //  1. the records are canonical; who must sign is the union of their authors and signers, out of the bytes;
 //  2. every signature is by one of these keys and verifies for these bytes and this chain: a changed byte is
@@ -50,7 +52,7 @@ struct DraftFile {
   [[nodiscard]] ledger::Result<std::vector<ledger::proto::Record>> decode() const;
   [[nodiscard]] ledger::Result<std::vector<PublicKey>> required() const;  // ascending
   [[nodiscard]] ledger::Result<std::vector<PublicKey>> missing() const;   // ascending
-  [[nodiscard]] Bytes signing_bytes() const;
+  [[nodiscard]] Bytes signing_bytes(crypto::Scheme scheme) const;
   [[nodiscard]] std::vector<Digest> record_ids() const;
   // E_DRAFT when the key is none of those that must sign.
   [[nodiscard]] ledger::Result<void> sign(const ledger::KeyHandle& key);

@@ -30,8 +30,8 @@ Result<Signatures> read_signatures(const boost::json::object& file) {
     if (!item.is_object())
       return malformed_list("a signature must be an object with \"key\" and \"signature\"");
     auto key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(item.get_object(), "key"), "key");
-    auto signature = crypto::to_fixed<crypto::Signature>(
-        crypto::from_base64(text_at(item.get_object(), "signature")), "signature");
+    auto signature =
+        crypto::to_member_signature(crypto::from_base64(text_at(item.get_object(), "signature")));
     if (!key) return malformed_list(key.error().detail);
     if (!signature) return malformed_list(signature.error().detail);
     signatures[*key] = *signature;

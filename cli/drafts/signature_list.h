@@ -2,14 +2,13 @@
 #pragma once
 
 #include <boost/json/fwd.hpp>
-#include <map>
 
-#include "crypto/bytes.h"
+#include "ledger/format/signing.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
 
-using Signatures = std::map<crypto::PublicKey, crypto::Signature>;
+using ledger::Signatures;
 
 [[nodiscard]] boost::json::array write_signatures(const Signatures& signatures);
 // Of the file's "signatures"; none when it has no such list. E_DRAFT.

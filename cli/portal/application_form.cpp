@@ -20,7 +20,7 @@ Result<boost::json::object> parse_key(const boost::json::value& item, const cryp
   CIRCULA_TRY(choice_of(key, "usage", {std::begin(kRecordUsages), std::end(kRecordUsages)}));
   CIRCULA_TRY(key["name"], text_of(key, "name", kKeyNameBytesMax, Text::kOptional));
   const auto public_key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(key, "public_key"));
-  const auto possession = crypto::fixed_from_hex<crypto::Signature>(text_at(key, "possession"));
+  const auto possession = crypto::to_member_signature(crypto::from_hex(text_at(key, "possession")));
   if (!public_key || !possession)
     return error(Code::E_REQUEST, "each key needs its public_key and possession in lower-case hexadecimal",
                  "keys");

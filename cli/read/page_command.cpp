@@ -94,7 +94,6 @@ Error key_error_within(const Error& failure) {
 Result<std::string> passphrase_of(Shell& shell, const StoredKey& key) {
   const auto is_encrypted = crypto::key_file_is_encrypted(key.path);
   if (is_external_key(key.path) || !is_encrypted || !*is_encrypted) return std::string();
-  CIRCULA_TRY(open_key_file(shell, key.path));
   return shell.passphrase();
 }
 
@@ -108,8 +107,11 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
                                                tr("Continue?"));
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("no key was registered");
+  CIRCULA_TRY(const auto officer_key, open_key(shell, signer.path));
   CIRCULA_TRY(const auto passphrase, passphrase_of(shell, signer));
-  if (auto made = make_key_once(shell, home, name, kUsage, false); !made) return made.error();
+  if (!exists(home.path("keys/" + name + ".pub"))) {
+    CIRCULA_TRY(make_key_once(shell, home, name, kUsage, false, officer_key.scheme()));
+  }
   const auto registered = run_command({"submit", "key", "add", name, "--home", home.directory, "--url", url,
                                        "--json", "--quiet", "--passphrase-file", "-"},
                                       passphrase);

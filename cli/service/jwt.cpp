@@ -12,6 +12,10 @@
 namespace circula::cli::service {
 namespace {
 
+std::string_view jwt_algorithm(crypto::Scheme scheme) {
+  return scheme == crypto::Scheme::kSm2 ? "SM2" : "EdDSA";
+}
+
 std::string encoded_part(const boost::json::object& part) {
   return crypto::to_base64url(crypto::as_bytes(boost::json::serialize(part)));
 }
@@ -55,9 +59,10 @@ Result<Seconds> Jwt::time(std::string_view claim) const {
 
 Result<std::string> sign_jwt(std::string_view type, const boost::json::object& claims,
                              const ledger::KeyHandle& key) {
-  const std::string input =
-      encoded_part({{"alg", "EdDSA"}, {"typ", type}, {"kid", crypto::to_hex(key.public_key().view())}}) +
-      "." + encoded_part(claims);
+  const std::string input = encoded_part({{"alg", jwt_algorithm(key.scheme())},
+                                          {"typ", type},
+                                          {"kid", crypto::to_hex(key.public_key().view())}}) +
+                            "." + encoded_part(claims);
   CIRCULA_TRY(const auto signature, key.sign(crypto::as_bytes(input)));
   return input + "." + crypto::to_base64url(signature.view());
 }
@@ -68,14 +73,14 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   if (std::ranges::count(text, '.') != 2) return malformed_token();
   const std::size_t first = text.find('.'), second = text.rfind('.');
   CIRCULA_TRY(const auto header, decoded_part(text.substr(0, first)));
-  if (text_at(header, "alg") != "EdDSA" || text_at(header, "typ") != type || header.contains("crit"))
+  const auto signature = crypto::to_member_signature(crypto::from_base64url(text.substr(second + 1)));
+  if (!signature) return malformed_token();
+  const std::string_view algorithm = jwt_algorithm(signature->scheme());
+  if (text_at(header, "alg") != algorithm || text_at(header, "typ") != type || header.contains("crit"))
     return error(Code::E_SESSION,
-                 fmt::format("the token must have the alg EdDSA, the typ {} and no crit", type));
+                 fmt::format("the token must have the alg {}, the typ {} and no crit", algorithm, type));
   const auto key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(header, "kid"));
   if (!key) return error(Code::E_SESSION, "the token's kid must be a public key in lower-case hexadecimal");
-  const auto signature =
-      crypto::to_fixed<crypto::Signature>(crypto::from_base64url(text.substr(second + 1)), "signature");
-  if (!signature) return malformed_token();
   CIRCULA_TRY(auto claims, decoded_part(text.substr(first + 1, second - first - 1)));
   Jwt jwt{*key, std::move(claims)};
   CIRCULA_TRY(jwt.issued_s, jwt.time("iat"));

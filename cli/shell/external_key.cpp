@@ -24,6 +24,7 @@ namespace circula::cli {
 namespace {
 
 constexpr const char* kExternalKeyFormat = "circula-external-key-1";
+constexpr const char* kExternalSm2KeyFormat = "circula-external-key-2";
 constexpr std::size_t kExternalKeyBytesMax = 4096;
 constexpr std::uint64_t kSignerTimeoutSecondsMax = 3600;
 // No statement of the ledger starts like this, so the signature authorises nothing.
@@ -82,8 +83,17 @@ Result<std::string> run_signer(const ExternalKey& key, const std::string& operat
   return signer_error(failure + quoted_diagnostics(run->diagnostics));
 }
 
-Result<crypto::Signature> request_signature(const ExternalKey& key, crypto::ByteView message) {
+Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto::ByteView message) {
   CIRCULA_TRY(const auto output, run_signer(key, "sign", message));
+  if (key.scheme == crypto::Scheme::kSm2) {
+    if (const auto signature =
+            crypto::import_sm2_signature(key.public_key, message, crypto::as_bytes(output)))
+      return crypto::MemberSignature(*signature);
+    return signer_error(
+        fmt::format("{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
+                    "identifier {}, and write only DER or the 64 bytes of r and s to stdout",
+                    signer_program(key), key.id, crypto::kSm2Identifier));
+  }
   if (output.size() != crypto::Signature::kSize) {
     const std::string size =
         std::to_string(output.size()) + (output.size() == kSubprocessOutputBytesMax ? "+" : "");
@@ -100,37 +110,41 @@ Result<crypto::Signature> request_signature(const ExternalKey& key, crypto::Byte
 }
 
 // Reads a SubjectPublicKeyInfo in PEM or DER.
-std::optional<crypto::PublicKey> decode_public_key(crypto::ByteView encoded) {
+std::optional<crypto::MemberPublicKey> decode_public_key(crypto::ByteView encoded) {
   EVP_PKEY* decoded = nullptr;
   OSSL_DECODER_CTX* decoder = OSSL_DECODER_CTX_new_for_pkey(&decoded, nullptr, "SubjectPublicKeyInfo",
-                                                            "ED25519", EVP_PKEY_PUBLIC_KEY, nullptr, nullptr);
+                                                            nullptr, EVP_PKEY_PUBLIC_KEY, nullptr, nullptr);
   const std::uint8_t* data = encoded.data();
   std::size_t data_size = encoded.size();
-  crypto::PublicKey key{};
-  std::size_t key_size = key.size();
-  const bool is_decoded = decoder != nullptr && OSSL_DECODER_from_data(decoder, &data, &data_size) == 1 &&
-                          EVP_PKEY_get_raw_public_key(decoded, key.data(), &key_size) == 1;
+  if (decoder != nullptr) OSSL_DECODER_from_data(decoder, &data, &data_size);
+  const auto key = crypto::member_public_key(decoded);
   OSSL_DECODER_CTX_free(decoder);
   EVP_PKEY_free(decoded);
   ERR_clear_error();
-  return is_decoded ? std::optional(key) : std::nullopt;
+  return key;
 }
 
 // Reads PKCS#11's CKA_EC_POINT, as bytes or in hexadecimal. Since version 3.1 it is the raw key; earlier tokens wrap
 // it in a DER OCTET STRING. Only the length distinguishes them, because a raw key can start like the wrapper.
-std::optional<crypto::PublicKey> decode_ec_point(std::string point) {
+std::optional<crypto::MemberPublicKey> decode_ec_point(std::string point) {
+  constexpr std::size_t kKeyBytes = crypto::PublicKey::kSize;
+  constexpr std::size_t kSm2PointBytes = 1 + 2 * kKeyBytes;  // 0x04 || x || y
   std::string digits;
-  if (RE2::FullMatch(point, R"(\s*((?:0420)?[0-9A-Fa-f]{64})\s*)", &digits))
+  if (RE2::FullMatch(point, R"(\s*((?:0420)?[[:xdigit:]]{64}|(?:0441)?04[[:xdigit:]]{128})\s*)", &digits))
     point = boost::algorithm::unhex(digits);
-  if (point.size() == crypto::PublicKey::kSize + 2 && point.starts_with("\x04\x20")) point.erase(0, 2);
-  if (point.size() != crypto::PublicKey::kSize) return std::nullopt;
-  return crypto::PublicKey::from(crypto::as_bytes(point));
+  if (point.size() == kKeyBytes + 2 && point.starts_with("\x04\x20")) point.erase(0, 2);
+  if (point.size() == kSm2PointBytes + 2 && point.starts_with("\x04\x41")) point.erase(0, 2);
+  const crypto::ByteView bytes = crypto::as_bytes(point);
+  if (bytes.size() == kKeyBytes) return crypto::MemberPublicKey{crypto::PublicKey::from(bytes)};
+  if (bytes.size() != kSm2PointBytes || bytes.front() != 4) return std::nullopt;
+  return crypto::MemberPublicKey{crypto::PublicKey::from(bytes.subspan(1, kKeyBytes)), crypto::Scheme::kSm2};
 }
 
 Result<ExternalKey> parse_external_key(std::string_view text) {
   CIRCULA_TRY(auto value, ledger::parse_json(text));
   boost::json::object* object = value.if_object();
-  if (object == nullptr || (*object)["format"] != kExternalKeyFormat)
+  const bool is_sm2 = object != nullptr && (*object)["format"] == kExternalSm2KeyFormat;
+  if (object == nullptr || (!is_sm2 && (*object)["format"] != kExternalKeyFormat))
     return error(Code::E_FORMAT,
                  fmt::format("expected the format {}; link the key again", kExternalKeyFormat));
   const auto string_field = [&](std::string_view name) {
@@ -141,7 +155,8 @@ Result<ExternalKey> parse_external_key(std::string_view text) {
   if (!public_key) return error(Code::E_FORMAT, public_key.error().detail, "key");
   const auto timeout_s = crypto::u64_from_decimal(boost::json::serialize((*object)["timeout_s"]));
   if (!timeout_s) return error(Code::E_FORMAT, timeout_s.error().detail, "timeout_s");
-  ExternalKey key{string_field("signer"), string_field("id"), *timeout_s, *public_key};
+  ExternalKey key{string_field("signer"), string_field("id"), *timeout_s, *public_key,
+                  is_sm2 ? crypto::Scheme::kSm2 : crypto::Scheme::kEd25519};
   CIRCULA_TRY(check_external_key(key));
   return key;
 }
@@ -154,18 +169,20 @@ Result<ExternalKey> probe_external_key(ExternalKey key) {
   auto public_key = decode_public_key(crypto::as_bytes(output));
   if (!public_key) public_key = decode_ec_point(output);
   if (!public_key) {
-    return signer_error(
-        fmt::format("{} did not return an Ed25519 public key for the id {}; check the id and the key's type. "
-                    "The key must be in PEM or DER, or be 32 raw bytes or their hexadecimal",
-                    signer_program(key), key.id));
+    return signer_error(fmt::format(
+        "{} did not return an Ed25519 or SM2 public key for the id {}; check the id and the key's type. "
+        "The key must be in PEM or DER, or be a raw point or its hexadecimal",
+        signer_program(key), key.id));
   }
-  key.public_key = *public_key;
+  key.public_key = public_key->key;
+  key.scheme = public_key->scheme;
   CIRCULA_TRY(request_signature(key, crypto::as_bytes(kProbeMessage)));
   return key;
 }
 
 std::string external_key_text(const ExternalKey& key) {
-  return pretty(boost::json::object{{"format", kExternalKeyFormat},
+  const char* format = key.scheme == crypto::Scheme::kSm2 ? kExternalSm2KeyFormat : kExternalKeyFormat;
+  return pretty(boost::json::object{{"format", format},
                                     {"signer", key.signer},
                                     {"id", key.id},
                                     {"timeout_s", key.timeout_s},
@@ -181,7 +198,8 @@ Result<ExternalKey> read_external_key(const std::string& path) {
 }
 
 ledger::KeyHandle external_signer(Terminal& terminal, const ExternalKey& key) {
-  const auto sign_unless_failed = [&terminal, key](crypto::ByteView message) -> Result<crypto::Signature> {
+  const auto sign_unless_failed = [&terminal,
+                                   key](crypto::ByteView message) -> Result<crypto::MemberSignature> {
     static std::mutex mutex;
     static std::map<std::string, Error> failures;  // by signer; see invariant 3
     const std::lock_guard lock(mutex);
@@ -191,7 +209,7 @@ ledger::KeyHandle external_signer(Terminal& terminal, const ExternalKey& key) {
     if (!signature) failures.emplace(key.signer, signature.error());
     return signature;
   };
-  return {key.public_key, sign_unless_failed};
+  return {key.public_key, sign_unless_failed, key.scheme};
 }
 
 }  // namespace circula::cli

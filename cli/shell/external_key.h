@@ -25,9 +25,10 @@ struct ExternalKey {
   std::string id;  // identifies the key to the signer
   std::uint64_t timeout_s = 60;
   crypto::PublicKey public_key{};
+  crypto::Scheme scheme = crypto::Scheme::kEd25519;
 };
 
-// Fills in the public key from the signer, and checks it with a test signature.
+// Fills in the public key and its scheme from the signer, and checks it with a test signature.
 [[nodiscard]] ledger::Result<ExternalKey> probe_external_key(ExternalKey key);
 
 [[nodiscard]] std::string external_key_text(const ExternalKey& key);

@@ -32,7 +32,9 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
   if (!home) return home.error();
   CIRCULA_TRY(const auto usage, usage_option(arguments));
   const std::string name = arguments.text("NAME");
-  auto key = make_key(shell, *home, name, usage, arguments.has("encrypt") || shell.has_passphrase_source());
+  CIRCULA_TRY(const auto scheme, scheme_option(arguments));
+  auto key =
+      make_key(shell, *home, name, usage, arguments.has("encrypt") || shell.has_passphrase_source(), scheme);
   if (!key) return key.error();
   const StoredKey made{name, usage, key->public_key(), home->path("keys/" + name + ".pem")};
   shell.answer(
@@ -161,6 +163,7 @@ constexpr Option kKeyUsageOption = {"--usage", "USAGE",
 constexpr Option kNewOptions[] = {
     {"NAME", "", "Name of the key file", Take::kValue, true},
     kKeyUsageOption,
+    kSchemeOption,
     {"--encrypt", "", "Protect the key with a passphrase, typed or read from --passphrase-file", Take::kFlag},
 };
 constexpr Option kLinkOptions[] = {

@@ -77,6 +77,13 @@ Result<void> write_public(const Home& home, const std::string& name, const crypt
   return write_text(home.path("keys/" + name + ".pub"), line);
 }
 
+// Empty unless the key file is encrypted.
+Result<std::string> passphrase_for(Shell& shell, const std::string& path) {
+  const auto encrypted = crypto::key_file_is_encrypted(path);
+  if (!encrypted) return key_error(encrypted.error());
+  return *encrypted ? shell.passphrase() : std::string();
+}
+
 }  // namespace
 
 bool is_record_usage(std::string_view usage) {
@@ -92,28 +99,36 @@ Result<void> require_private_key(const std::string& path) {
                                              path));
 }
 
-Result<crypto::SigningKey> make_key(Shell& shell, const Home& home, const std::string& name,
-                                    std::string_view usage, bool encrypted) {
+Result<crypto::Scheme> scheme_option(const Arguments& arguments) {
+  const std::string name = arguments.text("scheme", "ed25519");
+  if (name == "ed25519") return crypto::Scheme::kEd25519;
+  if (name == "sm2") return crypto::Scheme::kSm2;
+  return error(Code::E_USAGE, fmt::format("--scheme must be ed25519 or sm2, not \"{}\"", name));
+}
+
+Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::string& name,
+                                   std::string_view usage, bool encrypted, crypto::Scheme scheme) {
   CIRCULA_TRY(check_new_key_name(home, name));
   std::optional<std::string> passphrase;
   if (encrypted) {
     CIRCULA_TRY(passphrase, shell.new_passphrase());
   }
   CIRCULA_TRY(make_keys_directory(home));
-  auto key = crypto::SigningKey::generate();
-  if (auto written = crypto::write_key_file(home.path("keys/" + name + ".pem"), key, passphrase); !written)
-    return key_error(written.error());
+  const auto save = [&](auto made) -> Result<ledger::KeyHandle> {
+    if (auto written = crypto::write_key_file(home.path("keys/" + name + ".pem"), made, passphrase); !written)
+      return key_error(written.error());
+    return ledger::KeyHandle(std::move(made));
+  };
+  CIRCULA_TRY(auto key, scheme == crypto::Scheme::kSm2 ? save(crypto::Sm2Key::generate())
+                                                       : save(crypto::SigningKey::generate()));
   CIRCULA_TRY(write_public(home, name, key.public_key(), usage));
   return key;
 }
 
 Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const std::string& name,
-                                        std::string_view usage, bool encrypted) {
+                                        std::string_view usage, bool encrypted, crypto::Scheme scheme) {
   const std::string path = key_path(home.path("keys/" + name));
-  if (!exists(path)) {
-    CIRCULA_TRY(auto made, make_key(shell, home, name, usage, encrypted));
-    return ledger::KeyHandle(std::move(made));
-  }
+  if (!exists(path)) return make_key(shell, home, name, usage, encrypted, scheme);
   if (encrypted && !is_external_key(path)) {
     const auto is_encrypted = crypto::key_file_is_encrypted(path);
     if (!is_encrypted) return key_error(is_encrypted.error());
@@ -122,6 +137,10 @@ Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const st
                    fmt::format("{} already exists without a passphrase; use a new home", path));
   }
   CIRCULA_TRY(auto key, open_key(shell, path));
+  if (key.scheme() != scheme && !is_external_key(path))
+    return error(Code::E_KEY_FILE,
+                 fmt::format("{} already exists and is an {} key; use that scheme or a new home", path,
+                             crypto::to_string(key.scheme())));
   CIRCULA_TRY(write_public(home, name, key.public_key(), usage));
   return key;
 }
@@ -214,19 +233,14 @@ Result<ledger::KeyHandle> open_key(Shell& shell, const std::string& path) {
     CIRCULA_TRY(const auto external, read_external_key(path));
     return external_signer(shell.terminal(), external);
   }
-  CIRCULA_TRY(auto key, open_key_file(shell, path));
-  return ledger::KeyHandle(std::move(key));
+  CIRCULA_TRY(const auto passphrase, passphrase_for(shell, path));
+  auto key = crypto::read_member_key_file(path, passphrase);
+  if (!key) return key_error(key.error());
+  return ledger::KeyHandle::owning(std::move(*key));
 }
 
 Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path) {
-  auto encrypted = crypto::key_file_is_encrypted(path);
-  if (!encrypted) return key_error(encrypted.error());
-  std::optional<std::string> passphrase;
-  if (*encrypted) {
-    auto given = shell.passphrase();
-    if (!given) return given.error();
-    passphrase = std::move(*given);
-  }
+  CIRCULA_TRY(const auto passphrase, passphrase_for(shell, path));
   auto key = crypto::read_key_file(path, passphrase);
   if (!key) return key_error(key.error());
   return std::move(*key);

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "crypto/ed25519.h"
 #include "ledger/format/genesis.pb.h"
@@ -36,12 +37,18 @@ struct StoredKey {
 // E_KEY_FILE if the path refers to an external key.
 [[nodiscard]] Result<void> require_private_key(const std::string& path);
 
+inline constexpr Option kSchemeOption = {
+    "--scheme", "SCHEME", "Create record keys of this scheme: ed25519 (default), or sm2 from rules 4"};
+[[nodiscard]] Result<crypto::Scheme> scheme_option(const Arguments& arguments);
+
 // Makes keys/NAME.pem; encrypted when `encrypted`, with the shell's passphrase. E_KEY_FILE when it is there.
-[[nodiscard]] Result<crypto::SigningKey> make_key(Shell& shell, const Home& home, const std::string& name,
-                                                  std::string_view usage, bool encrypted);
+[[nodiscard]] Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::string& name,
+                                                 std::string_view usage, bool encrypted,
+                                                 crypto::Scheme scheme = crypto::Scheme::kEd25519);
 // The same, but reuses a key that was linked, or left by an interrupted command.
 [[nodiscard]] Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const std::string& name,
-                                                      std::string_view usage, bool encrypted);
+                                                      std::string_view usage, bool encrypted,
+                                                      crypto::Scheme scheme = crypto::Scheme::kEd25519);
 // Probes the signer and writes keys/NAME.signer. E_KEY_FILE if the home already has the name or the key.
 [[nodiscard]] Result<StoredKey> link_key(const Home& home, const std::string& name, std::string_view usage,
                                          const ExternalKey& wanted);
@@ -55,7 +62,7 @@ struct StoredKey {
 [[nodiscard]] Result<std::vector<StoredKey>> list_keys(const Home& home);
 // Opens a key of either kind. An external signer does not run until a signature is requested.
 [[nodiscard]] Result<ledger::KeyHandle> open_key(Shell& shell, const std::string& path);
-// For callers that need the private key itself.
+// For callers that need an Ed25519 private key itself.
 [[nodiscard]] Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path);
 
 // `wanted` is a key's name in the home, a path, or a public key in hex that the home has.

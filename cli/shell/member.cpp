@@ -7,6 +7,7 @@
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/format/genesis.h"
 #include "ledger/format/json_view.h"
 
 namespace circula::cli {
@@ -16,6 +17,7 @@ using ledger::Code;
 using ledger::error;
 
 constexpr std::string_view kMemberFormat = "circula-member-1";
+constexpr std::string_view kSm2MemberFormat = "circula-member-2";
 
 std::string hex(const std::string& bytes) { return crypto::to_hex(crypto::as_bytes(bytes)); }
 
@@ -32,7 +34,8 @@ ledger::Result<std::string> key_of(const boost::json::object& node, std::string_
 
 std::string write_member(const MemberFile& member) {
   const auto& node = member.node;
-  return pretty(boost::json::object{{"format", kMemberFormat},
+  const auto format = ledger::has_sm2_key(member.organisation) ? kSm2MemberFormat : kMemberFormat;
+  return pretty(boost::json::object{{"format", format},
                                     {"organisation", ledger::json_view(member.organisation)},
                                     {"node",
                                      {{"address", member.address},
@@ -49,7 +52,8 @@ ledger::Result<MemberFile> read_member(const std::string& path) {
   const boost::json::value* format = object == nullptr ? nullptr : object->if_contains("format");
   const boost::json::value* organisation = object == nullptr ? nullptr : object->if_contains("organisation");
   const boost::json::value* node = object == nullptr ? nullptr : object->if_contains("node");
-  if (format == nullptr || !format->is_string() || format->get_string() != kMemberFormat ||
+  if (format == nullptr || !format->is_string() ||
+      (format->get_string() != kMemberFormat && format->get_string() != kSm2MemberFormat) ||
       organisation == nullptr || node == nullptr || !node->is_object()) {
     return error(Code::E_FORMAT,
                  fmt::format("{} is not a member file; create one with `circula org init`", path));

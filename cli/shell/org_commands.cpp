@@ -77,12 +77,12 @@ constexpr RecordKey kRecordKeys[] = {{"officer", "officer", proto::KEY_USAGE_OFF
 
 // Record keys, ascending by key as genesis wants them, each with its proof of possession: no chain is known
 // yet, so the proof is for a chain id of zeros.
-Result<void> make_record_keys(Shell& shell, const Home& home, bool encrypted,
+Result<void> make_record_keys(Shell& shell, const Home& home, bool encrypted, crypto::Scheme scheme,
                               proto::GenesisOrganisation& organisation) {
   std::map<std::string, proto::GenesisKey> ordered;
   for (const RecordKey& wanted : kRecordKeys) {
     CIRCULA_TRY(const auto key,
-                make_key_once(shell, home, std::string(wanted.name), wanted.usage, encrypted));
+                make_key_once(shell, home, std::string(wanted.name), wanted.usage, encrypted, scheme));
     CIRCULA_TRY(const auto possession, key.sign(ledger::possession_statement({}, organisation.oid())));
     proto::GenesisKey entry;
     entry.set_public_key(std::string(key.public_key().text()));
@@ -120,7 +120,8 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   if (!address) return address.error();
   member.address = std::move(*address);
   const bool encrypted = arguments.has("encrypt") || shell.has_passphrase_source();
-  if (auto made = make_record_keys(shell, *home, encrypted, member.organisation); !made) return made.error();
+  CIRCULA_TRY(const auto scheme, scheme_option(arguments));
+  CIRCULA_TRY(make_record_keys(shell, *home, encrypted, scheme, member.organisation));
   auto node = make_node_keys(shell, home->path("node"));
   if (!node) return node.error();
   member.node = std::move(*node);
@@ -159,6 +160,7 @@ constexpr Option kInitOptions[] = {
     {"--region", "CODE", "Set its region (GB/T 2260, 2 to 12 digits)"},
     {"--industry", "CODE", "Set its industry (GB/T 4754)"},
     {"--registrar-code", "CODE", "Set the prefix of a registrar's certificate numbers"},
+    kSchemeOption,
     {"--encrypt", "", "Protect the record keys with a passphrase", Take::kFlag},
     {"-o,--output", "FILE", "Write the member file to FILE (default: member.json in the home)"},
 };

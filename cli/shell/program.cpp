@@ -12,6 +12,7 @@
 #include "cli/shell/language_choice.h"
 #include "cli/shell/passwords.h"
 #include "cli/shell/quoted_text.h"
+#include "crypto/openssl.h"
 
 namespace circula::cli {
 namespace {
@@ -63,6 +64,8 @@ Result<int> run_within_memory(const Command& command, Shell& shell, const Argume
     return command.run(shell, arguments);
   } catch (const std::bad_alloc&) {
     return error(Code::E_LIMIT, "the command ran out of memory");
+  } catch (const crypto::LibraryFailure& failure) {
+    return error(Code::E_UNAVAILABLE, failure.what());
   }
 }
 

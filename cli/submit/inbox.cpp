@@ -34,10 +34,9 @@ Result<InboxDraft> fetch_approval(NodeClient& client, const Digest& chain_id, co
     return error(Code::E_PROOF,
                  fmt::format("the node returned a draft that does not match {}; use another node", id));
   for (const ledger::proto::ApprovalSigner& signer : found.state.signers()) {
-    if (signer.public_key().size() != PublicKey::kSize || signer.signature().size() != Signature::kSize)
-      continue;
-    found.draft.signatures[PublicKey::from(crypto::as_bytes(signer.public_key()))] =
-        Signature::from(crypto::as_bytes(signer.signature()));
+    const auto signature = crypto::MemberSignature::parse(crypto::as_bytes(signer.signature()));
+    if (signer.public_key().size() != PublicKey::kSize || !signature) continue;
+    found.draft.signatures[PublicKey::from(crypto::as_bytes(signer.public_key()))] = *signature;
   }
   CIRCULA_TRY(check_signatures(found.draft));
   return found;

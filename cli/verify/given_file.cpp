@@ -30,6 +30,7 @@ struct ProofRow {
 };
 constexpr ProofRow kProofs[] = {
     {"circula-receipt-1", ProofKind::kReceipt, "a receipt", ledger::kProofFileBytesMax},
+    {"circula-receipt-2", ProofKind::kReceipt, "a receipt", ledger::kProofFileBytesMax},
     {"circula-bundle-1", ProofKind::kBundle, "a proof bundle", ledger::kProofFileBytesMax},
     {"circula-evidence-2", ProofKind::kEvidence, "evidence against a member", kEvidenceBytesMax},
     {"circula-voters-1", ProofKind::kVoters, "a list of voters", ledger::kProofFileBytesMax},
@@ -43,9 +44,12 @@ struct OtherRow {
 };
 constexpr OtherRow kOtherFormats[] = {
     {"circula-draft-1", "a draft awaiting signatures", "view it with `circula sign {}`"},
+    {"circula-draft-2", "a draft awaiting signatures", "view it with `circula sign {}`"},
     {"circula-rules-1", "a rules upgrade plan awaiting signatures", "view it with `circula sign {}`"},
     {"circula-genesis-1", "a genesis file", "pass it with --genesis, in addition to the file to verify"},
+    {"circula-genesis-2", "a genesis file", "pass it with --genesis, in addition to the file to verify"},
     {"circula-member-1", "a founding member's profile", "pass it to `circula genesis assemble`"},
+    {"circula-member-2", "a founding member's profile", "pass it to `circula genesis assemble`"},
 };
 constexpr OtherRow kOtherBeginnings[] = {
     {"circula/v1/chain\n", "an exported chain", "audit it with `circula audit {}`"},

@@ -10,6 +10,8 @@ constexpr Option kVerifyOptions[] = {
     {"FILE", "", "Receipt, bundle, document, evidence, voter list or checkpoint to verify"},
     {"--genesis", "FILE", "Use this genesis for evidence, voter lists and names (default: the context's)"},
     {"--recovery", "FILE", "Trust this recovery file, which the node operators accepted", Take::kList},
+    {"--certificate", "FILE", "Check that this X.509 certificate belongs to a signer of the receipt"},
+    {"--ca", "FILE", "Trust these certificate authorities for --certificate"},
     {"--page", "", "Write the offline verifier for browsers to -o FILE (default: verify.html)", Take::kFlag},
 };
 

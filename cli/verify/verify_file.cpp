@@ -19,6 +19,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/verify/given_file.h"
+#include "cli/verify/signer_certificate.h"
 #include "crypto/encoding.h"
 #include "crypto/tlog_proof.h"
 #include "crypto/try.h"
@@ -249,6 +250,29 @@ Result<std::string> document_of_file(Shell& shell, const Arguments& arguments, c
   return document_page(parts, verified);
 }
 
+// REQUIRES: the receipt is valid.
+Result<void> check_signer_certificate(const Arguments& arguments, ledger::ReceiptVerdict& verdict,
+                                      Finding& finding) {
+  if (!arguments.has("certificate")) return {};
+  const auto signer = certify_signer(*verdict.receipt, final_at_s(*verdict.checkpoint),
+                                     arguments.text("certificate"), arguments.text("ca"));
+  if (!signer && signer.error().code != Code::E_TRUST) return signer.error();
+  if (!signer) {
+    verdict.add("X.509", signer.error());
+    finding.differs = tr("the receipt is valid, but the certificate does not identify its signer.");
+    return {};
+  }
+  verdict.add("X.509", signer->subject);
+  const std::string key = crypto::to_hex(signer->key.view());
+  finding.content.json["signer_certificate"] = {
+      {"key", key}, {"subject", signer->subject}, {"issuer", signer->issuer}, {"revocation_checked", false}};
+  finding.content.text +=
+      tr("\nCertificate of key {}\n  Subject  {}\n  Issuer   {}\nIt was valid at the checkpoint's time. "
+         "Revocation was not checked.\n",
+         key, signer->subject, signer->issuer);
+  return {};
+}
+
 template <class FileVerdict>
 Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_view kind,
                          VerifyText<FileVerdict> verify, const std::string& text) {
@@ -281,6 +305,9 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
     }
     finding.shows = file_of(verdict).shows();
     finding.does_not_show = file_of(verdict).does_not_show();
+    if constexpr (std::is_same_v<FileVerdict, ledger::ReceiptVerdict>) {
+      CIRCULA_TRY(check_signer_certificate(arguments, verdict, finding));
+    }
   }
   return conclude(shell, verdict, std::move(finding));
 }
@@ -466,6 +493,9 @@ Result<int> verify(Shell& shell, const Arguments& arguments) {
     verdict.add(ledger::kFormStep, ledger::proof_error("not a proof file"));
     return conclude(shell, verdict, {.kind = "unknown", .differs = translated(file.error().detail)});
   }
+  if (arguments.has("certificate") != arguments.has("ca") ||
+      (arguments.has("ca") && file->kind != ProofKind::kReceipt))
+    return error(Code::E_USAGE, "--certificate and --ca must be used together, and only with a receipt");
   if (file->kind == ProofKind::kEvidence) return verify_held_evidence(shell, arguments, file->text);
   if (file->kind == ProofKind::kVoters) return verify_voters(shell, arguments, file->text);
   if (arguments.has("recovery"))

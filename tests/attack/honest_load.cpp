@@ -10,7 +10,9 @@ namespace {
 
 cli::BenchWorkload make_workload(const Consortium& consortium) {
   auto client = node::HttpClient::make({.url = consortium.node(1).bench.url}).value();
-  return cli::BenchWorkload::make(member_keys(consortium), "asset", 1, client).value();
+  std::vector<ledger::KeyHandle> keys;
+  for (crypto::SigningKey& key : member_keys(consortium)) keys.emplace_back(std::move(key));
+  return cli::BenchWorkload::make(std::move(keys), "asset", 1, client).value();
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ void Chaos::note(const std::string& text) const {
 }
 
 void Chaos::begin_load() {
-  std::vector<crypto::SigningKey> keys;
+  std::vector<ledger::KeyHandle> keys;
   for (const std::string& file : cli::key_files_of_cluster(scratch_ / "net")) {
     auto key = crypto::read_key_file(file, "");
     ASSERT_TRUE(key) << file;

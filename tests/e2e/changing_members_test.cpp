@@ -24,7 +24,7 @@ class ChangingMembers : public Consortium {
 
   void SetUp() override {
     bring_up();
-    std::vector<crypto::SigningKey> keys;
+    std::vector<ledger::KeyHandle> keys;
     for (const std::string& file : cli::key_files_of_cluster(net())) {
       auto key = crypto::read_key_file(file, "");
       ASSERT_TRUE(key) << file;

@@ -206,8 +206,8 @@ class HardwareKeys(unittest.TestCase):
     def test_link_checks_the_key(self) -> None:
         link = "circula key link a --signer other --id 01"
         for script, message in (
-            ("openssl genpkey -algorithm x25519 | openssl pkey -pubout", "did not return an Ed25519 public key"),
-            ("true", "did not return an Ed25519 public key"),
+            ("openssl genpkey -algorithm x25519 | openssl pkey -pubout", "did not return an Ed25519 or SM2 public key"),
+            ("true", "did not return an Ed25519 or SM2 public key"),
             (f"[[ $1 == sign ]] && set sign 02; {HSM}", "does not match"),
         ):
             self.install("other", script)
@@ -232,7 +232,7 @@ class HardwareKeys(unittest.TestCase):
         for number, script in enumerate(valid):
             self.assertIn(key, link(f"encoded-{number}", script))
         for script in f"{raw}; echo", rf"printf '\x04\x21'; {raw}", f"{digits}; {digits}", f"printf 0441; {digits}":
-            self.assertIn("did not return an Ed25519 public key", link("encoded", script, KEY_ERROR))
+            self.assertIn("did not return an Ed25519 or SM2 public key", link("encoded", script, KEY_ERROR))
 
     def test_token_with_a_raw_point(self) -> None:
         """SoftHSM wraps CKA_EC_POINT in DER, so the test replaces a public key with its form in PKCS#11 3.1."""

@@ -68,7 +68,7 @@ class Kills : public ::testing::Test {
   }
 
   void prepare_workload() {
-    std::vector<crypto::SigningKey> keys;
+    std::vector<ledger::KeyHandle> keys;
     for (const std::string& file : cli::key_files_of_cluster(net())) {
       auto key = crypto::read_key_file(file, "");
       ASSERT_TRUE(key) << file;

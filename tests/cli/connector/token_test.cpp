@@ -57,6 +57,17 @@ TEST_F(Tokens, survive_signing_but_no_change_of_a_character) {
   }
 }
 
+TEST_F(Tokens, name_the_algorithm_of_their_signature) {
+  const auto sm2 = crypto::Sm2Key::generate();
+  token.key = sm2.public_key();
+  EXPECT_EQ(verify_token(sign_token(token, chain, sm2).value(), chain).value(), token);
+  const ledger::KeyHandle mislabelled(sm2.public_key(),
+                                      [&](crypto::ByteView input) { return sm2.sign(input); });
+  EXPECT_THAT(verify_token(sign_token(token, chain, mislabelled).value(), chain).error().detail,
+              HasSubstr("alg SM2"));
+  EXPECT_THAT(refusal({{"alg", "SM2"}}, {}), HasSubstr("alg EdDSA"));
+}
+
 TEST_F(Tokens, are_refused_with_the_cause) {
   EXPECT_EQ(refusal({}, {}), "");
   EXPECT_EQ(refusal({}, {{"aud", boost::json::array{"other", crypto::to_hex(chain.view())}},
