@@ -44,8 +44,9 @@ TEST(Ed25519, a_batch_gives_each_job_its_own_verdict) {
   std::vector<VerifyJob> jobs;
   const std::string message = "one and the same message";
   for (int i = 0; i < 20; ++i) {
-    jobs.push_back({key.public_key(), as_bytes(message), key.sign(message)});
-    if (i % 3 == 0) jobs.back().signature[i] ^= 1;
+    Signature signature = key.sign(message);
+    if (i % 3 == 0) signature[i] ^= 1;
+    jobs.push_back({key.public_key(), as_bytes(message), signature});
   }
   const auto verdicts = verify_batch(jobs);
   for (int i = 0; i < 20; ++i) EXPECT_EQ(verdicts[i], i % 3 != 0) << i;
