@@ -101,7 +101,8 @@ function messageText(type) {
     else if (isMessage) row.push(`type: "message"`, `of: () => ${other.name}`);
     else row.push(`type: "enum"`, `values: ${other?.name}`);
     if (field.repeated) row.push("repeated: true");
-    if (field.partOf) row.push(`oneof: "${field.partOf.name}"`);
+    if (field.getOption("proto3_optional")) row.push("optional: true");
+    else if (field.partOf) row.push(`oneof: "${field.partOf.name}"`);
     rows.push(`    { ${row.join(", ")} },`);
   }
   return `${comment(type.comment, "")}export interface ${type.name} {
@@ -143,11 +144,11 @@ function effectsOf(match) {
 }
 
 // "| 6 | `agreement/<id>`; `agreement/<id>/<version>` | `AgreementState`; `AgreementVersionState` |"
-// CIRCULA_SUBJECT(kAgreement, 6, agreement, kEverybody, "i in")
+// CIRCULA_SUBJECT(kAgreement, 6, agreement, kEverybody, "i in", kAgreement)
 const forms = new Map(
   [
     ...readFileSync(join(root, "ledger/format/subject_kinds.inc"), "utf8").matchAll(
-      /^CIRCULA_SUBJECT\(\w+, (\d+), \w+, \w+, "([a-z ]+)"\)$/gm,
+      /^CIRCULA_SUBJECT\(\w+, (\d+), \w+, \w+, "([a-z ]+)", \S+\)$/gm,
     ),
   ].map(([, number, letters = ""]) => [number, letters.split(" ")]),
 );

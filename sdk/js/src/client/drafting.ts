@@ -1,4 +1,5 @@
 // Builds a draft, and repeats a dry run to add the keys that the rules and approval policies require.
+// The reviewed state can depend on the signers, so it is bound last.
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { toHex } from "../crypto/bytes.ts";
 import { type Draft, newDraft, signersOf } from "../records/draft.ts";
@@ -23,12 +24,16 @@ export async function draftRecord<T extends object>(
   const named = [head.author, ...(head.signers ?? [])].map(toHex);
   const needed: Requirement[] = [];
   let signers = named.map(hexToBytes);
+  const build = (reviewed?: string) => {
+    const expects = [...(head.expects ?? []), ...(reviewed ? [{ subject: reviewed, version: 0n }] : [])];
+    return newDraft(head.chainId, [buildRecord(type, body, { ...head, createdAtMs, signers, expects })]);
+  };
   for (let round = 1; ; round += 1) {
-    const draft = newDraft(head.chainId, [buildRecord(type, body, { ...head, createdAtMs, signers })]);
+    const draft = build();
     const [run] = (await dryRun(node, draft)).records;
     if (!run) throw new LedgerError("E_FORMAT", "the dry run returned no result");
     const unmet = run.requirements.filter(({ met }) => !met);
-    if (run.code === "E_OK" && unmet.length === 0) return draft;
+    if (run.code === "E_OK" && unmet.length === 0) return build(run.missing_expectation);
     // The narrowest requirements come first, because their keys may also meet the wider ones.
     needed.push(...unmet);
     needed.sort((a, b) => a.usages.length - b.usages.length);

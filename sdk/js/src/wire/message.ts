@@ -10,7 +10,7 @@ export type EnumType<Name extends string = string> = Readonly<Record<number, Nam
 type Scalar = "bool" | "int32" | "uint32" | "int64" | "uint64" | "sint64" | "string" | "bytes";
 
 export type Field = Readonly<
-  { number: number; name: string; repeated?: true; oneof?: string } & (
+  { number: number; name: string; repeated?: true; optional?: true; oneof?: string } & (
     | { type: Scalar }
     | { type: "enum"; values: EnumType }
     | { type: "message"; of: () => MessageType<object> }
@@ -158,7 +158,7 @@ function fillIn(type: MessageType<object>, values: Values, chosen: ReadonlySet<s
   for (const field of type.fields) {
     if (field.oneof !== undefined) {
       if (!chosen.has(field.oneof)) throw new FormError(`nothing is chosen of ${field.oneof}`);
-    } else if (values[field.name] === undefined) {
+    } else if (values[field.name] === undefined && !field.optional) {
       const value = field.repeated ? [] : defaultOf(field);
       if (value !== undefined) values[field.name] = value;
     }
