@@ -45,8 +45,8 @@ function responses(action: string, key = `contract/${id}`, rules = 3) {
   return responsesTo({ ...toTask({ ...subject(key, contract), tasks: [next] }, next, reader), nowMs, rules });
 }
 
-/** These open the inbox or link to a form. */
-const linkedActions = ["renew_attestation", "sign_draft", "submit_draft"];
+/** These open the inbox or a regulatory order, or link to a form. */
+const linkedActions = ["answer_seizure", "review_seizure", "renew_attestation", "sign_draft", "submit_draft"];
 
 test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedActions.includes(action)))(
   "every response to %s supplies the required fields of an existing form",

@@ -8,6 +8,7 @@ import {
   LedgerError,
   type MessageType,
   newDraft,
+  type RecordHead,
   type Requirement,
   readRecord,
   recordTypes,
@@ -17,7 +18,15 @@ import { thisNode } from "../api.ts";
 import { bytesOf, type SigningContext } from "./context.ts";
 import { createdBy, dependsOn } from "./created.ts";
 import type { DraftInput } from "./new_record.ts";
-import { anyKeyOf, type Demand, keyRing, keysFor, othersFor, type SigningKey } from "./signing_keys.ts";
+import {
+  anyKeyOf,
+  type Demand,
+  executiveOf,
+  keyRing,
+  keysFor,
+  othersFor,
+  type SigningKey,
+} from "./signing_keys.ts";
 import { words } from "./words.ts";
 
 export interface Prepared {
@@ -53,7 +62,7 @@ export async function prepare(
   const named = [input.by, ...(input.signers ?? [])].map((one) =>
     typeof one === "string" ? anyKeyOf(one) : one,
   );
-  let demands = input.records.map(({ signers = [] }) => [...named, ...signers.map(anyKeyOf)]);
+  let demands = input.records.map(({ signers = [] }) => [...named, ...signers.map(executiveOf)]);
   let keys = await loadKeys(demands.flat());
   // An agent's key meets the rule's requirements of its principal, but not those of the principal's policy.
   const needsOwnKeys = ({ oid, met, policy }: Requirement) =>
@@ -66,11 +75,20 @@ export async function prepare(
       return canAsk || !context.hasInbox ? chosen : [...chosen, ...unlocked.slice(0, 1)];
     });
 
-  for (let round = 1; ; round += 1) {
-    const chosen = choose();
-    const draft = build(input, chosen, context);
+  // A record's reviewed state can depend on the ids of earlier records, so rebuilding must not change those.
+  const heads: Partial<RecordHead>[] = input.records.map(() => ({
+    nonce: crypto.getRandomValues(new Uint8Array(16)),
+  }));
+  const predict = async (chosen: readonly SigningKey[][]) => {
+    const draft = build(input, chosen, heads, context);
     const records = [...earlier, ...draft.records];
     const forecast = input.skipsDryRun ? [] : await forecastOf({ ...draft, records }, signal);
+    return { draft, forecast };
+  };
+
+  for (let round = 1; ; round += 1) {
+    const chosen = choose();
+    let { draft, forecast } = await predict(chosen);
     demands = demands.map((known, at) => [
       ...known,
       ...(forecast[earlier.length + at]?.requirements.filter(needsOwnKeys) ?? []),
@@ -80,10 +98,27 @@ export async function prepare(
     const shared = [...new Set(demands.filter((_, at) => linked[at]).flat())];
     demands = demands.map((known, at) => (linked[at] ? shared : known));
     keys = await loadKeys(demands.flat());
-    if (round === maxRounds || keyList(chosen) === keyList(choose()))
-      return { draft, forecast, choices: choicesOf(chosen.flat(), demands.flat(), keys) };
+    if (round < maxRounds && keyList(chosen) !== keyList(choose())) continue;
+    // The reviewed state can also depend on the signers, so it is bound last.
+    for (const [at, head] of heads.entries()) {
+      const subject = forecast[earlier.length + at]?.missing_expectation;
+      if (!subject) continue;
+      head.expects = [{ subject, version: 0n }];
+      ({ draft, forecast } = await predict(chosen));
+    }
+    return {
+      draft,
+      forecast: forecast.map(asSubmitted),
+      choices: choicesOf(chosen.flat(), demands.flat(), keys),
+    };
   }
 }
+
+/** A dry run only reports a missing expectation, whereas the ledger refuses the record. */
+const asSubmitted = (outcome: DryRun["records"][number]): typeof outcome =>
+  isAccepted(outcome) && outcome.missing_expectation
+    ? { ...outcome, code: "E_CONFLICT", detail: words().unbound, effects: [], consequences: [] }
+    : outcome;
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
 export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepared> {
@@ -91,7 +126,7 @@ export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepare
     if (fault.code === "E_NOT_PARTY" || fault.code === "E_LIMIT") return [];
     throw fault;
   });
-  return { draft, forecast, choices: [] };
+  return { draft, forecast: forecast.map(asSubmitted), choices: [] };
 }
 
 /**
@@ -129,6 +164,7 @@ function choicesOf(all: readonly SigningKey[], demands: readonly Demand[], keys:
 function build(
   { records, by, onBehalf }: DraftInput,
   chosen: readonly SigningKey[][],
+  heads: readonly Partial<RecordHead>[],
   { chainId, times }: SigningContext,
 ): Draft {
   const created: string[] = [];
@@ -141,7 +177,7 @@ function build(
     const type = recordTypes.find((known) => known.body.name === body)?.body as MessageType<object>;
     const view = typeof fields === "function" ? fields(created) : fields;
     const head = { author: bytesOf(author.key), signers: keys.map(({ key }) => bytesOf(key)), ...times };
-    const bytes = buildRecord(type, fromView(type, view as Json), { ...head, onBehalf });
+    const bytes = buildRecord(type, fromView(type, view as Json), { ...head, ...heads[at], onBehalf });
     created.push(toHex(createdBy(readRecord(bytes))));
     return bytes;
   });

@@ -61,6 +61,7 @@ export type Demand = Pick<Requirement, "oid" | "usages" | "count">;
 const usages = ["cdo", "finance", "officer", "system"];
 
 export const anyKeyOf = (oid: string): Demand => ({ oid, usages, count: 1 });
+export const executiveOf = (oid: string): Demand => ({ oid, usages: ["cdo", "officer"], count: 1 });
 
 /** The fewest keys that meet all demands. Keys that the user `picked` come first, then the `preferred` ones. */
 export function keysFor(

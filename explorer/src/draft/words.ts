@@ -50,6 +50,7 @@ export const words = inBothLanguages(
     keySince: (day: string) => `valid since ${day}`,
     keyOf: (owner: Part): Part => ["Signing key of ", owner],
     noKey: (oid: string) => `${oid} has no valid signing key. Ask its officer to register one`,
+    unbound: "This draft is not bound to the current state of its title, agreement or deal",
     cannotSign: "Use the signing app to sign",
     cannotSignWhy:
       "To protect your keys, pages served by a node never accept them. Download the draft below, or continue in the app:",
@@ -132,6 +133,7 @@ export const words = inBothLanguages(
     view: (kind: string) => `View ${kind.toLowerCase()}`,
     remedies: {
       E_STATE: "Check the item's current status. Another party may have acted, or may need to act first.",
+      E_CONFLICT: "Review the current state, then create or request a new draft.",
       E_FUNDS: "Add funds at this exchange, then check again.",
       E_FROZEN: "Contact the regulator that issued the freeze.",
       E_NOT_FOUND:
@@ -170,6 +172,7 @@ export const words = inBothLanguages(
     keySince: (day) => `${day}起有效`,
     keyOf: (owner) => [owner, "的签署密钥"],
     noKey: (oid) => `${oid} 没有有效的签署密钥，请联系其管理员登记`,
+    unbound: "该草稿未绑定相关产权、协议或交易的当前状态",
     cannotSign: "请在签署应用中签署",
     cannotSignWhy: "为保护密钥，节点提供的页面不接收密钥。可在下方下载草稿，或按以下步骤在应用中继续办理：",
 
@@ -234,6 +237,7 @@ export const words = inBothLanguages(
     view: (kind) => `查看${kind}`,
     remedies: {
       E_STATE: "请查看该事项的当前状态：其他当事方可能已经办理，或须先行办理。",
+      E_CONFLICT: "请核对当前状态，再重新起草或请对方重新起草。",
       E_FUNDS: "请先在该交易机构入金，再重新检查。",
       E_FROZEN: "请联系作出冻结的监管机构。",
       E_NOT_FOUND: "请核对编号。如该对象由另一请求创建，须先完成该请求。",

@@ -19,6 +19,7 @@ import { describeSubject, isPublicKind, type SubjectFields } from "../ledger/des
 import { fieldLabel, optionLabel, recordTypeLabel } from "../ledger/labels/labels.ts";
 import { nameOf } from "../ledger/names.ts";
 import { industryCodes, industryName, provinceCodes, regionName } from "../ledger/places.ts";
+import { rulesInForce } from "../ledger/queries.ts";
 import { isObjectId } from "../ledger/subject_address.ts";
 import { homeExchange, lookUp } from "./lookup.ts";
 import type { Choice, Source, Values } from "./model.ts";
@@ -62,8 +63,11 @@ const adjustable = /^(notice|key_recovery|veto|activation|stop|two_finance)_/;
 export const parameters: Source = {
   async list() {
     const terms = (await lookUp("config/terms")) ? fieldsOf(Terms) : [];
+    const hasOutages = (await rulesInForce()) >= 4;
     return [
-      ...fieldsOf(Parameters).filter(({ path }) => adjustable.test(path)),
+      ...fieldsOf(Parameters).filter(
+        ({ path }) => adjustable.test(path) || (hasOutages && path === "outage_after_ms"),
+      ),
       ...fieldsOf(TitleTerms),
       ...terms.filter(({ path }) => !path.endsWith("_since_s")),
     ].map((field) => [field.path, fieldLabel("parameter", field)]);

@@ -1,3 +1,4 @@
+import type { Shape } from "circula";
 import { Badge } from "../components/Badge.tsx";
 import type { Column } from "../components/Table.tsx";
 import type { Tone } from "../components/tone.ts";
@@ -16,7 +17,7 @@ const statuses: Partial<Record<Tone, readonly string[]>> = {
     "contracted",
   ],
   pending: ["applied", "notice", "open", "pending", "placed", "ordered", "funded", "delivered", "proposed"],
-  frozen: ["frozen", "suspended"],
+  frozen: ["frozen", "suspended", "suspended_at_exchange"],
   warning: ["disputed", "returned"],
   down: ["refused", "rejected", "revoked", "failed", "declined"],
 };
@@ -28,6 +29,10 @@ function statusLabel(status: string): string {
   const labels: Readonly<Record<string, string>> = words().states;
   return (Object.hasOwn(labels, status) && labels[status]) || choiceWord(status);
 }
+
+/** A suspension at one exchange leaves the `status` field active. */
+export const memberStatus = ({ status, suspending_exchange }: Shape<"OrgState">) =>
+  suspending_exchange ? "suspended_at_exchange" : status;
 
 /** The badge for the `status` field of any subject. */
 export function Status({ of }: { of: string | undefined }) {

@@ -8,12 +8,13 @@ import {
   type Holder,
   hasEndedBy,
   type IncomeStatement,
+  OrgExchangeSuspension,
   provenHolders,
+  SeizureState,
   statementOf,
   type TitleChange,
   toHex,
 } from "circula";
-import type { ComponentChildren } from "preact";
 import { count, figure, money, share } from "../amount.ts";
 import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
@@ -23,7 +24,9 @@ import { Fields } from "../ledger/Fields.tsx";
 import { IncomeTable } from "../ledger/income/IncomeTable.tsx";
 import { linesOf, totalsOf } from "../ledger/income/lines.ts";
 import { words as incomeWords } from "../ledger/income/words.ts";
+import { effectLabels } from "../ledger/labels/effects.ts";
 import { Named } from "../ledger/Named.tsx";
+import { SeizureStatus } from "../ledger/SeizureStatus.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import { listed } from "../listed.ts";
 import { day, lastValid, moment, period, shortDay } from "../time.ts";
@@ -238,9 +241,7 @@ function Subject({ facts, beside }: Props) {
         <p>
           {what} <Id value={facts.subject} />
         </p>
-        {value?.content.type && value.content.fields && question.ask === "value" && (
-          <Fields type={value.content.type} fields={value.content.fields} names={beside.names} />
-        )}
+        {value && question.ask === "value" && <Content of={value.content} beside={beside} />}
       </Finding>
       {events.length > 0 && <Events events={events} beside={beside} />}
     </>
@@ -250,13 +251,32 @@ function Subject({ facts, beside }: Props) {
 interface EventsProps {
   readonly events: readonly HistoryEvent[];
   readonly beside: Beside;
-  readonly currency?: string;
+  readonly currency?: string | undefined;
+}
+
+function Content({ of, beside, currency }: Omit<EventsProps, "events"> & { of: HistoryEvent["content"] }) {
+  if (!of.type || !of.fields) return "—";
+  const seizure = contentAs(SeizureState, of);
+  return (
+    <>
+      {seizure && (
+        <p>
+          <SeizureStatus of={seizure} />
+        </p>
+      )}
+      <Fields type={of.type} fields={of.fields} names={beside.names} currency={currency} />
+    </>
+  );
 }
 
 function Events({ events, beside, currency }: EventsProps) {
   const say = words();
-  const show = ({ content: { type, fields } }: HistoryEvent): ComponentChildren =>
-    type && fields ? <Fields type={type} fields={fields} names={beside.names} currency={currency} /> : "—";
+  const show = ({ type, content }: HistoryEvent) => (
+    <>
+      {content.type === OrgExchangeSuspension && <p>{effectLabels()[type]}</p>}
+      <Content of={content} beside={beside} currency={currency} />
+    </>
+  );
   const columns: Column<HistoryEvent>[] = [
     { title: say.date, show: ({ entry, timeMs }) => dateOf(entry, timeMs, beside) },
     { title: say.event, show },

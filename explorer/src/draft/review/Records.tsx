@@ -57,12 +57,16 @@ function Details({ record, state }: { record: LedgerRecord; state: ProvenState }
   const { id, name, fields, bodyType, body } = record;
   const about = valuesOf({ record, state }).find(({ kind }) => kind === "object");
   const currency = about && currencyIn(state, about.value);
+  const reviewed = fields.expects
+    .map(({ subject }) => /^reviewed\/([0-9a-f]{64})$/.exec(new TextDecoder().decode(subject))?.[1])
+    .find(Boolean);
   return (
     <>
       <Facts
         rows={[
           [say.recordType, `${name ?? fields.type}/${fields.version}`],
           [say.recordId, <Id value={toHex(id)} />],
+          [say.reviewed, reviewed && [<Id value={reviewed} />, <div class="quiet">{say.reviewedHint}</div>]],
         ]}
       />
       {bodyType && body && <Fields type={bodyType} fields={body} names={noNames} currency={currency} />}

@@ -5,6 +5,9 @@ export const words = inBothLanguages(
     review: (records: number) => (records === 1 ? "Review" : `Review ${records} records`),
     entered: (label: string) => `${label}, as you entered it: `,
     unknownRecord: "Unsupported record",
+    reviewed: "Reviewed state",
+    reviewedHint:
+      "The ledger refuses this record if the facts that it relies on have changed since drafting.",
     unreadable:
       "This version of Circula cannot read every record, so signing is disabled. Use a newer version.",
     unprovenNames:
@@ -30,6 +33,8 @@ export const words = inBothLanguages(
     review: (records) => (records === 1 ? "核对内容" : `核对 ${records} 条记录`),
     entered: (label) => `您提供的${label}：`,
     unknownRecord: "不支持的记录",
+    reviewed: "已核对状态",
+    reviewedHint: "所依据的事实在起草后发生变化的，账本将拒绝该记录。",
     unreadable: "当前版本无法读取全部记录，不能签署。请使用新版 Circula。",
     unprovenNames: "部分名称缺少有效证明，已改为显示编号。请在“详情”中核对。",
     edited: "文件中的说明文字已被修改，与记录不符。请以本页内容为准。",

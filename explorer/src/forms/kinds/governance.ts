@@ -55,7 +55,8 @@ const replacedValues: Readonly<Record<string, (change: JsonObject) => Promise<ob
     return { before: { holidays: inYear(holidays), workdays: inYear(workdays) } };
   },
   async parameter({ parameter }) {
-    const current = {
+    const current: JsonObject = {
+      outage_after_ms: "1800000", // the default is not stored
       ...(await lookUp<JsonObject>("config/parameters")),
       ...(await lookUp<JsonObject>("config/title_terms")),
       ...(await lookUp<JsonObject>("config/terms")),

@@ -1,13 +1,46 @@
 import type { Answer, JsonObject, Shape } from "circula";
 import { ask } from "../../api.ts";
+import { inBothLanguages } from "../../language.ts";
 import { isPersonal } from "../../ledger/security/protection.ts";
 import { wholePpm } from "../../numbers.ts";
 import { apiDigest, normalApiAddress } from "../api_address.ts";
 import { lookUp } from "../lookup.ts";
-import { objects } from "../sources.ts";
+import type { Source } from "../model.ts";
+import { objects, organisations } from "../sources.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, computed, prominent, sum } from "./completion.ts";
 import { saltInput } from "./security.ts";
+
+const licenceWords = inBothLanguages(
+  {
+    forum: "Arbitrator",
+    forumHint:
+      "It also signs, and must be independent of the holders. From rules 4, its ruling can replace the licensee's consent to a revocation.",
+    authority: "Arbitrator or regulator",
+    authorityHint:
+      "From rules 4, a sole or exclusive licensee must sign too. To record a ruling or an order instead, choose its issuer.",
+  },
+  {
+    forum: "仲裁机构",
+    forumHint: "须共同签署，且独立于权利人。自规则 4 起，撤销许可时可凭其裁决代替被许可方的同意。",
+    authority: "仲裁机构或监管机构",
+    authorityHint:
+      "自规则 4 起，撤销独占或排他许可须由被许可方共同签署。依据裁决或监管命令撤销的，请选择作出机构。",
+  },
+);
+
+const forumAndRegulators: Source = {
+  ...organisations("regulator"),
+  dependsOn: ["revoke.grant"],
+  async list(by, [grant]) {
+    const [state, arbitrators, regulators] = await Promise.all([
+      grant ? lookUp<Shape<"GrantState">>(grant) : undefined,
+      organisations("arbitrator").list(by, []),
+      organisations("regulator").list(by, []),
+    ]);
+    return [...arbitrators.filter(([oid]) => oid === state?.forum), ...regulators];
+  },
+};
 
 const allRights = ["holding", "use", "operation"];
 
@@ -117,11 +150,33 @@ export const titleAdapters: Adapters = {
     complete: (body) => completeData(body, "description."),
   },
   "licence grant": {
+    inputs: () => ({
+      "/forum": {
+        caption: licenceWords().forum,
+        hint: licenceWords().forumHint,
+        kind: "organisation",
+        source: organisations("arbitrator"),
+        when: (values) => ["sole", "exclusive"].includes(String(values["grant.terms.exclusivity"])),
+      },
+    }),
+    signer: "/forum",
     complete: (body) =>
       body.fill(
         "terms.from_s",
         async () => BigInt((await ask<Answer<"getClock">>("/v1/clock")).ledger_time_ms) / 1000n,
       ),
+  },
+  "licence revoke": {
+    inputs: () => ({
+      "/authority": {
+        ...prominent,
+        caption: licenceWords().authority,
+        hint: licenceWords().authorityHint,
+        kind: "organisation",
+        source: forumAndRegulators,
+      },
+    }),
+    signer: "/authority",
   },
   "objection open": objection,
   "objection reply": objection,

@@ -2,6 +2,8 @@ import { inBothLanguages } from "../../language.ts";
 
 export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(
   {
+    106: "Suspended at an exchange",
+    107: "Reinstated at an exchange",
     301: "Policy set",
     302: "Policy change cancelled",
     303: "Record approved",
@@ -51,8 +53,13 @@ export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(
     3301: "Freeze issued or lifted",
     3302: "Frozen accounts updated",
     3303: "Active freezes updated",
+    3306: "Seizure carried out",
+    3310: "Seizure announced",
+    3311: "Seizure stopped",
   },
   {
+    106: "已在交易机构暂停资格",
+    107: "已在交易机构恢复资格",
     301: "已设置审批策略",
     302: "已取消策略变更",
     303: "记录已通过审批",
@@ -102,5 +109,8 @@ export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(
     3301: "冻结已发布或解除",
     3302: "账户冻结情况已更新",
     3303: "生效中的冻结已更新",
+    3306: "强制划转已执行",
+    3310: "强制划转已公告",
+    3311: "强制划转已终止",
   },
 );

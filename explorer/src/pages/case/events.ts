@@ -23,6 +23,7 @@ export function eventsOf({
   deals,
   objections,
   orders,
+  seizures,
   money,
   recipients = [],
 }: CaseRecord): CaseEvent[] {
@@ -57,6 +58,12 @@ export function eventsOf({
       return lifted_at_s === "0"
         ? [given]
         : [given, event(Number(lifted_at_s) * 1000, recall ? "recallLifted" : "lifted", about, lifted_by)];
+    }),
+    ...seizures.flatMap(({ fields: { regulator, seize, notice_from_s, stopped_with }, last }) => {
+      if (!notice_from_s) return [];
+      const about = orders.find(({ id }) => id === seize.reg_order)?.fields.freeze.subject ?? "";
+      const announced = event(Number(notice_from_s) * 1000, "seizureAnnounced", about, regulator);
+      return stopped_with ? [announced, event(timeOf(last), "seizureStopped", about)] : [announced];
     }),
   ];
   return events.sort((a, b) => a.ms - b.ms);

@@ -16,6 +16,7 @@ import { schemeOf } from "../../ledger/key_scheme.ts";
 import { LinkedFields } from "../../ledger/LinkedFields.tsx";
 import { subjectLabel } from "../../ledger/labels/labels.ts";
 import { ifReadable, readSubject } from "../../ledger/queries.ts";
+import { SeizureStatus } from "../../ledger/SeizureStatus.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { SubjectLink } from "../../ledger/SubjectLink.tsx";
 import {
@@ -85,7 +86,13 @@ export default function ObjectPage({ path, who }: PageProps) {
             <PageHeader
               title={name ? <UserText text={name} /> : label}
               context={name && label}
-              status={<Status of={isRevoked ? "revoked" : status} />}
+              status={
+                kind === "seizure" ? (
+                  <SeizureStatus of={fields as object} />
+                ) : (
+                  <Status of={isRevoked ? "revoked" : status} />
+                )
+              }
               actions={[
                 canRevoke && (
                   <Button kind="danger" href={revocationAddress(attestation)}>

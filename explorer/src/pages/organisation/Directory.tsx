@@ -8,7 +8,7 @@ import { Table } from "../../components/Table.tsx";
 import { nameColumn, textColumn } from "../../ledger/columns.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
 import { publicSubjects } from "../../ledger/queries.ts";
-import { statusColumn } from "../../ledger/Status.tsx";
+import { memberStatus, statusColumn } from "../../ledger/Status.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { roleNames, words } from "./words.ts";
@@ -49,7 +49,7 @@ const facets: readonly Facet[] = [
   { name: "industry", values: ({ profile }) => [profile?.industry?.slice(0, 1) ?? ""], label: industryName },
   {
     name: "status",
-    values: ({ status }) => [status],
+    values: (fields) => [memberStatus(fields)],
     label: (status) => wordFor(ledgerWords().states, status),
   },
 ];
@@ -102,7 +102,7 @@ export function DirectoryTable({ rows, page, query }: Props) {
           textColumn(say.role, ({ fields }) => roleNames(fields.kinds)),
           textColumn(say.region, ({ fields }) => regionName(fields.profile?.region ?? "") || say.nationwide),
           { ...textColumn(say.code, ({ id }) => id), isMinor: true },
-          statusColumn(({ fields }) => fields.status),
+          statusColumn(({ fields }) => memberStatus(fields)),
         ]}
       />
     </>

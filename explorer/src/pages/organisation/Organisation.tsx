@@ -20,7 +20,7 @@ import { loadRights } from "../../ledger/holdings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
 import { ledgerTime, readSubject } from "../../ledger/queries.ts";
-import { Status } from "../../ledger/Status.tsx";
+import { memberStatus, Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { usePortal } from "../../portal/client.ts";
 import { contactRows } from "../../portal/Operator.tsx";
@@ -38,7 +38,7 @@ import { roleNames, words } from "./words.ts";
 
 const Approvals = lazy(() => import("./approvals/Approvals.tsx"));
 
-const statusChangedEffect = 103;
+const statusEffects = [103, 106];
 const tabs = [
   "products",
   "titles",
@@ -62,7 +62,7 @@ async function loadProfile(oid: string, signal: AbortSignal) {
     rights,
     nowMs,
     admittedMs: (history?.rows[0] ?? subject.last).time_ms,
-    statusChange: history?.rows.findLast(({ type }) => type === statusChangedEffect),
+    statusChange: history?.rows.findLast(({ type }) => statusEffects.includes(type)),
   };
 }
 
@@ -106,9 +106,13 @@ function Content({
     [oid, tab],
   );
   const canAccredit = isRegulator(who) && who?.oid !== oid && fields.status === "active";
-  const membership = fields.status === "suspended" ? "reinstate" : "suspend";
+  const status = memberStatus(fields);
+  const membership = status.startsWith("suspended") ? "reinstate" : "suspend";
   const actions: (Action | false)[] = [
-    who?.oid === fields.admitted_by && { kind: `org ${membership}`, label: say[membership] },
+    (who?.oid === fields.admitted_by || membership === "reinstate") && {
+      kind: `org ${membership}`,
+      label: say[membership],
+    },
     canAccredit &&
       (tab === "credentials" || fields.kinds.includes("assessor")) && {
         kind: "attest credential",
@@ -117,12 +121,15 @@ function Content({
   ];
   const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
   const since = day((statusChange ?? subject.last).time_ms);
+  const suspension = fields.suspending_exchange
+    ? say.suspendedAt(<Organisation oid={fields.suspending_exchange} />, since)
+    : say.suspended(since);
   return (
     <>
       <PageHeader
         context={<a href={to("organisations")}>{say.organisations}</a>}
         title={<UserText text={fields.profile?.name ?? oid} most={80} />}
-        status={<Status of={fields.status} />}
+        status={<Status of={status} />}
         actions={[
           tab === "titles" && (who?.oid === oid || isSupervisor(who)) && (
             <Button href={to("asset-report", { org: oid })}>{say.pages["asset-report"]}</Button>
@@ -140,8 +147,8 @@ function Content({
         }
         at={String(nowMs)}
       />
-      {fields.status !== "active" && (
-        <Banner tone="warning" title={fields.status === "exited" ? say.exited(since) : say.suspended(since)}>
+      {status !== "active" && (
+        <Banner tone="warning" title={fields.status === "exited" ? say.exited(since) : suspension}>
           {statusChange?.fields.reason && <UserText text={statusChange.fields.reason} />}
         </Banner>
       )}

@@ -1,4 +1,4 @@
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 
 export const roleNames = (kinds: readonly string[]) =>
@@ -20,6 +20,11 @@ export const words = inBothLanguages(
     notFound: "Organisation not found",
     search: "Search the ledger",
     suspended: (on: string) => `Suspended since ${on}. This organisation cannot trade.`,
+    suspendedAt: (exchange: Part, on: string): Part => [
+      "Suspended at ",
+      exchange,
+      ` since ${on}. This organisation cannot trade there.`,
+    ],
     exited: (on: string) => `This organisation left the ledger on ${on}.`,
     controlsCovered:
       "The proofs cover the profile, the appointment, the policy and the 20 most recently changed mandates. Keys, approvals and missing items are unverified.",
@@ -77,6 +82,7 @@ export const words = inBothLanguages(
     notFound: "未找到该机构",
     search: "在账本中搜索",
     suspended: (on) => `该机构自${on}起暂停资格，不能交易。`,
+    suspendedAt: (exchange, on) => [`该机构自${on}起被`, exchange, "暂停资格，不能在该交易机构交易。"],
     exited: (on) => `该机构已于${on}退出。`,
     controlsCovered:
       "证明涵盖机构资料、任命、审批策略和最近变动的 20 项授权委托。密钥、审批记录以及是否存在遗漏未经验证。",

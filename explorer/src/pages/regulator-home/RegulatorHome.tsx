@@ -16,6 +16,7 @@ import { OpenTable } from "../case/OpenTable.tsx";
 import { openCases } from "../case/open.ts";
 import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { isActive, loadOrders } from "../regulatory-orders/orders.ts";
+import { QueueBanners } from "../tasks/QueueBanners.tsx";
 import { RecoveryWarnings } from "../tasks/RecoveryWarnings.tsx";
 import { tasksIn } from "../tasks/task.ts";
 import { useToDo } from "../tasks/to_do.tsx";
@@ -38,7 +39,7 @@ export default membersOnly(({ who }) => {
     [who.oid],
   );
   const duties = useLoaded((signal) => loadDuties(["overdue"], signal), []).value;
-  const toDo = useToDo(who).value?.toDo;
+  const queue = useToDo(who).value;
   const say = words();
   return (
     <Answer of={loaded}>
@@ -56,8 +57,13 @@ export default membersOnly(({ who }) => {
               }
             />
             <RecoveryWarnings tasks={tasksIn(keys, who.oid)} hasLink={isRegulator(who)} />
+            {queue && <QueueBanners queue={queue} reader={who.oid} />}
             <Figures>
-              <Figure label={say.pages.tasks} value={toDo ? count(toDo.length) : "—"} href={to("tasks")} />
+              <Figure
+                label={say.pages.tasks}
+                value={queue ? count(queue.toDo.length) : "—"}
+                href={to("tasks")}
+              />
               <Figure label={say.openCases} value={count(cases.length)} href={to("case")}>
                 {overdue > 0 && <Badge tone="overdue">{say.lateCases(overdue)}</Badge>}
               </Figure>

@@ -1,10 +1,12 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { isRegulator } from "../../ledger/access.ts";
+import { seizureStage } from "../../ledger/SeizureStatus.tsx";
 import { loadRecipients } from "../../ledger/security/duties.ts";
 import Recipients from "../../ledger/security/Recipients.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
@@ -36,7 +38,7 @@ export function OrderPage({ id, who }: { id: string; who: Who | undefined }) {
         const {
           recall,
           subject,
-          fields: { freeze },
+          fields: { freeze, regulator },
         } = order;
         const proven = [order, ...(recall ? [recall] : []), ...seizures];
         return (
@@ -56,6 +58,22 @@ export function OrderPage({ id, who }: { id: string; who: Who | undefined }) {
                 </>
               }
             />
+            {isActive(order) && seizures.some(({ fields }) => seizureStage(fields) === "announced") && (
+              <Banner
+                tone="warning"
+                title={say.announced}
+                actions={
+                  isRegulator(who) &&
+                  who?.oid !== regulator && (
+                    <Button href={freeze.subject ? to("freeze", freeze.subject) : to("new", "freeze")}>
+                      {say.freezeAgain}
+                    </Button>
+                  )
+                }
+              >
+                <p>{say.howToStop}</p>
+              </Banner>
+            )}
             <OrderFacts of={order} />
             <Documents of={proven.map((one) => one.subject)} />
             {seizures.length > 0 && <Seizures of={seizures} orders={[order]} />}

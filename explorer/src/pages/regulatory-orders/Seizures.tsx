@@ -2,9 +2,11 @@ import { money, share } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
 import { dayColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { TitleName } from "../../ledger/NameLinks.tsx";
+import { SeizureStatus, seizureStage } from "../../ledger/SeizureStatus.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
-import type { Order, Seizure } from "./orders.ts";
+import { lastValid } from "../../time.ts";
+import { isActive, type Order, type Seizure } from "./orders.ts";
 import { words } from "./words.ts";
 
 export default function Seizures({ of, orders }: { of: readonly Seizure[]; orders: readonly Order[] }) {
@@ -23,18 +25,35 @@ export default function Seizures({ of, orders }: { of: readonly Seizure[]; order
       money(amount_minor, currency)
     );
   };
+  const status = ({ fields }: Seizure) => {
+    const isLifted = orders.some((order) => order.id === fields.seize.reg_order && !isActive(order));
+    return (
+      <div>
+        <SeizureStatus of={fields} />
+        {seizureStage(fields) === "announced" && (
+          <div class="quiet">
+            {isLifted ? say.willStop : say.noticeThrough(lastValid(fields.notice_ends_s))}
+          </div>
+        )}
+      </div>
+    );
+  };
   return (
     <Table<Seizure>
       caption={say.seizures}
       rows={of}
       columns={[
         linkedColumn(
-          dayColumn(say.date, ({ fields }) => Number(fields.seized_at_s) * 1000),
+          dayColumn(
+            say.date,
+            ({ fields }) => (Number(fields.seized_at_s) || Number(fields.notice_from_s)) * 1000,
+          ),
           ({ subject }) => objectAddress(subject),
         ),
         { title: say.property, show: property },
         organisationColumn(say.owner, ({ fields }) => fields.seize.from),
         organisationColumn(say.custodian, ({ fields }) => fields.seize.to),
+        { title: say.status, show: status },
       ]}
     />
   );

@@ -42,10 +42,15 @@ export const words = inBothLanguages(
     liftEffect: "Lifting a recall also ends its open erasure duties.",
     seize: "Seize",
     seizeEffect:
-      "A seizure moves frozen shares or money to a custodian. Your officer and chief data officer both sign. Lifting the order does not reverse it.",
+      "A seizure moves frozen shares or money to a custodian. Your officer and chief data officer both sign. From rules 4, a notice period comes first. Once the property has moved, lifting the order does not return it.",
+    announced: "A seizure has been announced",
+    howToStop:
+      "The property moves when the notice period ends, unless this order is lifted or a superior regulator adds its own freeze. To contest the seizure, the owner contacts a superior regulator outside the ledger.",
+    noticeThrough: (day: string) => `Notice period through ${day}`,
+    willStop: "Will not be carried out, because the order was lifted",
     seizures: "Seizures",
     property: "Property",
-    owner: "Seized from",
+    owner: "Owner",
     liftReason: "Reason for lifting",
     regulatorsOnly: "Only a regulator can issue or lift a freeze",
   },
@@ -89,7 +94,12 @@ export const words = inBothLanguages(
     liftEffect: "解除召回后，尚未履行的删除义务随之终止。",
     seize: "强制划转",
     seizeEffect:
-      "将已冻结的份额或资金划转给保管方，须由本机构负责人和首席数据官共同签署。解除命令不会撤销划转。",
+      "将已冻结的份额或资金划转给保管方，须由本机构负责人和首席数据官共同签署。自规则 4 起，公告期满后方才划转。划转完成后，解除命令不会退回财产。",
+    announced: "强制划转已公告",
+    howToStop:
+      "公告期满即划转财产，但本命令被解除或上级监管机构追加冻结的除外。被执行方如有异议，请在账本之外向上级监管机构申辩。",
+    noticeThrough: (day) => `公告期至${day}`,
+    willStop: "命令已解除，不再划转",
     seizures: "强制划转",
     property: "财产",
     owner: "被执行方",

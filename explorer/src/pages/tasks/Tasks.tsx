@@ -9,6 +9,7 @@ import { useLoaded } from "../../loaded.ts";
 import { homeOf } from "../../navigation.ts";
 import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
 import { InNotice } from "./InNotice.tsx";
+import { QueueBanners } from "./QueueBanners.tsx";
 import { loadQueue } from "./queue.ts";
 import { RecoveryWarnings } from "./RecoveryWarnings.tsx";
 import { TaskList } from "./TaskList.tsx";
@@ -47,6 +48,7 @@ function Queue({ who, query }: MemberPageProps) {
             actions={<Button href={to("draft")}>{say.openDraftFile}</Button>}
           />
           <RecoveryWarnings tasks={queue.tasks} hasLink />
+          <QueueBanners queue={queue} reader={who.oid} />
           <Tabs label={say.pages.tasks} of={views} current={view} titles={say.views} href={address} />
           {view === "own" ? (
             <>

@@ -4,6 +4,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
 import { taskColumns } from "./columns.tsx";
+import { QueueBanners } from "./QueueBanners.tsx";
 import { RecoveryWarnings } from "./RecoveryWarnings.tsx";
 import { addressOf } from "./task.ts";
 import { useToDo } from "./to_do.tsx";
@@ -16,11 +17,12 @@ export function ToDo({ who }: { who: Who }) {
   const say = words();
   return (
     <Answer of={useToDo(who)} isPart>
-      {({ tasks, toDo }) => {
+      {({ tasks, toDo, nowMs }) => {
         const rows = toDo.slice(0, maxRows);
         return (
           <>
             <RecoveryWarnings tasks={tasks} hasLink />
+            <QueueBanners queue={{ tasks, nowMs }} reader={who.oid} />
             <Table
               caption={say.pages.tasks}
               columns={taskColumns(rows)}

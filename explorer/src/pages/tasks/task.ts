@@ -13,6 +13,8 @@ import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { currencyInId, subjectAddress } from "../../ledger/subject_address.ts";
 
 type TaskFields = CommonFields & {
+  readonly regulator?: string;
+  readonly seize?: Shape<"RegSeize">;
   readonly payments?: readonly Shape<"CyclePayment">[];
   readonly milestones?: readonly { readonly amount_minor: string }[];
 };
@@ -33,7 +35,7 @@ export interface Task extends TaskSubject<TaskFields> {
   readonly needsSignature?: boolean;
   /** The records to sign, if the task is itself a signature request. */
   readonly requested?: readonly LedgerRecord[] | undefined;
-  /** The page of work that is not a task on the ledger. */
+  /** The page of work that has no task form. */
   readonly href?: string;
   readonly applicant?: string;
   /** A signature request that this work also answers. */
@@ -54,10 +56,12 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     ...subject,
     next,
     payment,
+    ...(fields.seize?.reg_order && { href: to("regulatory-orders", fields.seize.reg_order) }),
     title: next.scope?.subject ?? titleOf(subject),
     party:
       (next.action === "pay_clearing" ? payment?.to : payment?.from) ??
       next.scope?.recipient ??
+      (fields.seize && fields.regulator) ??
       counterparty(subject, reader),
     amountMinor: next.bill_minor ?? priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
     currency: fields.currency ?? currencyInId(subject.id) ?? "",

@@ -34,6 +34,13 @@ export const words = inBothLanguages(
     clear: "Clear selection",
     process: (count: number) => `Process ${count} selected`,
     reviewKey: "Review key",
+    grace: (until: string) =>
+      `Because of an outage or emergency stop, response periods that were running last until at least ${until}. Validity periods are not extended.`,
+    suspendedAt: (exchange: Part): Part => [
+      "Your organisation is suspended at ",
+      exchange,
+      ", and cannot trade there.",
+    ],
     recovery: (exchange: Part, institution: Part, from: string): Part => [
       exchange,
       " registered a new officer key for ",
@@ -77,6 +84,8 @@ export const words = inBothLanguages(
     clear: "取消选择",
     process: (count) => `办理所选 ${count} 项`,
     reviewKey: "核查密钥",
+    grace: (until) => `因服务中断或紧急停用，当时尚未届满的办理期限至少顺延至${until}。各类有效期不顺延。`,
+    suspendedAt: (exchange) => ["本机构已被", exchange, "暂停资格，不能在该交易机构交易。"],
     recovery: (exchange, institution, from) => [
       exchange,
       "为",

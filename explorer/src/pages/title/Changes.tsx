@@ -3,6 +3,7 @@ import { to as addressOf } from "../../address.ts";
 import { share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
+import type { HistoryRow } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
@@ -25,6 +26,8 @@ interface Row {
   /** Several when one record gave them together. */
   readonly kinds: readonly RightKind[];
   readonly record: string | undefined;
+  /** The regulatory order behind a seizure, which has no record if a deadline carried it out. */
+  readonly order: string | undefined;
 }
 
 /** The chain of title, with the basis of each change. */
@@ -80,15 +83,15 @@ function columns({ id, names, rights }: Register, isSignedIn: boolean): Column<R
     {
       title: say.basis,
       show: (row) => <Basis row={row} isSignedIn={isSignedIn} />,
-      csv: ({ change, record }) => change.certificate ?? record ?? "",
+      csv: ({ change, record, order }) => change.certificate ?? record ?? order ?? "",
     },
   ];
 }
 
-function Basis({ row: { change, record }, isSignedIn }: { row: Row; isSignedIn: boolean }) {
+function Basis({ row: { change, record, order }, isSignedIn }: { row: Row; isSignedIn: boolean }) {
   if (change.certificate) return <CertificateLink number={change.certificate} />;
+  if (order) return <a href={addressOf("regulatory-orders", order)}>{words().seizure}</a>;
   if (!record) return "—";
-  if (change.step === "seized") return <a href={addressOf("record", record)}>{words().seizure}</a>;
   if (change.step === "enforced") return <a href={addressOf("record", record)}>{words().enforcement}</a>;
   return (
     <>
@@ -107,7 +110,8 @@ function rowsOf(rights: readonly Right[]): Row[] {
       const { entry, from, to } = change;
       const same = JSON.stringify([String(entry), from, to.map(({ oid, ppm }) => [oid, ppm])]);
       const kinds = [...(rows.get(same)?.kinds ?? []), kind];
-      rows.set(same, { change, kinds, record: history.rows[at]?.record });
+      const row: HistoryRow<{ reg_order?: string }> | undefined = history.rows[at];
+      rows.set(same, { change, kinds, record: row?.record, order: row?.fields.reg_order });
     }
   }
   return [...rows.values()].sort((a, b) => Number(a.change.entry - b.change.entry));

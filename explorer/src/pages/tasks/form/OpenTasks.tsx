@@ -37,6 +37,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
   useEffect(() => {
     const request = id.startsWith("ap-") ? id : tasks[0]?.needsSignature && tasks[0].approval;
     if (request) location.replace(to("inbox", request));
+    else if (tasks[0]?.href) location.replace(tasks[0].href);
   }, []);
   const [first] = tasks;
   const context = <a href={to("tasks")}>{words().pages.tasks}</a>;

@@ -137,7 +137,7 @@ export const words = inBothLanguages(
       enforcePledge:
         "The purchaser, the registrar and the holder must also sign. With a court order, name a regulator under More options to sign instead of the holder.",
       releaseEarly:
-        "The pledge cannot be enforced once the title expires, so ask the holder to renew it. Release the pledge only if the debt is repaid or otherwise secured.",
+        "The pledge cannot be enforced once the title expires, so ask the holder to renew it before this task's deadline. Release the pledge only if the debt is repaid or otherwise secured.",
       basis: "The filing is private. Buyers cannot read it.",
       deidentification:
         "This product has a lower grade or less personal information than its source, which an accredited, independent assessor must confirm. The assessor's report will appear under To do for your signature.",
@@ -282,7 +282,8 @@ export const words = inBothLanguages(
       startMetering: "请在提供当月首次调用前完成。此后买方不能再释放预留款项。",
       enforcePledge:
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
-      releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",
+      releaseEarly:
+        "产权到期后质权将无法实现，请督促出质人在本事项的期限前续期。仅在债务已清偿或另有担保时解除质押。",
       basis: "备案内容不公开，买方无法查看。",
       deidentification:
         "本产品的安全级别或个人信息程度低于其数据来源，须由具备资质的独立评估机构确认。评估机构的报告将出现在待办中，供您签署。",
