@@ -56,7 +56,7 @@ class Entitled : public ::testing::Test {
     return entitlements_at(chain, chain.now_s(), {contract_key(id)}).subjects.at(0).value().api.value();
   }
 
-  TradeChain chain{TestChain::Options{.rules = 3}};
+  TradeChain chain{TestChain::Options{.rules = TestChain::rules_from(3)}};
   OnSale sale = chain.put_on_sale("provider", "roads", 1'000, all_to(chain.oid("provider")));
   ShortId id{};
 };

@@ -1,4 +1,4 @@
-// Runs each governance exploit under rules 2, where it succeeds, and under rules 3.
+// Runs each governance exploit under rules 2, where it succeeds, and under rules 3 or later.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -54,7 +54,7 @@ class GovernedChain : public ::testing::TestWithParam<std::uint32_t> {
  private:
   static TestChain::Options options(const Signers& operators) {
     TestChain::Options options = DecidedChain::options(proto::PROFILE_PRODUCTION);
-    options.rules = GetParam();
+    options.rules = is_fixed() ? TestChain::rules_from(GetParam()) : GetParam();
     options.voters = static_cast<unsigned>(operators.size());
     options.owners = operators;
     return options;

@@ -58,6 +58,10 @@ class Market {
       chain_.advance_ms(static_cast<std::uint64_t>(draw_.one_in(10) ? draw_.between(1, 20) * kDay * 1000
                                                                     : draw_.between(1'000, 100'000)));
       std::vector<Planned> plans = {plan(), plan()};
+      // From rules 4, a version binds counters that the record before it could change.
+      if (chain_.ledger().rules().has(Feature::kReviewedState) && plans[0].what != "agreement" &&
+          plans[1].what == "agreement")
+        std::swap(plans[0], plans[1]);
       // One envelope each, so that the order of signers does not tie them together.
       std::vector<EnvelopePtr> bodies;
       for (const Planned& planned : plans) bodies.push_back(chain_.envelope({planned.record}));

@@ -584,6 +584,7 @@ std::string TitleModel::update(const TitleStep& step) {
   const Title& title = found->second;
   if (!in_force(title)) return "E_STATE";
   if (!speaks_for(step, title)) return "E_NO_RIGHT";
+  if (ends_firm_licence(step)) return "E_EXCLUSIVE";
   if (step.kind == Kind::kChange && step.text == title.text) return "E_DUPLICATE";
   if (step.kind == Kind::kRenew) {
     if (time_s < title.ends_s - kRenewalSeconds) return "E_TOO_SOON";
@@ -650,6 +651,7 @@ std::string TitleModel::count(const TitleStep& step, const Request& request) {
     return "E_OK";
   }
   if (Outcome held_up = check_held_up(asked.on); held_up != "E_OK") return held_up;
+  if (ends_firm_licence(asked)) return "E_EXCLUSIVE";
   if (Outcome good = check_requesters(step, asked); good != "E_OK") return good;
   if (asked.kind == Kind::kRenew) {
     title.ends_s = request.to_s;
@@ -849,6 +851,17 @@ std::string TitleModel::lend(const TitleStep& step) {
   return "E_OK";
 }
 
+bool TitleModel::is_firm(const Licence& licence) const {
+  return rules >= 4 && licence.is_exclusive && !licence.is_ended && time_s < licence.to_s &&
+         !left.contains(licence.licensee);
+}
+
+bool TitleModel::ends_firm_licence(const TitleStep& request) const {
+  return request.kind == Kind::kDeregister && std::ranges::any_of(licences, [&](const auto& entry) {
+           return entry.second.title == request.on && is_firm(entry.second);
+         });
+}
+
 std::string TitleModel::end_licence(const TitleStep& step) {
   const auto found = licences.find(step.on);
   if (found == licences.end()) return "E_NOT_FOUND";
@@ -868,9 +881,11 @@ std::string TitleModel::end_licence(const TitleStep& step) {
   std::set<int> ended = {step.on};
   for (auto& [number, other] : licences) {
     if (!ended.contains(number) && !ended.contains(other.above)) continue;
+    if (is_firm(other) && !signs_as_executive(step, other.licensee) && !signs_as_executive(step, "regulator"))
+      return "E_POLICY";
     ended.insert(number);
-    other.is_ended = true;
   }
+  for (const int number : ended) licences.at(number).is_ended = true;
   return "E_OK";
 }
 

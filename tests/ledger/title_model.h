@@ -217,6 +217,8 @@ class TitleModel {
   [[nodiscard]] Outcome check_above(const TitleStep& step, const Licence& above) const;
   [[nodiscard]] bool is_excluded(const std::string& maker, int title) const;
   [[nodiscard]] bool is_kept_out(const TitleStep& step, int title) const;
+  [[nodiscard]] bool is_firm(const Licence& licence) const;
+  [[nodiscard]] bool ends_firm_licence(const TitleStep& request) const;
   [[nodiscard]] Outcome end_licence(const TitleStep& step);
   [[nodiscard]] Outcome leave(const TitleStep& step);
   void end(int title, Status status);

@@ -67,6 +67,16 @@ std::string voucher_number(int voucher) {
 
 std::string text_for(int text) { return text == 0 ? "" : "text " + std::to_string(text); }
 
+// Binds a move to the state that it finds after the earlier records of its block.
+RecordSpec reviewed_after(TestChain& chain, std::vector<SignedRecord> records, RecordSpec move) {
+  if (move.type != kRights || !chain.ledger().rules().has(Feature::kReviewedState)) return move;
+  move.binds_state = false;
+  records.emplace_back().fields = parse_canonical<proto::Record>(chain.record_bytes(move)).value();
+  const DryRun run = chain.ledger().dry_run(records, chain.time_ms()).value().back();
+  if (!run.missing_expectation.empty()) move.expects[run.missing_expectation] = 0;
+  return move;
+}
+
 }  // namespace
 
 // --- Records
@@ -451,11 +461,18 @@ TitleDifference TitleRun::run_block(const Steps& steps) {
   model_.begin_block(static_cast<std::int64_t>(chain_.time_ms() / 1000));
   seen_["title lapses"] += static_cast<std::size_t>(lapsed() - lapsed_before);
   seen_["title is renewed by silence"] += static_cast<std::size_t>(counted() - counted_before);
+  if (model_.rules >= 4 && counted() != counted_before) {  // dry runs do not process deadlines
+    proto::ClockMove tick;
+    tick.set_to_ms(chain_.time_ms());
+    require_ok(chain_.submit(spec("exchange", kClock, tick)));
+  }
+  std::vector<SignedRecord> successful;
   for (const TitleStep* step : steps) {
-    bodies.push_back(chain_.envelope({record_of(*step)}));
+    bodies.push_back(chain_.envelope({reviewed_after(chain_, successful, record_of(*step))}));
     ids_.insert_or_assign(step->number,
                           ShortId::from(bodies.back()->records()[0].id.view().first(ShortId::kSize)));
     expected.push_back(model_.apply(*step));
+    if (expected.back() == "E_OK") successful.push_back(bodies.back()->records()[0]);
     ++seen_[kind_of(*step) + " " + expected.back()];
   }
   const ExecutedBlock block = chain_.execute(bodies);

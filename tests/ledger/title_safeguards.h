@@ -1,5 +1,5 @@
-// A fixture for the safeguards that rules 3 add to titles. Each test runs under rules 2, under rules 3, and on a chain
-// that is prepared under rules 2 and then upgraded.
+// A fixture for the safeguards that rules 3 add to titles. Each test runs under rules 2, under rules 3 or later, and on a
+// chain that is prepared under rules 2 and then upgraded.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -94,7 +94,7 @@ class TitleSafeguards : public ::testing::TestWithParam<std::string> {
     return task.permitted ? "E_OK" : std::string(name(task.permitted.error().code));
   }
 
-  TradeChain chain{TestChain::Options{.rules = GetParam() == "rules_3" ? 3U : 2U}};
+  TradeChain chain{TestChain::Options{.rules = GetParam() == "rules_3" ? TestChain::rules_from(3) : 2U}};
   const OnSale sale = chain.put_on_sale("provider", "roads", 1'000, all_to(chain.oid("provider")));
   // The product's only input.
   const ShortId asset =

@@ -331,7 +331,7 @@ TEST_F(Agreements, about_important_data_need_an_officer_of_each_who_decides) {
 
 TEST_F(Agreements, refuse_a_suspended_party) {
   admit(chain_, "newcomer", test_oid(800));
-  require_ok(chain_.submit(spec("exchange", kOrg, suspension(test_oid(800)))));
+  require_ok(chain_.submit(spec("regulator", kOrg, suspension(test_oid(800)))));
   RevenueAgreement terms = all_to(chain_.oid("provider"));
   std::get<SplitStep>(terms.steps[0]).payees = {part(chain_.oid("provider"), 500'000),
                                                 part(test_oid(800), 500'000)};

@@ -232,7 +232,7 @@ TEST_F(Rights, a_suspended_organisation_takes_part_in_no_transfer) {
   proto::Rights transfer = transfer_body(chain_, asset_, "provider", {{"vendor-b", 1}}, 1);
   transfer.mutable_transfer()->mutable_to(0)->set_oid(test_oid(500));
   EXPECT_EQ(submit(transfer, "provider", {{name, 1}}), "E_OK");
-  ASSERT_EQ(outcome(chain_, spec("exchange", kOrg, suspension(test_oid(500)))), "E_OK");
+  ASSERT_EQ(outcome(chain_, spec("regulator", kOrg, suspension(test_oid(500)))), "E_OK");
   EXPECT_EQ(submit(transfer, "provider", {{name, 1}}), "E_ORG_SUSPENDED");
 }
 

@@ -471,7 +471,7 @@ TEST(HonestDecisions, of_every_kind_are_good) {
   last.mutable_parameter()->set_after(6);
   ASSERT_EQ(chain.propose(last).code, Code::E_OK);
   ASSERT_EQ(chain.vote("bank").code, Code::E_OK);
-  chain.move_clock(3 * kDayMs);
+  for (int day = 0; day < 3; ++day) chain.move_clock(kDayMs);  // from rules 4, the stop extends the window
   ASSERT_EQ(chain.state().status(), proto::DECISION_STATUS_ENACTED);
   EXPECT_EQ(testing::findings_in(chain), "");
 }

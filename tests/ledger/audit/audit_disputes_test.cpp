@@ -56,7 +56,7 @@ class PlantedDispute : public ::testing::TestWithParam<std::uint32_t> {
     write_bill(execution, live, 2, bill, unused).value();
   }
 
-  TradeChain chain{{.rules = 3, .book = &book_of_deeds()}};
+  TradeChain chain{{.rules = TestChain::rules_from(3), .book = &book_of_deeds()}};
   const ShortId contract =
       chain.signed_contract(chain.put_on_sale("provider", "roads", 1'000, all_to(chain.oid("provider"))),
                             "provider", "buyer", {500, 500});

@@ -41,7 +41,7 @@ class PlantedSeizure : public ::testing::Test {
     return plant(deed, std::move(signers));
   }
 
-  TradeChain chain{TestChain::Options{.rules = 3, .book = &book_of_deeds()}};
+  TradeChain chain{TestChain::Options{.rules = TestChain::rules_from(3), .book = &book_of_deeds()}};
   const ShortId order = chain.made_by(plain_freeze_spec(chain.oid("provider")));
 };
 

@@ -12,6 +12,7 @@
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/proof/chain_file.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/edited_book.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::ledger::testing {
@@ -47,17 +48,8 @@ const Family& family_of_deeds() {
 }
 
 const RuleBook& book_of_deeds() {
-  const auto families_of = [](std::uint32_t rules) {
-    const auto honest = rule_book().find(rules)->families();
-    std::vector<const Family*> all(honest.begin(), honest.end());
-    std::ranges::replace(all, &kResolutionFamily, &family_of_deeds());
-    return all;
-  };
-  static const auto families_2 = families_of(2), families_3 = families_of(3);
-  static const Rules rules_2(2, families_2), rules_3(3, families_3);
-  static const Rules* const versions[] = {rule_book().find(1), &rules_2, &rules_3};
-  static const RuleBook book(versions);
-  return book;
+  static const EditedBook rules(kResolutionFamily, family_of_deeds());
+  return rules.book();
 }
 
 namespace {

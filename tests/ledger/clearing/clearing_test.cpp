@@ -52,6 +52,7 @@ class BeforeClearing : public Institutions {
     body.mutable_correct()->set_oid(oid(owner));
     body.mutable_correct()->set_amount_minor(amount);
     RecordSpec record = spec("bank.finance", kFundsIn, body);
+    if (chain_.ledger().rules().has(Feature::kCosignedCorrections)) record.signers = {"exchange"};
     record.version = 2;
     return record;
   }

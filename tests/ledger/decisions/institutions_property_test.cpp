@@ -115,7 +115,8 @@ class RandomInstitutions : public testing::Institutions, public ::testing::WithP
     const std::string& whom = one_that_may_go();
     const std::string by = some(below(2) == 0 ? proto::ORG_KIND_EXCHANGE : proto::ORG_KIND_REGULATOR);
     if (below(3) == 0 && whom != by) return spec(whom, kOrg, testing::exit_of(oid(whom)), {by});
-    const bool suspended = org(whom).status() == proto::ORG_STATUS_SUSPENDED;
+    const bool suspended =
+        org(whom).status() == proto::ORG_STATUS_SUSPENDED || org(whom).has_suspending_exchange();
     return spec(by, kOrg, suspended ? testing::reinstatement(oid(whom)) : testing::suspension(oid(whom)));
   }
 

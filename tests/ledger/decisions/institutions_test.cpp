@@ -56,7 +56,9 @@ TEST_F(Admission, lets_an_exchange_admit_members_and_list_what_they_sell) {
 
 TEST_F(Admission, lets_an_exchange_run_a_voter_and_decide) {
   decided(chain_.admission("exchange-9", {proto::ORG_KIND_EXCHANGE}));
-  EXPECT_EQ(chain_.propose(release("arbitrator"), {}, "exchange-9").code, Code::E_ROLE) << "no node yet";
+  EXPECT_EQ(chain_.propose(release("arbitrator"), {}, "exchange-9").code,
+            chain_.ledger().rules().has(Feature::kNodeOperators) ? Code::E_OK : Code::E_ROLE)
+      << "no node yet";
   must(add_node(9, "exchange-9", {"exchange-9"}));
   follow_voters();
   proto::Govern body;

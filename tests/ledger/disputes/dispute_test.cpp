@@ -13,7 +13,7 @@ namespace {
 // On 1 April, buyer has signed for milestones of 600 and 400 fen, and has deposited their total.
 class Disputes : public DutyMarket {
  protected:
-  explicit Disputes(std::uint32_t rules = 3) : DutyMarket(rules) {
+  explicit Disputes(std::uint32_t rules = TestChain::rules_from(3)) : DutyMarket(rules) {
     go_to("2026-04-01T10:00:00+08:00");
     contract = chain.signed_contract(sale, "provider", "buyer", {600, 400});
     chain.fund("buyer", 1'000);

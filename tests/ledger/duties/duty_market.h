@@ -13,7 +13,7 @@ namespace circula::ledger::testing {
 
 class DutyMarket : public ::testing::Test {
  protected:
-  explicit DutyMarket(std::uint32_t rules = 3)
+  explicit DutyMarket(std::uint32_t rules = TestChain::rules_from(3))
       : chain({.rules = rules,
                .time_ms = ledger_ms(parse_time("2026-03-02T10:00:00+08:00").value()),
                .voters = 3,

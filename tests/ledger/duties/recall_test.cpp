@@ -152,7 +152,9 @@ TEST_F(Seizures, respect_an_exclusive_licence_until_the_custodian_revokes_it) {
   chain.must(seizure_spec(body));
   body.set_right(proto::RIGHT_KIND_USE);
   EXPECT_EQ(submit(seizure_spec(body)), "E_EXCLUSIVE");
-  chain.must(spec("broker", kLicence, taken_back_body(sole)));
+  RecordSpec ending = spec("broker", kLicence, taken_back_body(sole));
+  if (chain.ledger().rules().has(Feature::kFirmExclusivity)) ending.signers = {"regulator"};
+  chain.must(ending);
   EXPECT_EQ(submit(seizure_spec(body)), "E_OK");
 }
 

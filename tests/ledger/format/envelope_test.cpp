@@ -54,7 +54,9 @@ TEST_F(Envelopes, carry_records_and_one_signature_for_each_key) {
   EXPECT_EQ(decoded(sealed({record()}, {})), "E_SIGNERS");
   EXPECT_EQ(decoded(sealed({record()}, {"buyer"})), "E_SIGNERS");
   EXPECT_EQ(decoded(sealed({record()}, {"provider", "buyer"})), "E_SIGNERS") << "no other";
-  EXPECT_EQ(decoded(sealed({record()}, {"provider", "provider"})), "E_SIGNERS");
+  proto::Envelope twice = sealed({record()}, {"provider"});
+  *twice.add_signatures() = twice.signatures(0);
+  EXPECT_EQ(decoded(twice), "E_SIGNERS");
   proto::Record two = record();
   two.add_signers(public_key(chain_, "buyer"));
   proto::Envelope both = sealed({two}, {"provider", "buyer"});

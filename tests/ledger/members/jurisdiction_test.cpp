@@ -14,7 +14,7 @@ class Jurisdiction : public DutyMarket {
   static constexpr std::uint16_t kUpdateTitle = 7, kObject = 9;
   using Signers = std::vector<std::string>;
 
-  explicit Jurisdiction(std::uint32_t rules = 3) : DutyMarket(rules) {
+  explicit Jurisdiction(std::uint32_t rules = TestChain::rules_from(3)) : DutyMarket(rules) {
     for (const auto& [name, region] :
          {std::pair("fujian", "35"), {"peer", "35"}, {"xiamen", "3502"}, {"beijing", "11"}}) {
       proto::Proposal proposal = chain.admission(name, {proto::ORG_KIND_REGULATOR});

@@ -80,7 +80,7 @@ TEST_P(KeyApproval, a_recovery_that_is_pending_at_the_upgrade_matures_unless_rev
 }
 
 TEST(SoleOperator, cannot_recover_an_institution_alone) {
-  TestChain chain({.rules = 3});
+  TestChain chain({.rules = TestChain::rules_from(3)});
   require_ok(chain.submit(
       spec("exchange", kKey, addition(chain, "second", chain.oid("exchange"), proto::KEY_USAGE_OFFICER))));
   const proto::Key body = recovery(chain, "rescue", chain.oid("bank"));

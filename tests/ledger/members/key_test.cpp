@@ -161,6 +161,9 @@ class Recoveries : public ::testing::Test {
   }
 
   TestChain chain_{{.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION}};
+  // The lowest authority whose suspension applies everywhere.
+  const std::string suspender_ =
+      chain_.ledger().rules().has(Feature::kLocalSuspensions) ? "regulator" : "exchange";
   const std::string member_ = test_oid(500);
 };
 
@@ -198,7 +201,7 @@ TEST_F(Recoveries, end_when_an_officer_objects) {
 
 // An exchange that suspends its member first would have the 72 hours for itself.
 TEST_F(Recoveries, end_when_an_officer_of_a_suspended_member_objects) {
-  ASSERT_EQ(outcome(chain_, spec("exchange", kOrg, suspension(member_))), "E_OK");
+  ASSERT_EQ(outcome(chain_, spec(suspender_, kOrg, suspension(member_))), "E_OK");
   ASSERT_EQ(by("exchange", recovery(chain_, "new", member_), {"exchange second"}), "E_OK");
   EXPECT_EQ(by("member", addition(chain_, "other", member_, proto::KEY_USAGE_OFFICER)), "E_ORG_SUSPENDED");
   EXPECT_EQ(by("member", revocation(chain_, "provider.cdo")), "E_ORG_SUSPENDED") << "not its own key";
@@ -210,14 +213,14 @@ TEST_F(Recoveries, end_when_an_officer_of_a_suspended_member_objects) {
 // Else whoever stole the only officer key could object for ever.
 TEST_F(Recoveries, follow_when_a_regulator_has_revoked_a_stolen_key) {
   EXPECT_EQ(by("regulator", revocation(chain_, "member")), "E_LAST_KEY") << "not suspended";
-  ASSERT_EQ(outcome(chain_, spec("exchange", kOrg, suspension(member_))), "E_OK");
+  ASSERT_EQ(outcome(chain_, spec(suspender_, kOrg, suspension(member_))), "E_OK");
   EXPECT_EQ(by("exchange", revocation(chain_, "member")), "E_LAST_KEY") << "the exchange would take it over";
   EXPECT_EQ(by("member", revocation(chain_, "member")), "E_LAST_KEY");
   EXPECT_EQ(by("regulator", revocation(chain_, "member")), "E_OK");
   ASSERT_EQ(by("exchange", recovery(chain_, "new", member_), {"exchange second"}), "E_OK");
   EXPECT_EQ(by("member", revocation(chain_, "new")), "E_KEY_REVOKED");
   chain_.advance_ms(73ULL * 3'600'000);
-  ASSERT_EQ(outcome(chain_, spec("exchange", kOrg, reinstatement(member_))), "E_OK");
+  ASSERT_EQ(outcome(chain_, spec(suspender_, kOrg, reinstatement(member_))), "E_OK");
   EXPECT_EQ(by("new", addition(chain_, "other", member_, proto::KEY_USAGE_OFFICER)), "E_OK");
 }
 

@@ -11,7 +11,7 @@ class PendingUpgrade : public GovernedChain {
   void SetUp() override { ASSERT_EQ(schedule(10), Code::E_OK); }
   Code schedule(std::uint64_t in_days) {
     proto::Proposal proposal;
-    *proposal.mutable_rules() = chain_.signed_rules({}, GetParam() + 1);
+    *proposal.mutable_rules() = chain_.signed_rules({}, chain_.ledger().rules().number() + 1U);
     proposal.mutable_rules()->set_from_ms(chain_.time_ms() + in_days * kDayMs);
     return chain_.decide(proposal).code;
   }
@@ -19,7 +19,9 @@ class PendingUpgrade : public GovernedChain {
   void remove(const std::vector<unsigned>& nodes) {
     ASSERT_EQ(submit("exchange", kGovern, removal(nodes), {"exchange-2", "regulator"}), "E_OK");
   }
-  bool upgrade_is_next() { return members().next && rules_of(*members().next) > GetParam(); }
+  bool upgrade_is_next() {
+    return members().next && rules_of(*members().next) > chain_.ledger().rules().number();
+  }
 };
 INSTANTIATE_TEST_SUITE_P(Rules, PendingUpgrade, ::testing::Values(2U, 3U));
 
@@ -57,10 +59,7 @@ TEST_P(PendingUpgrade, is_withdrawn_after_any_membership_change) {
 }
 
 TEST(PendingUpgrades, end_with_their_activation) {
-  const Rules fourth{4, rule_book().find(3)->families()};
-  const Rules* const all[] = {rule_book().find(1), rule_book().find(2), rule_book().find(3), &fourth};
-  const RuleBook book{all};
-  TestChain chain({.rules = 3, .book = &book});
+  TestChain chain({.rules = 3});
   chain.upgrade_to(4);
   EXPECT_FALSE(chain.ledger().members()->next);
   EXPECT_EQ(findings_in(chain), "");

@@ -24,7 +24,8 @@ class Metering : public ::testing::Test {
  protected:
   static constexpr std::int64_t kBudget = 150'000;
 
-  explicit Metering(const RuleBook& book = rule_book()) : chain({.rules = 3, .book = &book}) {
+  explicit Metering(const RuleBook& book = rule_book())
+      : chain({.rules = TestChain::rules_from(3), .book = &book}) {
     RevenueAgreement terms = all_to(chain.oid("provider"));
     terms.steps = {PercentStep{chain.oid("exchange"), 20'000, ShareBase::kGross, 0, {}, {}},
                    SplitStep{{part(chain.oid("provider"), 700'000), part(chain.oid("vendor-b"), 300'000)}}};

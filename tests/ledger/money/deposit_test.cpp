@@ -35,6 +35,7 @@ class Deposits : public ::testing::Test {
                         std::vector<std::string> more = {}) {
     proto::DepositChange change;
     *change.mutable_correct() = body;
+    if (chain_.ledger().rules().has(Feature::kCosignedCorrections)) more.emplace_back("exchange");
     RecordSpec record = spec(author, kFundsIn, change, std::move(more));
     record.version = 2;
     return record;
@@ -134,6 +135,25 @@ TEST_F(Deposits, are_corrected_by_the_settlement_bank_in_charge_alone) {
   chain_.advance_ms(1'000);
   EXPECT_EQ(chain_.submit_name(correction(body)), "E_BANK");
   EXPECT_EQ(chain_.submit_name(correction(body, "bank-2.finance")), "E_OK");
+}
+
+TEST_F(Deposits, are_corrected_with_their_exchange_from_rules_4) {
+  BankChain chain(3);
+  const ShortId id = chain.made_by(spec("bank.finance", kFundsIn, chain.funds_body("vendor-b", 1'000)));
+  std::int64_t amount_minor = 1'000;
+  const auto signed_with = [&](const char* key) {
+    RecordSpec record = correction(to(id, "buyer", --amount_minor));
+    record.signers = {key};
+    return chain.submit_name(record);
+  };
+  EXPECT_EQ(signed_with("bank"), "E_OK");
+  chain.upgrade_to(4);
+  for (const char* key : {"bank", "buyer", "exchange-2", "regulator"})
+    EXPECT_EQ(signed_with(key), "E_POLICY") << key;
+  for (const char* key : {"exchange", "exchange.cdo", "exchange.finance"})
+    EXPECT_EQ(signed_with(key), "E_OK") << key;
+  EXPECT_EQ(chain.available("buyer"), amount_minor);
+  EXPECT_EQ(findings_in(chain), "");
 }
 
 TEST_F(Deposits, above_the_parameter_take_two_finance_keys_however_they_change) {

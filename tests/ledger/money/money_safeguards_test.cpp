@@ -1,6 +1,7 @@
 // Rules 3: abuses of posted guarantees, claims, the guarantee fund and deposit corrections.
 #include "ledger/money/deposit.pb.h"
 #include "ledger/money/posting.h"
+#include "ledger/values/calendar.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/control_records.h"
 #include "tests/ledger/duty_records.h"
@@ -61,6 +62,7 @@ class MoneySafeguards : public Institutions {
     body.mutable_correct()->set_oid(oid("merchant"));
     body.mutable_correct()->set_amount_minor(700);
     RecordSpec record = spec("bank.finance", kFundsIn, body);
+    if (chain_.ledger().rules().has(Feature::kCosignedCorrections)) record.signers = {"exchange"};
     record.version = 2;
     return record;
   }

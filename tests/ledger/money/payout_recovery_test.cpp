@@ -276,7 +276,7 @@ TEST_F(StrandedMoney, a_balance_behind_many_claims_repays_them) {
     body.mutable_correct()->set_deposit(id_text(deposit));
     body.mutable_correct()->set_oid(chain_.oid("provider"));
     body.mutable_correct()->set_amount_minor(100 - claim);
-    chain_.must(in_version(2, spec("bank.finance", kFundsIn, body)));
+    chain_.must(in_version(2, spec("bank.finance", kFundsIn, body, {"exchange"})));
   }
   chain_.fund("provider", 100);
   chain_.upgrade_to(3);

@@ -17,7 +17,8 @@ namespace circula::ledger::testing {
 // The operation runs from spring 2023 to early 2024.
 class Operations : public ::testing::Test {
  protected:
-  explicit Operations(const TestChain::Options& options = {.rules = 3}) : chain(options) {}
+  explicit Operations(const TestChain::Options& options = {.rules = TestChain::rules_from(3)})
+      : chain(options) {}
   void TearDown() override { EXPECT_EQ(findings_in(chain), ""); }
 
   std::string submit(const RecordSpec& record) { return chain.submit_name(record); }
@@ -130,7 +131,8 @@ class Operations : public ::testing::Test {
 
 class RegionalOperations : public Operations {
  protected:
-  RegionalOperations() : Operations({.rules = 3, .scopes = {{"department", {"350200", ""}}}}) {
+  RegionalOperations()
+      : Operations({.rules = TestChain::rules_from(3), .scopes = {{"department", {"350200", ""}}}}) {
     for (const auto& [name, region] : {std::pair("fujian", 35U), {"guangdong", 44U}}) {
       auto entry = chain.organisation_entry(name, test_oid(900 + region), {proto::ORG_KIND_REGULATOR}, "");
       entry.mutable_profile()->set_region(std::to_string(region * 10'000));

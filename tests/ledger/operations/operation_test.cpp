@@ -438,7 +438,7 @@ TEST_F(RegionalOperations, respect_jurisdiction_and_rank) {
 
 class PlantedOperation : public Operations {
  protected:
-  PlantedOperation() : Operations({.rules = 3, .book = &book_of_deeds()}) { list(); }
+  PlantedOperation() : Operations({.rules = TestChain::rules_from(3), .book = &book_of_deeds()}) { list(); }
   void TearDown() override { forget_deeds(); }
 
   template <class Fields, class State>

@@ -22,7 +22,7 @@ namespace {
 // Provider holds 700,000 ppm of right O and all of rights H and U. Broker has valued the title.
 class Pledges : public ::testing::Test {
  protected:
-  explicit Pledges(const TestChain::Options& options = {.rules = 3}) : chain(options) {
+  explicit Pledges(const TestChain::Options& options = {.rules = TestChain::rules_from(3)}) : chain(options) {
     chain.upgrade_to(3);
     chain.must(transfer(300'000));
     value();
@@ -238,7 +238,8 @@ TEST_F(Pledges, give_a_lender_only_the_vetoes_of_its_holder) {
   RecordSpec derivation = licence(proto::EXCLUSIVITY_EXCLUSIVE);
   derivation.signers.emplace_back("merchant");
   EXPECT_EQ(submit(derivation), "E_ENCUMBERED");
-  EXPECT_EQ(submit(licence(proto::EXCLUSIVITY_EXCLUSIVE, proto::LICENCE_ACT_VIEW)), "E_OK");
+  const ShortId viewing = chain.made_by(licence(proto::EXCLUSIVITY_EXCLUSIVE, proto::LICENCE_ACT_VIEW));
+  chain.must(spec("buyer", kLicence, taken_back_body(viewing)));
 
   value();
   const ShortId id = chain.made_by(open());
@@ -443,6 +444,7 @@ class PledgesOfAnyTitle : public Pledges, public ::testing::WithParamInterface<s
 };
 
 TEST_P(PledgesOfAnyTitle, have_tasks_until_the_title_expires) {
+  if (GetParam() == 1) chain.upgrade_to(TestChain::usual_rules());  // no rules extend such a certificate
   const Seconds end_s = title_end();
   const RecordSpec record =
       altered(open(1), [=](proto::PledgeOpen& body) { body.set_maturity_s(end_s - 9 * kSecondsPerDay); });
@@ -464,7 +466,7 @@ INSTANTIATE_TEST_SUITE_P(CertifiedUnderRules, PledgesOfAnyTitle, ::testing::Valu
 
 class PlantedPledge : public Pledges {
  protected:
-  PlantedPledge() : Pledges({.rules = 3, .book = &book_of_deeds()}) {}
+  PlantedPledge() : Pledges({.rules = TestChain::rules_from(3), .book = &book_of_deeds()}) {}
   void TearDown() override { forget_deeds(); }
 
   void expect_found(const std::string& pattern, Deed deed) {

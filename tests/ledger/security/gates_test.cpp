@@ -4,6 +4,7 @@
 #include "ledger/assets/protection.pb.h"
 #include "ledger/security/security.h"
 #include "ledger/tasks.h"
+#include "tests/ledger/edited_book.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/lending_records.h"
 #include "tests/ledger/security/personal_market.h"
@@ -30,13 +31,8 @@ const RuleBook& book_with_faulty_gates() {
   EXPECT_EQ(std::size(guards), kSecurityFamily.guards.size());
   static Family faulty = kSecurityFamily;
   faulty.guards = guards;
-  const Rules& honest = *rule_book().find(3);
-  static std::vector<const Family*> families(honest.families().begin(), honest.families().end());
-  std::ranges::replace(families, &kSecurityFamily, &faulty);
-  static const Rules rules(3, families, honest.limits());
-  static const Rules* const versions[] = {rule_book().find(1), rule_book().find(2), &rules};
-  static const RuleBook book(versions);
-  return book;
+  static const EditedBook rules(kSecurityFamily, faulty);
+  return rules.book();
 }
 
 class Gates : public PersonalMarket {

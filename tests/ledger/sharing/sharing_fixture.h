@@ -15,7 +15,7 @@ class SharingFixture : public ::testing::Test {
  protected:
   explicit SharingFixture(const RuleBook& book = rule_book())
       : chain(TestChain::Options{
-            .rules = 3,
+            .rules = TestChain::rules_from(3),
             .book = &book,
             .time_ms = ledger_ms(start_of("2026-02-09") + 3600),
             .scopes = {

@@ -185,6 +185,8 @@ TEST(Execution, a_suspended_organisation_originates_nothing) {
   suspend.mutable_suspend()->set_oid(oid);
   EXPECT_EQ(name(chain.submit(spec("exchange-2", kOrg, suspend)).code), "E_SCOPE");
   EXPECT_EQ(name(chain.submit(spec("exchange", kOrg, suspend)).code), "E_OK");
+  if (chain.ledger().rules().has(Feature::kLocalSuspensions))
+    testing::require_ok(chain.submit(spec("regulator", kOrg, suspend)));
   proto::Org update;
   update.mutable_update()->set_oid(oid);
   update.mutable_update()->mutable_profile()->set_name("x");

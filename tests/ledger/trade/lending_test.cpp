@@ -80,7 +80,7 @@ TEST_F(Lending, to_one_alone_keeps_others_out) {
   EXPECT_EQ(tried(), "E_OK") << "from its end on";
 
   terms(other).set_from_s(terms(alone).from_s());
-  EXPECT_EQ(submit(taken_back_body(grant), "provider", {}), "E_OK");
+  EXPECT_EQ(submit(taken_back_body(grant)), "E_OK");
   EXPECT_EQ(tried(), "E_OK");
 }
 

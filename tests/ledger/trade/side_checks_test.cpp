@@ -8,7 +8,7 @@ namespace {
 
 class SideChecks : public DutyMarket, public ::testing::WithParamInterface<std::uint32_t> {
  protected:
-  SideChecks() : DutyMarket(GetParam()) {
+  SideChecks() : DutyMarket(GetParam() == 3 ? TestChain::rules_from(3) : GetParam()) {
     chain.fund("buyer", 1'000);
     chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
   }
