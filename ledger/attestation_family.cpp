@@ -32,8 +32,8 @@ constexpr EffectType kAttestEffects[] = {
     effect_type<proto::AttestationState>(kEffectAttested, "attestation issued"),
     effect_type<proto::AttestationState>(kEffectAttestationRevoked, "attestation revoked")};
 constexpr SubjectFields kAttestSubjects[] = {
-    subject_fields<proto::AttestationState>(SubjectKind::kAttestation, "attestation/"),
-    subject_fields<proto::AttestationState>(SubjectKind::kFiling, "filing/")};
+    subject_fields<proto::AttestationState>(SubjectKind::kAttestation, "attestation/", nothing_at_stake),
+    subject_fields<proto::AttestationState>(SubjectKind::kFiling, "filing/", nothing_at_stake)};
 constexpr Action kComplianceActions[] = {Action::kList};
 constexpr Guard kAttestGuards[] = {{kComplianceActions, compliance_gate}};
 

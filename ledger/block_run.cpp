@@ -20,7 +20,9 @@
 #include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/suspension.h"
 #include "ledger/state/entry_values.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
@@ -30,11 +32,15 @@ namespace {
 
 // A suspended organisation originates nothing, and one that has left neither: not as an author, and not by a
 // signature on what others write. What a suspended one has stays its own, so that it signs what defends that.
-Result<void> check_signers(Execution& execution, const RecordType& type, ByteView body) {
+// Those that are suspended at one exchange are added to `restricted`, because only the effects show where a record acts.
+Result<void> check_signers(Execution& execution, const RecordType& type, ByteView body,
+                           std::set<std::string>& restricted) {
   std::string_view field = "author";
   for (const Signer& signer : execution.signers()) {
     const auto active = active_organisation(execution, signer.oid, field);
     field = "signers";
+    if (active && active->has_suspending_exchange() && (type.defends == nullptr || !type.defends(body)))
+      restricted.insert(signer.oid);
     if (active) continue;
     const bool suspended = active.error().code == Code::E_ORG_SUSPENDED;
     if (suspended && type.name == "GOVERN" && has_protected_vote(execution, signer.oid)) continue;
@@ -88,6 +94,31 @@ bool is_policy(Code code) {
 std::string record_field(const Error& found) {
   if (found.field == "author" || found.field == "signers") return found.field;
   return found.field.empty() ? "body" : "body." + found.field;
+}
+
+bool binds_reviewed_state(const Rules& rules, const proto::Expectation& expected) {
+  return rules.has(Feature::kReviewedState) && expected.version() == 0 &&
+         expected.subject().starts_with(kReviewedPrefix);
+}
+
+// A dry run reports a missing digest instead of failing, as it does a missing signature.
+Result<void> check_reviewed_state(const Execution& execution, const proto::Record& record, DryRun* dry) {
+  bool is_bound = false;
+  for (const proto::Expectation& expected : record.expects()) {
+    if (!binds_reviewed_state(execution.rules(), expected)) continue;
+    if (expected.subject() != reviewed_key(execution.reviewed()))
+      return error(Code::E_CONFLICT,
+                   "the title, agreement or deal has changed since this draft was created; review it, and "
+                   "create a new draft",
+                   "expects");
+    is_bound = true;
+  }
+  const auto is_authors = [&](const Signer& signer) { return signer.oid == execution.author_oid(); };
+  if (is_bound || execution.reviewed().empty() || std::ranges::all_of(execution.signers(), is_authors))
+    return {};
+  if (dry == nullptr) return unreviewed_error();
+  dry->missing_expectation = reviewed_key(execution.reviewed());
+  return {};
 }
 
 // Runs after all other checks, so that a record cannot use expectations to probe another signer's policy.
@@ -169,13 +200,24 @@ void BlockRun::due(const DueRow& due) {
   system_entry(execution, succeeded ? due.rule : kDueFailed, due.subject, seed);
 }
 
-void BlockRun::configured(const proto::Configuration& configuration) {
-  const SubjectKey subject = config_key("voters/next");
+template <class Work>
+void BlockRun::ledger_entry(std::uint16_t rule, const SubjectKey& subject, const Work& work) {
   const SubjectPtr before = state_.subject(subject);
   const Digest seed = (before ? before->history : crypto::CompactRange()).root();
   Execution execution = begin(nullptr, time_ms_, false);
-  follow_configuration(execution, configuration);
-  system_entry(execution, kRuleConfigured, subject, seed);
+  work(execution);
+  system_entry(execution, rule, subject, seed);
+}
+
+void BlockRun::configured(const proto::Configuration& configuration) {
+  ledger_entry(kRuleConfigured, config_key("voters/next"),
+               [&](Execution& execution) { follow_configuration(execution, configuration); });
+}
+
+void BlockRun::outage_since(std::uint64_t from_ms) {
+  ledger_entry(kRuleOutage, config_key("outage"), [&](Execution& execution) {
+    record_outage(execution, static_cast<Seconds>(from_ms / 1000), execution.time_s());
+  });
 }
 
 void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const SubjectKey& subject,
@@ -192,6 +234,7 @@ void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const Subj
 Result<void> BlockRun::check_expectations(const Execution& execution, const proto::Record& record) const {
   CIRCULA_TRY(check_expectations_conceal_terms(execution, record));
   for (const proto::Expectation& expected : record.expects()) {
+    if (binds_reviewed_state(chain_.rules, expected)) continue;
     const auto kind = find_kind(expected.subject());
     if (!kind || !chain_.rules.has_subjects(*kind)) {
       return error(Code::E_REF, fmt::format("{} is not a valid subject", expected.subject()), "expects");
@@ -228,7 +271,8 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
                  "type");
   }
   CIRCULA_TRY(check_not_stopped(chain_, fields, time_ms_));
-  if (auto good = check_canonical(crypto::as_bytes(fields.body()), *type->body(), {}, Code::E_FORMAT);
+  if (auto good = check_canonical(crypto::as_bytes(fields.body()), *type->body(),
+                                  {.rules = chain_.rules.number()}, Code::E_FORMAT);
       !good) {
     return error(Code::E_FORMAT, good.error().detail, record_field(good.error()));
   }
@@ -248,36 +292,51 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   }
   if (auto good = check_no_audit_key(execution); !good) return good;
 
-  if (auto good = check_signers(execution, *type, crypto::as_bytes(fields.body())); !good) return good;
+  std::set<std::string> restricted;
+  CIRCULA_TRY(check_signers(execution, *type, crypto::as_bytes(fields.body()), restricted));
   std::optional<Agency> agency;
   if ((!fields.on_behalf().empty() && fields.on_behalf() != author->oid) || !fields.delegation().empty()) {
     CIRCULA_TRY(agency, begin_agency(execution, fields));
-    CIRCULA_TRY(check_signers(execution, *type, crypto::as_bytes(fields.body())));  // now of the principal
+    CIRCULA_TRY(check_signers(execution, *type, crypto::as_bytes(fields.body()),
+                              restricted));  // now of the principal
   }
   const Result<void> done = type->execute(execution, crypto::as_bytes(fields.body()));
   if (done || !is_policy(done.error().code)) {
     if (auto good = check_expectations(execution, fields); !good) return good;
   }
   if (!done) return error(done.error().code, done.error().detail, record_field(done.error()));
+  if (agency && execution.rules().has(Feature::kLocalSuspensions)) restricted.insert(agency->party.agent());
+  for (const std::string& oid : restricted) {
+    CIRCULA_TRY(check_active_where_changed(execution, oid));
+  }
   CIRCULA_TRY(take_idempotency_key(execution, fields));
   if (auto good = execution.within_limits(); !good) return good;
   for (const proto::Expectation& expected : fields.expects()) {
-    if (!execution.touched(expected.subject())) {
+    if (!execution.touched(expected.subject()) && !binds_reviewed_state(chain_.rules, expected)) {
       return error(Code::E_REF,
                    fmt::format("the record expects a version of {}, but neither reads nor changes it",
                                expected.subject()),
                    "expects");
     }
   }
+  CIRCULA_TRY(check_reviewed_state(execution, fields, dry));
   return apply_controls(execution, state_, fields, agency, dry);
 }
 
-Result<void> BlockRun::check_room(const Execution& execution) const {
-  if (effect_bytes_ < chain_.rules.limits().effect_bytes_per_block) return {};
+Result<void> BlockRun::take_room(const Execution& execution) {
+  const Limits& limits = chain_.rules.limits();
   std::size_t bytes = 0;
   for (const AppliedEffect& effect : execution.effects())
     bytes += effect.subject.size() + effect.bytes.size();
-  if (bytes <= chain_.rules.limits().little_effect_bytes) return {};
+  if (bytes <= limits.little_effect_bytes) return {};
+  std::size_t& authors_bytes = large_effect_bytes_[execution.author_oid()];
+  const bool is_full = effect_bytes_ >= limits.effect_bytes_per_block;
+  if (!is_full ||
+      (authors_bytes < limits.effect_bytes_per_member && reserve_bytes_ < limits.effect_bytes_per_block)) {
+    authors_bytes += bytes;
+    if (is_full) reserve_bytes_ += bytes;
+    return {};
+  }
   return error(
       Code::E_LIMIT,
       "the block has reached its limit of 32 MiB of effects; sign the record again and submit it later");
@@ -287,7 +346,7 @@ Error BlockRun::decide(Execution& execution, const SignedRecord& record, const E
   Error outcome{};
   const bool has_outcome = attempt(execution, record, [&] {
     Result<void> done = run_rule(execution, record, &envelope);
-    if (done) done = check_room(execution);
+    if (done) done = take_room(execution);
     if (!done) {
       outcome = done.error();
       outcome.detail = shown_text(outcome.detail);  // it may quote what the author wrote

@@ -22,6 +22,7 @@ class BlockRun {
   void due(const DueRow& row);
   // What a configuration block has brought about.
   void configured(const proto::Configuration& configuration);
+  void outage_since(std::uint64_t from_ms);
   void record(const Envelope& envelope, std::size_t position, std::uint32_t body);
   // Appends the block entry. `state_root` and `state_keys` are those after everything above.
   void seal(const BlockEntry& entry);
@@ -47,7 +48,7 @@ class BlockRun {
   // A dry run has no signed envelope, and `dry` receives the signatures that policies require.
   [[nodiscard]] Result<void> run_rule(Execution& execution, const SignedRecord& record,
                                       const Envelope* envelope, DryRun* dry = nullptr) const;
-  [[nodiscard]] Result<void> check_room(const Execution& execution) const;
+  [[nodiscard]] Result<void> take_room(const Execution& execution);
   [[nodiscard]] Result<void> check_expectations(const Execution& execution,
                                                 const proto::Record& record) const;
   struct Effects {
@@ -57,6 +58,9 @@ class BlockRun {
   Effects commit(Execution& execution, ByteView salt_seed, proto::IndexedEntry& row);
   // Of a rule that no record has: commits it and appends its entry.
   void system_entry(Execution& execution, std::uint16_t rule, const SubjectKey& subject, const Digest& seed);
+  // The same for work that the ledger starts itself, at the time of the block.
+  template <class Work>
+  void ledger_entry(std::uint16_t rule, const SubjectKey& subject, const Work& work);
   void append(const Entry& entry, proto::IndexedEntry& row);
 
   BlockState& state_;
@@ -67,6 +71,9 @@ class BlockRun {
   IndexWriter rows_;
   proto::IndexedEntry record_row_;  // of each record in turn: it keeps its memory
   std::size_t effect_bytes_ = 0;
+  std::size_t reserve_bytes_ = 0;  // of those, the shares that members took after the block was full
+  std::map<std::string, std::size_t>
+      large_effect_bytes_;  // by author, without the records that change little
   std::vector<RecordOutcome> outcomes_;
   std::vector<ContainedFault> faults_;
 };

@@ -23,13 +23,15 @@ Result<ChainContext> read_chain_context(BlockState& state, const Genesis& genesi
   if (!codes) return codes.error();
   auto stops = read_if_there<proto::Stops>(state, "stops");
   if (!stops) return stops.error();
+  CIRCULA_TRY(auto outage, read_if_there<proto::Outage>(state, "outage"));
   return ChainContext{.rules = rules,
                       .chain_id = genesis.chain_id(),
                       .chain = std::move(*chain),
                       .parameters = std::move(*parameters),
                       .genesis = genesis.message(),
                       .codes = CodeBook(rules.number(), std::move(*codes)),
-                      .stops = std::move(*stops)};
+                      .stops = std::move(*stops),
+                      .outage = std::move(outage)};
 }
 
 Result<ChainContext> read_current_context(BlockState& state, const Genesis& genesis, const RuleBook& book,

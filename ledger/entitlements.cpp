@@ -9,6 +9,7 @@
 #include "ledger/chain_context.h"
 #include "ledger/market/tariff.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/suspension.h"
 #include "ledger/metering/usage.pb.h"
 #include "ledger/sharing/sharing_checks.h"
 #include "ledger/trade/hold.h"
@@ -36,9 +37,9 @@ void permit_by_mode(Entitlement& entitlement, const LicensedModes& modes, const 
 }
 
 Result<void> check_enforceable(Execution& execution, const Entitlement& entitlement,
-                               const proto::LicenceTerms& terms) {
-  CIRCULA_TRY(active_organisation(execution, entitlement.provider, {}));
-  CIRCULA_TRY(active_organisation(execution, entitlement.recipient, {}));
+                               const proto::LicenceTerms& terms, const std::string& exchange = {}) {
+  CIRCULA_TRY(check_active_at(execution, entitlement.provider, exchange, {}));
+  CIRCULA_TRY(check_active_at(execution, entitlement.recipient, exchange, {}));
   if (terms.uses_max() == 0) return {};
   return error(Code::E_TERMS,
                "the licence limits the number of uses, which a connector cannot count; agree another way of "
@@ -114,7 +115,7 @@ Result<Entitlement> contract_entitlement(Execution& execution, const ShortId& id
   permit_by_mode(entitlement, licence.terms().modes(), [&](proto::DeliveryMode mode) -> Result<Permission> {
     const bool is_api = mode == proto::DELIVERY_MODE_API;
     if (metered && !is_api) return error(Code::E_SCOPE_EXCEEDS, "a metered contract delivers no files");
-    CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms()));
+    CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms(), contract.state.exchange()));
     CIRCULA_TRY(check_delivery(execution, id, mode, {}));
     const auto permit = !is_api   ? with_delivered_milestones
                         : metered ? permit_metered_calls

@@ -29,6 +29,7 @@
 #include "ledger/disputes/dispute.h"
 #include "ledger/duties/erasure.h"
 #include "ledger/duties/recall.h"
+#include "ledger/duties/seizure.h"
 #include "ledger/duties/yearly_risk.h"
 #include "ledger/format/genesis.h"
 #include "ledger/market/listing.h"
@@ -39,8 +40,10 @@
 #include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/organisation.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/pending_upgrade.h"
 #include "ledger/members/record_key.h"
+#include "ledger/members/suspension.h"
 #include "ledger/members/terms.h"
 #include "ledger/metering/usage.h"
 #include "ledger/money/account.h"
@@ -60,6 +63,7 @@
 #include "ledger/trade/contract.h"
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/exclusivity.h"
+#include "ledger/trade/firm_licence.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/lending.h"
 #include "ledger/trade/licence.h"
@@ -121,6 +125,11 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kShareFamily, Feature::kSharing},
     {&kOperationFamily, Feature::kOperations},
     {&kPublicDataFamily, Feature::kOperations},
+    {&kOutageFamily, Feature::kOutageGrace},
+    {&kLateAcceptanceFamily, Feature::kOutageGrace},
+    {&kSuspensionFamily, Feature::kLocalSuspensions},
+    {&kSeizureNoticeFamily, Feature::kSeizureNotice},
+    {&kFirmLicenceFamily, Feature::kFirmExclusivity},
 };
 
 template <std::uint16_t version>
@@ -135,20 +144,26 @@ constexpr auto families_of_rules() {
 }
 constexpr auto kFamilies2 = families_of_rules<2>();
 constexpr auto kFamilies3 = families_of_rules<3>();
+constexpr auto kFamilies4 = families_of_rules<4>();
 
 constexpr Rules make_rules(std::uint16_t version, std::span<const Family* const> families) {
   Limits limits;
   // Freezes are looked up for a product's whole lineage and for every payee.
   if (has_feature(version, Feature::kLargeReadSets)) limits.subjects_per_entry *= 2;
+  if (has_feature(version, Feature::kFairShares)) {
+    limits.due_rows_per_member = 32;
+    limits.effect_bytes_per_member = std::size_t{1} << 20;
+  }
   return {version, families, limits};
 }
 
 constexpr Rules kRules1 = make_rules(1, kFamilies1);
 constexpr Rules kRules2 = make_rules(2, kFamilies2);
 constexpr Rules kRules3 = make_rules(3, kFamilies3);
-constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3};
+constexpr Rules kRules4 = make_rules(4, kFamilies4);
+constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3, &kRules4};
 constexpr RuleBook kBook{kAllRules};
-static_assert(kRules3.number() == kNewestRules && kVersions.rules == kNewestRules);
+static_assert(kRules4.number() == kNewestRules && kVersions.rules == kNewestRules);
 
 }  // namespace
 

@@ -14,7 +14,9 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/genesis_switches.h"
 #include "ledger/members/govern.pb.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/pending_upgrade.h"
+#include "ledger/state/due_queue.h"
 
 namespace circula::ledger {
 namespace {
@@ -50,11 +52,11 @@ Result<std::optional<Digest>> state_root_in(Storage& index, std::uint64_t height
 
 // The row by which an envelope is found: the first entries that decided, else the newest.
 void index_envelope(IndexWriter& rows, const LogIndex& index, const Envelope& body, std::uint64_t height,
-                    std::uint32_t number, std::span<const RecordOutcome> outcomes) {
+                    std::uint32_t number, std::span<const RecordOutcome> outcomes, bool is_repeated) {
   const bool decided = std::any_of(outcomes.begin(), outcomes.end(),
                                    [](const RecordOutcome& outcome) { return outcome.decides; });
   if (!decided) {
-    if (auto known = index.envelope(body.id()); known && *known) return;
+    if (auto known = index.envelope(body.id()); is_repeated || (known && *known)) return;
   }
   proto::IndexedEnvelope row;
   row.set_height(height);
@@ -241,11 +243,17 @@ Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) t
       upgrade && !is_upgrade_pending(*upgrade, rules->number(), genesis_.message(), header.time_ms);
   BlockRun run(block_state, *chain, before.log, header.height, header.time_ms);
 
-  auto due = state_->due_until(header.time_ms, rules->limits().due_rows_per_block);
-  if (!due) return due.error();
+  CIRCULA_TRY(const auto due, take_deadlines(*state_, block_state, *rules_, *rules, header.time_ms));
   // What consensus has done comes before what may change on top of it.
   if (!block.frame.configuration.empty()) run.configured(*configuration);
-  for (const DueRow& row : *due) {
+  // Under the previous block's rules, the chain may merely have been idle.
+  if (const auto gap_ms = outage_gap_ms(*chain); gap_ms && rules_->has(Feature::kOutageGrace) &&
+                                                 header.height > 1 &&
+                                                 header.time_ms - before.time_ms >= *gap_ms) {
+    run.outage_since(before.time_ms);
+    CIRCULA_TRY(chain->outage, read_config<proto::Outage>(block_state, "outage"));
+  }
+  for (const DueRow& row : due) {
     current_entry_ = {.log_index = run.log().size(), .deadline = row};
     run.due(row);
   }
@@ -287,9 +295,11 @@ Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) t
     executed.members = std::move(members);
   }
   std::span<const RecordOutcome> outcomes(executed.outcomes);
+  std::set<Digest> indexed;  // a block can repeat an envelope with other signatures
   for (std::uint32_t number = 0; number < block.bodies.size(); ++number) {
     const Envelope& body = *block.bodies[number];
-    index_envelope(run.rows(), index_, body, header.height, number, outcomes.first(body.records().size()));
+    index_envelope(run.rows(), index_, body, header.height, number, outcomes.first(body.records().size()),
+                   !indexed.insert(body.id()).second);
     outcomes = outcomes.subspan(body.records().size());
   }
   proto::IndexedBlock row;
@@ -304,9 +314,21 @@ Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) t
   publish(run.rows().rows(), block_state.changes(),
           Position{header.height, header.term, header.time_ms, block.frame.hash, run.log()});
   rules_ = rules;
+  if (changed.contains(config_key("parameters"))) {
+    CIRCULA_TRY(chain->parameters, read_config<proto::Parameters>(block_state, "parameters"));
+  }
+  outage_gap_ms_ = outage_gap_ms(*chain);
   return executed;
 } catch (const StorageFault& fault) {
   return fault.error;
+}
+
+Result<std::optional<std::uint64_t>> Ledger::next_block_ms() const {
+  CIRCULA_TRY(const auto due_ms, next_due_ms());
+  if (!outage_gap_ms_) return due_ms;
+  // A third of the gap leaves time for an election.
+  return std::optional(
+      std::min<std::uint64_t>(due_ms.value_or(UINT64_MAX), position().time_ms + *outage_gap_ms_ / 3));
 }
 
 void Ledger::publish(const WriteBatch& rows, const StateChanges& changes, const Position& position) {

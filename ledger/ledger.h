@@ -98,6 +98,7 @@ struct DryRun {
   std::optional<std::vector<Requirement>> by_policies = {};
   std::size_t accesses = 0;                    // see Execution::accesses()
   std::vector<Consequence> consequences = {};  // only from Ledger::explain()
+  std::string missing_expectation = {};        // the reviewed state, if the record must bind it and does not
 };
 
 // A subject of the executed state with its proof, as of block `height`.
@@ -181,6 +182,8 @@ class Ledger {
   // of index/.
   [[nodiscard]] Result<bool> is_spent(const Envelope& envelope, std::uint64_t time_ms) const;
   [[nodiscard]] Result<std::optional<std::uint64_t>> next_due_ms() const { return state_->next_due_ms(); }
+  // After execute(): when an idle chain needs its next block, for a deadline or to show that it has no outage.
+  [[nodiscard]] Result<std::optional<std::uint64_t>> next_block_ms() const;
   [[nodiscard]] std::uint64_t state_keys() const { return state_->tree().size(); }
   [[nodiscard]] const Digest& state_root() const { return state_->tree().root(); }
   [[nodiscard]] const crypto::StateTree& state_tree() const { return state_->tree(); }
@@ -206,6 +209,7 @@ class Ledger {
   Genesis genesis_;
   const RuleBook& book_;
   const Rules* rules_ = nullptr;  // in force; set by open()
+  std::optional<std::uint64_t> outage_gap_ms_;
   std::unique_ptr<State> state_;
   LogIndex index_;
   std::mutex aside_mutex_;  // index/ and state/ are set aside together, and written in this order

@@ -2,6 +2,7 @@
 
 #include "crypto/try.h"
 #include "ledger/chain_context.h"
+#include "ledger/members/outage.h"
 
 namespace circula::ledger {
 namespace {
@@ -57,6 +58,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
       found.push_back({*subject, {}, {}, true});
       continue;
     }
+    for (Duty& duty : list->duties) duty.due_s = response_deadline(execution, duty.due_s);
     found.push_back({*subject, std::move(list->tasks), std::move(list->duties)});
     found.back().subject.fields = std::move(list->fields);
   }

@@ -21,6 +21,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/successors.h"
+#include "ledger/members/suspension.h"
 #include "ledger/money/account.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/currency.h"
@@ -163,6 +164,7 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   add_creditors(execution, *previous, candidate);
   CIRCULA_TRY(auto affected, payees_of_shared_counters(execution, next, candidate.state.versions_over()));
   candidate.signers.merge(affected);
+  bind_shared_counters(execution, *previous, next);
   if (!is_imposed) return candidate;
   candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
   for (const std::string& creditor : candidate.creditors) {
@@ -225,6 +227,10 @@ Result<void> check_guarantees(Execution& execution, const RevenueAgreement& term
   for (const Guarantee& guarantee : terms.guarantees) {
     for (const std::string* oid : {&guarantee.party, &guarantee.guarantor}) {
       CIRCULA_TRY(require_trading_account(execution, *oid, {terms.guaranteed_at, currency}, field));
+    }
+    // A claim would divert the money that a suspension keeps at the exchange.
+    if (execution.rules().has(Feature::kLocalSuspensions)) {
+      CIRCULA_TRY(check_active_at(execution, guarantee.guarantor, terms.guaranteed_at, field));
     }
   }
   return {};
@@ -532,8 +538,19 @@ Result<void> apply_agreement_v2(Execution& execution, const proto::AgreementV2& 
   return register_version(execution, common, {body.confidential(), body.guarantee_period()});
 }
 
+// The sum of a new version's guarantees for one period.
+SubjectStake guarantee_stake(Execution& execution, const SubjectKey& key) {
+  const auto version = execution.must_read<proto::AgreementVersionState>(key);
+  if (version.terms().guarantees().empty()) return {};
+  SubjectStake item{
+      .currency = execution.must_read<proto::AgreementState>(agreement_key(first_id_in(key))).currency()};
+  for (const proto::Guarantee& guarantee : version.terms().guarantees())
+    item.amount_minor += guarantee.amount_minor();
+  return item;
+}
+
 constexpr RecordType kAgreementRecords[] = {
-    record_type<proto::Agreement, apply_agreement>(26, 1, "AGREEMENT")};
+    record_type<proto::Agreement, apply_agreement>(26, 1, "AGREEMENT").with(kByAmount)};
 constexpr EffectType kAgreementEffects[] = {
     effect_type<proto::AgreementVersionOpened>(kEffectVersionOpened, "version opened"),
     effect_type<proto::AgreementVersionRegistered>(kEffectVersionRegistered, "version registered"),
@@ -541,8 +558,8 @@ constexpr EffectType kAgreementEffects[] = {
     effect_type<proto::AgreementVersionOver>(kEffectVersionOver, "version over"),
 };
 constexpr SubjectFields kAgreementSubjects[] = {
-    subject_fields<proto::AgreementState>(SubjectKind::kAgreement, "agreement/", 1),
-    subject_fields<proto::AgreementVersionState>(SubjectKind::kAgreement, "agreement/", 2),
+    subject_fields<proto::AgreementState>(SubjectKind::kAgreement, "agreement/", nothing_at_stake, 1),
+    subject_fields<proto::AgreementVersionState>(SubjectKind::kAgreement, "agreement/", guarantee_stake, 2),
 };
 constexpr DueTime kVersionOver[] = {due_time<proto::AgreementState, next_over>()};
 constexpr DueRule kAgreementDueRules[] = {{kDueVersionOver, "version over", free_parties, kVersionOver}};
@@ -554,9 +571,9 @@ constexpr EffectType kAgreementV2Effects[] = {
     effect_type<proto::GuaranteePeriodState>(kEffectGuaranteePeriodSet, "guarantee period set"),
 };
 constexpr SubjectFields kAgreementV2Subjects[] = {
-    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kAgreement, "agreement/", 3),
-    subject_fields<proto::AgreementVersionState>(SubjectKind::kTerms, "terms/", 2),
-    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kTerms, "terms/", 3),
+    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kAgreement, "agreement/", nothing_at_stake, 3),
+    subject_fields<proto::AgreementVersionState>(SubjectKind::kTerms, "terms/", guarantee_stake, 2),
+    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kTerms, "terms/", nothing_at_stake, 3),
 };
 constexpr Action kDraftedDisposals[] = {Action::kDispose};
 constexpr Guard kAgreementV2Guards[] = {{kDraftedDisposals, outdated_draft_guard}};

@@ -11,6 +11,7 @@
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/posting.h"
 #include "ledger/values/amount_text.h"
@@ -42,16 +43,13 @@ Result<MoneyByPayee> move_money(Execution& execution, const ShortId& id, const p
 Result<Postings::Fund> approved_use_of_fund(Execution& execution, const proto::EventState& event) {
   if (!execution.rules().has(Feature::kApprovedAdvances) || event.exchange().empty())
     return Postings::Fund::kAdvances;
-  const proto::OrgProfile place = execution.must_read<proto::OrgState>(org_key(event.exchange())).profile();
+  const RegionAndIndustry place = seat_of(execution, event.exchange());
   for (const Signer& signer : execution.signers()) {
     if (signer.oid == event.exchange() || signer.oid == event.seller() || signer.oid == event.buyer())
       continue;
-    const auto approver = execution.read<proto::OrgState>(org_key(signer.oid));
-    if (!approver || !has_kind(*approver, proto::ORG_KIND_REGULATOR)) continue;
-    if (!supervises(execution.codes(), *approver, place.region(), place.industry()))
-      return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry",
-                   "signers");
-    CIRCULA_TRY(execution.require(signer.oid, kExecutive, "signers"));
+    if (!is_regulator(execution, signer.oid)) continue;
+    CIRCULA_TRY(
+        require_authority(execution, signer.oid, {.in = place}, organisation_out_of_scope("signers")));
     return Postings::Fund::kAdvances;
   }
   return Postings::Fund::kKeeps;
@@ -86,7 +84,8 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   return execute_refund(execution, body, {.fund = fund});
 }
 
-constexpr RecordType kEventRefundRecords[] = {record_type<proto::Refund, give_back>(24, 1, "REFUND")};
+constexpr RecordType kEventRefundRecords[] = {
+    record_type<proto::Refund, give_back>(24, 1, "REFUND").with(kByAmountOrGrade)};
 constexpr EffectType kEventRefundEffects[] = {
     effect_type<proto::EventRefunded>(kEffectEventRefunded, "refunded")};
 

@@ -108,10 +108,10 @@ constexpr EffectType kIncomeEffects[] = {
     effect_type<proto::Earned>(kEffectEarned, "earned"),
 };
 constexpr SubjectFields kIncomeSubjects[] = {
-    subject_fields<proto::EventNodeState>(SubjectKind::kEvent, "event/", 2),
-    subject_fields<proto::CounterState>(SubjectKind::kCounter, "counter/"),
-    subject_fields<proto::IncomeState>(SubjectKind::kIncome, "income/"),
-    subject_fields<proto::EarningState>(SubjectKind::kPeriod, "period/"),
+    subject_fields<proto::EventNodeState>(SubjectKind::kEvent, "event/", nothing_at_stake, 2),
+    subject_fields<proto::CounterState>(SubjectKind::kCounter, "counter/", nothing_at_stake),
+    subject_fields<proto::IncomeState>(SubjectKind::kIncome, "income/", nothing_at_stake),
+    subject_fields<proto::EarningState>(SubjectKind::kPeriod, "period/", nothing_at_stake),
 };
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "ledger/assets/rights.h"
-#include "ledger/attestations/parties.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/successors.h"
@@ -12,18 +12,9 @@ namespace circula::ledger {
 
 Result<void> require_exchange_regulator(Execution& execution, const ExchangeSale& sale, Error refusal) {
   const std::string exchange = exchange_of_deal(execution, sale.exchange, sale.seller, sale.buyer);
-  const auto can_approve = [&](const std::string& oid) {
-    return oid != exchange && oid != sale.seller && oid != sale.buyer &&
-           has_jurisdiction_over(execution, oid, exchange) && active_organisation(execution, oid, {});
-  };
-  for (const Signer& signer : execution.signers()) {
-    if (can_approve(signer.oid)) return execution.require(signer.oid, kExecutive, refusal.field);
-  }
-  // In a dry run, this adds a regulator to the draft's signers.
-  for (const std::string& regulator : execution.chain().chain.regulators()) {
-    if (can_approve(regulator) && execution.require(regulator, kExecutive, refusal.field)) return {};
-  }
-  return refusal;
+  return require_any_authority(
+      execution, {.except = {exchange, sale.seller, sale.buyer}, .over = {exchange}, .is_active = true},
+      std::move(refusal));
 }
 
 Result<void> require_neutral_approval(Execution& execution, const ExchangeSale& sale,

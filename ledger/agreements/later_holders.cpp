@@ -20,12 +20,12 @@ namespace circula::ledger {
 namespace {
 
 std::optional<Veto> newer_product_veto(Execution& execution, const ShortId& title) {
-  const std::int64_t changed_s = last_product_change(execution, title);
-  if (ledger_ms(changed_s) <= execution.created_at_ms()) return std::nullopt;
+  const Revision change = last_product_change(execution, title);
+  if (!execution.changed_since_draft(change)) return std::nullopt;
   return Veto{error(
       Code::E_CONFLICT,
       fmt::format("the product gained a version or was retired at {}; review it, and create a new draft",
-                  format_time(changed_s)))};
+                  format_time(change.changed_s)))};
 }
 
 std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& title) {
@@ -34,7 +34,8 @@ std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& ti
   if (!id) return std::nullopt;
   const proto::AgreementState& agreement = must(agreements.state(agreement_name(*id)));
   const std::int64_t from_s = agreement.versions(agreement.versions_size() - 1).from_s();
-  if (ledger_ms(from_s) <= execution.created_at_ms()) return std::nullopt;
+  if (!execution.changed_since_draft({agreement_key(*id), std::to_string(agreement.versions_size()), from_s}))
+    return std::nullopt;
   return Veto{error(Code::E_CONFLICT, fmt::format("the revenue agreement has a version that starts at {}; "
                                                   "review it, and create a new draft after that time",
                                                   format_time(from_s)))};
@@ -47,14 +48,13 @@ bool is_imposed_by_regulator(Execution& execution, const ShortId& title) {
   const std::vector<StandingOrder> orders = standing_orders(execution, Target::title(title));
   if (orders.empty()) return false;
   // A freeze can be inherited from an input in another region.
-  const SupervisedPlace place = supervised_place(execution, must(read_registered(execution, title)));
+  const RegionAndIndustry place = supervised_place(execution, must(read_registered(execution, title)));
   return std::ranges::any_of(execution.signers(), [&](const Signer& signer) {
     const auto can_lift = [&](const StandingOrder& order) {
       return can_lift_freeze(execution, signer.oid, order.regulator);
     };
     return usage(signer.usage) == kOfficer && execution.has_signed(signer.oid, kCdo) &&
-           std::ranges::all_of(orders, can_lift) &&
-           has_jurisdiction_in(execution, signer.oid, {place.region, place.industry});
+           std::ranges::all_of(orders, can_lift) && has_jurisdiction_in(execution, signer.oid, place);
   });
 }
 
@@ -68,7 +68,7 @@ Result<void> require_later_holders(Execution& execution, const Registered& title
 }
 
 std::optional<Veto> outdated_draft_guard(Execution& execution, const Target& target) {
-  if (target.ppm == 0 || execution.created_at_ms() == 0) return std::nullopt;
+  if (target.ppm == 0 || !execution.has_draft()) return std::nullopt;
   const auto product = execution.read<proto::ProductState>(product_key(target.id));
   // The other holders could add versions without a smaller holder, and thus lock its shares. They can retire only once.
   const proto::RightState table = right_table(execution, target.id, proto::RIGHT_KIND_OPERATION);

@@ -28,7 +28,8 @@ void set_pin_count(Execution& execution, const SubjectKey& key, std::uint64_t co
 }
 
 constexpr EffectType kPinsEffects[] = {effect_type<proto::PinsState>(kEffectPinsCounted, "pins counted")};
-constexpr SubjectFields kPinsSubjects[] = {subject_fields<proto::PinsState>(SubjectKind::kPins, "pins/")};
+constexpr SubjectFields kPinsSubjects[] = {
+    subject_fields<proto::PinsState>(SubjectKind::kPins, "pins/", nothing_at_stake)};
 
 }  // namespace
 

@@ -13,6 +13,7 @@
 #include "ledger/agreements/pins.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
+#include "ledger/revenue/revenue_book.h"
 
 namespace circula::ledger {
 namespace {
@@ -20,6 +21,7 @@ namespace {
 struct ExposedPayees {
   std::set<std::string> oids;
   bool has_royalty = false;
+  bool operator==(const ExposedPayees&) const = default;
 
   static ExposedPayees all_of(const RevenueAgreement& terms) {
     return {payees_of(terms), !royalty_products_of(terms).empty()};
@@ -36,10 +38,13 @@ struct CounterExposure {
   std::string id;
   std::optional<std::int64_t> total_minor;  // the value from which they lose; absent for tiers
   ExposedPayees payees;
+  std::vector<Tier> tiers = {};
+  TierPeriod period = TierPeriod::kUnknown;
+  bool operator==(const CounterExposure&) const = default;
 };
 
 CounterExposure exposure_to_tiers(const TieredStep& step, std::vector<RevenueStep> later_steps) {
-  CounterExposure exposure{step.id, std::nullopt, {}};
+  CounterExposure exposure{step.id, std::nullopt, {}, step.tiers, step.period};
   const bool falls = !std::ranges::is_sorted(step.tiers, std::less(), &Tier::rate_ppm);
   const bool rises = !std::ranges::is_sorted(step.tiers, std::greater(), &Tier::rate_ppm);
   if (falls) exposure.payees.oids.insert(step.payee);
@@ -176,6 +181,20 @@ Result<std::set<std::string>> payees_of_shared_counters(Execution& execution, co
            exchange_in_charge(execution, oid) != oid;
   });
   return payees;
+}
+
+void bind_shared_counters(Execution& execution, const RevenueAgreement& previous,
+                          const RevenueAgreement& next) {
+  if (!execution.rules().has(Feature::kReviewedState)) return;
+  const std::vector<CounterExposure> unchanged = counter_exposures(previous);
+  for (const CounterExposure& counter : counter_exposures(next)) {
+    if (std::ranges::count(unchanged, counter) != 0) continue;
+    const RevenueCounterKey key{
+        next.id, counter.id,
+        counter.total_minor ? "" : tier_period_key(counter.period, next.effective_from_s)};
+    for (const IncomeOrigin origin : {IncomeOrigin::kPosted, IncomeOrigin::kReported})
+      execution.bind(execution.revision_of(subject_of(key, origin)));
+  }
 }
 
 Result<void> require_exposed_payees(Execution& execution, const proto::Refund& body,

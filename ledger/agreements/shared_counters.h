@@ -18,6 +18,11 @@ namespace circula::ledger {
                                                                       const RevenueAgreement& next,
                                                                       std::uint32_t versions_over);
 
+// A refund does not require the payees of a version that is signed but not yet registered, so the record binds each counter
+// whose tiers, total or affected payees it changes. Ordinary sales do not invalidate a draft that keeps them.
+void bind_shared_counters(Execution& execution, const RevenueAgreement& previous,
+                          const RevenueAgreement& next);
+
 // Requires the payees who can lose more than their part of the refund, or a regulator (E_POLICY).
 // REQUIRES: the event exists at an exchange, and the caller requires the signatures of its seller and exchange.
 [[nodiscard]] Result<void> require_exposed_payees(Execution& execution, const proto::Refund& body,

@@ -67,7 +67,8 @@ Result<proto::Record> parse_approval_draft(const Execution& execution, const std
         Code::E_TYPE,
         fmt::format("the inbox does not accept record type {} version {}", draft->type(), draft->version()),
         field);
-  if (const auto body = check_canonical(crypto::as_bytes(draft->body()), *type->body(), {}, Code::E_FORMAT);
+  if (const auto body = check_canonical(crypto::as_bytes(draft->body()), *type->body(),
+                                        {.rules = execution.rules().number()}, Code::E_FORMAT);
       !body)
     return error(Code::E_FORMAT, body.error().detail, field);
   // E_EARLY and E_EXPIRED would tell clients that the APPROVAL record itself is unspent.
@@ -277,8 +278,9 @@ constexpr EffectType kApprovalEffects[] = {
     effect_type<proto::ApprovalClosed>(kEffectApprovalClosed, "approval closed"),
     effect_type<proto::ApprovalQuotaState>(kEffectApprovalQuota, "approval quota")};
 constexpr SubjectFields kApprovalSubjects[] = {
-    subject_fields<proto::ApprovalState>(SubjectKind::kApproval, "approval/"),
-    subject_fields<proto::ApprovalQuotaState>(SubjectKind::kApprovalQuota, "approval_quota/")};
+    subject_fields<proto::ApprovalState>(SubjectKind::kApproval, "approval/", nothing_at_stake),
+    subject_fields<proto::ApprovalQuotaState>(SubjectKind::kApprovalQuota, "approval_quota/",
+                                              nothing_at_stake)};
 
 }  // namespace
 

@@ -252,10 +252,11 @@ Result<void> register_asset(Execution& execution, const proto::AssetRegister& bo
 }
 
 constexpr RecordType kAssetRecords[] = {
-    record_type<proto::AssetRegister, register_asset>(6, 1, "ASSET_REGISTER")};
+    record_type<proto::AssetRegister, register_asset>(6, 1, "ASSET_REGISTER").with(kByGrade)};
 constexpr EffectType kAssetEffects[] = {
     effect_type<proto::AssetRegistered>(kEffectAssetRegistered, "registered")};
-constexpr SubjectFields kAssetSubjects[] = {subject_fields<proto::AssetState>(SubjectKind::kAsset, "asset/")};
+constexpr SubjectFields kAssetSubjects[] = {
+    subject_fields<proto::AssetState>(SubjectKind::kAsset, "asset/", title_at_stake)};
 
 }  // namespace
 

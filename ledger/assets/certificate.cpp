@@ -11,8 +11,12 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/state/parameters.h"
@@ -36,32 +40,24 @@ constexpr std::uint16_t kEffectSerialGiven = 809;
 
 using Holders = google::protobuf::RepeatedPtrField<proto::Holder>;
 
-bool is_parent(Execution& execution, const std::string& parent, const std::string& oid) {
-  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  return organisation && organisation->profile().parent() == parent;
-}
-
-bool is_related(Execution& execution, const std::string& registrar, const std::string& oid) {
-  return oid == registrar || is_parent(execution, oid, registrar) || is_parent(execution, registrar, oid);
+Seconds notice_deadline(const Execution& execution, const Registered& subject) {
+  if (subject.notice_over()) return subject.notice_ends_s();
+  const Seconds from_s =
+      subject.asset() != nullptr ? subject.asset()->notice_from_s() : must(subject.product()).notice_from_s();
+  return response_deadline(execution, subject.notice_ends_s(), from_s);
 }
 
 bool is_independent(Execution& execution, const std::string& registrar, const Registered& subject) {
-  bool related = is_related(execution, registrar, subject.applicant());
+  bool related = !check_unrelated(execution, registrar, subject.applicant(), {});
   if (execution.rules().has(Feature::kTitles)) {
     const proto::TitleState title = title_of(execution, subject);
     for (const std::string& applicant : title.applicants())
-      related = related || is_related(execution, registrar, applicant);
+      related = related || !check_unrelated(execution, registrar, applicant, {});
   }
   return !related;
 }
 
 }  // namespace
-
-Result<void> check_unrelated(Execution& execution, const std::string& registrar, const std::string& oid,
-                             const std::string& field) {
-  if (!is_related(execution, registrar, oid)) return {};
-  return error(Code::E_RELATED, fmt::format("{} is not independent of {}", registrar, oid), field);
-}
 
 std::string registrar_in_charge(Execution& execution, const Registered& subject) {
   std::string registrar = successor_of(execution, subject.registrar(), proto::ORG_KIND_REGISTRAR);
@@ -150,6 +146,13 @@ void end_notice(Execution& execution, const SubjectKey& key) {
   const auto id = must(crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)));
   auto subject = read_registered(execution, id);
   if (!subject || subject->status() != proto::ASSET_STATUS_NOTICE || subject->notice_over()) return;
+  if (const Seconds ends_s = notice_deadline(execution, *subject); ends_s > subject->notice_ends_s()) {
+    subject->alter([&](auto& state) { state.set_notice_ends_s(ends_s); });
+    proto::AssetNoticeOpened effect;
+    effect.set_registrar(subject->registrar());
+    effect.set_notice_ends_s(ends_s);
+    return subject->write(execution, kEffectNoticeOpened, effect);
+  }
   subject->alter([](auto& state) { state.set_notice_over(true); });
   subject->write(execution, kEffectNoticeOver, proto::AssetNoticeOver());
 }
@@ -194,16 +197,16 @@ Result<void> check_whole(const Table& table) {
       table.field);
 }
 
-Result<void> check_notice_over(const Registered& subject, std::int64_t time_s) {
+Result<void> check_notice_over(const Execution& execution, const Registered& subject) {
   if (subject.status() == proto::ASSET_STATUS_APPLIED)
     return error(Code::E_NOTICE,
                  "the notice period has not started; start it with `circula submit certify notice`",
                  "issue.subject");
   if (subject.status() != proto::ASSET_STATUS_NOTICE)
     return error(Code::E_STATE, "the application is no longer at this stage", "issue.subject");
-  if (time_s >= subject.notice_ends_s()) return {};
-  return error(Code::E_NOTICE,
-               fmt::format("the notice period does not end until {}", format_time(subject.notice_ends_s())),
+  const Seconds ends_s = notice_deadline(execution, subject);
+  if (execution.time_s() >= ends_s) return {};
+  return error(Code::E_NOTICE, fmt::format("the notice period does not end until {}", format_time(ends_s)),
                "issue.subject");
 }
 
@@ -314,7 +317,7 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
   for (const Table& table : tables) {
     if (auto good = check_may_hold(execution, table); !good) return good;
   }
-  if (auto good = check_notice_over(*subject, execution.time_s()); !good) return good;
+  if (auto good = check_notice_over(execution, *subject); !good) return good;
   if (auto good = check_applicant(execution, *subject, "issue.subject"); !good) return good;
   if (body.valid_to_s() <= execution.time_s() || body.valid_to_s() > kTimeMax)
     return error(Code::E_TIME, "the certificate must expire in the future, and by the year 9999",
@@ -474,6 +477,23 @@ Result<void> refuse(Execution& execution, const proto::CertifyRefuse& body) {
   return {};
 }
 
+// A holder that cannot deregister its title must not have an affiliate revoke it instead.
+Result<void> require_neutral_revocation(Execution& execution, const Registered& subject) {
+  const auto is_affiliate = [&](const std::string& oid) {
+    return are_affiliated(execution, execution.author_oid(), oid);
+  };
+  if (!execution.rules().has(Feature::kSisterCompanies) ||
+      std::ranges::none_of(title_owners(execution, subject.id()), is_affiliate) ||
+      execution.permit(Action::kDeregister, Target::title(subject.id()), {}))
+    return {};
+  return require_any_authority(
+      execution, {.except = {execution.author_oid()}, .in = supervised_place(execution, subject)},
+      error(Code::E_RELATED,
+            "the registrar is affiliated with a holder, and others rely on this title; add the signature of "
+            "its regulator",
+            "signers"));
+}
+
 Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
   if (auto good = check_reason(body.reason(), body.note(), "revoke"); !good) return good;
   if (!body.has_document())
@@ -485,6 +505,7 @@ Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
   if (const auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
   if (!is_revocable(execution, *subject))
     return error(Code::E_STATE, "there is no certificate to revoke", "revoke.subject");
+  CIRCULA_TRY(require_neutral_revocation(execution, *subject));
 
   proto::CertificateRevoked why;
   why.set_reason(body.reason());
@@ -528,7 +549,7 @@ bool is_undecided(const State& state) {
 template <class State>
 void application_tasks(Execution& execution, const State& state, TaskList& list) {
   const Registered subject(list.id(), state);
-  if (check_notice_over(subject, execution.time_s()))
+  if (check_notice_over(execution, subject))
     list.add({.action = "issue",
               .actors = {registrar_in_charge(execution, subject)},
               .permitted = execution.permit(Action::kCertify, Target::title(subject.id()), {})});
@@ -552,7 +573,8 @@ void certificate_tasks(TaskList& list) {
   task_rule<ProductState, is_undecided<ProductState>, application_tasks<ProductState>>(list);
 }
 
-constexpr RecordType kCertificateRecords[] = {record_type<proto::Certify, apply_certify>(8, 1, "CERTIFY")};
+constexpr RecordType kCertificateRecords[] = {
+    record_type<proto::Certify, apply_certify>(8, 1, "CERTIFY").with(kByGrade)};
 constexpr EffectType kCertificateEffects[] = {
     effect_type<proto::AssetNoticeOpened>(kEffectNoticeOpened, "notice opened"),
     effect_type<proto::AssetNoticeOver>(kEffectNoticeOver, "notice over"),
@@ -564,8 +586,8 @@ constexpr EffectType kCertificateEffects[] = {
     effect_type<proto::SerialGiven>(kEffectSerialGiven, "serial given"),
 };
 constexpr SubjectFields kCertificateSubjects[] = {
-    subject_fields<proto::CertificateState>(SubjectKind::kCertificate, "certificate/"),
-    subject_fields<proto::SerialState>(SubjectKind::kSerial, "serial/"),
+    subject_fields<proto::CertificateState>(SubjectKind::kCertificate, "certificate/", nothing_at_stake),
+    subject_fields<proto::SerialState>(SubjectKind::kSerial, "serial/", nothing_at_stake),
 };
 constexpr DueTime kNoticeEnds[] = {due_time<proto::AssetState, notice_end>(),
                                    due_time<proto::ProductState, notice_end>()};

@@ -25,9 +25,6 @@ inline constexpr std::uint16_t kEffectAssetCertified = 803;
 
 // Who deals with the application or the title now.
 [[nodiscard]] std::string registrar_in_charge(Execution& execution, const Registered& subject);
-// Neither organisation is the other or its parent: E_RELATED (I27).
-[[nodiscard]] Result<void> check_unrelated(Execution& execution, const std::string& registrar,
-                                           const std::string& oid, const std::string& field);
 // That one is the author: E_ROLE, E_POLICY, E_SCOPE. Its standing.
 [[nodiscard]] Result<proto::OrgState> require_registrar(Execution& execution, const Registered& subject);
 // The same, for what the applicants gain by: E_RELATED. Refusing and revoking are left to any registrar in charge: whoever

@@ -10,7 +10,7 @@ constexpr std::uint16_t kEffectCustody = 3308;
 
 constexpr EffectType kCustodyEffects[] = {effect_type<proto::CustodyState>(kEffectCustody, "custody")};
 constexpr SubjectFields kCustodySubjects[] = {
-    subject_fields<proto::CustodyState>(SubjectKind::kCustody, "custody/")};
+    subject_fields<proto::CustodyState>(SubjectKind::kCustody, "custody/", nothing_at_stake)};
 
 }  // namespace
 

@@ -123,8 +123,8 @@ bool binds_twin(Execution& execution, const std::string& regulator, const Regist
   if (twin.kind == Target::Kind::kData)
     return has_applied(twin.oid) || has_jurisdiction_over(execution, regulator, twin.oid);
   const auto registered = must(read_registered(execution, twin.id));
-  const SupervisedPlace place = supervised_place(execution, registered);
-  return has_jurisdiction_in(execution, regulator, {place.region, place.industry}) ||
+  const RegionAndIndustry place = supervised_place(execution, registered);
+  return has_jurisdiction_in(execution, regulator, place) ||
          std::ranges::any_of(title_of(execution, registered).applicants(), has_applied);
 }
 
@@ -187,7 +187,7 @@ constexpr Guard kFreezeGuards[] = {{kFrozenActions, freeze_guard},
 
 constexpr EffectType kUnfrozenEffects[] = {effect_type<proto::UnfrozenState>(kEffectUnfrozen, "unfrozen")};
 constexpr SubjectFields kUnfrozenSubjects[] = {
-    subject_fields<proto::UnfrozenState>(SubjectKind::kUnfrozen, "unfrozen/")};
+    subject_fields<proto::UnfrozenState>(SubjectKind::kUnfrozen, "unfrozen/", nothing_at_stake)};
 
 }  // namespace
 

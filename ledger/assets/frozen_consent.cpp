@@ -3,16 +3,14 @@
 #include <algorithm>
 
 #include "crypto/try.h"
-#include "ledger/assets/reg_order.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
 
 namespace circula::ledger {
 
 Result<void> require_freeze_regulator(Execution& execution, const std::string& issuer,
                                       std::string_view field) {
-  const auto signer = std::ranges::find_if(
-      execution.signers(), [&](const Signer& one) { return can_lift_freeze(execution, one.oid, issuer); });
-  return execution.require(signer == execution.signers().end() ? issuer : signer->oid, kExecutive, field,
+  return execution.require(signer_with(execution, {.orders_of = issuer}).value_or(issuer), kExecutive, field,
                            Code::E_FROZEN);
 }
 

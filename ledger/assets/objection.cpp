@@ -10,7 +10,10 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/precedence.h"
 #include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
@@ -167,7 +170,7 @@ Result<void> withdraw(Execution& execution, const proto::ObjectionWithdraw& body
 Result<void> check_impartial(Execution& execution, const std::string& judge,
                              const proto::ObjectionState& objection, bool upholds) {
   if (execution.rules().has(Feature::kDecidableObjections) && !upholds &&
-      execution.time_s() >= objection.decide_by_s())
+      execution.time_s() >= response_deadline(execution, objection.decide_by_s()))
     return {};
   return check_unrelated(execution, judge, objection.objector(), "author");
 }
@@ -189,17 +192,14 @@ Result<void> check_regulator_may_uphold(Execution& execution, const Open& open) 
 
 Result<void> require_judge(Execution& execution, const Open& open, bool upholds) {
   if (auto good = check_impartial(execution, execution.author_oid(), open.state, upholds); !good) return good;
-  if (execution.time_s() < open.state.decide_by_s()) {
+  if (execution.time_s() < response_deadline(execution, open.state.decide_by_s())) {
     const auto registrar = require_independent_registrar(execution, open.subject);
     return registrar ? Result<void>() : registrar.error();
   }
-  const auto regulator = active_organisation(execution, execution.author_oid(), "author");
-  if (!regulator) return regulator.error();
-  const SupervisedPlace place = supervised_place(execution, open.subject);
-  if (!supervises(execution.codes(), *regulator, place.region, place.industry))
+  if (!has_authority(execution, execution.author_oid(), {.in = supervised_place(execution, open.subject)}))
     return error(Code::E_LATE,
                  fmt::format("the registrar's deadline passed at {}; a responsible regulator must now decide",
-                             format_time(open.state.decide_by_s())),
+                             format_time(response_deadline(execution, open.state.decide_by_s()))),
                  "author");
   if (upholds && execution.rules().has(Feature::kRegulatorRanks)) {
     CIRCULA_TRY(check_regulator_may_uphold(execution, open));
@@ -278,7 +278,7 @@ bool is_open_objection(const proto::ObjectionState& objection) {
 void judge_task(Execution& execution, const proto::ObjectionState& objection, TaskList& list) {
   const auto subject = read_registered(execution, short_id(objection.subject()));
   if (!subject) return;
-  const std::uint64_t due_ms = ledger_ms(objection.decide_by_s());
+  const std::uint64_t due_ms = ledger_ms(response_deadline(execution, objection.decide_by_s()));
   if (execution.time_ms() < due_ms) {
     const std::string registrar = registrar_in_charge(execution, *subject);
     return list.add({.action = "decide_objection",
@@ -289,9 +289,8 @@ void judge_task(Execution& execution, const proto::ObjectionState& objection, Ta
   }
   list.add({.action = "decide_instead", .role = "regulator", .due_ms = due_ms});
   if (list.candidate.empty() || !check_impartial(execution, list.candidate, objection, false)) return;
-  const auto regulator = active_organisation(execution, list.candidate, {});
-  const SupervisedPlace place = supervised_place(execution, *subject);
-  if (regulator && supervises(execution.codes(), *regulator, place.region, place.industry))
+  if (has_authority(execution, list.candidate,
+                    {.in = supervised_place(execution, *subject), .is_active = true}))
     list.tasks.back().actors = {list.candidate};
 }
 
@@ -308,7 +307,7 @@ void reply_task(Execution& execution, const proto::ObjectionState& objection, Ta
   if (parties.empty()) return;
   list.add({.action = "reply_objection",
             .actors = {parties.begin(), parties.end()},
-            .due_ms = ledger_ms(objection.decide_by_s()),
+            .due_ms = ledger_ms(response_deadline(execution, objection.decide_by_s())),
             .otherwise = "decided_without_reply"});
 }
 
@@ -317,7 +316,7 @@ constexpr RecordType kObjectionRecords[] = {
 constexpr EffectType kObjectionEffects[] = {
     effect_type<proto::ObjectionState>(kEffectObjection, "objection")};
 constexpr SubjectFields kObjectionSubjects[] = {
-    subject_fields<proto::ObjectionState>(SubjectKind::kObjection, "objection/")};
+    subject_fields<proto::ObjectionState>(SubjectKind::kObjection, "objection/", nothing_at_stake)};
 constexpr Action kObjectedActions[] = {Action::kCertify, Action::kChange, Action::kTransfer,
                                        Action::kLicense};
 constexpr Guard kObjectionGuards[] = {{kObjectedActions, objection_guard}};

@@ -257,7 +257,8 @@ Result<void> apply_product(Execution& execution, const proto::Product& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-constexpr RecordType kProductRecords[] = {record_type<proto::Product, apply_product>(14, 1, "PRODUCT")};
+constexpr RecordType kProductRecords[] = {
+    record_type<proto::Product, apply_product>(14, 1, "PRODUCT").with(kByGrade)};
 constexpr EffectType kProductEffects[] = {
     effect_type<proto::ProductVersionOpened>(kEffectVersionOpened, "version opened"),
     effect_type<proto::ProductVersionMade>(kEffectVersionMade, "version made"),
@@ -265,8 +266,8 @@ constexpr EffectType kProductEffects[] = {
     effect_type<proto::ProductListingsCounted>(kEffectListingsCounted, "listings counted"),
 };
 constexpr SubjectFields kProductSubjects[] = {
-    subject_fields<proto::ProductState>(SubjectKind::kProduct, "product/", 1),
-    subject_fields<proto::ProductVersionState>(SubjectKind::kProduct, "product/", 2),
+    subject_fields<proto::ProductState>(SubjectKind::kProduct, "product/", title_at_stake, 1),
+    subject_fields<proto::ProductVersionState>(SubjectKind::kProduct, "product/", title_at_stake, 2),
 };
 
 }  // namespace

@@ -48,7 +48,7 @@ proto::ProtectionState version_protection(Execution& execution, const ShortId& p
 constexpr EffectType kProtectionEffects[] = {
     effect_type<proto::ProtectionState>(kEffectProtection, "protection")};
 constexpr SubjectFields kProtectionSubjects[] = {
-    subject_fields<proto::ProtectionState>(SubjectKind::kProtection, "protection/")};
+    subject_fields<proto::ProtectionState>(SubjectKind::kProtection, "protection/", nothing_at_stake)};
 
 }  // namespace
 

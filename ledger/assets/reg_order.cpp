@@ -28,33 +28,31 @@ using Ids = google::protobuf::RepeatedPtrField<std::string>;
 
 // --- Whom it lies with
 
-Result<void> require_regulator_of(Execution& execution, const SupervisedPlace& place) {
-  const auto regulator = active_organisation(execution, execution.author_oid(), "author");
-  if (!regulator) return regulator.error();
-  if (!has_kind(*regulator, proto::ORG_KIND_REGULATOR))
+Result<void> require_ordering_regulator(Execution& execution, const Authority& authority,
+                                        std::string otherwise) {
+  if (!is_regulator(execution, execution.author_oid()))
     return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");
-  if (!supervises(execution.codes(), *regulator, place.region, place.industry))
-    return error(Code::E_SCOPE, "the target is outside the regulator's region or industry", "author");
-  return execution.require(execution.author_oid(), kExecutive, "author");
+  return require_authority(execution, execution.author_oid(), authority,
+                           error(Code::E_SCOPE, std::move(otherwise), "author"));
 }
 
-Result<SupervisedPlace> place_of(Execution& execution, const proto::RegFreeze& body) {
-  const auto of_organisation = [&](const std::string& oid) -> Result<SupervisedPlace> {
+Result<RegionAndIndustry> place_of(Execution& execution, const proto::RegFreeze& body) {
+  const auto of_organisation = [&](const std::string& oid) -> Result<RegionAndIndustry> {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
     if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "freeze");
-    return SupervisedPlace{organisation->profile().region(), organisation->profile().industry()};
+    return RegionAndIndustry{organisation->profile().region(), organisation->profile().industry()};
   };
   switch (body.target_case()) {
     case proto::RegFreeze::kSubject: {
       const auto subject = find_registered(execution, body.subject(), "freeze.subject");
-      return subject ? Result<SupervisedPlace>(supervised_place(execution, *subject)) : subject.error();
+      return subject ? Result<RegionAndIndustry>(supervised_place(execution, *subject)) : subject.error();
     }
     case proto::RegFreeze::kData:
       if (body.data().size() != Digest::kSize)
         return error(Code::E_FORMAT, "the digest must be 32 bytes", "freeze.data");
       if (!execution.exists(data_key(Digest::from(crypto::as_bytes(body.data())))))
         return error(Code::E_NOT_FOUND, "no title is registered for this digest", "freeze.data");
-      return SupervisedPlace{};  // titles anywhere: a regulator of the whole country
+      return RegionAndIndustry{};  // titles anywhere: a regulator of the whole country
     case proto::RegFreeze::kOrganisation:
       return of_organisation(body.organisation());
     case proto::RegFreeze::kAccount:
@@ -149,16 +147,11 @@ Result<void> mark(Execution& execution, const proto::RegFreeze& body, const Shor
 
 // The issuer can lift its order even if the target has since left its jurisdiction.
 Result<void> require_lifter(Execution& execution, const proto::RegOrderState& order) {
-  const auto author = active_organisation(execution, execution.author_oid(), "author");
-  if (!author) return author.error();
-  if (has_kind(*author, proto::ORG_KIND_REGULATOR) &&
-      !can_lift_freeze(execution, execution.author_oid(), order.regulator()))
-    return error(Code::E_SCOPE,
-                 execution.rules().has(Feature::kRegulatorRanks)
-                     ? fmt::format("only {} or a superior regulator can lift this freeze", order.regulator())
-                     : fmt::format("only {} or a national regulator can lift this freeze", order.regulator()),
-                 "author");
-  return require_regulator_of(execution, {author->profile().region(), author->profile().industry()});
+  return require_ordering_regulator(
+      execution, {.orders_of = order.regulator()},
+      execution.rules().has(Feature::kRegulatorRanks)
+          ? fmt::format("only {} or a superior regulator can lift this freeze", order.regulator())
+          : fmt::format("only {} or a national regulator can lift this freeze", order.regulator()));
 }
 
 void mark_reversed_freeze(Execution& execution, const proto::RegOrderState& order) {
@@ -209,8 +202,8 @@ constexpr EffectType kRegOrderEffects[] = {
     effect_type<proto::FrozenState>(kEffectFrozen, "frozen accounts"),
 };
 constexpr SubjectFields kRegOrderSubjects[] = {
-    subject_fields<proto::RegOrderState>(SubjectKind::kRegOrder, "reg_order/"),
-    subject_fields<proto::FrozenState>(SubjectKind::kFrozen, "frozen/"),
+    subject_fields<proto::RegOrderState>(SubjectKind::kRegOrder, "reg_order/", nothing_at_stake),
+    subject_fields<proto::FrozenState>(SubjectKind::kFrozen, "frozen/", nothing_at_stake),
 };
 
 }  // namespace
@@ -230,7 +223,8 @@ Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
   if (auto good = check_data_digest(body.document(), "freeze.document"); !good) return good;
   const auto place = place_of(execution, body);
   if (!place) return place.error();
-  if (auto signed_by = require_regulator_of(execution, *place); !signed_by) return signed_by;
+  CIRCULA_TRY(require_ordering_regulator(execution, {.in = *place},
+                                         "the target is outside the regulator's region or industry"));
   if (body.has_account()) {
     const auto bank =
         settlement_bank(execution, body.account().exchange(), body.account().currency(), "freeze.account");
@@ -246,13 +240,6 @@ Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
   state.set_from_s(execution.time_s());
   execution.change(reg_order_key(id), kEffectRegOrder, state, state);
   return {};
-}
-
-bool can_lift_freeze(Execution& execution, const std::string& oid, const std::string& issuer) {
-  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  return organisation && has_kind(*organisation, proto::ORG_KIND_REGULATOR) &&
-         (oid == issuer || supervises(execution.codes(), *organisation, {}, {}) ||
-          (execution.rules().has(Feature::kRegulatorRanks) && outranks(execution, oid, issuer)));
 }
 
 Result<void> check_order_liftable(Execution& execution, const ShortId& order, const std::string& issuer) {

@@ -19,8 +19,6 @@ inline constexpr std::uint16_t kEffectRegOrder = 3301;
 
 // The operation `freeze`. The order gets the record's id.
 [[nodiscard]] Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body);
-// True for the issuing regulator, national regulators and, since rules 3, its other superiors.
-[[nodiscard]] bool can_lift_freeze(Execution& execution, const std::string& oid, const std::string& issuer);
 // E_SCOPE unless the author can lift the order, or all orders that cover the title. Otherwise one regulator could
 // dispose of property that another has frozen.
 [[nodiscard]] Result<void> check_order_liftable(Execution& execution, const ShortId& order,

@@ -84,11 +84,10 @@ Result<Registered> find_certified(Execution& execution, const std::string& id, c
                field);
 }
 
-SupervisedPlace supervised_place(Execution& execution, const Registered& registered) {
+RegionAndIndustry supervised_place(Execution& execution, const Registered& registered) {
   if (const proto::AssetState* asset = registered.asset())
     return {asset->description().region(), asset->description().industry()};
-  const auto maker = execution.must_read<proto::OrgState>(org_key(registered.applicant()));
-  return {maker.profile().region(), maker.profile().industry()};
+  return seat_of(execution, registered.applicant());
 }
 
 }  // namespace circula::ledger

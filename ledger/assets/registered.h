@@ -11,6 +11,7 @@
 
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/product.pb.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/state/execution.h"
 #include "ledger/values/object_id.h"
 
@@ -66,10 +67,6 @@ class Registered {
                                                 const std::string& field, Code not_in_force = Code::E_STATE);
 
 // Where it lies for those who supervise: an asset says so itself, a product lies where its maker does.
-struct SupervisedPlace {
-  std::string region;
-  std::string industry;
-};
-[[nodiscard]] SupervisedPlace supervised_place(Execution& execution, const Registered& registered);
+[[nodiscard]] RegionAndIndustry supervised_place(Execution& execution, const Registered& registered);
 
 }  // namespace circula::ledger

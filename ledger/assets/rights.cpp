@@ -9,7 +9,9 @@
 #include "ledger/assets/custody.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/currency.h"
 
@@ -40,21 +42,6 @@ Result<void> check_form(const Move& move) {
     return error(Code::E_FORMAT, "the right must be H, U or O", move.field + ".right");
   if (move.to.empty()) return error(Code::E_FORMAT, "at least one recipient is required", move.field + ".to");
   return check_holders(move.to, move.field + ".to");
-}
-
-// Important data moves only with a regulator in whose scope it lies.
-Result<void> require_regulator(Execution& execution, const SupervisedPlace& place) {
-  for (const Signer& signer : execution.signers()) {
-    const auto organisation = execution.read<proto::OrgState>(org_key(signer.oid));
-    if (!organisation || !supervises(execution.codes(), *organisation, place.region, place.industry) ||
-        !execution.has_signed(signer.oid, kExecutive)) {
-      continue;
-    }
-    return execution.require(signer.oid, kExecutive, "signers", Code::E_GRADE_APPROVAL);
-  }
-  return execution.require(
-      place.region.empty() ? "a national regulator" : fmt::format("a regulator of region {}", place.region),
-      kExecutive, "signers", Code::E_GRADE_APPROVAL);
 }
 
 // The organisations and their signatures: every party accepts what it gives or gets.
@@ -289,14 +276,15 @@ Result<void> apply_rights(Execution& execution, const proto::Rights& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-constexpr RecordType kRightsRecords[] = {record_type<proto::Rights, apply_rights>(11, 1, "RIGHTS")};
+constexpr RecordType kRightsRecords[] = {
+    record_type<proto::Rights, apply_rights>(11, 1, "RIGHTS").with(kByGrade)};
 constexpr EffectType kRightsEffects[] = {
     effect_type<proto::RightOpened>(kEffectRightOpened, "opened"),
     effect_type<proto::RightTransferred>(kEffectRightTransferred, "transferred"),
     effect_type<proto::RightSurrendered>(kEffectRightSurrendered, "surrendered"),
 };
 constexpr SubjectFields kRightsSubjects[] = {
-    subject_fields<proto::RightState>(SubjectKind::kRight, "right/")};
+    subject_fields<proto::RightState>(SubjectKind::kRight, "right/", title_at_stake)};
 
 }  // namespace
 
@@ -351,7 +339,11 @@ Result<void> write_enforced_shares(Execution& execution, const ShortId& subject,
 
 Result<void> require_grade_approval(Execution& execution, const Registered& subject) {
   if (subject.grade() < kGradeImportant) return {};
-  return require_regulator(execution, supervised_place(execution, subject));
+  const RegionAndIndustry place = supervised_place(execution, subject);
+  const std::string anybody =
+      place.region.empty() ? "a national regulator" : fmt::format("a regulator of region {}", place.region);
+  return execution.require(signer_with(execution, {.in = place}, kExecutive).value_or(anybody), kExecutive,
+                           "signers", Code::E_GRADE_APPROVAL);
 }
 
 Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,

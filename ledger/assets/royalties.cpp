@@ -4,6 +4,7 @@
 
 #include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/lent_rights.h"
+#include "ledger/assets/product.pb.h"
 
 namespace circula::ledger {
 namespace {
@@ -78,7 +79,7 @@ RoyaltyRates rates_of_version(Execution& execution, const ShortId& product, std:
 constexpr EffectType kRoyaltiesEffects[] = {
     effect_type<proto::RoyaltiesState>(kEffectRoyalties, "royalties")};
 constexpr SubjectFields kRoyaltiesSubjects[] = {
-    subject_fields<proto::RoyaltiesState>(SubjectKind::kRoyalties, "royalties/")};
+    subject_fields<proto::RoyaltiesState>(SubjectKind::kRoyalties, "royalties/", nothing_at_stake)};
 
 }  // namespace
 
@@ -123,10 +124,12 @@ void record_retirement(Execution& execution, const ShortId& product) {
     write_product_change(execution, product, royalties_state(execution, product));
 }
 
-std::int64_t last_product_change(Execution& execution, const ShortId& product) {
-  return execution.read<proto::RoyaltiesState>(royalties_key(product))
-      .value_or(proto::RoyaltiesState())
-      .changed_at_s();
+Revision last_product_change(Execution& execution, const ShortId& product) {
+  const auto royalties = execution.read<proto::RoyaltiesState>(royalties_key(product));
+  if (!royalties || royalties->changed_at_s() == 0) return {};
+  const auto state = execution.must_read<proto::ProductState>(product_key(product));
+  const std::uint32_t changes = state.versions() - 1 + (state.retired() ? 1 : 0);
+  return {product_key(product), changes == 0 ? "" : std::to_string(changes), royalties->changed_at_s()};
 }
 
 }  // namespace circula::ledger

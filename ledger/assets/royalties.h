@@ -31,7 +31,7 @@ using RoyaltyRates = std::map<std::string, std::uint32_t>;  // ppm of the gross,
 
 // Stores the time of a certified product's retirement, as record_royalties() does for its new versions.
 void record_retirement(Execution& execution, const ShortId& product);
-// That time, or 0. REQUIRES: rules 3.
-[[nodiscard]] std::int64_t last_product_change(Execution& execution, const ShortId& product);
+// The latest such change, if any. REQUIRES: rules 3.
+[[nodiscard]] Revision last_product_change(Execution& execution, const ShortId& product);
 
 }  // namespace circula::ledger

@@ -59,6 +59,8 @@ void lapse(Execution& execution, const SubjectKey& key) {
   auto title = execution.read<proto::TitleState>(key);
   if (!id || !title || title->lapsed() || title->ends_s() == 0) return;
   if (renewed_by_silence(execution, *id, *title)) return;
+  if (!execution.permit(Action::kExpire, Target::title(*id), {}))
+    return postpone_expiry(execution, *id, *title);
   release_holders(execution, *id);
   title->set_lapsed(true);
   end_title(execution, *id, *std::move(title));
@@ -84,7 +86,8 @@ void request_tasks(Execution& execution, const proto::TitleRequestState& request
     task.permitted = permit_recipients(execution, subject->id(), request.transfer().right(),
                                        request.transfer().from(), request.transfer().to(), {});
   const std::int64_t ends_s = title_of(execution, *subject).ends_s();
-  if (request.has_renew() && request.answer_by_s() <= ends_s) {
+  if (request.has_renew() && request.answer_by_s() <= ends_s &&
+      silence_counts(execution, *subject, request)) {
     task.otherwise = "title_renewed";
   } else if (request.has_renew()) {
     task.due_ms = ledger_ms(ends_s);
@@ -96,10 +99,15 @@ void request_tasks(Execution& execution, const proto::TitleRequestState& request
 // A suspension must not make a title lapse.
 bool requests_renewal(const proto::TitleUpdate& body) { return body.has_renew(); }
 
+SubjectStake request_stake(Execution& execution, const SubjectKey& key) {
+  return {execution.must_read<proto::TitleRequestState>(key).subject()};
+}
+
 constexpr RecordType kTitleRecords[] = {
     record_type<proto::TitleApplication, apply_for_title>(6, 2, "ASSET_REGISTER"),
     record_type<proto::TitleUpdate, update_title, requests_renewal>(kRecordAssetUpdate, 1, "ASSET_UPDATE",
-                                                                    Feature::kSuspensionRemedies),
+                                                                    Feature::kSuspensionRemedies)
+        .with(kByGrade),
     record_type<proto::TitleDecision, decide_title>(8, 2, "CERTIFY"),
 };
 constexpr EffectType kTitleEffects[] = {
@@ -120,11 +128,11 @@ constexpr EffectType kTitleEffects[] = {
     effect_type<proto::TitleState>(kEffectTitleStopped, "orders on the title"),
 };
 constexpr SubjectFields kTitleSubjects[] = {
-    subject_fields<proto::TitleState>(SubjectKind::kTitle, "title/"),
-    subject_fields<proto::DataState>(SubjectKind::kData, "data/"),
-    subject_fields<proto::VoucherState>(SubjectKind::kVoucher, "voucher/"),
-    subject_fields<proto::TitleRequestState>(SubjectKind::kTitleRequest, "title_request/"),
-    subject_fields<proto::TitleTerms>(SubjectKind::kConfig, "config/title_terms"),
+    subject_fields<proto::TitleState>(SubjectKind::kTitle, "title/", title_at_stake),
+    subject_fields<proto::DataState>(SubjectKind::kData, "data/", nothing_at_stake),
+    subject_fields<proto::VoucherState>(SubjectKind::kVoucher, "voucher/", nothing_at_stake),
+    subject_fields<proto::TitleRequestState>(SubjectKind::kTitleRequest, "title_request/", request_stake),
+    subject_fields<proto::TitleTerms>(SubjectKind::kConfig, "config/title_terms", nothing_at_stake),
 };
 constexpr DueTime kTitleEnds[] = {due_time<proto::TitleState, end>()};
 constexpr DueRule kTitleDueRules[] = {{kDueTitleLapses, "title lapses", lapse, kTitleEnds}};

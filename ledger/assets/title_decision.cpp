@@ -10,7 +10,9 @@
 #include "ledger/assets/title_records.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/outage.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -55,7 +57,7 @@ Result<void> extend(Execution& execution, const proto::TitleExtension& body) {
   proto::TitleState& title = examined->title;
   if (title.extended())
     return error(Code::E_STATE, "the examination can be extended only once", "extend.subject");
-  if (execution.time_s() >= title.examine_by_s())
+  if (execution.time_s() >= response_deadline(execution, title.examine_by_s()))
     return error(Code::E_LATE,
                  fmt::format("the examination deadline passed at {}", format_time(title.examine_by_s())),
                  "extend.subject");

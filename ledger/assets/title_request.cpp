@@ -14,6 +14,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_records.h"
 #include "ledger/format/canonical.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/values/apportion.h"
@@ -450,6 +451,19 @@ void end_requests_on_seizure(Execution& execution, const Registered& subject, pr
     write_title(execution, subject.id(), kEffectTitleAnswered, title);
 }
 
+void postpone_expiry(Execution& execution, const ShortId& id, proto::TitleState title) {
+  const proto::TitleTerms terms = title_terms(execution);
+  const Seconds days = std::max(std::min(terms.renewal_days(), terms.title_days_max()), 1U);
+  renew(execution, must(read_registered(execution, id)), title.ends_s() + days * kSecondsPerDay, title);
+  write_title(execution, id, kEffectTitleNoted, title);
+}
+
+bool silence_counts(Execution& execution, const Registered& subject,
+                    const proto::TitleRequestState& request) {
+  return !execution.rules().has(Feature::kSisterCompanies) ||
+         !are_affiliated(execution, registrar_in_charge(execution, subject), request.by());
+}
+
 bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title) {
   for (const std::string& request : title.title_requests()) {
     const ShortId asked = short_id(request);
@@ -457,7 +471,8 @@ bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleSta
     if (!state || !state->has_renew()) continue;
     const auto subject = read_registered(execution, id);
     const std::int64_t to_s = state->renew().to_s();
-    if (!subject || execution.time_s() < state->answer_by_s() || !check_renewal(execution, title, to_s, {}))
+    if (!subject || execution.time_s() < state->answer_by_s() || !check_renewal(execution, title, to_s, {}) ||
+        !silence_counts(execution, *subject, *state))
       return false;
     renew(execution, *subject, to_s, title);
     drop(title, std::string(asked.text()));

@@ -37,9 +37,15 @@ bool end_holder_requests(Execution& execution, proto::TitleState& title);
 void end_requests_on_seizure(Execution& execution, const Registered& subject, proto::RightKind right,
                              const std::string& holder);
 
+// Extends the title by the period in which its holders can request a renewal.
+void postpone_expiry(Execution& execution, const ShortId& id, proto::TitleState title);
 // At a title's end: a renewal that the registrar has left unanswered for longer than it may counts.
 [[nodiscard]] bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title);
 // Of a title that is over, but for the one that is being `decided`.
 void end_requests(Execution& execution, const proto::TitleState& title, std::string_view decided);
+
+// Since rules 4, a registrar that cannot approve a renewal does not grant it by silence either.
+[[nodiscard]] bool silence_counts(Execution& execution, const Registered& subject,
+                                  const proto::TitleRequestState& request);
 
 }  // namespace circula::ledger

@@ -8,7 +8,7 @@ namespace {
 constexpr EffectType kWithdrawalEffects[] = {
     effect_type<proto::WithdrawalState>(kEffectConsentWithdrawn, "consent withdrawn")};
 constexpr SubjectFields kWithdrawalSubjects[] = {
-    subject_fields<proto::WithdrawalState>(SubjectKind::kWithdrawal, "withdrawal/")};
+    subject_fields<proto::WithdrawalState>(SubjectKind::kWithdrawal, "withdrawal/", nothing_at_stake)};
 
 }  // namespace
 

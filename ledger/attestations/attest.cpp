@@ -49,8 +49,7 @@ Result<void> check_issuer_role(Execution& execution, const AttestationRule& rule
   if (rule.issuer == Issuer::kRegulator) {
     if (!is_regulator(execution, state.issuer()))
       return error(Code::E_ROLE, "only a regulator can issue a credential", "author");
-    if (!regulates(execution, state.issuer(), state))
-      return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
+    if (!regulates(execution, state.issuer(), state)) return organisation_out_of_scope("author");
     if (state.issuer() == state.scope().organisation())
       return error(Code::E_RELATED, "a regulator cannot issue its own credential", "author");
     return {};
@@ -90,9 +89,8 @@ Result<void> require_clients(Execution& execution, const proto::AttestationState
       return is_title_over(execution, title) ||
              execution.must_read<proto::OrgState>(org_key(oid)).status() == proto::ORG_STATUS_EXITED;
     };
-    const SupervisedPlace place = supervised_place(execution, title);
-    if (std::erase_if(clients, is_former) != 0 &&
-        !has_regulator_approval(execution, {place.region, place.industry}, {place.region, place.industry}))
+    const RegionAndIndustry place = supervised_place(execution, title);
+    if (std::erase_if(clients, is_former) != 0 && !has_regulator_approval(execution, place, place))
       return error(Code::E_POLICY,
                    "the title has ended or its holder has exited, so a regulator of the title must sign",
                    "signers");
@@ -145,8 +143,9 @@ Result<void> check_replaceable(Execution& execution, const AttestationRule& rule
   const Seconds changed_s = previous.revoked_by_regulator()               ? previous.revoked_at_s()
                             : previous.issuer() != execution.author_oid() ? previous.issued_at_s()
                                                                           : 0;
-  if (rule.issuer == Issuer::kAssessor && execution.created_at_ms() != 0 &&
-      execution.created_at_ms() < ledger_ms(changed_s))
+  if (rule.issuer == Issuer::kAssessor && execution.has_draft() && changed_s != 0 &&
+      execution.changed_since_draft(
+          execution.revision_of(attested_key(rule.kind, previous.scope()), changed_s)))
     return error(Code::E_CONFLICT,
                  "a report was filed or revoked after this draft was created; create a new draft");
   if (previous.revoked_by_regulator()) return require_reinstatement(execution, previous);
@@ -233,7 +232,7 @@ Result<bool> authorise_revocation(Execution& execution, const AttestationRule& r
     if (can_overrule(execution, author, state.issuer(), state)) return true;
     if (!is_regulator(execution, author)) return not_revocable();
     if (regulates(execution, author, state)) return issued_by_another_regulator(state);
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
+    return organisation_out_of_scope("author");
   }
   if (regulates(execution, author, state)) return true;
   const proto::AttestationScope& scope = state.scope();

@@ -8,18 +8,15 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 
 namespace circula::ledger {
 namespace {
 
 proto::OrgState party_state(Execution& execution, const std::string& oid) {
   return execution.read<proto::OrgState>(org_key(oid)).value_or(proto::OrgState());
-}
-
-bool is_supervisor_of(const Execution& execution, const proto::OrgState& regulator,
-                      const proto::OrgState& other) {
-  return supervises(execution.codes(), regulator, other.profile().region(), other.profile().industry());
 }
 
 bool is_current_licensee(Execution& execution, const Registered& title, const std::string& oid) {
@@ -116,13 +113,6 @@ std::set<std::string> operating_majority(Execution& execution, const ShortId& ti
   return complete_majority(execution, right_table(execution, title, proto::RIGHT_KIND_OPERATION)).holders;
 }
 
-bool are_affiliated(Execution& execution, const std::string& one, const std::string& other) {
-  const std::string parent = party_state(execution, one).profile().parent();
-  const std::string other_parent = party_state(execution, other).profile().parent();
-  return one == other || parent == other || other_parent == one ||
-         (!parent.empty() && parent == other_parent);
-}
-
 Result<void> check_issuer_independent(Execution& execution, const proto::AttestationState& attestation) {
   const proto::AttestationScope& scope = attestation.scope();
   std::set<std::string> interested(attestation.clients().begin(), attestation.clients().end());
@@ -140,23 +130,19 @@ Result<void> check_issuer_independent(Execution& execution, const proto::Attesta
     }
   }
   for (const std::string& oid : interested) {
-    if (are_affiliated(execution, attestation.issuer(), oid))
-      return error(Code::E_RELATED, fmt::format("{} is not independent of {}", attestation.issuer(), oid),
-                   "author");
+    CIRCULA_TRY(check_unaffiliated(execution, attestation.issuer(), oid, "author"));
   }
   return {};
 }
 
 bool regulates(Execution& execution, const std::string& oid, const proto::AttestationState& attestation) {
-  const proto::OrgState regulator = party_state(execution, oid);
-  if (!has_kind(regulator, proto::ORG_KIND_REGULATOR)) return false;
+  if (!has_kind(party_state(execution, oid), proto::ORG_KIND_REGULATOR)) return false;
   std::set<std::string> supervised;
   for (const std::string& client : attestation.clients()) {
-    if (is_supervisor_of(execution, regulator, party_state(execution, client))) supervised.insert(client);
+    if (is_in_scope(execution, oid, seat_of(execution, client))) supervised.insert(client);
   }
   if (const auto title = find_registered(execution, attestation.scope().subject(), {})) {
-    const SupervisedPlace place = supervised_place(execution, *title);
-    if (supervises(execution.codes(), regulator, place.region, place.industry)) return true;
+    if (is_in_scope(execution, oid, supervised_place(execution, *title))) return true;
     // An attestation of the whole title passes with it, and sales depend on it.
     if (attestation.scope().client().empty() && !still_control(execution, title->id(), supervised))
       return false;
@@ -169,9 +155,8 @@ bool can_overrule(Execution& execution, const std::string& oid, const std::strin
   const proto::OrgState earlier = party_state(execution, regulator);
   if (!regulates(execution, regulator, attestation) || earlier.status() == proto::ORG_STATUS_EXITED)
     return regulates(execution, oid, attestation);
-  const proto::OrgState later = party_state(execution, oid);
-  return oid == regulator ||
-         (is_supervisor_of(execution, later, earlier) && !is_supervisor_of(execution, earlier, later));
+  return oid == regulator || (is_in_scope(execution, oid, seat_of(execution, regulator)) &&
+                              !is_in_scope(execution, regulator, seat_of(execution, oid)));
 }
 
 }  // namespace circula::ledger

@@ -21,8 +21,6 @@ namespace circula::ledger {
 // The same for right O alone. Empty if the title lacks that right.
 [[nodiscard]] std::set<std::string> operating_majority(Execution& execution, const ShortId& title);
 
-// True for the same organisation, a parent and its subsidiary, and two subsidiaries of one parent.
-[[nodiscard]] bool are_affiliated(Execution& execution, const std::string& one, const std::string& other);
 // E_RELATED if the issuer is affiliated with a client, the recipient, or an applicant or holder of the title.
 [[nodiscard]] Result<void> check_issuer_independent(Execution& execution,
                                                     const proto::AttestationState& attestation);

@@ -79,7 +79,8 @@ class Certificates final : public AuditRule {
   }
 
   std::string publish(const AuditedEntry& entry, const SubjectKey& key, std::int64_t ends_s) {
-    titles_[id_in_key(key)].notice_ends_s = ends_s;
+    const std::int64_t before_s = std::exchange(titles_[id_in_key(key)].notice_ends_s, ends_s);
+    if (entry.record == nullptr && before_s != 0 && ends_s > before_s) return {};  // after an outage
     const std::int64_t least_s =
         work_calendar(parameters_).deadline(seconds_of(entry), parameters_.notice_working_days());
     if (ends_s >= least_s || !decision_in(entry).notice().waived_because().empty()) return {};

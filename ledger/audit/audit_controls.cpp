@@ -9,6 +9,7 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/audit/audit_effects.h"
+#include "ledger/audit/audit_stored_subject.h"
 #include "ledger/audit/audit_table.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
@@ -163,11 +164,18 @@ class ControlsAudit final : public AuditRule {
                    entry.index);
   }
 
+  // Whether a policy with this start can still be pending, because of an outage.
+  static bool may_be_postponed(const AuditedEntry& entry, std::int64_t from_s) {
+    const auto outage = StoredSubject<proto::Outage>(entry, config_key("outage")).fields;
+    return from_s > outage.from_s() && seconds_of(entry) < outage.grace_until_s();
+  }
+
   [[nodiscard]] bool meets_policy(const AuditedEntry& entry, const std::string& oid, KeyCounts& keys) const {
     const auto versions = policies_.find(oid);
     if (versions == policies_.end()) return true;
     const auto next = versions->second.upper_bound(seconds_of(entry));
     if (next == versions->second.begin() || averts_commitment(entry)) return true;
+    if (may_be_postponed(entry, std::prev(next)->first)) return true;
     const proto::PolicyTerms& policy = std::prev(next)->second;
     return std::ranges::all_of(policy.approval_rules(), [&](const proto::PolicyRule& rule) {
       if (rule.record_type() != entry.record->fields.type()) return true;
@@ -205,6 +213,8 @@ class ControlsAudit final : public AuditRule {
     each_effect(entry, {"policy/"}, [&](const SubjectKey& key, const Effect& effect) {
       auto& versions = policies_[id_in_key(key)];
       versions.erase(versions.upper_bound(seconds_of(entry)), versions.end());
+      if (!versions.empty() && may_be_postponed(entry, versions.rbegin()->first))
+        versions.rbegin()->second = read_effect<proto::PolicyState>(effect).current();
       if (versions.size() > 1) versions.erase(versions.begin());
       const std::int64_t from_s = read_effect<proto::PolicyState>(effect).pending_from_s();
       if (body.has_set()) versions[std::max(from_s, seconds_of(entry))] = body.set();

@@ -16,6 +16,8 @@
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/organisation.h"
+#include "ledger/members/outage.h"
+#include "ledger/members/quorum.h"
 
 namespace circula::ledger {
 namespace {
@@ -37,12 +39,12 @@ struct Decision {
   [[nodiscard]] bool is_about_nodes() const {
     return proposal.subject_case() == proto::Proposal::SUBJECT_NOT_SET;
   }
-  // But for what votes and vetoes change.
+  // But for what votes, vetoes and outages change.
   [[nodiscard]] bool is_as_proposed(const Decision& first) const {
     return serialise_canonical(proposal) == serialise_canonical(first.proposal) &&
            serialise_canonical(members) == serialise_canonical(first.members) &&
            proposed_by == first.proposed_by && proposed_at_ms == first.proposed_at_ms &&
-           window_ends_ms == first.window_ends_ms;
+           window_ends_ms >= first.window_ends_ms;
   }
 };
 
@@ -153,6 +155,7 @@ class Decisions final : public AuditRule {
   [[nodiscard]] bool is_decided(const Decision& decision, const proto::Configuration& members,
                                 const SubjectKey& key, const Effect& effect, std::uint64_t time_ms) {
     if (key == config_key("voters/next")) return says_next(decision, members, effect);
+    if (key == config_key("outage")) return decision.proposal.has_stop();
     if (key == config_key("upgrade")) return matches_upgrade(decision, effect);
     if (key == config_key("terms")) return matches_terms(decision.proposal, effect, previous(key), time_ms);
     return says(decision.proposal, key, effect, previous(key), roll_.next_with_veto());
@@ -186,6 +189,7 @@ class Decisions final : public AuditRule {
   [[nodiscard]] bool is_configured(const AuditedEntry& entry, const SubjectKey& key,
                                    const Effect& effect) const {
     const auto* due = std::get_if<DueEntry>(&entry.entry);
+    if (due != nullptr && due->rule == kRuleOutage) return key == config_key("outage");
     if (due == nullptr || due->rule != kRuleConfigured) return false;
     if (key == config_key("terms")) return matches_terms({}, effect, previous(key), entry.time_ms);
     return key.starts_with("config/voters");
@@ -237,8 +241,7 @@ class Decisions final : public AuditRule {
     return static_cast<std::uint32_t>(
         std::ranges::count_if(roll_.members().members(), [&](const proto::Member& member) {
           return votes(member) && member.oid() != but_for && decision.agreed.contains(member.oid()) &&
-                 (counts_suspended ||
-                  roll_.is_active(member.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}));
+                 (counts_suspended || roll_.is_active(member.oid(), kVoterKinds));
         }));
   }
   [[nodiscard]] bool regulator_agrees(const Decision& decision) const {
@@ -275,9 +278,14 @@ class Decisions final : public AuditRule {
         return votes(member) && agrees(member) && roll_.is_active(member.oid(), {proto::ORG_KIND_EXCHANGE});
       });
     };
+    const bool any_voter_suffices =
+        has_feature(rules_of(roll_.members()), Feature::kNodeOperators) &&
+        std::ranges::none_of(decision.members.add(), [&](const proto::Member& added) {
+          return roll_.is_active(added.oid(), {proto::ORG_KIND_EXCHANGE});
+        });
     const auto needs = change.needs();
     if (needs == MemberDifference::Needs::kOwners && std::ranges::all_of(change.learners, agrees) &&
-        exchange_agrees())
+        (any_voter_suffices ? voters_for(decision) > 0 : exchange_agrees()))
       return {};
     if (needs == MemberDifference::Needs::kOwnerAndVoter && agrees(change.joining[0]) &&
         voters_for(decision, change.joining[0].oid()) > 0)

@@ -28,6 +28,7 @@ inline constexpr std::uint16_t kOrderAccepted = 1602;
 inline constexpr std::uint16_t kDeliveryStarted = 2001;
 inline constexpr std::uint16_t kDeliveryCompleted = 2003;
 inline constexpr std::uint16_t kDeliveryTerminated = 2005;
+inline constexpr std::uint16_t kMilestonesDeemed = 2203;
 inline constexpr std::uint16_t kAgreementOpened = 2601;
 inline constexpr std::uint16_t kAgreementTerms = 2602;
 inline constexpr std::uint16_t kAgreementEnded = 2603;

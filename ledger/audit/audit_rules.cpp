@@ -18,6 +18,7 @@
 #include "ledger/audit/audit_operations.h"
 #include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/audit_safeguards.h"
 #include "ledger/audit/audit_seizures.h"
 #include "ledger/audit/audit_sharing.h"
 #include "ledger/audit/audit_table.h"
@@ -196,6 +197,7 @@ AuditRules audit_rules() {
   rules.push_back(make_sharing_rule());
   rules.push_back(make_clearing_rule());
   rules.push_back(make_operations_rule());
+  rules.push_back(make_safeguards_rule());
   return rules;
 }
 

@@ -5,7 +5,9 @@
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/audit/audit_effects.h"
+#include "ledger/audit/audit_stored_subject.h"
 #include "ledger/audit/guarantee_facts.h"
+#include "ledger/duties/recall.h"
 #include "ledger/duties/recall.pb.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.pb.h"
@@ -20,6 +22,7 @@ using SeizedProperty = std::map<std::pair<std::string, std::string>, std::int64_
 class SeizureAudit final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
+    if (std::exchange(height_, entry.height) != entry.height) block_start_ = entry.index;
     const auto report = [&](std::string text) {
       findings.add("I30", entry.height, std::move(text), entry.index);
     };
@@ -31,12 +34,18 @@ class SeizureAudit final : public AuditRule {
       const proto::RegSeize& seize = seizure.seize();
       const std::string place = frozen_place(entry, seizure);
       const std::int64_t amount = seize.amount_minor() + seize.ppm();
-      if (place.empty()) {
+      if (effect.type != kEffectSeized) {
+        if (!moved(entry).empty())
+          report(fmt::format("{} does not match the shares or money that moved", key));
+      } else if (!had_notice(entry, effect, seizure)) {
+        report(fmt::format("{} was carried out before the end of its notice period", key));
+      } else if (place.empty()) {
         report(fmt::format("{} has no standing freeze that its regulator could lift", key));
       } else if (moved(entry) !=
                  SeizedProperty{{{place, seize.from()}, -amount}, {{place, seize.to()}, amount}}) {
         report(fmt::format("{} does not match the shares or money that moved", key));
       }
+      if (effect.seq != 0) return;  // the announcement had the signatures
       if (seize.to() == seizure.regulator() ||
           (signed_usages(entry, seizure.regulator()) & kExecutive) != kExecutive ||
           (signed_usages(entry, seize.to()) & kExecutive) == 0)
@@ -49,20 +58,20 @@ class SeizureAudit final : public AuditRule {
   [[nodiscard]] std::string memory_name() const override { return "seizures"; }
 
  private:
-  template <class Fields>
-  struct Stored {
-    Stored(const AuditedEntry& entry, const SubjectKey& key) {
-      const auto subject = entry.state->subject(key);
-      if (subject && *subject && fields.ParseFromString((*subject)->fields))
-        changed_later = (*subject)->newest_entry > entry.index;
-    }
-    Fields fields;
-    bool changed_later = false;  // in the same block
-  };
+  [[nodiscard]] bool had_notice(const AuditedEntry& entry, const Effect& effect,
+                                const proto::SeizureState& seizure) const {
+    if (effect.seq != 0) return seizure.notice_ends_s() <= seconds_of(entry);
+    if (!entry.state->rules.has(Feature::kSeizureNotice)) return true;
+    // A block executes by the parameters that it finds, which the state no longer has if the block changed them.
+    const auto stored = entry.state->subject(config_key("parameters"));
+    return StoredSubject<proto::Parameters>(entry, config_key("parameters")).fields.notice_working_days() ==
+               0 ||
+           (stored && *stored && (*stored)->newest_entry >= block_start_);
+  }
 
   static bool was_superior(const AuditedEntry& entry, const std::string& oid, const std::string& issuer) {
-    const Stored<proto::OrgState> upper(entry, org_key(oid)), lower(entry, org_key(issuer));
-    const Stored<proto::AddedCodes> added(entry, config_key("codes"));
+    const StoredSubject<proto::OrgState> upper(entry, org_key(oid)), lower(entry, org_key(issuer));
+    const StoredSubject<proto::AddedCodes> added(entry, config_key("codes"));
     if (upper.changed_later || lower.changed_later || added.changed_later) return true;
     const CodeBook codes(entry.state->rules.number(), added.fields);
     const auto contains = [&](const proto::OrgState& regulator, const proto::OrgProfile& place) {
@@ -76,7 +85,7 @@ class SeizureAudit final : public AuditRule {
   // The right or venue from which the seizure may take. Empty if there is none.
   static std::string frozen_place(const AuditedEntry& entry, const proto::SeizureState& seizure) {
     const proto::RegSeize& seize = seizure.seize();
-    const Stored<proto::RegOrderState> order(entry, reg_order_key(id_in_field(seize.reg_order())));
+    const StoredSubject<proto::RegOrderState> order(entry, reg_order_key(id_in_field(seize.reg_order())));
     if (order.fields.lifted_at_s() != 0 && !order.changed_later) return {};
     if (order.fields.regulator() != seizure.regulator() &&
         !was_superior(entry, seizure.regulator(), order.fields.regulator()))
@@ -108,16 +117,7 @@ class SeizureAudit final : public AuditRule {
     return changes;
   }
 
-  static Usages signed_usages(const AuditedEntry& entry, const std::string& oid) {
-    if (entry.record == nullptr) return 0;
-    const auto usage_of = [&](const std::string& key) {
-      const Stored<proto::KeyState> state(entry, key_key(id_in_field(key)));
-      return state.fields.oid() == oid ? usage(state.fields.usage()) : 0;
-    };
-    Usages usages = usage_of(entry.record->fields.author());
-    for (const std::string& signer : entry.record->fields.signers()) usages |= usage_of(signer);
-    return usages;
-  }
+  std::uint64_t height_ = 0, block_start_ = 0;
 };
 
 }  // namespace

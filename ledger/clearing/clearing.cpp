@@ -118,8 +118,19 @@ Result<void> apply_clearing(Execution& execution, const proto::Clearing& body) {
 // A suspended exchange can leave, because that only stops new deals.
 bool leaves_clearing(const proto::Clearing& body) { return body.has_leave(); }
 
+// The amount that is moved, paid or received, or a raised limit.
+SubjectStake position_stake(Execution& execution, const SubjectKey& key) {
+  const auto after = execution.must_read<proto::PositionState>(key);
+  const auto before = execution.read_before<proto::PositionState>(key);
+  const std::int64_t amount = after.limit_minor() > before.limit_minor()
+                                  ? after.limit_minor()
+                                  : std::abs(clearing_balance(after) - clearing_balance(before));
+  return amount == 0 ? SubjectStake() : SubjectStake{{}, key.substr(key.rfind('/') + 1), amount};
+}
+
 constexpr RecordType kClearingRecords[] = {
-    record_type<proto::Clearing, apply_clearing, leaves_clearing>(kRecordClearing, 1, "CLEARING")};
+    record_type<proto::Clearing, apply_clearing, leaves_clearing>(kRecordClearing, 1, "CLEARING")
+        .with(kByAmount)};
 constexpr EffectType kClearingEffects[] = {
     effect_type<proto::ClearingState>(kEffectParticipants, "clearing updated"),
     effect_type<proto::PositionChanged>(kEffectPosition, "position changed"),
@@ -128,9 +139,9 @@ constexpr EffectType kClearingEffects[] = {
     effect_type<proto::CyclePaymentReported>(kEffectCycleReceived, "clearing received"),
 };
 constexpr SubjectFields kClearingSubjects[] = {
-    subject_fields<proto::ClearingState>(SubjectKind::kClearing, "clearing/"),
-    subject_fields<proto::PositionState>(SubjectKind::kPosition, "position/"),
-    subject_fields<proto::CycleState>(SubjectKind::kCycle, "cycle/"),
+    subject_fields<proto::ClearingState>(SubjectKind::kClearing, "clearing/", nothing_at_stake),
+    subject_fields<proto::PositionState>(SubjectKind::kPosition, "position/", position_stake),
+    subject_fields<proto::CycleState>(SubjectKind::kCycle, "cycle/", nothing_at_stake),
 };
 
 }  // namespace

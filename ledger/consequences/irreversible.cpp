@@ -14,9 +14,10 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/funds.pb.h"
-#include "ledger/pledges/pledge.pb.h"
+#include "ledger/pledges/pledge.h"
 #include "ledger/sharing/catalogue.pb.h"
 #include "ledger/sharing/share.pb.h"
+#include "ledger/trade/firm_licence.h"
 #include "ledger/trade/lending.pb.h"
 #include "ledger/trade/monthly.h"
 
@@ -81,6 +82,35 @@ void add_acceptances(RecordChanges& changes) {
   }
 }
 
+// Whoever buys shares of a title, or lends against them, cannot remove these licences.
+void add_firm_licences(RecordChanges& changes, const SubjectKey& cause, const ShortId& title) {
+  for (const auto& [id, grant] : firm_licences(changes.now, title)) {
+    changes.found.push_back(
+        {kIrreversible,
+         "firm_licence",
+         {cause, grant_key(id)},
+         {{"licensee", grant.licensee()}, {"to_s", std::to_string(grant.terms().to_s())}}});
+  }
+}
+
+void add_burdens(RecordChanges& changes) {
+  if (!changes.now.rules().has(Feature::kFirmExclusivity)) return;
+  for (const auto& right : changes.of<proto::RightState>())
+    add_firm_licences(changes, right.key, first_id_in(right.key));
+  for (const auto& [key, is_new, before, after] : changes.of<proto::GrantState>()) {
+    if (is_new && after.has_forum()) changes.add(kIrreversible, "forum", key, {{"forum", after.forum()}});
+  }
+  for (const auto& [key, is_new, before, after] : changes.of<proto::PledgeState>()) {
+    if (!is_new) continue;
+    const ShortId id = short_id(after.subject());
+    add_firm_licences(changes, key, id);
+    const Seconds ends_s =
+        changes.now.read<proto::TitleState>(title_key(id)).value_or(proto::TitleState()).ends_s();
+    if (const Seconds until_s = secured_until(after.maturity_s()); ends_s != 0 && ends_s < until_s)
+      changes.add(kIrreversible, "collateral", key, {{"to_s", std::to_string(until_s)}});
+  }
+}
+
 }  // namespace
 
 void find_irreversible(RecordChanges& changes) {
@@ -89,7 +119,9 @@ void find_irreversible(RecordChanges& changes) {
   add_created<proto::PayoutState>(changes, "payout");
   add_created<proto::PledgeState>(changes, "pledge");
   add_created<proto::WaiverState>(changes, "waiver");
-  add_created<proto::SeizureState>(changes, "seizure");
+  for (const auto& seizure : changes.of<proto::SeizureState>()) {
+    if (seizure.after.seized_at_s() != 0) changes.add(kIrreversible, "seizure", seizure.key);
+  }
   add_created<proto::AssetState>(changes, "public");
   add_created<proto::ProductVersionState>(changes, "public");
   add_created<proto::ListingState>(changes, "public");
@@ -97,6 +129,7 @@ void find_irreversible(RecordChanges& changes) {
   add_created<proto::CatalogueState>(changes, "public");
   add_acceptances(changes);
   add_endings(changes);
+  add_burdens(changes);
   for (const auto& [key, is_new, before, after] : changes.of<proto::RightState>()) {
     if (!before.holders().empty() && !after.holders().empty()) changes.add(kIrreversible, "transfer", key);
   }

@@ -7,9 +7,9 @@
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
-#include "ledger/attestations/parties.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/mandated_deal.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
 #include "ledger/values/amount_text.h"
 

@@ -76,16 +76,22 @@ Result<void> apply_delegate(Execution& execution, const proto::Delegate& body) {
 bool revokes_mandate(const proto::Delegate& body) { return body.has_revoke(); }
 bool is_unrevoked_mandate(const proto::MandateState& state) { return state.revoked_by().empty(); }
 
+SubjectStake mandate_stake(Execution& execution, const SubjectKey& key) {
+  const auto terms = execution.must_read<proto::MandateState>(key).terms();
+  return {{}, terms.currency(), terms.total_limit_minor()};
+}
+
 constexpr RecordType kMandateRecords[] = {
-    record_type<proto::Delegate, apply_delegate, revokes_mandate>(kRecordDelegate, 1, "DELEGATE")};
+    record_type<proto::Delegate, apply_delegate, revokes_mandate>(kRecordDelegate, 1, "DELEGATE")
+        .with(kByAmount)};
 constexpr EffectType kMandateEffects[] = {
     effect_type<proto::MandateState>(kEffectMandateGranted, "mandate granted"),
     effect_type<proto::MandateState>(kEffectMandateRevoked, "mandate revoked"),
     effect_type<proto::MandateUsed>(kEffectMandateUsed, "mandate used"),
     effect_type<proto::AgentState>(kEffectAgentNamed, "agent named")};
 constexpr SubjectFields kMandateSubjects[] = {
-    subject_fields<proto::MandateState>(SubjectKind::kMandate, "mandate/"),
-    subject_fields<proto::AgentState>(SubjectKind::kAgent, "agent/")};
+    subject_fields<proto::MandateState>(SubjectKind::kMandate, "mandate/", mandate_stake),
+    subject_fields<proto::AgentState>(SubjectKind::kAgent, "agent/", nothing_at_stake)};
 
 }  // namespace
 

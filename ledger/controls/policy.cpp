@@ -5,8 +5,8 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
-#include "ledger/controls/stake.h"
 #include "ledger/format/canonical.h"
+#include "ledger/members/outage.h"
 #include "ledger/money/account.h"
 #include "ledger/state/task.h"
 
@@ -30,14 +30,14 @@ Result<void> check_policy_rule(const Rules& rules, const proto::PolicyRule& rule
                  field + ".record_type");
   if (rule.min_amount_minor() != 0) {
     CIRCULA_TRY(check_amount(rule.min_amount_minor(), field + ".min_amount_minor"));
-    if (!has_amount_at_stake(type->number))
+    if ((type->thresholds & kByAmount) == 0)
       return error(Code::E_FORMAT, fmt::format("a rule for {} records cannot have an amount", type->name),
                    field + ".min_amount_minor");
   }
   if (rule.min_grade() > kGradeImportant)
     return error(Code::E_FORMAT, fmt::format("a rule's grade must be at most 5, not {}", rule.min_grade()),
                  field + ".min_grade");
-  if (rule.min_grade() != 0 && !has_grade_at_stake(type->number))
+  if (rule.min_grade() != 0 && (type->thresholds & kByGrade) == 0)
     return error(Code::E_FORMAT, fmt::format("a rule for {} records cannot have a grade", type->name),
                  field + ".min_grade");
   const std::uint32_t most = std::max({rule.officer_keys(), rule.cdo_keys(), rule.finance_keys()});
@@ -48,7 +48,7 @@ Result<void> check_policy_rule(const Rules& rules, const proto::PolicyRule& rule
 
 proto::PolicyState authors_policy(Execution& execution) {
   const auto stored = execution.read<proto::PolicyState>(policy_key(execution.author_oid()));
-  return policy_at(stored.value_or(proto::PolicyState()), execution.time_s());
+  return current_policy(execution, stored.value_or(proto::PolicyState()));
 }
 
 Result<void> set_policy(Execution& execution, const proto::PolicyTerms& terms) {
@@ -66,7 +66,7 @@ Result<void> set_policy(Execution& execution, const proto::PolicyTerms& terms) {
   *state.mutable_pending() = terms;
   state.set_pending_from_s(execution.time_s() +
                            static_cast<std::int64_t>(execution.parameters().policy_cooling_ms() / 1000));
-  state = policy_at(std::move(state), execution.time_s());
+  state = current_policy(execution, std::move(state));
   execution.change(policy_key(execution.author_oid()), kEffectPolicySet, state, state);
   return {};
 }
@@ -93,7 +93,7 @@ bool cancels_policy(const proto::ApprovalPolicy& body) { return body.has_cancel(
 bool has_pending_policy(const proto::PolicyState& state) { return state.has_pending(); }
 
 void policy_task(Execution& execution, const proto::PolicyState& stored, TaskList& list) {
-  const proto::PolicyState state = policy_at(stored, execution.time_s());
+  const proto::PolicyState state = current_policy(execution, stored);
   list.fields = canonical_text(state);
   if (!state.has_pending()) return;
   list.add({.action = "review_policy",
@@ -109,7 +109,7 @@ constexpr EffectType kPolicyEffects[] = {
     effect_type<proto::PolicyState>(kEffectPolicyCancelled, "policy change cancelled"),
     effect_type<proto::PolicyMet>(kEffectPolicyMet, "policy met")};
 constexpr SubjectFields kPolicySubjects[] = {
-    subject_fields<proto::PolicyState>(SubjectKind::kPolicy, "policy/")};
+    subject_fields<proto::PolicyState>(SubjectKind::kPolicy, "policy/", nothing_at_stake)};
 
 }  // namespace
 
@@ -121,8 +121,11 @@ const Family kPolicyFamily = {"policy",
                               {},
                               task_rule<proto::PolicyState, has_pending_policy, policy_task>};
 
-proto::PolicyState policy_at(proto::PolicyState state, std::int64_t time_s) {
-  if (!state.has_pending() || time_s < state.pending_from_s()) return state;
+proto::PolicyState current_policy(const Execution& execution, proto::PolicyState state) {
+  if (!state.has_pending()) return state;
+  state.set_pending_from_s(
+      end_of_wait(execution, state.pending_from_s(), execution.parameters().policy_cooling_ms()));
+  if (execution.time_s() < state.pending_from_s()) return state;
   proto::PolicyState later;
   later.mutable_current()->Swap(state.mutable_pending());
   return later;

@@ -19,6 +19,6 @@ inline constexpr std::uint16_t kEffectPolicyMet = 303;
 extern const Family kPolicyFamily;
 
 // The state in which a pending change has become current if its cooling period is over.
-[[nodiscard]] proto::PolicyState policy_at(proto::PolicyState state, std::int64_t time_s);
+[[nodiscard]] proto::PolicyState current_policy(const Execution& execution, proto::PolicyState state);
 
 }  // namespace circula::ledger

@@ -82,7 +82,7 @@ PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::R
   if (policies_.empty() || is_exempt_from_policies(execution, record)) return;
   signers_ = execution.signers();
   if (!agent.empty()) signers_.at(0).oid = agent;
-  stake_ = stake_of(execution, state);
+  stake_ = stake_of(execution);
   for (const auto& [oid, policy] : policies_) add_requirements(oid, terms_for(record, oid, policy.current()));
 }
 
@@ -91,7 +91,7 @@ void PolicyCheck::load(BlockState& state, std::string_view oid) {
   if (!subject) return;
   proto::PolicyState policy;
   policy.ParseFromString(subject->fields);
-  policies_.emplace(oid, policy_at(std::move(policy), execution_.time_s()));
+  policies_.emplace(oid, current_policy(execution_, std::move(policy)));
 }
 
 void PolicyCheck::add_requirements(const std::string& oid, const proto::PolicyTerms& terms) {
@@ -117,7 +117,7 @@ Result<void> PolicyCheck::check_payout() const {
       payout_accounts_key(payout.payee(), Venue{payout.exchange(), payout.currency()}));
   const proto::PayoutAccount* account = accounts ? find_payout_account(*accounts, payout.account()) : nullptr;
   if (account != nullptr && account->status() == proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED &&
-      account->counts_from_s() <= execution_.time_s())
+      usable_from(execution_, *account) <= execution_.time_s())
     return {};
   return error(Code::E_POLICY,
                fmt::format("the approval policy of {} allows payouts only to registered accounts; an officer "

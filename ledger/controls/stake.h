@@ -13,10 +13,7 @@ struct Stake {
   std::uint32_t grade = 0;
 };
 
-[[nodiscard]] bool has_amount_at_stake(std::uint32_t record_type);
-[[nodiscard]] bool has_grade_at_stake(std::uint32_t record_type);
-
-// REQUIRES: the record's rule has succeeded, and its changes are not yet committed to `state`.
-[[nodiscard]] Stake stake_of(Execution& execution, BlockState& state);
+// REQUIRES: the record's rule has succeeded, and its changes are not yet committed.
+[[nodiscard]] Stake stake_of(Execution& execution);
 
 }  // namespace circula::ledger

@@ -8,6 +8,7 @@
 #include "ledger/decisions/matter.h"
 #include "ledger/format/canonical.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/terms.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
@@ -99,6 +100,8 @@ constexpr Changeable kChangeable[] = {
     {"two_finance_above_minor", kAmountMax},
 };
 
+constexpr Changeable kOutageBounds[] = {{"outage_after_ms", 7 * kDayMs, 10'000}};
+
 // The registrar's clocks, and how long titles last.
 constexpr Changeable kTitleTerms[] = {
     {"accept_working_days", 250}, {"examine_working_days", 250}, {"answer_working_days", 250},
@@ -148,12 +151,13 @@ bool is_term(const Execution& execution, std::string_view name) {
 std::span<const Changeable> bounds_for(const Execution& execution, std::string_view name) {
   if (is_term(execution, name)) return kTermBounds;
   if (is_of_titles(name)) return kTitleTerms;
+  if (execution.rules().has(Feature::kOutageGrace) && name == kOutageBounds[0].name) return kOutageBounds;
   return kChangeable;
 }
 
 std::string why_not_changed(const std::string& name) {
   const auto* field = proto::Parameters::descriptor()->FindFieldByName(name);
-  if (field == nullptr) return fmt::format("unknown parameter \"{}\"", name);
+  if (field == nullptr || name == kOutageBounds[0].name) return fmt::format("unknown parameter \"{}\"", name);
   if (field->is_repeated()) return fmt::format("{} can be changed only by a calendar proposal", name);
   return fmt::format("{} is fixed at genesis and cannot be changed", name);
 }
@@ -184,6 +188,8 @@ void set_value(google::protobuf::Message& parameters, const std::string& name, s
 }
 
 std::int64_t current_value(Execution& execution, const std::string& name) {
+  if (name == kOutageBounds[0].name)
+    return static_cast<std::int64_t>(outage_gap_ms(parameters_now(execution)));
   if (is_term(execution, name)) return value_of(chain_terms(execution), name);
   if (is_of_titles(name)) return value_of(title_terms(execution), name);
   return value_of(parameters_now(execution), name);

@@ -76,6 +76,11 @@ Result<void> require_a_say(Execution& execution, const proto::Configuration& now
   return execution.require(execution.author_oid(), kOfficer, "author");
 }
 
+Result<void> require_proposer(Execution& execution, const proto::Configuration& now) {
+  return is_proposing_exchange(execution) ? execution.require(execution.author_oid(), kOfficer, "author")
+                                          : require_a_say(execution, now);
+}
+
 // Whether it counts now. What the check finds; E_QUORUM, E_TOO_SOON.
 Result<void> is_decided(Execution& execution, const proto::ResolutionState& decision) {
   const Proposal& proposal = decision.proposal();
@@ -85,7 +90,7 @@ Result<void> is_decided(Execution& execution, const proto::ResolutionState& deci
   if (!proposal.has_stop()) {
     if (auto enough = check_voters_agree(execution, now, decision.agreed(), decision_quorum(voters)); !enough)
       return enough;
-    return check_no_objection(execution, decision.agreed(), decision.window_ends_ms());
+    return check_no_objection(execution, decision.agreed(), veto_deadline_ms(execution, decision));
   }
   if (auto enough = check_voters_agree(execution, now, decision.agreed(), (voters + 1) / 2); !enough)
     return enough;
@@ -120,7 +125,7 @@ Result<void> propose(Execution& execution, const Proposal& proposal) {
                  fmt::format("the proposal must be at most 12,000 bytes, not {}", proposal.ByteSizeLong()),
                  "propose");
   const proto::Configuration now = members_now(execution);
-  if (auto allowed = require_a_say(execution, now); !allowed) return allowed;
+  CIRCULA_TRY(require_proposer(execution, now));
   Result<void> good = proposal.has_admit() ? check_entry(execution, proposal.admit()) : Result<void>();
   if (good) good = matter_of(proposal).check(execution, proposal);
   if (!good) return error(good.error().code, good.error().detail, "propose." + good.error().field);
@@ -171,7 +176,7 @@ Result<void> veto(Execution& execution, const proto::GovernVeto& body) {
 Result<void> enact_by_hand(Execution& execution, const proto::GovernEnact& body) {
   auto decision = open_decision(execution, body.decision(), "enact.decision");
   if (!decision) return decision.error();
-  if (auto allowed = require_a_say(execution, members_now(execution)); !allowed) return allowed;
+  CIRCULA_TRY(require_proposer(execution, members_now(execution)));
   if (auto decided = is_decided(execution, *decision); !decided)
     return error(decided.error().code, decided.error().detail, "enact.decision");
   enact(execution, short_id(body.decision()), *decision);
@@ -197,9 +202,9 @@ Result<void> resolve(Execution& execution, const proto::Resolution& body) {
 // Due work.
 void end_veto_window(Execution& execution, const SubjectKey& key) {
   auto decision = execution.read<proto::ResolutionState>(key);
-  if (!decision || decision->status() != proto::DECISION_STATUS_OPEN || !is_decided(execution, *decision))
-    return;
-  enact(execution, crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)).value(), *decision);
+  if (!decision || decision->status() != proto::DECISION_STATUS_OPEN) return;
+  if (extend_veto_window(execution, *decision)) return write(execution, first_id_in(key), *decision);
+  if (is_decided(execution, *decision)) enact(execution, first_id_in(key), *decision);
 }
 
 constexpr RecordType kResolutionRecords[] = {record_type<proto::Resolution, resolve>(37, 2, "GOVERN")};
@@ -215,15 +220,16 @@ constexpr EffectType kResolutionEffects[] = {
     effect_type<proto::TitleTerms>(kEffectTitleTerms, "title terms set"),
 };
 constexpr SubjectFields kResolutionSubjects[] = {
-    subject_fields<proto::ResolutionState>(SubjectKind::kResolution, "resolution/"),
-    subject_fields<proto::Successors>(SubjectKind::kConfig, "config/successors"),
-    subject_fields<proto::BankAppointments>(SubjectKind::kConfig, "config/banks"),
-    subject_fields<proto::AddedCodes>(SubjectKind::kConfig, "config/codes"),
-    subject_fields<proto::Stops>(SubjectKind::kConfig, "config/stops"),
-    subject_fields<proto::VotersChanged>(SubjectKind::kConfig, "config/voters/changed", 2),
+    subject_fields<proto::ResolutionState>(SubjectKind::kResolution, "resolution/", nothing_at_stake),
+    subject_fields<proto::Successors>(SubjectKind::kConfig, "config/successors", nothing_at_stake),
+    subject_fields<proto::BankAppointments>(SubjectKind::kConfig, "config/banks", nothing_at_stake),
+    subject_fields<proto::AddedCodes>(SubjectKind::kConfig, "config/codes", nothing_at_stake),
+    subject_fields<proto::Stops>(SubjectKind::kConfig, "config/stops", nothing_at_stake),
+    subject_fields<proto::VotersChanged>(SubjectKind::kConfig, "config/voters/changed", nothing_at_stake, 2),
 };
 constexpr DueTime kVetoWindowEnd[] = {
-    due_time<proto::ResolutionState, veto_window_end<proto::ResolutionState>>()};
+    due_time<proto::ResolutionState, veto_window_end<proto::ResolutionState>,
+             &proto::ResolutionState::proposed_by>()};
 constexpr DueRule kResolutionDueRules[] = {
     {kDueResolutionWindowOver, "veto window over", end_veto_window, kVetoWindowEnd},
 };

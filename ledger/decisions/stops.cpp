@@ -5,6 +5,7 @@
 
 #include "ledger/decisions/matter.h"
 #include "ledger/members/identity.pb.h"
+#include "ledger/members/outage.h"
 #include "ledger/state/registry.h"
 #include "ledger/values/calendar.h"
 
@@ -79,6 +80,10 @@ void change_stop(Execution& execution, const proto::StopChange& change) {
   }
   std::ranges::sort(*stops.mutable_stops(), {}, &proto::Stop::type);
   execution.change(config_key("stops"), kEffectStops, stops, stops);
+  // A scripted clock has no gaps, so a stop stands in for an outage. Elsewhere, short stops could defer every deadline.
+  if (execution.rules().has(Feature::kOutageGrace) &&
+      execution.chain().chain.clock() == proto::CLOCK_SCRIPTED && change.until_ms() != 0)
+    record_outage(execution, execution.time_s(), static_cast<Seconds>(change.until_ms() / 1000));
 }
 
 }  // namespace circula::ledger

@@ -11,6 +11,7 @@
 #include "ledger/assets/withdrawal.h"
 #include "ledger/disputes/outcome.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/terms.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/hold.h"
@@ -127,7 +128,8 @@ Result<void> check_admissible(Execution& execution, const LiveContract& contract
                  "on a price",
                  field);
   const std::int64_t days = execution.parameters().dispute_window_days();
-  const Seconds end_s = start_of_day(day_of(window.from_s) + 1) + days * kSecondsPerDay;
+  const Seconds end_s =
+      response_deadline(execution, start_of_day(day_of(window.from_s) + 1) + days * kSecondsPerDay);
   if (window.from_s == 0 || execution.time_s() < end_s) return {};
   return error(Code::E_LATE,
                fmt::format("the last day to open a dispute was {}; the parties can still agree on a price",
@@ -218,16 +220,15 @@ bool protects_respondent(Execution& execution, const proto::DisputeState& disput
 // Otherwise the claimant could keep a signed withdrawal until the respondent depends on the dispute.
 Result<void> check_withdrawal_current(Execution& execution, const DisputeCase& dispute,
                                       const std::string& field) {
-  LiveContract contract = live_contract(execution, dispute.state.contract(), {}).value();
-  const auto milestone = find_milestone(contract, dispute.state.milestone(), {});
-  std::int64_t changed_s = milestone ? last_delivery_step(**milestone) : 0;
+  Revision step = last_delivery_step(must(live_contract(execution, dispute.state.contract(), {})),
+                                     dispute.state.milestone());
   for (const proto::DisputeSubmission& one : dispute.state.submissions()) {
-    if (one.by() == dispute.respondent()) changed_s = std::max(changed_s, one.submitted_at_s());
+    if (one.by() == dispute.respondent()) step.add(one.submitted_at_s());
   }
-  if (execution.created_at_ms() == 0 || ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  if (!execution.has_draft() || !execution.changed_since_draft(step)) return {};
   return error(Code::E_CONFLICT,
                fmt::format("the dispute or its delivery changed at {}; review it, and create a new draft",
-                           format_time(changed_s)),
+                           format_time(step.changed_s)),
                field);
 }
 
@@ -337,8 +338,19 @@ void dispute_tasks(TaskList& list) {
   duty_rule<proto::DisputeState, dispute_obligors, add_dispute_duties>(list);
 }
 
+SubjectStake dispute_stake(Execution& execution, const SubjectKey& key) {
+  const auto dispute = execution.must_read<proto::DisputeState>(key);
+  return {dispute.product(), dispute.currency(), dispute.amount_minor(), dispute.exchange()};
+}
+
+SubjectStake waiver_stake(Execution& execution, const SubjectKey& key) {
+  const auto waiver = execution.must_read<proto::WaiverState>(key);
+  return {{}, waiver.currency(), waiver.amount_minor()};
+}
+
 constexpr RecordType kDisputeRecords[] = {
-    record_type<proto::Dispute, apply_dispute, is_pleading>(kRecordDispute, 1, "DISPUTE")};
+    record_type<proto::Dispute, apply_dispute, is_pleading>(kRecordDispute, 1, "DISPUTE")
+        .with(kByAmountOrGrade)};
 constexpr EffectType kDisputeEffects[] = {
     effect_type<proto::DisputeState>(kEffectDispute, "dispute"),
     effect_type<proto::DisputedState>(kEffectDisputesListed, "disputes"),
@@ -346,9 +358,9 @@ constexpr EffectType kDisputeEffects[] = {
     effect_type<proto::WaiverState>(kEffectClaimWaived, "waived"),
 };
 constexpr SubjectFields kDisputeSubjects[] = {
-    subject_fields<proto::DisputeState>(SubjectKind::kDispute, "dispute/"),
-    subject_fields<proto::DisputedState>(SubjectKind::kDisputed, "disputed/"),
-    subject_fields<proto::WaiverState>(SubjectKind::kWaiver, "waiver/"),
+    subject_fields<proto::DisputeState>(SubjectKind::kDispute, "dispute/", dispute_stake),
+    subject_fields<proto::DisputedState>(SubjectKind::kDisputed, "disputed/", nothing_at_stake),
+    subject_fields<proto::WaiverState>(SubjectKind::kWaiver, "waiver/", waiver_stake),
 };
 constexpr Action kStayedActions[] = {Action::kPayOrRepay};
 constexpr Action kContestableActions[] = {Action::kReclaimHold};

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/title.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/terms.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/calendar.h"
@@ -35,12 +36,17 @@ bool is_withdrawn_outside_delivery(Execution& execution, const proto::DisputeSta
          contract.milestones(at).status() != proto::CONTRACT_STATUS_DELIVERING;
 }
 
+// Until when the seller can open a dispute before the buyer takes the hold back.
+Seconds contest_deadline(Execution& execution, Seconds from_s) {
+  return response_deadline(
+      execution, working_days_later(execution, from_s, chain_terms(execution).dispute_reply_working_days()));
+}
+
 // The buyer's accomplice may have caused the block, for example by revoking an attestation on the due date.
 std::optional<Veto> blocked_delivery_veto(Execution& execution, const ShortId& contract,
                                           const proto::MilestoneState& milestone) {
   if (permit_on_contract(execution, Action::kDeliver, contract, {})) return std::nullopt;
-  const Seconds until_s = working_days_later(execution, std::max(milestone.due_s(), milestone.cure_until_s()),
-                                             chain_terms(execution).dispute_reply_working_days());
+  const Seconds until_s = contest_deadline(execution, std::max(milestone.due_s(), milestone.cure_until_s()));
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{
       error(Code::E_TOO_SOON, fmt::format("the delivery is blocked, and the seller can still open a "
@@ -132,12 +138,14 @@ void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatu
 
 std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target) {
   const auto dispute = pending_dispute(execution, must(target.contract), target.milestone);
-  if (!dispute || execution.time_s() >= dispute->state.stay_until_s()) return std::nullopt;
+  if (!dispute) return std::nullopt;
+  const Seconds until_s = response_deadline(execution, dispute->state.stay_until_s());
+  if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(
       Code::E_DISPUTED,
       fmt::format("dispute {} stays milestone {} through {}, unless {} rules or the parties agree on a price",
-                  object_text(ObjectKind::kDispute, dispute->id), target.milestone,
-                  day_key(dispute->state.stay_until_s() - 1), dispute->state.forum()))};
+                  object_text(ObjectKind::kDispute, dispute->id), target.milestone, day_key(until_s - 1),
+                  dispute->state.forum()))};
 }
 
 std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target) {
@@ -150,9 +158,9 @@ std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& t
   const proto::MilestoneState& milestone = contract.milestones(static_cast<int>(target.milestone) - 1);
   if (!milestone.rejected()) return blocked_delivery_veto(execution, *target.contract, milestone);
   // The period starts at the latest possible rejection, so an early one does not shorten it.
-  const Seconds until_s =
-      working_days_later(execution, milestone.delivered_at_s() + contract.acceptance_days() * kSecondsPerDay,
-                         chain_terms(execution).dispute_reply_working_days());
+  Seconds rejected_s = milestone.delivered_at_s() + contract.acceptance_days() * kSecondsPerDay;
+  rejected_s = response_deadline(execution, rejected_s, milestone.delivered_at_s());
+  const Seconds until_s = contest_deadline(execution, rejected_s);
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(
       Code::E_TOO_SOON,

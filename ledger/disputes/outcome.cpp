@@ -11,10 +11,11 @@
 #include "ledger/agreements/shared_counters.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/rights.h"
-#include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
+#include "ledger/members/outage.h"
 #include "ledger/trade/bill.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
@@ -121,21 +122,21 @@ Result<void> require_adjudicator(Execution& execution, const proto::DisputeState
   if (can_rule_instead(execution, author, dispute)) return {};
   return error(Code::E_TOO_SOON,
                fmt::format("only the forum {} can rule now; a regulator can rule from {}", dispute.forum(),
-                           day_key(dispute.rule_by_s())),
+                           day_key(response_deadline(execution, dispute.rule_by_s()))),
                "author");
 }
 
 // Otherwise a side could keep a signed offer, and submit it if the delivery or the ruling is worse.
 Result<void> check_offer_current(Execution& execution, const LiveContract& contract, std::uint32_t n) {
   const proto::DisputeState ended = last_ended_dispute(execution, contract.id, n);
-  Seconds changed_s = ended.status() == proto::DISPUTE_STATUS_WITHDRAWN ? 0 : ended.ended_at_s();
-  if (n <= static_cast<std::uint32_t>(contract.state.milestones_size()))
-    changed_s = std::max(changed_s, last_delivery_step(contract.state.milestones(static_cast<int>(n) - 1)));
-  if (execution.created_at_ms() == 0 || ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  bind_counted_calls(execution, contract, n);
+  Revision step = last_delivery_step(contract, n);
+  if (ended.status() != proto::DISPUTE_STATUS_WITHDRAWN) step.add(ended.ended_at_s());
+  if (!execution.has_draft() || !execution.changed_since_draft(step)) return {};
   return error(
       Code::E_CONFLICT,
       fmt::format("the delivery or price of milestone {} changed at {}; review it, and create a new draft", n,
-                  format_time(changed_s)),
+                  format_time(step.changed_s)),
       "agree.milestone");
 }
 
@@ -204,22 +205,22 @@ Result<void> check_forum_can_rule(Execution& execution, const proto::DisputeStat
 }
 
 bool has_forum_failed(Execution& execution, const proto::DisputeState& dispute) {
-  return execution.time_s() >= dispute.rule_by_s() || !check_forum_can_rule(execution, dispute);
+  return execution.time_s() >= response_deadline(execution, dispute.rule_by_s()) ||
+         !check_forum_can_rule(execution, dispute);
 }
 
 // Affiliation is not checked: a side could disqualify a regulator by naming it as its parent.
 bool is_dispute_regulator(Execution& execution, const std::string& oid, const proto::DisputeState& dispute) {
-  const auto regulator = active_organisation(execution, oid, {});
-  if (!regulator || oid == dispute.seller() || oid == dispute.buyer()) return false;
-  const auto exchange = execution.must_read<proto::OrgState>(org_key(dispute.exchange()));
-  return supervises(execution.codes(), *regulator, exchange.profile().region(),
-                    exchange.profile().industry());
+  return active_organisation(execution, oid, {}) &&
+         has_authority(execution, oid,
+                       {.except = {dispute.seller(), dispute.buyer()}, .over = {dispute.exchange()}});
 }
 
 bool can_rule_instead(Execution& execution, const std::string& oid, const proto::DisputeState& dispute) {
   if (!is_dispute_regulator(execution, oid, dispute) || !has_forum_failed(execution, dispute)) return false;
   // Otherwise it could suspend the forum, and rule at once over members that it does not supervise.
-  return execution.time_s() >= dispute.rule_by_s() || active_organisation(execution, dispute.forum(), {}) ||
+  return execution.time_s() >= response_deadline(execution, dispute.rule_by_s()) ||
+         active_organisation(execution, dispute.forum(), {}) ||
          (has_jurisdiction_over(execution, oid, dispute.seller()) &&
           has_jurisdiction_over(execution, oid, dispute.buyer()));
 }

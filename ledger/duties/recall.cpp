@@ -38,8 +38,8 @@ constexpr EffectType kRecallEffects[] = {effect_type<proto::RecallState>(kEffect
                                          effect_type<proto::SeizureState>(kEffectSeized, "seizure"),
                                          effect_type<proto::RightSeized>(kEffectRightSeized, "seized")};
 constexpr SubjectFields kRecallSubjects[] = {
-    subject_fields<proto::RecallState>(SubjectKind::kRecall, "recall/"),
-    subject_fields<proto::SeizureState>(SubjectKind::kSeizure, "seizure/")};
+    subject_fields<proto::RecallState>(SubjectKind::kRecall, "recall/", nothing_at_stake),
+    subject_fields<proto::SeizureState>(SubjectKind::kSeizure, "seizure/", nothing_at_stake)};
 
 }  // namespace
 

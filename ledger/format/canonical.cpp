@@ -7,10 +7,12 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <limits>
 #include <optional>
 #include <set>
 
+#include "ledger/values/feature.h"
 #include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
@@ -123,8 +125,19 @@ class WireReader {
   ByteView rest_;
 };
 
+// Everything that was added to a released message which members write. Earlier rules must reject it as they always did.
+constexpr std::pair<std::string_view, Feature> kAddedToMessages[] = {
+    {"ORG_KIND_NODE_OPERATOR", Feature::kNodeOperators}, {"outage_after_ms", Feature::kOutageGrace}};
+
+// `described` is a field or an enum value, or null.
+bool is_known_to(std::uint32_t rules, const auto* described) {
+  return described != nullptr && std::ranges::all_of(kAddedToMessages, [&](const auto& added) {
+           return has_feature(rules, added.second) || described->name() != added.first;
+         });
+}
+
 // Whether a varint's value fits the type of its field (rule 2), is a known enum value (rule 7).
-Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value) {
+Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value, std::uint32_t rules) {
   constexpr std::uint64_t kUint32Max = std::numeric_limits<std::uint32_t>::max();
   const auto fits_int32 = [&] {
     const auto number = static_cast<std::int64_t>(value);
@@ -143,8 +156,8 @@ Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value) {
       if (value > 1) return fault("a boolean is neither 0 nor 1");
       return std::nullopt;
     case FieldDescriptor::TYPE_ENUM:
-      if (!fits_int32() || field.enum_type()->FindValueByNumber(
-                               static_cast<int>(static_cast<std::int64_t>(value))) == nullptr) {
+      if (!fits_int32() || !is_known_to(rules, field.enum_type()->FindValueByNumber(
+                                                   static_cast<int>(static_cast<std::int64_t>(value))))) {
         return fault(fmt::format("{} is not a value of {}", static_cast<std::int64_t>(value),
                                  field.enum_type()->name()));
       }
@@ -154,12 +167,12 @@ Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value) {
   }
 }
 
-Verdict read_number(WireReader& reader, const FieldDescriptor& field, WireType wire_type,
+Verdict read_number(WireReader& reader, const FieldDescriptor& field, WireType wire_type, std::uint32_t rules,
                     std::uint64_t& value) {
   if (wire_type == WireType::kFixed32) return reader.read_fixed(4, value);
   if (wire_type == WireType::kFixed64) return reader.read_fixed(8, value);
   if (auto bad = reader.read_varint(value)) return bad;
-  return check_varint_width(field, value);
+  return check_varint_width(field, value, rules);
 }
 
 class Walk {
@@ -196,12 +209,12 @@ class Walk {
   }
 
  private:
-  [[nodiscard]] static Verdict find_field(const MessageType& type, std::uint64_t tag,
-                                          const FieldDescriptor*& field) {
+  [[nodiscard]] Verdict find_field(const MessageType& type, std::uint64_t tag,
+                                   const FieldDescriptor*& field) const {
     constexpr std::uint64_t kTagMax = std::numeric_limits<std::uint32_t>::max();
     const std::uint64_t number = tag >> 3;
     field = tag > kTagMax ? nullptr : type.FindFieldByNumber(static_cast<int>(number));
-    if (field == nullptr) {
+    if (!is_known_to(limits_.rules, field)) {
       return fault(fmt::format("field number {} is unknown in {}", number, type.name()));
     }
     std::optional<WireType> expected = wire_type_of(*field);
@@ -239,7 +252,7 @@ class Walk {
     if (wire_type == WireType::kLengthDelimited) return delimited(reader, field, depth);
     if (field.is_packed()) return packed(reader, field, wire_type);
     std::uint64_t value = 0;
-    if (auto bad = read_number(reader, field, wire_type, value)) return bad;
+    if (auto bad = read_number(reader, field, wire_type, limits_.rules, value)) return bad;
     if (!field.is_repeated() && value == 0) return default_value();
     return field.is_repeated() ? count_element() : std::nullopt;
   }
@@ -271,7 +284,7 @@ class Walk {
     for (std::size_t index = 0; !elements.at_end(); ++index) {
       if (auto bad = count_element()) return bad;
       std::uint64_t value = 0;
-      if (auto bad = read_number(elements, field, wire_type, value)) {
+      if (auto bad = read_number(elements, field, wire_type, limits_.rules, value)) {
         return below(indexed("", index), *std::move(bad));
       }
     }

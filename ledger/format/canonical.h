@@ -25,6 +25,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 
 #include "crypto/bytes.h"
 #include "ledger/values/outcome.h"
@@ -37,8 +38,9 @@ class Message;
 namespace circula::ledger {
 
 struct CanonicalLimits {
-  std::size_t depth_max = 16;       // nested messages; our deepest body nests 5
-  std::size_t elements_max = 8192;  // an envelope has 4,096 records and 32 signatures
+  std::size_t depth_max = 16;        // nested messages; our deepest body nests 5
+  std::size_t elements_max = 8192;   // an envelope has 4,096 records and 32 signatures
+  std::uint32_t rules = UINT32_MAX;  // fields and values that a later rules version added are unknown
 };
 
 // The error names the field as people read it: "rights[2].ppm".

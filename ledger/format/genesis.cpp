@@ -125,6 +125,8 @@ bool has_sm2_key(const proto::GenesisOrganisation& organisation) {
 Result<Genesis> Genesis::decode(Bytes canonical) {
   auto message = parse_canonical<proto::Genesis>(canonical, Code::E_FORMAT);
   if (!message) return message.error();
+  CIRCULA_TRY(
+      check_canonical(canonical, *proto::Genesis::descriptor(), {.rules = message->rules()}, Code::E_FORMAT));
   Genesis genesis;
   genesis.chain_id_ = crypto::sha256(canonical);
   genesis.bytes_ = std::move(canonical);

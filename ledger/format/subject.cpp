@@ -1,6 +1,7 @@
 #include "ledger/format/subject.h"
 
 #include <algorithm>
+#include <array>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -12,12 +13,15 @@ namespace {
 constexpr std::string_view kEffectSalt = "circula/v1/effect";
 constexpr std::size_t kSaltBytes = 16;
 
-constexpr SubjectKindRow kSubjectKinds[] = {
-#define CIRCULA_SUBJECT(name, number, prefix, audience, forms) \
-  {SubjectKind::name, #prefix, Audience::audience, forms},
+constexpr auto kSubjectKinds = [] {
+  using enum ObjectKind;
+  return std::to_array<SubjectKindRow>({
+#define CIRCULA_SUBJECT(name, number, prefix, audience, forms, object) \
+  {SubjectKind::name, #prefix, Audience::audience, forms, object},
 #include "ledger/format/subject_kinds.inc"
 #undef CIRCULA_SUBJECT
-};
+  });
+}();
 
 }  // namespace
 
@@ -38,6 +42,11 @@ std::optional<SubjectKind> find_kind(std::string_view key) {
 }
 
 SubjectKind kind_of(std::string_view key) { return must(find_kind(key)); }
+
+std::optional<ObjectKind> object_of(std::string_view subject_kind) {
+  const auto* row = std::ranges::find(kSubjectKinds, subject_kind, &SubjectKindRow::prefix);
+  return row == kSubjectKinds.end() ? std::nullopt : row->object;
+}
 
 bool has_blind(SubjectKind kind) {
   return kind != SubjectKind::kReplay && row_of(kind).audience != Audience::kEverybody;

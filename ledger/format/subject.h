@@ -19,6 +19,7 @@
 #include "crypto/merkle.h"
 #include "ledger/format/signing.h"
 #include "ledger/format/subject_key.h"
+#include "ledger/values/object_id.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::ledger {
@@ -34,7 +35,7 @@ inline constexpr unsigned kStoredLevel = 8;
 
 // The frozen kind bytes; the prefix before the first '/' of a key names the same kind.
 enum class SubjectKind : std::uint8_t {
-#define CIRCULA_SUBJECT(name, number, prefix, audience, forms) name = number,
+#define CIRCULA_SUBJECT(name, number, prefix, audience, forms, object) name = number,
 #include "ledger/format/subject_kinds.inc"
 #undef CIRCULA_SUBJECT
 };
@@ -67,12 +68,15 @@ struct SubjectKindRow {
   std::string_view prefix;
   Audience audience;
   std::string_view forms;
+  std::optional<ObjectKind> object;
 };
 [[nodiscard]] std::span<const SubjectKindRow> subject_kinds();
 [[nodiscard]] const SubjectKindRow& row_of(SubjectKind kind);
 [[nodiscard]] std::optional<SubjectKind> find_kind(std::string_view key);
 // REQUIRES: the key begins with a kind's prefix.
 [[nodiscard]] SubjectKind kind_of(std::string_view key);
+// The kind of object that the first id in such a key names: an asset for both "asset" and "right".
+[[nodiscard]] std::optional<ObjectKind> object_of(std::string_view subject_kind);
 // Whether effects on subjects of the kind have a blind from rules 2 on: those that are not public. The ids
 // that replay/ commits to are, and who takes a snapshot makes its effects again.
 [[nodiscard]] bool has_blind(SubjectKind kind);

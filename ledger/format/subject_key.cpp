@@ -136,4 +136,8 @@ SubjectKey account_key(std::string_view kind, std::string_view oid, std::string_
   return account_key(kind, std::string(oid) + "@" + std::string(exchange), currency);
 }
 
+ShortId first_id_in(const SubjectKey& key) {
+  return crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1, 2 * ShortId::kSize)).value();
+}
+
 }  // namespace circula::ledger

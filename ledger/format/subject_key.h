@@ -72,7 +72,7 @@ SubjectKey join(std::string_view prefix, const Parts&... parts) {
 
 }  // namespace key_parts
 
-#define CIRCULA_SUBJECT(name, number, prefix, audience, forms)                                             \
+#define CIRCULA_SUBJECT(name, number, prefix, audience, forms, object)                                     \
   template <class... Parts>                                                                                \
   [[nodiscard]] SubjectKey prefix##_key(const Parts&... parts) requires(key_parts::fit<Parts...>(forms)) { \
     return key_parts::join(#prefix, parts...);                                                             \
@@ -114,5 +114,8 @@ enum class AccountKind : std::uint8_t {
 // account/<kind>/<oid>@<exchange>/<currency>
 [[nodiscard]] SubjectKey account_key(std::string_view kind, std::string_view oid, std::string_view exchange,
                                      std::string_view currency);
+
+// REQUIRES: an id follows the kind.
+[[nodiscard]] ShortId first_id_in(const SubjectKey& key);
 
 }  // namespace circula::ledger

@@ -368,16 +368,17 @@ bool is_open_listing(const proto::ListingState& listing) {
   return listing.status() == proto::LISTING_STATUS_LISTED;
 }
 
-constexpr RecordType kListingRecords[] = {record_type<proto::Listing, apply_listing>(15, 1, "LISTING")};
+constexpr RecordType kListingRecords[] = {
+    record_type<proto::Listing, apply_listing>(15, 1, "LISTING").with(kByGrade)};
 constexpr EffectType kListingEffects[] = {
     effect_type<proto::ListingOpened>(kEffectOpened, "listed"),
     effect_type<proto::ListingPriced>(kEffectPriced, "priced"),
     effect_type<proto::ListingStatusChanged>(kEffectStatusChanged, "status changed"),
 };
 constexpr SubjectFields kListingSubjects[] = {
-    subject_fields<proto::ListingState>(SubjectKind::kListing, "listing/"),
+    subject_fields<proto::ListingState>(SubjectKind::kListing, "listing/", listing_stake),
 };
-constexpr DueTime kListingEnd[] = {due_time<proto::ListingState, end>()};
+constexpr DueTime kListingEnd[] = {due_time<proto::ListingState, end, &proto::ListingState::exchange>()};
 constexpr DueRule kListingDueRules[] = {{kDueListingOver, "listing over", expire_listing, kListingEnd}};
 
 }  // namespace
@@ -453,6 +454,11 @@ Result<void> check_saleable(Execution& execution, const proto::ListingState& lis
   const RevenueAgreement* terms = agreements.in_force(product_name(id), now_s);
   return terms == nullptr ? Result<void>()
                           : check_asked_royalties(execution, id, *terms, field, listing.product_version());
+}
+
+SubjectStake listing_stake(Execution& execution, const SubjectKey& key) {
+  const auto listing = execution.must_read<proto::ListingState>(listing_key(first_id_in(key)));
+  return {.title = listing.product(), .exchange = listing.exchange()};
 }
 
 }  // namespace circula::ledger

@@ -56,4 +56,7 @@ inline constexpr std::uint16_t kDueListingOver = 1501;
 [[nodiscard]] Result<void> check_saleable(Execution& execution, const proto::ListingState& listing,
                                           const std::string& field);
 
+// For every subject whose key starts with the id of a listing.
+[[nodiscard]] SubjectStake listing_stake(Execution& execution, const SubjectKey& key);
+
 }  // namespace circula::ledger

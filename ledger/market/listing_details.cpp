@@ -92,7 +92,7 @@ constexpr EffectType kListingDetailsEffects[] = {
     effect_type<proto::ListingDetails>(kEffectListingDescribed, "listing described"),
 };
 constexpr SubjectFields kListingDetailsSubjects[] = {
-    subject_fields<proto::ListingDetails>(SubjectKind::kListingDetails, "listing_details/"),
+    subject_fields<proto::ListingDetails>(SubjectKind::kListingDetails, "listing_details/", listing_stake),
 };
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "ledger/market/listing.h"
 #include "ledger/market/price_cap.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/suspension.h"
 #include "ledger/money/account.h"
 #include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
@@ -177,7 +178,7 @@ Result<void> check_acceptable(Execution& execution, const proto::OrderState& ord
   if (listing.status() == proto::LISTING_STATUS_SUSPENDED ||
       listing.status() == proto::LISTING_STATUS_DELISTED)
     return error(Code::E_STATE, "the listing was suspended or delisted", "accept.order");
-  CIRCULA_TRY(active_organisation(execution, order.buyer(), "accept.order"));
+  CIRCULA_TRY(check_active_at(execution, order.buyer(), order.exchange(), "accept.order"));
   return check_saleable(execution, listing, "accept.order");
 }
 
@@ -275,7 +276,13 @@ void order_tasks(Execution& execution, const proto::OrderState& order, TaskList&
   list.add(std::move(task));
 }
 
-constexpr RecordType kOrderRecords[] = {record_type<proto::Order, apply_order>(16, 1, "ORDER")};
+SubjectStake order_stake(Execution& execution, const SubjectKey& key) {
+  const auto order = execution.must_read<proto::OrderState>(key);
+  return {order.product(), order.currency(), order.total_minor(), order.exchange()};
+}
+
+constexpr RecordType kOrderRecords[] = {
+    record_type<proto::Order, apply_order>(16, 1, "ORDER").with(kByAmountOrGrade)};
 constexpr EffectType kOrderEffects[] = {
     effect_type<proto::OrderPlaced>(kEffectPlaced, "placed"),
     effect_type<proto::OrderAccepted>(kEffectAccepted, "accepted"),
@@ -284,8 +291,9 @@ constexpr EffectType kOrderEffects[] = {
     effect_type<proto::OrderExpired>(kEffectExpired, "expired"),
     effect_type<proto::OrderContracted>(kEffectContracted, "contracted"),
 };
-constexpr SubjectFields kOrderSubjects[] = {subject_fields<proto::OrderState>(SubjectKind::kOrder, "order/")};
-constexpr DueTime kOrderEnd[] = {due_time<proto::OrderState, end>()};
+constexpr SubjectFields kOrderSubjects[] = {
+    subject_fields<proto::OrderState>(SubjectKind::kOrder, "order/", order_stake)};
+constexpr DueTime kOrderEnd[] = {due_time<proto::OrderState, end, &proto::OrderState::buyer>()};
 constexpr DueRule kOrderDueRules[] = {{kDueOrderOver, "order over", expire_order, kOrderEnd}};
 
 }  // namespace

@@ -15,7 +15,7 @@ std::uint64_t tier_end(const proto::TariffTier& tier) {
 
 constexpr EffectType kTariffEffects[] = {effect_type<proto::TariffState>(kEffectTariffSet, "tariff set")};
 constexpr SubjectFields kTariffSubjects[] = {
-    subject_fields<proto::TariffState>(SubjectKind::kTariff, "tariff/")};
+    subject_fields<proto::TariffState>(SubjectKind::kTariff, "tariff/", nothing_at_stake)};
 
 }  // namespace
 

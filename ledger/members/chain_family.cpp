@@ -36,11 +36,11 @@ constexpr EffectType kChainFamilyEffects[] = {
     effect_type<proto::VotersSet>(kEffectVotersSet, "voters set"),
 };
 constexpr SubjectFields kChainFamilySubjects[] = {
-    subject_fields<proto::ReplayState>(SubjectKind::kReplay, "replay/"),
-    subject_fields<proto::UniqueState>(SubjectKind::kUnique, "unique/"),
-    subject_fields<proto::ChainState>(SubjectKind::kConfig, "config/chain"),
-    subject_fields<proto::Parameters>(SubjectKind::kConfig, "config/parameters"),
-    subject_fields<proto::Configuration>(SubjectKind::kConfig, "config/voters", 1),
+    subject_fields<proto::ReplayState>(SubjectKind::kReplay, "replay/", nothing_at_stake),
+    subject_fields<proto::UniqueState>(SubjectKind::kUnique, "unique/", nothing_at_stake),
+    subject_fields<proto::ChainState>(SubjectKind::kConfig, "config/chain", nothing_at_stake),
+    subject_fields<proto::Parameters>(SubjectKind::kConfig, "config/parameters", nothing_at_stake),
+    subject_fields<proto::Configuration>(SubjectKind::kConfig, "config/voters", nothing_at_stake, 1),
 };
 
 proto::Spent spent(const Digest& record_id) {

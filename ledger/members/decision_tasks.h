@@ -53,10 +53,10 @@ void add_decision_tasks(Execution& execution, const State& decision, TaskList& l
     if (!outcome) task.permitted = outcome.error();
   }
   if (!task.actors.empty()) list.add(std::move(task));
-  if (regulators.empty() || execution.time_ms() >= decision.window_ends_ms()) return;
+  if (regulators.empty() || execution.time_ms() >= veto_deadline_ms(execution, decision)) return;
   list.add({.action = "object",
             .actors = {regulators.begin(), regulators.end()},
-            .due_ms = decision.window_ends_ms(),
+            .due_ms = veto_deadline_ms(execution, decision),
             .otherwise = code == Code::E_TOO_SOON ? "proposal_enacted" : "",
             .optional = true});
 }

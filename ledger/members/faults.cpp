@@ -18,7 +18,7 @@ void count_fault(Execution& execution, const SubjectKey& key, std::uint16_t due_
 
 constexpr EffectType kFaultEffects[] = {effect_type<proto::RuleFaults>(kEffectRuleFault, "rule fault")};
 constexpr SubjectFields kFaultSubjects[] = {
-    subject_fields<proto::RuleFaults>(SubjectKind::kConfig, "config/faults")};
+    subject_fields<proto::RuleFaults>(SubjectKind::kConfig, "config/faults", nothing_at_stake)};
 constexpr DueRule kFaultDueRules[] = {{kDueFailed, "failed deadline", nullptr}};
 
 }  // namespace
@@ -28,7 +28,7 @@ const Family kFaultFamily = {"faults", {}, kFaultEffects, kFaultSubjects, kFault
 SubjectKey faults_key() { return config_key("faults"); }
 
 SubjectKey failed_deadline_key(const DueRow& due) {
-  const Digest hash = crypto::sha256(due_row_key(due));
+  const Digest hash = crypto::sha256(due_row_key({due.time_ms, due.subject, due.rule}));
   return faults_key() + "/" + crypto::to_hex(hash.view().first(ShortId::kSize));
 }
 

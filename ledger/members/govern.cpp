@@ -47,17 +47,40 @@ bool voter_agrees(Execution& execution, const proto::Configuration& now, const p
   });
 }
 
+// A node reads every deal, so one neutral operator cannot give an exchange a learner.
+bool voter_admits_learners(Execution& execution, const proto::Configuration& now,
+                           const proto::DecisionState& decision) {
+  const auto is_exchanges = [&](const proto::Member& node) {
+    return is_active_kind(execution, node.oid(), {proto::ORG_KIND_EXCHANGE});
+  };
+  if (execution.rules().has(Feature::kNodeOperators) &&
+      std::ranges::none_of(decision.members().add(), is_exchanges))
+    return voter_agrees(execution, now, decision, "", kVoterKinds);
+  return voter_agrees(execution, now, decision, "", {proto::ORG_KIND_EXCHANGE});
+}
+
+Error cannot_run(const Execution& execution, const proto::Member& node, const std::string& field) {
+  if (execution.rules().has(Feature::kNodeOperators))
+    return error(
+        Code::E_ROLE,
+        "only node operators, exchanges and banks can run voters; regulators and auditors can run learners",
+        field);
+  return error(Code::E_ROLE,
+               votes(node) ? "only exchanges and banks can run voters"
+                           : "only exchanges, banks, regulators and auditors can run nodes",
+               field);
+}
+
 bool is_enough_at_once(Execution& execution, const proto::Configuration& now, const MemberDifference& change,
                        const proto::DecisionState& decision) {
   switch (change.needs()) {
     case MemberDifference::Needs::kOwners:
       return std::ranges::all_of(change.learners,
                                  [&](const auto& member) { return agrees(decision, member.oid()); }) &&
-             voter_agrees(execution, now, decision, "", {proto::ORG_KIND_EXCHANGE});
+             voter_admits_learners(execution, now, decision);
     case MemberDifference::Needs::kOwnerAndVoter: {
       const std::string& owner = change.joining.at(0).oid();
-      return agrees(decision, owner) &&
-             voter_agrees(execution, now, decision, owner, {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK});
+      return agrees(decision, owner) && voter_agrees(execution, now, decision, owner, kVoterKinds);
     }
     case MemberDifference::Needs::kVoters:
       break;
@@ -104,12 +127,7 @@ Result<void> check_joining(Execution& execution, const proto::Configuration& now
     const std::string field = before == nullptr ? "propose.members.add" : "propose.members.promote";
     const auto active = active_organisation(execution, member.oid(), field);
     if (!active) return active.error();
-    if (!may_run(member, active->kinds())) {
-      return error(Code::E_ROLE,
-                   votes(member) ? "only exchanges and banks can run voters"
-                                 : "only exchanges, banks, regulators and auditors can run nodes",
-                   field);
-    }
+    if (!may_run(member, active->kinds())) return cannot_run(execution, member, field);
     if (before != nullptr) continue;
     if (auto unused = check_unused(execution, member, once); !unused) return unused;
     if (!has_log_line_of_its_own(execution, member, next))
@@ -170,7 +188,8 @@ Result<proto::Configuration> outcome_of(Execution& execution, const proto::Decis
     return is_active_kind(execution, oid, {proto::ORG_KIND_REGULATOR});
   });
   if (decision.members().silent() && regulator_attests) return next;
-  if (auto over = check_no_objection(execution, decision.agreed(), decision.window_ends_ms()); !over)
+  if (auto over = check_no_objection(execution, decision.agreed(), veto_deadline_ms(execution, decision));
+      !over)
     return over.error();
   return next;
 }
@@ -211,7 +230,7 @@ Result<void> propose(Execution& execution, const proto::GovernPropose& body) {
     return error(Code::E_FORMAT, "node ids must be in ascending order, without duplicates",
                  "propose.members");
   const proto::Configuration now = members_now(execution);
-  if (!has_a_say(execution, now, change, execution.author_oid()))
+  if (!has_a_say(execution, now, change, execution.author_oid()) && !is_proposing_exchange(execution))
     return error(Code::E_ROLE, "only a current or incoming node operator can propose a membership change",
                  "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
@@ -278,7 +297,8 @@ Result<void> veto(Execution& execution, const proto::GovernVeto& body) {
 Result<void> enact_by_hand(Execution& execution, const proto::GovernEnact& body) {
   auto decision = open_decision(execution, body.decision(), "enact.decision");
   if (!decision) return decision.error();
-  if (!has_a_say(execution, members_now(execution), decision->members(), execution.author_oid()))
+  if (!has_a_say(execution, members_now(execution), decision->members(), execution.author_oid()) &&
+      !is_proposing_exchange(execution))
     return error(Code::E_ROLE, "only node operators and regulators can decide on membership changes",
                  "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
@@ -311,9 +331,10 @@ Result<void> govern(Execution& execution, const proto::Govern& body) {
 void end_veto_window(Execution& execution, const SubjectKey& key) {
   auto decision = execution.read<proto::DecisionState>(key);
   if (!decision || decision->status() != proto::DECISION_STATUS_OPEN) return;
+  const ShortId id = first_id_in(key);
+  if (extend_veto_window(execution, *decision)) return write(execution, id, *decision);
   const auto members = outcome_of(execution, *decision);
   if (!members) return;
-  const ShortId id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)).value();
   enact(execution, id, *decision, *members);
   write(execution, id, *decision);
 }
@@ -333,11 +354,11 @@ constexpr EffectType kGovernEffects[] = {
     effect_type<proto::NextVoters>(kEffectNextVoters, "next voters set"),
 };
 constexpr SubjectFields kGovernSubjects[] = {
-    subject_fields<proto::DecisionState>(SubjectKind::kDecision, "decision/"),
-    subject_fields<proto::NextVoters>(SubjectKind::kConfig, "config/voters/next", 2),
+    subject_fields<proto::DecisionState>(SubjectKind::kDecision, "decision/", nothing_at_stake),
+    subject_fields<proto::NextVoters>(SubjectKind::kConfig, "config/voters/next", nothing_at_stake, 2),
 };
-constexpr DueTime kVetoWindowEnd[] = {
-    due_time<proto::DecisionState, veto_window_end<proto::DecisionState>>()};
+constexpr DueTime kVetoWindowEnd[] = {due_time<proto::DecisionState, veto_window_end<proto::DecisionState>,
+                                               &proto::DecisionState::proposed_by>()};
 constexpr DueRule kGovernDueRules[] = {
     {kDueVetoWindowOver, "veto window over", end_veto_window, kVetoWindowEnd},
     {kRuleConfigured, "configuration block", nullptr},

@@ -6,7 +6,7 @@
 #include "crypto/ed25519.h"
 #include "ledger/format/signing.h"
 #include "ledger/members/govern.h"
-#include "ledger/members/successors.h"
+#include "ledger/members/outage.h"
 #include "ledger/values/classification_code.h"
 
 namespace circula::ledger {
@@ -42,7 +42,10 @@ Result<Signer> active_signer(Execution& execution, const PublicKey& key, const s
   if (!state) return error(Code::E_KEY_UNKNOWN, fmt::format("{} is not registered", name), field);
   if (state->revoked_at_s() != 0)
     return error(Code::E_KEY_REVOKED, fmt::format("{} was revoked", name), field);
-  const bool early = state->not_before_s() > execution.time_s();
+  // A postdated officer key may be a recovery, which the organisation must have had the time to revoke.
+  const std::uint64_t delay_ms =
+      state->usage() == proto::KEY_USAGE_OFFICER ? execution.parameters().key_recovery_delay_ms() : 0;
+  const bool early = end_of_wait(execution, state->not_before_s(), delay_ms) > execution.time_s();
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= execution.time_s();
   if (early || late)
     return error(Code::E_KEY_EXPIRED, fmt::format("{} has expired or is not yet valid", name), field);
@@ -65,23 +68,6 @@ bool supervises(const CodeBook& codes, const proto::OrgState& regulator, std::st
   return has_kind(regulator, proto::ORG_KIND_REGULATOR) &&
          codes.region_lies_within(region, regulator.profile().region()) &&
          industry_lies_within(codes.rules(), industry, regulator.profile().industry());
-}
-
-Result<void> check_authority(Execution& execution, const proto::OrgState& target) {
-  const auto authority = active_organisation(execution, execution.author_oid(), "author");
-  if (!authority) return authority.error();
-  if (auto signed_by = execution.require(execution.author_oid(), kExecutive, "author"); !signed_by)
-    return signed_by;
-  if (has_kind(*authority, proto::ORG_KIND_REGULATOR)) {
-    if (supervises(execution.codes(), *authority, target.profile().region(), target.profile().industry()))
-      return {};
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
-  }
-  if (!has_kind(*authority, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, "only an exchange or a regulator can perform this action", "author");
-  if (exchange_in_charge(execution, target.admitted_by()) != execution.author_oid())
-    return error(Code::E_SCOPE, "the organisation is not a member of this exchange", "author");
-  return {};
 }
 
 void adjust_open_items(Execution& execution, const std::map<std::string, int>& by_oid) {
@@ -139,7 +125,7 @@ void add_key(Execution& execution, std::string_view oid, const std::string& publ
   state.set_usage(usage);
   state.set_not_before_s(not_before_s);
   state.set_not_after_s(not_after_s);
-  state.set_scheme(effect.scheme());
+  if (effect.has_scheme()) state.set_scheme(effect.scheme());
   execution.change(key_key(PublicKey::from(crypto::as_bytes(public_key))), kEffectKeyAdded, effect, state);
 }
 

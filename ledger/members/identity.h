@@ -17,7 +17,9 @@ inline constexpr std::uint16_t kEffectOrgOpenItems = 105;
 inline constexpr std::uint16_t kEffectKeyAdded = 201;
 
 // Whether only genesis or two thirds of the voters grant the kind.
-[[nodiscard]] constexpr bool is_institution(int kind) { return kind <= proto::ORG_KIND_AUDITOR; }
+[[nodiscard]] constexpr bool is_institution(int kind) {
+  return kind <= proto::ORG_KIND_AUDITOR || kind == proto::ORG_KIND_NODE_OPERATOR;
+}
 [[nodiscard]] bool has_kind(const proto::OrgState& organisation, proto::OrgKind kind);
 
 // The organisation, if it is there and may originate records: E_NOT_FOUND, E_ORG_SUSPENDED, E_STATE.
@@ -37,10 +39,6 @@ inline constexpr std::uint16_t kEffectKeyAdded = 201;
 // A regulator's scope is the region and the industry of its profile; one without is national.
 [[nodiscard]] bool supervises(const CodeBook& codes, const proto::OrgState& regulator,
                               std::string_view region, std::string_view industry);
-
-// Whether the author may act upon this organisation: an exchange upon the members that it admitted, a
-// regulator within its scope. E_POLICY, E_ROLE, E_SCOPE.
-[[nodiscard]] Result<void> check_authority(Execution& execution, const proto::OrgState& target);
 
 // Rights that organisations hold and deals that they have open keep them from leaving (E_OPEN_ITEMS). One
 // call a record, with the sums for all of them.

@@ -47,7 +47,8 @@ Result<void> require_second_institution(Execution& execution, const std::string&
     return approver &&
            ((has_kind(*approver, proto::ORG_KIND_EXCHANGE) && check_not_replaced(execution, oid, {})) ||
             has_kind(*approver, proto::ORG_KIND_BANK) ||
-            supervises(execution.codes(), *approver, target.profile().region(), target.profile().industry()));
+            (has_kind(*approver, proto::ORG_KIND_NODE_OPERATOR) && has_protected_vote(execution, oid)) ||
+            has_jurisdiction_in(execution, oid, {target.profile().region(), target.profile().industry()}));
   };
   for (const Signer& signer : execution.signers()) {
     if (signer.usage == proto::KEY_USAGE_OFFICER && qualifies(signer.oid))

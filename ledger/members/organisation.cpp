@@ -12,6 +12,7 @@
 #include "ledger/members/reinstatement.h"
 #include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
+#include "ledger/members/suspension.h"
 #include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/text.h"
@@ -145,15 +146,18 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
   return {};
 }
 
+Error wrong_status(const std::string& oid, const std::string& field) {
+  return error(Code::E_STATE, fmt::format("the current status of {} does not allow this change", oid), field);
+}
+
 Result<void> set_status(Execution& execution, const std::string& oid, proto::OrgStatus from,
                         proto::OrgStatus to, const std::string& reason, const std::string& field) {
   auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
-  if (organisation->status() != from)
-    return error(Code::E_STATE, fmt::format("the current status of {} does not allow this change", oid),
-                 field);
+  if (organisation->status() != from) return wrong_status(oid, field);
   if (to == proto::ORG_STATUS_ACTIVE) record_reinstatement(execution, oid);
   organisation->set_status(to);
+  organisation->clear_suspending_exchange();
   organisation->set_suspended_by(to == proto::ORG_STATUS_SUSPENDED ? execution.author_oid() : "");
   proto::OrgStatusChanged effect;
   effect.set_status(to);
@@ -200,10 +204,23 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
   const bool regulates = is_regulator(execution, execution.author_oid());
   if (suspend) {
     CIRCULA_TRY(check_may_sanction(execution, oid));
+    if (!regulates && execution.rules().has(Feature::kLocalSuspensions)) {
+      if (target->status() != proto::ORG_STATUS_ACTIVE || target->has_suspending_exchange())
+        return wrong_status(oid, field);
+      suspend_at_exchange(execution, oid, reason);
+      return {};
+    }
     const bool takes_over = target->status() == proto::ORG_STATUS_SUSPENDED && regulates &&
                             overrules_suspension(execution, oid, target->suspended_by());
     return set_status(execution, oid, takes_over ? proto::ORG_STATUS_SUSPENDED : proto::ORG_STATUS_ACTIVE,
                       proto::ORG_STATUS_SUSPENDED, reason, field);
+  }
+  if (target->has_suspending_exchange() && target->status() == proto::ORG_STATUS_ACTIVE) {
+    if (regulates) {
+      CIRCULA_TRY(overrule_suspension(execution, oid, target->suspending_exchange()));
+    }
+    reinstate_at_exchange(execution, oid);
+    return {};
   }
   if (!regulates && (by_regulator || !is_own_suspension(execution, target->suspended_by())))
     return error(Code::E_ROLE,
@@ -292,8 +309,8 @@ constexpr EffectType kOrganisationEffects[] = {
     effect_type<proto::OrgOpenItems>(kEffectOrgOpenItems, "open items changed"),
 };
 constexpr SubjectFields kOrganisationSubjects[] = {
-    subject_fields<proto::OrgState>(SubjectKind::kOrg, "org/"),
-    subject_fields<proto::OpenItemsState>(SubjectKind::kOpenItems, "open_items/"),
+    subject_fields<proto::OrgState>(SubjectKind::kOrg, "org/", nothing_at_stake),
+    subject_fields<proto::OpenItemsState>(SubjectKind::kOpenItems, "open_items/", nothing_at_stake),
 };
 
 }  // namespace

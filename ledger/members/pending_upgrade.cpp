@@ -8,7 +8,7 @@ namespace {
 constexpr EffectType kPendingUpgradeEffects[] = {
     effect_type<proto::RulesInForce>(kEffectUpgradeScheduled, "upgrade scheduled")};
 constexpr SubjectFields kPendingUpgradeSubjects[] = {
-    subject_fields<proto::RulesInForce>(SubjectKind::kConfig, "config/upgrade")};
+    subject_fields<proto::RulesInForce>(SubjectKind::kConfig, "config/upgrade", nothing_at_stake)};
 
 }  // namespace
 

@@ -36,8 +36,7 @@ Result<void> check_not_reversed(Execution& execution, const SubjectKey& subject)
 
 Result<void> check_may_dispossess(Execution& execution, const std::string& owner, const std::string& field) {
   const std::string& author = execution.author_oid();
-  if (!has_jurisdiction_over(execution, author, owner))
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", field);
+  if (!has_jurisdiction_over(execution, author, owner)) return organisation_out_of_scope(field);
   const std::string by = execution.must_read<proto::OrgState>(org_key(owner)).suspended_by();
   const bool can_reinstate =
       by == author || !has_jurisdiction_over(execution, by, owner) || outranks(execution, author, by);

@@ -5,6 +5,7 @@
 
 #include "ledger/format/membership.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/successors.h"
 
 namespace circula::ledger {
 
@@ -16,7 +17,8 @@ bool may_veto(const google::protobuf::RepeatedField<int>& kinds, const std::stri
 bool may_run(const proto::Member& node, const google::protobuf::RepeatedField<int>& kinds) {
   return std::ranges::any_of(kinds, [&](int kind) {
     const bool watches = kind == proto::ORG_KIND_REGULATOR || kind == proto::ORG_KIND_AUDITOR;
-    return kind == proto::ORG_KIND_EXCHANGE || kind == proto::ORG_KIND_BANK || (watches && !votes(node));
+    return std::ranges::count(kVoterKinds, static_cast<proto::OrgKind>(kind)) != 0 ||
+           (watches && !votes(node));
   });
 }
 
@@ -25,6 +27,13 @@ bool is_active_kind(Execution& execution, const std::string& oid,
   const auto organisation = active_organisation(execution, oid, "");
   return organisation &&
          std::ranges::any_of(kinds, [&](proto::OrgKind kind) { return has_kind(*organisation, kind); });
+}
+
+bool is_proposing_exchange(Execution& execution) {
+  const std::string& author = execution.author_oid();
+  return execution.rules().has(Feature::kNodeOperators) &&
+         is_active_kind(execution, author, {proto::ORG_KIND_EXCHANGE}) &&
+         exchange_in_charge(execution, author) == author;
 }
 
 proto::Configuration members_now(Execution& execution) {
@@ -39,9 +48,8 @@ bool has_protected_vote(Execution& execution, const std::string& oid) {
 }
 
 bool has_valid_vote(Execution& execution, const proto::Member& node) {
-  return votes(node) &&
-         (execution.rules().has(Feature::kProtectedVotes) ||
-          is_active_kind(execution, node.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}));
+  return votes(node) && (execution.rules().has(Feature::kProtectedVotes) ||
+                         is_active_kind(execution, node.oid(), kVoterKinds));
 }
 
 bool removes_only_nodes_of(const proto::Configuration& now, const proto::MemberChange& change,

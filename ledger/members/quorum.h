@@ -16,6 +16,7 @@
 #include "ledger/format/genesis.pb.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/outage.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -26,13 +27,17 @@ using AgreedOids = google::protobuf::RepeatedPtrField<std::string>;  // ascendin
 [[nodiscard]] bool may_veto(const google::protobuf::RepeatedField<int>& kinds, const std::string& region,
                             const std::string& industry);
 
-// Exchanges and banks run voters; regulators and auditors may run other nodes.
+inline constexpr std::initializer_list<proto::OrgKind> kVoterKinds = {
+    proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK, proto::ORG_KIND_NODE_OPERATOR};
+// Those kinds run any node; regulators and auditors run learners.
 [[nodiscard]] bool may_run(const proto::Member& node, const google::protobuf::RepeatedField<int>& kinds);
 
 // An active organisation of one of these kinds.
 [[nodiscard]] bool is_active_kind(Execution& execution, const std::string& oid,
                                   std::initializer_list<proto::OrgKind> kinds);
 
+// Whether the author is an exchange that can propose and enact decisions, although it may have no vote.
+[[nodiscard]] bool is_proposing_exchange(Execution& execution);
 // The configuration in config/voters.
 [[nodiscard]] proto::Configuration members_now(Execution& execution);
 
@@ -109,6 +114,26 @@ template <class State>
   decision.set_vetoed_by(execution.author_oid());
   decision.set_reason(reason);
   return {};
+}
+
+// The end of the veto window, which an outage can have moved.
+template <class State>
+[[nodiscard]] std::uint64_t veto_deadline_ms(const Execution& execution, const State& decision) {
+  const auto seconds = [](std::uint64_t ms) { return static_cast<Seconds>(ms / 1000); };
+  return std::max<std::uint64_t>(decision.window_ends_ms(),
+                                 ledger_ms(response_deadline(execution, seconds(decision.window_ends_ms()),
+                                                             seconds(decision.proposed_at_ms()))));
+}
+
+// Stores that end, unless it is unchanged or the proposal expires first. Returns whether it did.
+template <class State>
+[[nodiscard]] bool extend_veto_window(const Execution& execution, State& decision) {
+  const std::uint64_t end_ms = veto_deadline_ms(execution, decision);
+  if (end_ms == decision.window_ends_ms() ||
+      end_ms >= decision.proposed_at_ms() + execution.parameters().record_lifetime_max_ms())
+    return false;
+  decision.set_window_ends_ms(end_ms);
+  return true;
 }
 
 // When it may count without another record.

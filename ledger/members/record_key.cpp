@@ -7,6 +7,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/key_approval.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
@@ -37,7 +38,7 @@ Result<void> make_room(proto::OrgState& organisation, std::int64_t time_s, const
 
 // Takes the officer key out, or ends it, and checks that one remains that has begun and has no end.
 Result<void> keep_an_officer(proto::OrgState& organisation, const std::string& public_key,
-                             std::int64_t not_after_s, std::int64_t time_s, const std::string& field) {
+                             std::int64_t not_after_s, const Execution& execution, const std::string& field) {
   auto& officers = *organisation.mutable_officers();
   for (int item = 0; item < officers.size(); ++item) {
     if (officers[item].public_key() != public_key) continue;
@@ -46,7 +47,9 @@ Result<void> keep_an_officer(proto::OrgState& organisation, const std::string& p
     break;
   }
   const bool remains = std::any_of(officers.begin(), officers.end(), [&](const proto::OfficerKey& officer) {
-    return officer.not_after_s() == 0 && officer.not_before_s() <= time_s;
+    return officer.not_after_s() == 0 &&
+           end_of_wait(execution, officer.not_before_s(), execution.parameters().key_recovery_delay_ms()) <=
+               execution.time_s();
   });
   if (remains) return {};
   return error(Code::E_LAST_KEY, "the organisation must keep at least one active officer key with no expiry",
@@ -126,8 +129,8 @@ Result<void> rotate(Execution& execution, const proto::KeyRotate& body) {
   if (old->usage() == proto::KEY_USAGE_OFFICER) {
     if (auto room = make_room(*organisation, execution.time_s(), "rotate"); !room) return room;
     add_officer(*organisation, body.public_key(), 0, 0);
-    if (auto kept = keep_an_officer(*organisation, body.replaces(), body.overlap_until_s(),
-                                    execution.time_s(), "rotate.replaces");
+    if (auto kept = keep_an_officer(*organisation, body.replaces(), body.overlap_until_s(), execution,
+                                    "rotate.replaces");
         !kept)
       return kept;
     write_officers(execution, oid, *organisation);
@@ -174,7 +177,7 @@ Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
   if (key->revoked_at_s() != 0)
     return error(Code::E_KEY_REVOKED, "the key has already been revoked", "revoke.public_key");
   if (key->usage() == proto::KEY_USAGE_OFFICER) {
-    auto kept = keep_an_officer(*organisation, body.public_key(), 0, execution.time_s(), "revoke.public_key");
+    auto kept = keep_an_officer(*organisation, body.public_key(), 0, execution, "revoke.public_key");
     if (!kept && !may_take_the_last(execution, key->oid(), *organisation)) return kept;
     if (!kept && has_protected_vote(execution, key->oid())) {
       CIRCULA_TRY(require_key_approvals(execution, key->oid(), *organisation));
@@ -275,7 +278,8 @@ constexpr EffectType kRecordKeyEffects[] = {
     effect_type<proto::KeyRotated>(kEffectKeyRotated, "key rotated"),
     effect_type<proto::KeyRevoked>(kEffectKeyRevoked, "key revoked"),
 };
-constexpr SubjectFields kRecordKeySubjects[] = {subject_fields<proto::KeyState>(SubjectKind::kKey, "key/")};
+constexpr SubjectFields kRecordKeySubjects[] = {
+    subject_fields<proto::KeyState>(SubjectKind::kKey, "key/", nothing_at_stake)};
 
 }  // namespace
 

@@ -7,8 +7,10 @@
 
 namespace circula::ledger {
 
-void record_reinstatement(Execution& execution, const std::string& oid);
-// The exclusive end of the organisation's current grace period, or 0.
-[[nodiscard]] Seconds reinstatement_grace_end(Execution& execution, const std::string& oid);
+// `exchange` is empty if the suspension applied everywhere.
+void record_reinstatement(Execution& execution, const std::string& oid, const std::string& exchange = {});
+// The exclusive end of the organisation's current grace period at the exchange, or 0.
+[[nodiscard]] Seconds reinstatement_grace_end(Execution& execution, const std::string& oid,
+                                              const std::string& exchange);
 
 }  // namespace circula::ledger

@@ -5,7 +5,7 @@ namespace {
 
 constexpr EffectType kChainTermsEffects[] = {effect_type<proto::Terms>(kEffectTerms, "terms set")};
 constexpr SubjectFields kChainTermsSubjects[] = {
-    subject_fields<proto::Terms>(SubjectKind::kConfig, "config/terms")};
+    subject_fields<proto::Terms>(SubjectKind::kConfig, "config/terms", nothing_at_stake)};
 
 }  // namespace
 

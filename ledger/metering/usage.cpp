@@ -11,6 +11,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/market/tariff.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/suspension.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/bill.h"
 #include "ledger/trade/contract_exchange.h"
@@ -50,7 +51,8 @@ Result<void> require_counting_side(Execution& execution, const proto::ContractSt
   CIRCULA_TRY(execution.require(author, kBusiness | usage(proto::KEY_USAGE_SYSTEM), "count.contract"));
   if (author == contract.buyer()) return {};
   for (const Signer& signer : execution.signers()) {
-    CIRCULA_TRY(active_organisation(execution, signer.oid, signer.oid == author ? "author" : "signers"));
+    CIRCULA_TRY(check_active_at(execution, signer.oid, contract.exchange(),
+                                signer.oid == author ? "author" : "signers"));
   }
   return {};
 }
@@ -245,12 +247,14 @@ std::optional<Veto> counted_calls_guard(Execution& execution, const Target& targ
 constexpr Action kCountedActions[] = {Action::kReclaimHold};
 constexpr Guard kUsageGuards[] = {{kCountedActions, counted_calls_guard}};
 constexpr RecordType kUsageRecords[] = {
-    record_type<proto::Usage, apply_usage, may_count_while_suspended>(kRecordUsage, 1, "USAGE")};
+    record_type<proto::Usage, apply_usage, may_count_while_suspended>(kRecordUsage, 1, "USAGE")
+        .with(kByAmountOrGrade)};
 constexpr EffectType kUsageEffects[] = {
     effect_type<proto::UsageState>(kEffectUsageCounted, "usage counted"),
     effect_type<proto::MonthCounted>(kEffectMonthCounted, "month counted"),
 };
-constexpr SubjectFields kUsageSubjects[] = {subject_fields<proto::UsageState>(SubjectKind::kUsage, "usage/")};
+constexpr SubjectFields kUsageSubjects[] = {
+    subject_fields<proto::UsageState>(SubjectKind::kUsage, "usage/", nothing_at_stake)};
 
 }  // namespace
 

@@ -21,8 +21,8 @@ constexpr EffectType kAccountEffects[] = {
     effect_type<proto::Posted>(kEffectPosted, "posted"),
 };
 constexpr SubjectFields kAccountSubjects[] = {
-    subject_fields<proto::AccountState>(SubjectKind::kAccount, "account/"),
-    subject_fields<proto::BankState>(SubjectKind::kBank, "bank/"),
+    subject_fields<proto::AccountState>(SubjectKind::kAccount, "account/", account_stake),
+    subject_fields<proto::BankState>(SubjectKind::kBank, "bank/", nothing_at_stake),
 };
 
 unsigned finance_signatures(Execution& execution, std::int64_t amount_minor) {
@@ -141,6 +141,11 @@ void appoint_bank(Execution& execution, const proto::SettlementBank& appointed) 
   state.set_bank(appointed.bank());
   execution.change(bank_key({appointed.exchange(), appointed.currency()}), kEffectBankAppointed, effect,
                    state);
+}
+
+SubjectStake account_stake(Execution&, const SubjectKey& key) {
+  const std::size_t begin = key.find('@') + 1;
+  return {.exchange = key.substr(begin, key.rfind('/') - begin)};
 }
 
 }  // namespace circula::ledger

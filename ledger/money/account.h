@@ -66,4 +66,7 @@ void take_bank_reference(Execution& execution, const proto::DataDigest& referenc
 // Genesis or a decision appoints the settlement bank.
 void appoint_bank(Execution& execution, const proto::SettlementBank& appointed);
 
+// For every subject whose key ends with @<exchange>/<currency>. The amount is at stake in the subject that moves it.
+[[nodiscard]] SubjectStake account_stake(Execution& execution, const SubjectKey& key);
+
 }  // namespace circula::ledger

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/successors.h"
 #include "ledger/money/liquidity.h"
 #include "ledger/money/position.h"
 #include "ledger/values/object_id.h"
@@ -40,6 +41,10 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
           require_settlement_bank(execution, venue, std::max(before_minor, after_minor), "correct.deposit");
       !bank)
     return bank;
+  if (execution.rules().has(Feature::kCosignedCorrections)) {
+    CIRCULA_TRY(
+        execution.require(exchange_in_charge(execution, venue.exchange), kBusiness, "correct.deposit"));
+  }
   const bool same_owner = deposit->oid() == body.oid() && deposit->guarantee_fund() == body.guarantee_fund();
   if (same_owner && before_minor == after_minor)
     return error(Code::E_DUPLICATE, "the deposit already has this owner and amount", "correct");
@@ -87,7 +92,7 @@ constexpr EffectType kDepositEffects[] = {
     effect_type<proto::DepositCorrection>(kEffectDepositCorrected, "deposit corrected"),
 };
 constexpr SubjectFields kDepositSubjects[] = {
-    subject_fields<proto::DepositState>(SubjectKind::kDeposit, "deposit/"),
+    subject_fields<proto::DepositState>(SubjectKind::kDeposit, "deposit/", nothing_at_stake),
 };
 
 }  // namespace

@@ -155,16 +155,25 @@ void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskLi
     list.add({.action = "take_over", .actors = {current->bank()}});
 }
 
+// A new payout includes the payee's others of the last 24 hours.
+SubjectStake payout_stake(Execution& execution, const SubjectKey& key) {
+  const auto payout = execution.must_read<proto::PayoutState>(key);
+  const bool is_new = key == payout_key(execution.new_id());
+  const std::int64_t day_minor = is_new ? payouts_of_a_day(execution, payout.payee(), payout.currency()) : 0;
+  return {{}, payout.currency(), std::max(payout.amount_minor(), day_minor), payout.exchange()};
+}
+
 constexpr RecordType kFundsRecords[] = {
     record_type<proto::FundsIn, receive>(18, 1, "FUNDS_IN"),
-    record_type<proto::Payout, apply_payout, returns_payout>(29, 1, "PAYOUT", Feature::kPayoutHandover),
+    record_type<proto::Payout, apply_payout, returns_payout>(29, 1, "PAYOUT", Feature::kPayoutHandover)
+        .with(kByAmount),
 };
 constexpr EffectType kFundsEffects[] = {
     effect_type<proto::PayoutOrdered>(kEffectPayoutOrdered, "payout ordered"),
     effect_type<proto::PayoutEnded>(kEffectPayoutEnded, "payout ended"),
 };
 constexpr SubjectFields kFundsSubjects[] = {
-    subject_fields<proto::PayoutState>(SubjectKind::kPayout, "payout/"),
+    subject_fields<proto::PayoutState>(SubjectKind::kPayout, "payout/", payout_stake),
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/outage.h"
 #include "ledger/money/payout_request.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
@@ -92,10 +93,10 @@ Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder
     return error(Code::E_STATE,
                  fmt::format("the settlement bank has not confirmed payout account {}", described(*account)),
                  field);
-  if (execution.time_s() >= account->counts_from_s()) return {};
+  if (execution.time_s() >= usable_from(execution, *account)) return {};
   return error(Code::E_TOO_SOON,
                fmt::format("payout account {} cannot be used before {}", described(*account),
-                           format_time(account->counts_from_s())),
+                           format_time(usable_from(execution, *account))),
                field);
 }
 
@@ -175,6 +176,10 @@ Result<void> withdraw_payout_account(Execution& execution, const proto::PayoutAc
   change.account().set_status(proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN);
   change.write(execution);
   return {};
+}
+
+std::int64_t usable_from(const Execution& execution, const proto::PayoutAccount& account) {
+  return end_of_wait(execution, account.counts_from_s(), execution.parameters().policy_cooling_ms());
 }
 
 }  // namespace circula::ledger

@@ -34,4 +34,7 @@ inline constexpr int kPayoutAccountsMax = 64;
 [[nodiscard]] Result<void> withdraw_payout_account(Execution& execution,
                                                    const proto::PayoutAccountWithdrawal& body);
 
+// The end of the wait after its confirmation, in which the payee can withdraw the account.
+[[nodiscard]] std::int64_t usable_from(const Execution& execution, const proto::PayoutAccount& account);
+
 }  // namespace circula::ledger

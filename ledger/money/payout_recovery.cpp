@@ -6,6 +6,7 @@
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/fund_payout.h"
 #include "ledger/money/funds.h"
@@ -27,10 +28,8 @@ Result<void> require_supervisor(Execution& execution, const std::string& approve
     return error(Code::E_ROLE,
                  fmt::format("{} cannot approve this record; name an independent regulator", approver),
                  field);
-  const auto target = execution.read<proto::OrgState>(org_key(supervised)).value_or(proto::OrgState());
-  if (!supervises(execution.codes(), regulator, target.profile().region(), target.profile().industry()))
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", field);
-  return execution.require(approver, kExecutive, field);
+  return require_authority(execution, approver, {.in = seat_of(execution, supervised)},
+                           organisation_out_of_scope(field));
 }
 
 Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver& body) {
@@ -124,7 +123,7 @@ constexpr EffectType kPayoutRecoveryEffects[] = {
     effect_type<proto::PayoutBankState>(kEffectPayoutBank, "payout assigned"),
 };
 constexpr SubjectFields kPayoutRecoverySubjects[] = {
-    subject_fields<proto::PayoutBankState>(SubjectKind::kPayoutBank, "payout_bank/"),
+    subject_fields<proto::PayoutBankState>(SubjectKind::kPayoutBank, "payout_bank/", nothing_at_stake),
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include "crypto/hash.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/money/account.h"
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_accounts.h"
 
@@ -50,8 +51,9 @@ constexpr EffectType kPayoutRequestEffects[] = {
     effect_type<proto::PayoutSumsState>(kEffectPayoutsSummed, "payouts summed"),
 };
 constexpr SubjectFields kPayoutRequestSubjects[] = {
-    subject_fields<proto::PayoutAccountsState>(SubjectKind::kPayoutAccounts, "payout_accounts/"),
-    subject_fields<proto::PayoutSumsState>(SubjectKind::kPayoutSums, "payout_sums/"),
+    subject_fields<proto::PayoutAccountsState>(SubjectKind::kPayoutAccounts, "payout_accounts/",
+                                               account_stake),
+    subject_fields<proto::PayoutSumsState>(SubjectKind::kPayoutSums, "payout_sums/", nothing_at_stake),
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/suspension.h"
 #include "ledger/money/frozen.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/apportion.h"
@@ -272,9 +273,9 @@ Result<std::map<std::string, std::int64_t>> Postings::give_back(
   for (const auto& [debtor, amount_minor] : debtors) {
     if (debtor == creditor) continue;  // owes itself nothing
     // A beneficiary closes a period alone, which must not let money out of a suspended guarantor's account.
-    const bool is_deferred =
-        cause_ == proto::MONEY_CAUSE_PERIOD_CLOSE && execution_.rules().has(Feature::kGuarantorSafeguards) &&
-        execution_.must_read<proto::OrgState>(org_key(debtor)).status() == proto::ORG_STATUS_SUSPENDED;
+    const bool is_deferred = cause_ == proto::MONEY_CAUSE_PERIOD_CLOSE &&
+                             execution_.rules().has(Feature::kGuarantorSafeguards) &&
+                             is_suspended_at(execution_, debtor, venue_.exchange);
     const std::int64_t taken = is_deferred ? 0 : take_what_is_there(debtor, amount_minor, to);
     paid += taken;
     missing[debtor] = amount_minor - taken;

@@ -6,7 +6,7 @@
 #include "ledger/assets/cleared_titles.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/operated.h"
-#include "ledger/attestations/parties.h"
+#include "ledger/members/affiliation.h"
 
 namespace circula::ledger {
 namespace {

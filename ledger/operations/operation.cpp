@@ -346,7 +346,8 @@ void operation_tasks(TaskList& list) {
 }
 
 constexpr RecordType kOperationRecords[] = {
-    record_type<proto::AuthorisedOperation, apply_operation>(kRecordOperation, 1, "OPERATION")};
+    record_type<proto::AuthorisedOperation, apply_operation>(kRecordOperation, 1, "OPERATION")
+        .with(kByGrade)};
 constexpr EffectType kOperationEffects[] = {
     effect_type<proto::OperationState>(kEffectOperation, "operation"),
     effect_type<proto::OperatedState>(kEffectOperated, "operated"),
@@ -356,10 +357,11 @@ constexpr EffectType kOperationEffects[] = {
     effect_type<proto::ReservedState>(kEffectReserved, "data reserved"),
 };
 constexpr SubjectFields kOperationSubjects[] = {
-    subject_fields<proto::OperationState>(SubjectKind::kOperation, "operation/"),
-    subject_fields<proto::OperatedState>(SubjectKind::kOperated, "operated/"),
-    subject_fields<proto::OperationYearState>(SubjectKind::kOperationYear, "operation_year/"),
-    subject_fields<proto::ReservedState>(SubjectKind::kReserved, "reserved/"),
+    subject_fields<proto::OperationState>(SubjectKind::kOperation, "operation/", nothing_at_stake),
+    subject_fields<proto::OperatedState>(SubjectKind::kOperated, "operated/", nothing_at_stake),
+    subject_fields<proto::OperationYearState>(SubjectKind::kOperationYear, "operation_year/",
+                                              nothing_at_stake),
+    subject_fields<proto::ReservedState>(SubjectKind::kReserved, "reserved/", nothing_at_stake),
 };
 
 }  // namespace
@@ -395,10 +397,7 @@ Result<void> check_operable(Execution& execution, const proto::OperationState& o
 
 Result<void> require_operation_regulator(Execution& execution, const proto::OperationState& operation) {
   const std::string& author = execution.author_oid();
-  CIRCULA_TRY(const auto regulator, active_organisation(execution, author, "author"));
-  const proto::OrgProfile place =
-      execution.must_read<proto::OrgState>(org_key(operation.department())).profile();
-  if (!supervises(execution.codes(), regulator, place.region(), place.industry()))
+  if (!has_authority(execution, author, {.over = {operation.department()}}))
     return error(
         Code::E_SCOPE,
         fmt::format("the author must be a regulator with jurisdiction over {}", operation.department()),

@@ -4,6 +4,8 @@
 
 #include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/rights.h"
+#include "ledger/pledges/pledge.h"
+#include "ledger/pledges/pledge.pb.h"
 
 namespace circula::ledger {
 namespace {
@@ -39,12 +41,24 @@ std::optional<Veto> pledged_product_guard(Execution& execution, const Target& ta
   return encumbered_by(pledges.front());
 }
 
+std::optional<Veto> collateral_expiry_guard(Execution& execution, const Target& target) {
+  if (!execution.rules().has(Feature::kLastingCollateral)) return std::nullopt;
+  const proto::PledgedState listed = open_pledges(execution, target.id);
+  for (const proto::PledgedShare& share : listed.pledges()) {
+    const auto pledge = execution.must_read<proto::PledgeState>(pledge_key(short_id(share.pledge())));
+    if (execution.time_s() < secured_until(pledge.maturity_s())) return encumbered_by(share);
+  }
+  return std::nullopt;
+}
+
+constexpr Action kExpiryActions[] = {Action::kExpire};
 constexpr Action kDisposalActions[] = {Action::kDispose};
 constexpr Action kDeregistrationActions[] = {Action::kDeregister};
 constexpr Action kRetirementActions[] = {Action::kRetire};
 constexpr Guard kEncumbranceGuards[] = {{kDisposalActions, pledged_shares_guard},
                                         {kDeregistrationActions, pledged_title_guard},
-                                        {kRetirementActions, pledged_product_guard}};
+                                        {kRetirementActions, pledged_product_guard},
+                                        {kExpiryActions, collateral_expiry_guard}};
 
 }  // namespace
 

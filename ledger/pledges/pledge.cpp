@@ -14,8 +14,8 @@
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
-#include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/money/account.h"
@@ -29,12 +29,6 @@ namespace {
 constexpr int kPledgesPerHolderMax = 16;
 constexpr int kPledgesPerTitleMax = 192;  // keeps pledged/<title> within 16 KiB
 
-Result<void> check_unaffiliated(Execution& execution, const std::string& neutral, const std::string& party,
-                                const std::string& field) {
-  if (!are_affiliated(execution, neutral, party)) return {};
-  return error(Code::E_RELATED, fmt::format("{} is not independent of {}", neutral, party), field);
-}
-
 Result<void> require_pledge_registrar(Execution& execution, const Registered& title) {
   const std::string registrar = registrar_in_charge(execution, title);
   return title.grade() < kGradeImportant ? execution.require(registrar, kExecutive, "signers")
@@ -44,14 +38,11 @@ Result<void> require_pledge_registrar(Execution& execution, const Registered& ti
 // A regulator that records a court's order. As for a seizure, it also covers the party that loses its property.
 Result<void> require_pledge_regulator(Execution& execution, const std::string& oid, const Registered& title,
                                       const std::string& dispossessed, const std::string& field) {
-  CIRCULA_TRY(const auto regulator, active_organisation(execution, oid, field));
-  const SupervisedPlace place = supervised_place(execution, title);
-  if (!supervises(execution.codes(), regulator, place.region, place.industry))
+  CIRCULA_TRY(active_organisation(execution, oid, field));
+  if (!has_authority(execution, oid, {.in = supervised_place(execution, title)}))
     return error(Code::E_SCOPE, fmt::format("{} is not a regulator with jurisdiction over the title", oid),
                  field);
-  if (!has_jurisdiction_over(execution, oid, dispossessed))
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", field);
-  return execution.require(oid, kExecutive, field);
+  return require_authority(execution, oid, {.over = {dispossessed}}, organisation_out_of_scope(field));
 }
 
 // False for an expired title whose deadline is unprocessed, because a pending renewal can still take effect.
@@ -117,9 +108,9 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
 
 // Otherwise the holder could collect the signatures, burden the title, and only then submit the pledge.
 Result<void> check_unburdened_since_draft(Execution& execution, const Registered& title) {
-  const Seconds burdened_s =
-      std::max(last_product_change(execution, title.id()), last_exclusive_licence(execution, title.id()));
-  if (ledger_ms(burdened_s) <= execution.created_at_ms()) return {};
+  const Revision product = last_product_change(execution, title.id());
+  const Revision licences = last_exclusive_licence(execution, title.id());
+  if (!execution.changed_since_draft(product) && !execution.changed_since_draft(licences)) return {};
   return error(Code::E_CONFLICT,
                fmt::format("{} has gained an exclusive licence or a version since this pledge was drafted; "
                            "review it and draft the pledge again",
@@ -367,8 +358,10 @@ void pledge_tasks(Execution& execution, const proto::PledgeState& pledge, TaskLi
     list.add({.action = "release_pledge", .actors = {pledge.lender(), pledge.holder()}});
     return;
   }
-  const Seconds ends_s =
+  Seconds ends_s =
       title->asset() != nullptr ? title->asset()->valid_to_s() : must(title->product()).valid_to_s();
+  if (execution.rules().has(Feature::kLastingCollateral) && title_of(execution, *title).ends_s() != 0)
+    ends_s = std::max(ends_s, secured_until(pledge.maturity_s()));
   const Seconds warning_s = Seconds{title_terms(execution).renewal_days()} * kSecondsPerDay;
   Task task{.action = "review_pledge",
             .actors = {pledge.lender()},
@@ -377,22 +370,27 @@ void pledge_tasks(Execution& execution, const proto::PledgeState& pledge, TaskLi
   if (execution.time_s() >= enforceable_from(pledge.maturity_s())) {
     task.action = "enforce_pledge";
     task.permitted = execution.permit(Action::kTransfer, Target::title(title->id()), {});
-  } else if (title->is_in_force(execution.time_s() + warning_s)) {
+  } else if (execution.time_s() + warning_s < ends_s) {
     return;
   }
   list.add(std::move(task));
 }
 
+SubjectStake pledge_stake(Execution& execution, const SubjectKey& key) {
+  const auto pledge = execution.must_read<proto::PledgeState>(key);
+  return {pledge.subject(), pledge.currency(), pledge.secured_minor()};
+}
+
 constexpr RecordType kPledgeRecords[] = {
-    record_type<proto::Pledge, apply_pledge>(kRecordPledge, 1, "PLEDGE")};
+    record_type<proto::Pledge, apply_pledge>(kRecordPledge, 1, "PLEDGE").with(kByAmountOrGrade)};
 constexpr EffectType kPledgeEffects[] = {
     effect_type<proto::PledgeState>(kEffectPledge, "pledge"),
     effect_type<proto::PledgedState>(kEffectPledgesListed, "pledges"),
     effect_type<proto::RightEnforced>(kEffectRightEnforced, "enforced"),
 };
 constexpr SubjectFields kPledgeSubjects[] = {
-    subject_fields<proto::PledgeState>(SubjectKind::kPledge, "pledge/"),
-    subject_fields<proto::PledgedState>(SubjectKind::kPledged, "pledged/"),
+    subject_fields<proto::PledgeState>(SubjectKind::kPledge, "pledge/", pledge_stake),
+    subject_fields<proto::PledgedState>(SubjectKind::kPledged, "pledged/", nothing_at_stake),
 };
 
 }  // namespace

@@ -25,4 +25,10 @@ inline constexpr std::uint16_t kEffectPledgesListed = 1302;
   return start_of_day(day_of(maturity_s) + 1);
 }
 
+// From rules 4, the title does not expire before this time while the pledge is open. Claims lapse after 3 years under
+// Article 188 of the Civil Code.
+[[nodiscard]] inline Seconds secured_until(Seconds maturity_s) {
+  return enforceable_from(maturity_s) + 1'096 * kSecondsPerDay;
+}
+
 }  // namespace circula::ledger

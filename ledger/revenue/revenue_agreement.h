@@ -55,6 +55,7 @@ struct PercentStep {
 struct Tier {
   std::optional<std::int64_t> upto_minor;  // absent: open, only in the last tier
   std::int64_t rate_ppm = 0;
+  bool operator==(const Tier&) const = default;
 };
 
 struct TieredStep {

@@ -8,6 +8,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/format/json_field.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/terms.h"
 #include "ledger/security/personal_data.h"
 #include "ledger/security/risk.h"
@@ -46,12 +47,9 @@ proto::ExportRoute route_for_totals(Execution& execution, const proto::ExportsSt
 }
 
 Result<void> require_export_approval(Execution& execution) {
-  for (const Signer& signer : execution.signers()) {
-    const auto organisation = execution.read<proto::OrgState>(org_key(signer.oid));
-    if (organisation && signer.oid != execution.author_oid() &&
-        supervises(execution.codes(), *organisation, {}, {}))
-      return execution.require(signer.oid, kExecutive, "signers", Code::E_GRADE_APPROVAL);
-  }
+  if (const auto national =
+          signer_with(execution, {.except = {execution.author_oid()}, .in = RegionAndIndustry()}))
+    return execution.require(*national, kExecutive, "signers", Code::E_GRADE_APPROVAL);
   return error(Code::E_GRADE_APPROVAL,
                "the route \"assessment\" requires the approval of a national regulator; add it as a signer",
                "signers");

@@ -2,7 +2,7 @@
 
 #include <fmt/core.h>
 
-#include "ledger/attestations/parties.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/terms.h"
 #include "ledger/values/calendar.h"
 

@@ -59,7 +59,7 @@ constexpr Guard kSecurityGuards[] = {{kNewTitleActions, personal_twin_guard},
 constexpr EffectType kSecurityEffects[] = {
     effect_type<proto::ExportsState>(kEffectExportCounted, "export counted")};
 constexpr SubjectFields kSecuritySubjects[] = {
-    subject_fields<proto::ExportsState>(SubjectKind::kExports, "exports/")};
+    subject_fields<proto::ExportsState>(SubjectKind::kExports, "exports/", nothing_at_stake)};
 
 }  // namespace
 

@@ -88,7 +88,7 @@ Result<proto::CatalogueState> review_catalogue_entry(Execution& execution, const
     return error(Code::E_ROLE, "only a regulator other than the provider can review a catalogue entry",
                  "author");
   if (author != entry.review().regulator() && !oversees_department(execution, author, entry.provider()))
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
+    return organisation_out_of_scope("author");
   CIRCULA_TRY(execution.require(author, kExecutive, "author"));
   if (!awaits_review(entry))
     return error(Code::E_STATE, "no revision of the entry awaits review", operation + ".catalogue");

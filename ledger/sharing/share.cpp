@@ -16,16 +16,27 @@ Result<void> apply_share(Execution& execution, const proto::Share& body) {
   return apply_share_request(execution, body);
 }
 
-constexpr RecordType kShareRecords[] = {record_type<proto::Share, apply_share>(kRecordShare, 1, "SHARE")};
+// The published grade applies until a regulator has approved a lower one.
+SubjectStake catalogue_stake(Execution& execution, const SubjectKey& key) {
+  const auto entry = execution.must_read<proto::CatalogueState>(key);
+  return {.grade = std::max(entry.content().grade(), entry.proposed().grade())};
+}
+
+SubjectStake share_stake(Execution& execution, const SubjectKey& key) {
+  return {.grade = execution.must_read<proto::ShareState>(key).grade()};
+}
+
+constexpr RecordType kShareRecords[] = {
+    record_type<proto::Share, apply_share>(kRecordShare, 1, "SHARE").with(kByGrade)};
 constexpr EffectType kShareEffects[] = {
     effect_type<proto::CatalogueState>(kEffectCatalogue, "catalogue entry"),
     effect_type<proto::ShareState>(kEffectShare, "sharing request"),
     effect_type<proto::ShareBarState>(kEffectShareBar, "sharing bar"),
 };
 constexpr SubjectFields kShareSubjects[] = {
-    subject_fields<proto::CatalogueState>(SubjectKind::kCatalogue, "catalogue/"),
-    subject_fields<proto::ShareState>(SubjectKind::kShare, "share/"),
-    subject_fields<proto::ShareBarState>(SubjectKind::kShareBar, "share_bar/"),
+    subject_fields<proto::CatalogueState>(SubjectKind::kCatalogue, "catalogue/", catalogue_stake),
+    subject_fields<proto::ShareState>(SubjectKind::kShare, "share/", share_stake),
+    subject_fields<proto::ShareBarState>(SubjectKind::kShareBar, "share_bar/", nothing_at_stake),
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/format/json_field.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/terms.h"
 #include "ledger/sharing/catalogue.h"
 #include "ledger/sharing/share.h"
@@ -79,7 +80,7 @@ Result<void> request_share(Execution& execution, const proto::ShareRequest& body
 
 Result<void> check_answer_postponable(const Execution& execution, const proto::ShareState& share) {
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_REQUESTED}));
-  if (execution.time_s() < share.answer_due_s()) return {};
+  if (execution.time_s() < response_deadline(execution, share.answer_due_s())) return {};
   return error(Code::E_LATE,
                fmt::format("the answer was due by {} and can no longer be postponed; answer the request",
                            day_key(share.answer_due_s() - 1)));
@@ -239,7 +240,7 @@ Result<void> answer_share_defect(Execution& execution, const proto::ShareReason&
   if (!has_open_defect(share)) return error(Code::E_STATE, "no defect report awaits an answer");
   share.mutable_correction()->set_corrected_at_s(execution.time_s());
   share.mutable_correction()->set_response(body.reason());
-  if (execution.time_s() >= share.correction().due_s())
+  if (execution.time_s() >= response_deadline(execution, share.correction().due_s()))
     share.set_late_corrections(share.late_corrections() + 1);
   return {};
 }

@@ -30,10 +30,8 @@ Result<void> check_share_departments(Execution& execution, const proto::ShareSta
 }
 
 bool oversees_department(Execution& execution, const std::string& oid, const std::string& department) {
-  const auto regulator = execution.read<proto::OrgState>(org_key(oid));
-  const auto other = execution.read<proto::OrgState>(org_key(department));
-  return oid != department && regulator && other &&
-         supervises(execution.codes(), *regulator, other->profile().region(), other->profile().industry());
+  return is_in_scope(execution, oid, seat_of(execution, department)) && oid != department &&
+         execution.exists(org_key(department));
 }
 
 Result<void> check_sharing_text(const std::string& text, const std::string& field, std::size_t bytes_max) {

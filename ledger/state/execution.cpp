@@ -7,6 +7,7 @@
 #include "crypto/state_proof.h"
 #include "ledger/format/canonical.h"
 #include "ledger/state/registry.h"
+#include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::ledger {
@@ -121,6 +122,22 @@ std::uint64_t Execution::version(const SubjectKey& key) {
   return subject == nullptr ? 0 : subject->count();
 }
 
+bool Execution::changed_since_draft(const Revision& revision) {
+  bind(revision);
+  return ledger_ms(revision.changed_s) > entry_.created_at_ms;
+}
+
+void Execution::bind(const Revision& revision) {
+  if (rules().has(Feature::kReviewedState) && !revision.description.empty())
+    reviewed_[revision.key] = revision.description;
+}
+
+Revision Execution::revision_of(const SubjectKey& key, std::int64_t changed_s) {
+  // Earlier rules must not read the subject.
+  const Subject* subject = rules().has(Feature::kReviewedState) ? see(key).before.get() : nullptr;
+  return {key, subject != nullptr ? crypto::to_hex(subject->history.root().view()) : "", changed_s};
+}
+
 Result<void> Execution::permit(Action action, const Target& target, std::string_view field) {
   for (const Family* family : rules().families()) {
     for (const Guard& guard : family->guards) {
@@ -164,6 +181,10 @@ void Execution::follow_due(const std::set<DueRow>& before, const std::set<DueRow
   for (const DueRow& row : after) {
     if (!before.contains(row)) due_[row] = true;
   }
+}
+
+SubjectStake Execution::stake_in(const SubjectKey& key) {
+  return must(rules().find_subject_fields(key)).stake(*this, key);
 }
 
 bool Execution::has_signed(std::string_view oid, Usages usages, unsigned count) const {

@@ -12,6 +12,7 @@
 
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <any>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cassert>
@@ -26,6 +27,7 @@
 #include "crypto/member_signature.h"
 #include "ledger/format/decided.pb.h"
 #include "ledger/format/genesis.pb.h"
+#include "ledger/format/reviewed_state.h"
 #include "ledger/format/subject.h"
 #include "ledger/state/code_book.h"
 #include "ledger/state/guard.h"
@@ -41,6 +43,7 @@ inline constexpr std::size_t kDueRowsPerBlockMax = 1024;
 inline constexpr std::uint64_t kEarlyToleranceMs = 300'000;  // created_at_ms may be ahead of ledger time
 
 class Rules;
+struct SubjectStake;
 
 // The chain as a block finds it; the same for all its entries, but for keys and policies, which are subjects.
 struct ChainContext {
@@ -51,6 +54,7 @@ struct ChainContext {
   const proto::Genesis& genesis = proto::Genesis::default_instance();
   CodeBook codes = CodeBook(1);
   proto::Stops stops = {};    // of types of records; none before rules 2
+  proto::Outage outage = {};  // none before rules 4
   std::uint64_t time_ms = 0;  // of the block, while a due entry has its own time
 };
 
@@ -116,6 +120,19 @@ struct Requirement {
   unsigned count = 1;  // so many different keys of these usages
 };
 
+// A part of the state that one signer of a draft could change after the others have signed.
+struct Revision {
+  SubjectKey key;
+  std::string description = {};  // differs after each such change; empty while there has been none
+  std::int64_t changed_s = 0;
+
+  // Includes a further change, unless its time is 0.
+  void add(std::int64_t at_s) {
+    if (at_s != 0) description += "+" + std::to_string(at_s);
+    changed_s = std::max(changed_s, at_s);
+  }
+};
+
 struct AppliedEffect {
   SubjectKey subject;
   Bytes bytes;            // as subject.h has them
@@ -145,6 +162,16 @@ class Execution {
   [[nodiscard]] std::uint64_t log_index() const { return entry_.log_index; }
   [[nodiscard]] const Digest& record_id() const { return entry_.record_id; }
   [[nodiscard]] std::uint64_t created_at_ms() const { return entry_.created_at_ms; }
+  // False for deadlines and tasks.
+  [[nodiscard]] bool has_draft() const { return entry_.created_at_ms != 0; }
+  // The only check for outdated drafts: whether the record was created before the revision. Its drafter chooses that
+  // time, so this also calls bind().
+  [[nodiscard]] bool changed_since_draft(const Revision& revision);
+  // From rules 4, adds the revision to the state that a record of several organisations must expect.
+  void bind(const Revision& revision);
+  // Describes every change of a subject, without revealing a private one.
+  [[nodiscard]] Revision revision_of(const SubjectKey& key, std::int64_t changed_s = 0);
+  [[nodiscard]] const ReviewedState& reviewed() const { return reviewed_; }
   // The id of the object that this record creates: at most one of a kind.
   [[nodiscard]] ShortId new_id() const {
     return ShortId::from(entry_.record_id.view().first(ShortId::kSize));
@@ -178,6 +205,13 @@ class Execution {
     if (!fields) [[unlikely]]
       throw_rule_fault(key + " exists", where);
     return *std::move(fields);
+  }
+  // The fields before this entry; empty ones if it has created the subject.
+  template <class Fields>
+  [[nodiscard]] Fields read_before(const SubjectKey& key) {
+    Fields fields;
+    if (const SubjectPtr& before = see(key).before) fields.ParseFromString(before->fields);
+    return fields;
   }
   // The subject's fields without parsing; null if it does not exist. Valid until the entry changes the subject.
   [[nodiscard]] const std::string* read_bytes(const SubjectKey& key);
@@ -237,6 +271,8 @@ class Execution {
   // Those of the subjects read or changed that only their parties may read.
   [[nodiscard]] std::vector<SubjectKey> touched_of_parties() const;
   [[nodiscard]] const std::vector<AppliedEffect>& effects() const { return effects_; }
+  // As declared by the family of a subject that the entry has changed.
+  [[nodiscard]] SubjectStake stake_in(const SubjectKey& key);
   // Subtrees of histories that the effects completed and index/ keeps.
   struct HistoryHead {
     SubjectKey subject;
@@ -277,6 +313,7 @@ class Execution {
   std::vector<Requirement> requirements_;
   std::vector<Requirement> shortfall_;
   std::optional<VetoCause> veto_cause_;
+  ReviewedState reviewed_;
   std::size_t accesses_ = 0;
   bool is_party_ = false;  // a signature that a rule asked for is there
 };

@@ -48,6 +48,7 @@ enum class Action : std::uint8_t {
   kLendDirect,   // grant a standalone licence outside an authorised operation
   kReclassify,   // approve a change of the asset's class
   kPayAnywhere,  // order a payout to a bank account that is not registered
+  kExpire,       // let the title expire; after a veto, it is extended
 };
 
 // The object of an action. Constructing a target reads no subject.

@@ -4,6 +4,12 @@
 
 namespace circula::ledger {
 
+SubjectStake nothing_at_stake(Execution&, const SubjectKey&) { return {}; }
+
+SubjectStake title_at_stake(Execution&, const SubjectKey& key) {
+  return {std::string(first_id_in(key).text())};
+}
+
 const RecordType* Rules::find_record_type(std::uint32_t number, std::uint32_t version) const {
   for (const Family* family : families_) {
     for (const RecordType& type : family->records) {
@@ -58,7 +64,9 @@ std::set<DueRow> Rules::due_rows(const SubjectKey& key, const std::string& field
     for (const DueRule& rule : family->due_rules) {
       for (const DueTime& time : rule.times) {
         if (time.fields != known->fields) continue;  // the same function, or another message
-        for (const std::uint64_t time_ms : time.of(fields, parsed)) rows.insert({time_ms, key, rule.number});
+        auto [times, owner] = time.of(fields, parsed);
+        if (!has(Feature::kFairShares)) owner.clear();
+        for (const std::uint64_t time_ms : times) rows.insert({time_ms, key, rule.number, owner});
       }
     }
   }

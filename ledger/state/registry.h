@@ -18,6 +18,9 @@
 
 namespace circula::ledger {
 
+// The thresholds that an approval policy can set for a record type.
+enum Thresholds : std::uint8_t { kByAmount = 1, kByGrade = 2, kByAmountOrGrade = kByAmount | kByGrade };
+
 struct RecordType {
   std::uint16_t number;  // as listed in docs/reference/records/README.md
   std::uint16_t version;
@@ -28,6 +31,13 @@ struct RecordType {
   // Whether a suspended organisation signs this too, since it only keeps what it has; null: never.
   bool (*defends)(ByteView body) = nullptr;
   std::optional<Feature> defends_since = {};  // empty: under all rules
+  Thresholds thresholds = {};                 // those of version 1 apply to all versions
+
+  [[nodiscard]] constexpr RecordType with(Thresholds allowed) const {
+    RecordType row = *this;
+    row.thresholds = allowed;
+    return row;
+  }
 };
 
 struct EffectType {
@@ -36,11 +46,26 @@ struct EffectType {
   const google::protobuf::Descriptor* (*fields)();
 };
 
+// What a record puts at stake by changing a subject. Approval policies and suspensions at an exchange depend on it.
+struct SubjectStake {
+  std::string title = {};  // 16 bytes, or empty
+  std::string currency = {};
+  std::int64_t amount_minor = 0;
+  std::string exchange = {};  // at which the business is done
+  std::uint32_t grade = 0;    // of data that has no title
+};
+// Runs after the record's rule has changed the subject. Every kind must name one, so none can be forgotten.
+using StakeRule = SubjectStake(Execution&, const SubjectKey&);
+[[nodiscard]] SubjectStake nothing_at_stake(Execution& execution, const SubjectKey& key);
+// For a subject whose key starts with the id of a title.
+[[nodiscard]] SubjectStake title_at_stake(Execution& execution, const SubjectKey& key);
+
 // The message that a kind of subject's fields are.
 struct SubjectFields {
   SubjectKind kind;
   std::string_view key_prefix;  // the whole key, or its beginning, when a kind has several messages (config)
   const google::protobuf::Descriptor* (*fields)();
+  StakeRule* stake;
   unsigned parts = 0;  // after the kind, when they tell several messages apart (agreement, event); 0: any
 };
 
@@ -49,7 +74,8 @@ struct SubjectFields {
 using DueTimes = std::set<std::uint64_t>;
 struct DueTime {
   const google::protobuf::Descriptor* (*fields)();  // of which subjects
-  DueTimes (*of)(const std::string& fields, const google::protobuf::Message* parsed);
+  // Also returns the owner of the deadlines, or an empty string.
+  std::pair<DueTimes, std::string> (*of)(const std::string& fields, const google::protobuf::Message* parsed);
 };
 
 // What no record brings about, but ledger time alone. It has no outcome: it finds the subject as it is.
@@ -84,6 +110,9 @@ struct Limits {
   // node holds a block's changes in memory. Beyond this only those succeed that change little (E_LIMIT).
   std::size_t effect_bytes_per_block = std::size_t{32} << 20;
   std::size_t little_effect_bytes = std::size_t{4} << 10;
+  // From rules 4, a member gets this much even in a full block, from a reserve as large as the block's limit.
+  std::size_t due_rows_per_member = 0;
+  std::size_t effect_bytes_per_member = 0;
 };
 
 // What a chain's records, effects, subjects and deadlines are.
@@ -157,18 +186,25 @@ constexpr EffectType effect_type(std::uint16_t number, std::string_view name) {
   return {number, name, &Fields::descriptor};
 }
 template <class Fields>
-constexpr SubjectFields subject_fields(SubjectKind kind, std::string_view key_prefix, unsigned parts = 0) {
-  return {kind, key_prefix, &Fields::descriptor, parts};
+constexpr SubjectFields subject_fields(SubjectKind kind, std::string_view key_prefix, StakeRule& stake,
+                                       unsigned parts = 0) {
+  return {kind, key_prefix, &Fields::descriptor, &stake, parts};
 }
 
-template <class Fields, DueTimes (*times)(const Fields&)>
+// Name an `owner` if a member can create such deadlines in bulk (due_queue.h). It must never change for a subject.
+template <class Fields, DueTimes (*times)(const Fields&), auto owner = nullptr>
 constexpr DueTime due_time() {
   return {&Fields::descriptor, [](const std::string& bytes, const google::protobuf::Message* message) {
-            if (const auto* known = dynamic_cast<const Fields*>(message)) return times(*known);
+            const auto* known = dynamic_cast<const Fields*>(message);
             Fields fields;
-            const bool parsed = fields.ParseFromString(bytes);
-            assume(parsed, "a subject's fields are written by rules only");
-            return times(fields);
+            if (known == nullptr) {
+              const bool parsed = fields.ParseFromString(bytes);
+              assume(parsed, "a subject's fields are written by rules only");
+              known = &fields;
+            }
+            std::pair<DueTimes, std::string> due{times(*known), {}};
+            if constexpr (!std::is_null_pointer_v<decltype(owner)>) due.second = std::invoke(owner, known);
+            return due;
           }};
 }
 

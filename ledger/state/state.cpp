@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/state/state_rows.h"
 
 namespace circula::ledger {
@@ -203,6 +204,19 @@ Result<std::vector<DueRow>> State::due_until(std::uint64_t time_ms, std::size_t 
   if (!scanned) return scanned.error();
   if (!outcome) return outcome.error();
   return due;
+}
+
+Result<std::optional<DueRow>> State::due_from(Bytes from, std::uint64_t time_ms) const {
+  KeyRange range{std::move(from), row_tag(kDueRows)};
+  crypto::put_u64be(range.end, time_ms + 1);
+  Bytes first;
+  CIRCULA_TRY(rows_.scan(range, Direction::kForward, [&](ByteView key, ByteView) {
+    first.assign(key.begin(), key.end());
+    return false;
+  }));
+  if (first.empty()) return std::optional<DueRow>();
+  CIRCULA_TRY(auto row, decode_due_row(first));
+  return std::optional(std::move(row));
 }
 
 Result<std::optional<std::uint64_t>> State::next_due_ms() const {

@@ -5,6 +5,7 @@
 //   's' || SHA-256(subject key)          u16be(key length) || key || u32be(value length) || value ||
 //                                        u64be(newest entry) || frontier
 //   'd' || u64be(time_ms) || key || 0x00 || u16be(rule)     due work; no value
+//                                        a row with an owner has owner || 0x01 before the key
 //   'x' || u32be(expiry hour) || record id                   u64be(log index)
 //   'w'                                                      the key below which no 'x' row is left, from rules 2 on
 //   'p'                                                      position
@@ -42,6 +43,7 @@ struct DueRow {
   std::uint64_t time_ms = 0;
   SubjectKey subject;
   std::uint16_t rule = 0;
+  std::string owner = {};  // since rules 4: the member that is charged for it, if any (due_queue.h)
   auto operator<=>(const DueRow&) const = default;
 };
 
@@ -95,6 +97,8 @@ class State {
   [[nodiscard]] bool may_be_spent(const SpentId& id) const { return spent_.may_hold(id); }
   // The first rows with a time up to `time_ms`, in order.
   [[nodiscard]] Result<std::vector<DueRow>> due_until(std::uint64_t time_ms, std::size_t limit) const;
+  // The first such row whose key is at least `from`.
+  [[nodiscard]] Result<std::optional<DueRow>> due_from(Bytes from, std::uint64_t time_ms) const;
   [[nodiscard]] Result<std::optional<std::uint64_t>> next_due_ms() const;
 
   // Reads a little of what open() has left on the disk, parts of the tree and spent ids; false: nothing is left.

@@ -17,6 +17,7 @@ Bytes subject_row_key(const Digest& key_hash) {
 Bytes due_row_key(const DueRow& row) {
   Bytes key = row_tag(kDueRows);
   crypto::put_u64be(key, row.time_ms);
+  if (!row.owner.empty()) crypto::put_bytes(key, row.owner + kAfterDueOwner);
   crypto::put_bytes(key, row.subject);
   crypto::put_u8(key, 0);
   crypto::put_u16be(key, row.rule);
@@ -29,6 +30,10 @@ Result<DueRow> decode_due_row(ByteView key) {
   row.time_ms = in.u64be();
   if (in.remaining() < 3) return error(Code::E_STORAGE_CORRUPT, "a deadline row is truncated");
   row.subject = crypto::as_text(in.bytes(in.remaining() - 3));
+  if (const std::size_t end = row.subject.find(kAfterDueOwner); end != std::string::npos) {
+    row.owner = row.subject.substr(0, end);
+    row.subject.erase(0, end + 1);
+  }
   (void)in.u8();
   row.rule = in.u16be();
   return row;

@@ -12,6 +12,7 @@ inline constexpr char kSpentRows = 'x';
 inline constexpr char kDroppedRow = 'w';
 inline constexpr char kPositionRow = 'p';
 inline constexpr char kSecretRow = 'n';
+inline constexpr char kAfterDueOwner = '\x01';
 [[nodiscard]] inline Bytes row_tag(char tag) { return {static_cast<std::uint8_t>(tag)}; }
 
 [[nodiscard]] Bytes subject_row_key(const Digest& key_hash);

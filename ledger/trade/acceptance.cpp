@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::uint16_t kEffectMilestoneRejected = 2202;
 constexpr std::uint16_t kEffectMilestonesDeemed = 2203;
+constexpr std::uint16_t kEffectAcceptanceExtended = 2204;
 
 std::uint32_t score_of(const proto::Acceptance& body) {
   return body.op_case() == proto::Acceptance::kAccept ? body.accept().score_ppm() : body.reject().score_ppm();
@@ -88,20 +89,6 @@ Result<void> judge(Execution& execution, const proto::Acceptance& body) {
   return {};
 }
 
-// Due work, on contract/<id>.
-void deem(Execution& execution, const SubjectKey& key) {
-  auto state = execution.read<proto::ContractState>(key);
-  const auto id = crypto::from_hex(std::string_view(key).substr(key.find('/') + 1));
-  if (!state || !id) return;
-  LiveContract contract{ShortId::from(*id), std::move(*state)};
-  proto::MilestonesDeemed effect;
-  for (const std::uint32_t n : deem_accepted(contract, execution.time_s())) effect.add_milestones(n);
-  if (effect.milestones().empty()) return;  // a record has written it down with its own effect
-  OpenItems open_items;
-  write_contract(execution, contract, kEffectMilestonesDeemed, effect, open_items);
-  adjust_open_items(execution, open_items);
-}
-
 DueTimes answers_end(const proto::ContractState& contract) {
   DueTimes times;
   for (const proto::MilestoneState& milestone : contract.milestones()) {
@@ -111,22 +98,46 @@ DueTimes answers_end(const proto::ContractState& contract) {
   return times;
 }
 
+// Due work, on contract/<id>.
+void deem(Execution& execution, const SubjectKey& key) {
+  auto state = execution.read<proto::ContractState>(key);
+  const auto id = crypto::from_hex(std::string_view(key).substr(key.find('/') + 1));
+  if (!state || !id) return;
+  LiveContract contract{ShortId::from(*id), std::move(*state)};
+  const DueTimes before = answers_end(contract.state);
+  proto::MilestonesDeemed effect;
+  for (const std::uint32_t n : deem_accepted(execution, contract)) effect.add_milestones(n);
+  if (effect.milestones().empty()) {
+    if (answers_end(contract.state) == before) return;  // a record has written it down with its own effect
+    proto::AcceptanceExtended extended;
+    extended.set_accept_until_s(execution.chain().outage.grace_until_s());
+    return execution.change(key, kEffectAcceptanceExtended, extended, contract.state);
+  }
+  OpenItems open_items;
+  write_contract(execution, contract, kEffectMilestonesDeemed, effect, open_items);
+  adjust_open_items(execution, open_items);
+}
+
 // Silence accepts, so that a suspended buyer, too, can say that it got nothing.
 bool defends_money(const proto::Acceptance& body) { return body.op_case() == proto::Acceptance::kReject; }
 
 constexpr RecordType kAcceptanceRecords[] = {
-    record_type<proto::Acceptance, judge, defends_money>(22, 1, "ACCEPTANCE")};
+    record_type<proto::Acceptance, judge, defends_money>(22, 1, "ACCEPTANCE").with(kByAmountOrGrade)};
 constexpr EffectType kAcceptanceEffects[] = {
     effect_type<proto::MilestoneAccepted>(kEffectMilestoneAccepted, "accepted"),
     effect_type<proto::MilestoneRejected>(kEffectMilestoneRejected, "rejected"),
     effect_type<proto::MilestonesDeemed>(kEffectMilestonesDeemed, "deemed accepted"),
 };
-constexpr DueTime kAnswersEnd[] = {due_time<proto::ContractState, answers_end>()};
+constexpr EffectType kLateAcceptanceEffects[] = {
+    effect_type<proto::AcceptanceExtended>(kEffectAcceptanceExtended, "acceptance period extended")};
+constexpr DueTime kAnswersEnd[] = {
+    due_time<proto::ContractState, answers_end, &proto::ContractState::buyer>()};
 constexpr DueRule kAcceptanceDueRules[] = {{kDueDeemedAcceptance, "deemed acceptance", deem, kAnswersEnd}};
 
 }  // namespace
 
 const Family kAcceptanceFamily = {
     "acceptance", kAcceptanceRecords, kAcceptanceEffects, {}, kAcceptanceDueRules};
+const Family kLateAcceptanceFamily = {"late_acceptance", {}, kLateAcceptanceEffects, {}, {}};
 
 }  // namespace circula::ledger

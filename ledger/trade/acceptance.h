@@ -10,6 +10,7 @@
 namespace circula::ledger {
 
 extern const Family kAcceptanceFamily;
+extern const Family kLateAcceptanceFamily;  // since rules 4
 
 inline constexpr std::uint16_t kEffectMilestoneAccepted = 2201;
 

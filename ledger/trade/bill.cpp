@@ -6,7 +6,8 @@ namespace circula::ledger {
 namespace {
 
 constexpr EffectType kBillEffects[] = {effect_type<proto::BillState>(kEffectBilled, "billed")};
-constexpr SubjectFields kBillSubjects[] = {subject_fields<proto::BillState>(SubjectKind::kBill, "bill/")};
+constexpr SubjectFields kBillSubjects[] = {
+    subject_fields<proto::BillState>(SubjectKind::kBill, "bill/", nothing_at_stake)};
 
 }  // namespace
 

@@ -165,7 +165,16 @@ Result<void> apply_contract(Execution& execution, const proto::Contract& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-constexpr RecordType kContractRecords[] = {record_type<proto::Contract, apply_contract>(17, 1, "CONTRACT")};
+// The larger of the totals before and after, so that neither small increases nor a reduction evade a threshold.
+SubjectStake contract_stake(Execution& execution, const SubjectKey& key) {
+  const auto contract = execution.must_read<proto::ContractState>(key);
+  const auto before = execution.read_before<proto::ContractState>(key);
+  return {contract.product(), contract.currency(), std::max(contract.total_minor(), before.total_minor()),
+          contract.exchange()};
+}
+
+constexpr RecordType kContractRecords[] = {
+    record_type<proto::Contract, apply_contract>(17, 1, "CONTRACT").with(kByAmountOrGrade)};
 constexpr EffectType kContractEffects[] = {
     effect_type<proto::ContractReported>(kEffectContractReported, "reported"),
     effect_type<proto::MilestoneSettled>(kEffectMilestoneSettled, "milestone settled"),
@@ -176,7 +185,7 @@ constexpr EffectType kContractEffects[] = {
     effect_type<proto::MilestoneReleased>(kEffectMilestoneReleased, "money freed"),
 };
 constexpr SubjectFields kContractSubjects[] = {
-    subject_fields<proto::ContractState>(SubjectKind::kContract, "contract/"),
+    subject_fields<proto::ContractState>(SubjectKind::kContract, "contract/", contract_stake),
 };
 
 }  // namespace

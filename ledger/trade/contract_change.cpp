@@ -12,6 +12,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
+#include "ledger/members/outage.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/exclusivity.h"
@@ -169,15 +170,16 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone, const
 
 // The buyer could otherwise keep a signed termination until the seller has started to deliver, or until a rejection or
 // acceptance makes a delivered milestone terminable.
-Result<void> check_unchanged_since_draft(const Execution& execution, const LiveContract& contract,
+Result<void> check_unchanged_since_draft(Execution& execution, const LiveContract& contract,
                                          std::uint32_t n) {
-  if (!execution.rules().has(Feature::kOutdatedTerminations) || execution.created_at_ms() == 0) return {};
-  const proto::MilestoneState& milestone = contract.state.milestones(static_cast<int>(n) - 1);
-  const std::int64_t changed_s = std::max(last_delivery_step(milestone), milestone.accepted_at_s());
-  if (ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  if (!execution.rules().has(Feature::kOutdatedTerminations) || !execution.has_draft()) return {};
+  bind_counted_calls(execution, contract, n);
+  Revision step = last_delivery_step(contract, n);
+  step.add(contract.state.milestones(static_cast<int>(n) - 1).accepted_at_s());
+  if (!execution.changed_since_draft(step)) return {};
   return error(Code::E_CONFLICT,
                fmt::format("the delivery of milestone {} changed at {}; review it, and create a new draft", n,
-                           format_time(changed_s)),
+                           format_time(step.changed_s)),
                "terminate.contract");
 }
 
@@ -186,6 +188,15 @@ Result<void> permit_ending(Execution& execution, const LiveContract& contract, s
       execution.permit(Action::kPayOrRepay, Target::of_milestone(contract.id, n), "terminate.contract"));
   if (execution.author_oid() != contract.state.buyer() || both_signed(execution, contract.state)) return {};
   return permit_reclaim(execution, contract, n, "terminate.contract");
+}
+
+// 0 if there was no freeze.
+std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract) {
+  if (!execution.rules().has(Feature::kCureAfterFreeze)) return 0;
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+  const std::int64_t lifted_s =
+      last_lifting(execution, Target::at_version(short_id(licence.product()), licence.product_version()));
+  return lifted_s > contract.state.signed_at_s() ? lifted_s + contract.state.cure_days() * kSecondsPerDay : 0;
 }
 
 bool is_overdue_for(const proto::MilestoneState& milestone, const proto::ContractState& contract,
@@ -202,18 +213,18 @@ bool is_overdue_for(const proto::MilestoneState& milestone, const proto::Contrac
 
 }  // namespace
 
-std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract) {
-  if (!execution.rules().has(Feature::kCureAfterFreeze)) return 0;
-  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
-  const std::int64_t lifted_s =
-      last_lifting(execution, Target::at_version(short_id(licence.product()), licence.product_version()));
-  return lifted_s > contract.state.signed_at_s() ? lifted_s + contract.state.cure_days() * kSecondsPerDay : 0;
+std::int64_t milestone_deadline(Execution& execution, const LiveContract& contract, std::int64_t due_s) {
+  return response_deadline(execution, std::max(due_s, freeze_cure_end(execution, contract)),
+                           contract.state.signed_at_s());
 }
 
 bool was_failed(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract,
                 const std::string& oid, std::int64_t time_s) {
+  const bool is_curing =
+      milestone.status() == proto::CONTRACT_STATUS_DELIVERING && milestone.cure_until_s() != 0;
   if (is_overdue_for(milestone, contract.state, oid, time_s) &&
-      time_s >= freeze_cure_end(execution, contract))
+      time_s >=
+          milestone_deadline(execution, contract, is_curing ? milestone.cure_until_s() : milestone.due_s()))
     return true;
   // Recalled data cannot be delivered, so neither side has to wait for the due date.
   return milestone.status() < proto::CONTRACT_STATUS_DELIVERED && !recalls_of(execution, contract).empty();
@@ -237,7 +248,7 @@ Result<void> permit_reclaim(Execution& execution, const LiveContract& contract, 
 bool is_final_count_overdue(Execution& execution, const proto::MilestoneState& milestone,
                             const LiveContract& contract) {
   return is_metered(milestone) && milestone.status() == proto::CONTRACT_STATUS_DELIVERING &&
-         execution.time_s() >= std::max(milestone.cure_until_s(), freeze_cure_end(execution, contract));
+         execution.time_s() >= milestone_deadline(execution, contract, milestone.cure_until_s());
 }
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {

@@ -22,9 +22,9 @@ inline constexpr std::uint16_t kEffectContractTerminated = 1705;
 [[nodiscard]] Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body);
 [[nodiscard]] Result<void> terminate_contract(Execution& execution, const proto::ContractTerminate& body);
 
-// The end of the cure period that follows the last freeze on the contract's product, or 0 if there was no freeze. No
-// milestone is overdue before it.
-[[nodiscard]] std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract);
+// A milestone's deadline, as moved by the cure period after the last freeze on the product, and by an outage.
+[[nodiscard]] std::int64_t milestone_deadline(Execution& execution, const LiveContract& contract,
+                                              std::int64_t due_s);
 // Whether a default on this milestone lets `oid` terminate the contract alone.
 [[nodiscard]] bool was_failed(Execution& execution, const proto::MilestoneState& milestone,
                               const LiveContract& contract, const std::string& oid, std::int64_t time_s);

@@ -46,9 +46,8 @@ void schedule_month_funding(const Execution& execution, const proto::ContractSta
 void add_performance_tasks(Execution& execution, const LiveContract& contract, std::uint32_t n,
                            const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
-  const std::int64_t due_s =
-      std::max(milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s(),
-               freeze_cure_end(execution, contract));
+  const std::int64_t due_s = milestone_deadline(
+      execution, contract, milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s());
   const bool needs_hold = is_untouched(milestone) && !contract.is_free();
   Task task{
       .action = needs_hold ? "hold" : "deliver",
@@ -130,7 +129,8 @@ bool is_open_contract(const proto::ContractState& state) {
 
 void add_contract_tasks(Execution& execution, const proto::ContractState& state, TaskList& list) {
   LiveContract contract{list.id(), state};
-  if (!deem_accepted(contract, execution.time_s()).empty()) list.fields = contract.state.SerializeAsString();
+  deem_accepted(execution, contract);
+  list.fields = contract.state.SerializeAsString();
   std::uint32_t number = 0;
   for (const proto::MilestoneState& milestone : contract.state.milestones()) {
     ++number;

@@ -112,7 +112,7 @@ Result<void> complete(Execution& execution, DeliveryOf& about, const proto::Deli
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING || milestone.suspended())
     return wrong_state("no delivery is in progress");
   if (milestone.rejected()) {
-    const std::int64_t due_s = std::max(milestone.cure_until_s(), freeze_cure_end(execution, about.contract));
+    const std::int64_t due_s = milestone_deadline(execution, about.contract, milestone.cure_until_s());
     if (execution.time_s() >= due_s)
       return error(Code::E_LATE, fmt::format("the deadline for redelivery passed at {}", format_time(due_s)),
                    "milestone");
@@ -199,7 +199,7 @@ Result<void> apply_delivery(Execution& execution, const proto::Delivery& body) {
 }
 
 constexpr RecordType kDeliveryRecords[] = {
-    record_type<proto::Delivery, apply_delivery>(kRecordDelivery, 1, "DELIVERY")};
+    record_type<proto::Delivery, apply_delivery>(kRecordDelivery, 1, "DELIVERY").with(kByAmountOrGrade)};
 constexpr EffectType kDeliveryEffects[] = {
     effect_type<proto::DeliveryStarted>(kEffectDeliveryStarted, "delivery started"),
     effect_type<proto::DeliverySuspended>(kEffectDeliverySuspended, "delivery suspended"),

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/encoding.h"
 #include "ledger/assets/custody.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -145,29 +146,31 @@ std::set<std::string> licensees_from(Execution& execution, std::string grant) {
   return licensees;
 }
 
-std::int64_t last_exclusive_licence(Execution& execution, const ShortId& subject, bool must_derive) {
-  std::int64_t granted_s = 0;
-  const auto title = execution.read<proto::TitleState>(title_key(subject)).value_or(proto::TitleState());
+Revision last_exclusive_licence(Execution& execution, const ShortId& subject, bool must_derive) {
+  Revision granted{title_key(subject)};
+  const auto title = execution.read<proto::TitleState>(granted.key).value_or(proto::TitleState());
   for (const proto::LentRight& lent : title.lent()) {
-    if (lent.below().empty() && (lent.derives() || !must_derive) &&
-        stored_grant(execution, lent.grant()).terms().exclusivity() != proto::EXCLUSIVITY_NONE)
-      granted_s =
-          std::max(granted_s, custody_of(execution, short_id(lent.grant()), lent.licensee()).received_at_s());
+    if (!lent.below().empty() || (must_derive && !lent.derives()) ||
+        stored_grant(execution, lent.grant()).terms().exclusivity() == proto::EXCLUSIVITY_NONE)
+      continue;
+    granted.description += crypto::to_hex(crypto::as_bytes(lent.grant()));
+    granted.changed_s = std::max(
+        granted.changed_s, custody_of(execution, short_id(lent.grant()), lent.licensee()).received_at_s());
   }
-  return granted_s;
+  return granted;
 }
 
 std::optional<Veto> newer_licence_guard(Execution& execution, const Target& target) {
-  if (target.ppm == 0 || execution.created_at_ms() == 0) return std::nullopt;
+  if (target.ppm == 0 || !execution.has_draft()) return std::nullopt;
   // Only licences that the holder had to sign count, so that the others cannot lock its shares.
   const bool operates =
       held_ppm(right_table(execution, target.id, proto::RIGHT_KIND_OPERATION), target.oid) > 0;
   if (!operates && target.right != 'U') return std::nullopt;
-  const std::int64_t granted_s = last_exclusive_licence(execution, target.id, /*must_derive=*/!operates);
-  if (ledger_ms(granted_s) <= execution.created_at_ms()) return std::nullopt;
+  const Revision granted = last_exclusive_licence(execution, target.id, /*must_derive=*/!operates);
+  if (!execution.changed_since_draft(granted)) return std::nullopt;
   return Veto{error(Code::E_CONFLICT,
                     fmt::format("an exclusive licence was granted at {}; review it, and create a new draft",
-                                format_time(granted_s)))};
+                                format_time(granted.changed_s)))};
 }
 
 Result<void> check_beside(Execution& execution, const proto::TitleState& title, const std::string& licensee,

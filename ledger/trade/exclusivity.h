@@ -29,9 +29,9 @@ extern const Family kExclusivityFamily;
 [[nodiscard]] Result<void> check_report_not_excluded(Execution& execution,
                                                      const proto::ContractReport& report);
 
-// When the holders last granted an exclusive or sole licence under rules 3, or 0.
-[[nodiscard]] std::int64_t last_exclusive_licence(Execution& execution, const ShortId& subject,
-                                                  bool must_derive = false);
+// The holders' sole and exclusive licences, and when they last granted one since rules 3.
+[[nodiscard]] Revision last_exclusive_licence(Execution& execution, const ShortId& subject,
+                                              bool must_derive = false);
 // For Action::kDispose: refuses a record that is older than such a licence.
 [[nodiscard]] std::optional<Veto> newer_licence_guard(Execution& execution, const Target& target);
 

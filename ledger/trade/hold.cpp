@@ -172,14 +172,16 @@ Result<void> apply_hold(Execution& execution, const proto::Hold& body) {
 
 bool is_open_hold(const proto::HoldState& hold) { return hold.status() == proto::HOLD_STATUS_LIVE; }
 
-constexpr RecordType kHoldRecords[] = {record_type<proto::Hold, apply_hold>(19, 1, "HOLD")};
+constexpr RecordType kHoldRecords[] = {
+    record_type<proto::Hold, apply_hold>(19, 1, "HOLD").with(kByAmountOrGrade)};
 constexpr EffectType kHoldEffects[] = {
     effect_type<proto::HoldPlaced>(kEffectHoldPlaced, "held"),
     effect_type<proto::HoldPinned>(kEffectHoldPinned, "hold pinned"),
     effect_type<proto::HoldEnded>(kEffectHoldEnded, "hold ended"),
 };
-constexpr SubjectFields kHoldSubjects[] = {subject_fields<proto::HoldState>(SubjectKind::kHold, "hold/")};
-constexpr DueTime kExpiry[] = {due_time<proto::HoldState, expiry>()};
+constexpr SubjectFields kHoldSubjects[] = {
+    subject_fields<proto::HoldState>(SubjectKind::kHold, "hold/", nothing_at_stake)};
+constexpr DueTime kExpiry[] = {due_time<proto::HoldState, expiry, &proto::HoldState::buyer>()};
 constexpr DueRule kHoldDueRules[] = {{kDueHoldExpires, "hold expires", expire, kExpiry, keep_pinned}};
 
 }  // namespace

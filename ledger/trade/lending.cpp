@@ -17,6 +17,7 @@
 #include "ledger/assets/title_request.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/exclusivity.h"
+#include "ledger/trade/firm_licence.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
@@ -200,6 +201,7 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   state.set_licensee(body.licensee());
   *state.mutable_terms() = body.terms();
   state.set_royalty_ppm(body.royalty_ppm());
+  CIRCULA_TRY(appoint_licence_forum(execution, state));
   const auto& purposes = body.terms().purposes();
   CIRCULA_TRY(
       execution.permit(Action::kProvide,
@@ -255,8 +257,8 @@ Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
   if (auto signed_by = require_side(execution, body.grant(), *state, *subject); !signed_by) return signed_by;
   if (!is_grant_running(execution, body.grant()))
     return error(Code::E_STATE, "the licence has ended", "revoke.grant");
-  revoke_standalone_licence(execution, *subject, body.grant(), body.reason());
-  return {};
+  const auto ended = revoke_standalone_licence(execution, *subject, body.grant(), body.reason());
+  return require_exclusive_licensees(execution, *subject, *state, ended);
 }
 
 Result<void> apply_licence(Execution& execution, const proto::Licence& body) {
@@ -271,10 +273,15 @@ Result<void> apply_licence(Execution& execution, const proto::Licence& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-constexpr RecordType kLendingRecords[] = {record_type<proto::Licence, apply_licence>(12, 1, "LICENCE")};
+SubjectStake grant_stake(Execution& execution, const SubjectKey& key) {
+  return {execution.must_read<proto::GrantState>(key).subject()};
+}
+
+constexpr RecordType kLendingRecords[] = {
+    record_type<proto::Licence, apply_licence>(12, 1, "LICENCE").with(kByGrade)};
 constexpr EffectType kLendingEffects[] = {effect_type<proto::GrantState>(kEffectGrant, "licence")};
 constexpr SubjectFields kLendingSubjects[] = {
-    subject_fields<proto::GrantState>(SubjectKind::kGrant, "grant/")};
+    subject_fields<proto::GrantState>(SubjectKind::kGrant, "grant/", grant_stake)};
 
 }  // namespace
 
@@ -289,10 +296,11 @@ bool is_grant_running(Execution& execution, const std::string& licence) {
   return state && state->ended_at_s() == 0 && execution.time_s() < state->terms().to_s();
 }
 
-void revoke_standalone_licence(Execution& execution, const Registered& subject, const std::string& licence,
-                               const std::string& reason) {
+std::vector<std::string> revoke_standalone_licence(Execution& execution, const Registered& subject,
+                                                   const std::string& licence, const std::string& reason) {
   proto::TitleState title = title_of(execution, subject);
-  for (const std::string& id : take_back(execution, title, licence)) {
+  std::vector<std::string> ids = take_back(execution, title, licence);
+  for (const std::string& id : ids) {
     const SubjectKey key = grant_key(short_id(id));
     auto ended = execution.must_read<proto::GrantState>(key);
     ended.set_ended_at_s(execution.time_s());
@@ -301,6 +309,7 @@ void revoke_standalone_licence(Execution& execution, const Registered& subject, 
     execution.change(key, kEffectGrant, ended, ended);
   }
   write_title(execution, subject.id(), kEffectTitleLent, title);
+  return ids;
 }
 
 }  // namespace circula::ledger

@@ -22,7 +22,8 @@ extern const Family kLendingFamily;
 // Whether the licence has neither expired nor been revoked.
 [[nodiscard]] bool is_grant_running(Execution& execution, const std::string& licence);
 // Also ends its sublicences. Checks no signature. REQUIRES: is_grant_running().
-void revoke_standalone_licence(Execution& execution, const Registered& subject, const std::string& licence,
-                               const std::string& reason);
+// Returns the ids of the licences that ended.
+std::vector<std::string> revoke_standalone_licence(Execution& execution, const Registered& subject,
+                                                   const std::string& licence, const std::string& reason);
 
 }  // namespace circula::ledger

@@ -87,14 +87,18 @@ DueTimes end(const proto::LicenceState& state) {
   return {ledger_ms(state.terms().to_s())};
 }
 
+SubjectStake licence_stake(Execution& execution, const SubjectKey& key) {
+  return {execution.must_read<proto::LicenceState>(key).product()};
+}
+
 constexpr EffectType kLicenceEffects[] = {
     effect_type<proto::LicenceGranted>(kEffectLicenceGranted, "licence granted"),
     effect_type<proto::LicenceChanged>(kEffectLicenceChanged, "licence changed"),
 };
 constexpr SubjectFields kLicenceSubjects[] = {
-    subject_fields<proto::LicenceState>(SubjectKind::kLicence, "licence/"),
+    subject_fields<proto::LicenceState>(SubjectKind::kLicence, "licence/", licence_stake),
 };
-constexpr DueTime kLicenceEnd[] = {due_time<proto::LicenceState, end>()};
+constexpr DueTime kLicenceEnd[] = {due_time<proto::LicenceState, end, &proto::LicenceState::licensee>()};
 constexpr DueRule kLicenceDueRules[] = {{kDueLicenceEnds, "licence ends", end_licence, kLicenceEnd}};
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/pins.h"
+#include "ledger/members/outage.h"
 #include "ledger/members/successors.h"
 #include "ledger/trade/licence.h"
 
@@ -64,12 +65,14 @@ void accept_milestone(const LiveContract& contract, proto::MilestoneState& miles
   milestone.set_deemed(deemed);
 }
 
-std::vector<std::uint32_t> deem_accepted(LiveContract& contract, std::int64_t time_s) {
+std::vector<std::uint32_t> deem_accepted(const Execution& execution, LiveContract& contract) {
   std::vector<std::uint32_t> accepted;
   for (int item = 0; item < contract.state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract.state.mutable_milestones(item);
-    if (milestone.status() != proto::CONTRACT_STATUS_DELIVERED || milestone.accept_until_s() > time_s)
-      continue;
+    if (milestone.status() != proto::CONTRACT_STATUS_DELIVERED) continue;
+    milestone.set_accept_until_s(
+        response_deadline(execution, milestone.accept_until_s(), milestone.delivered_at_s()));
+    if (milestone.accept_until_s() > execution.time_s()) continue;
     accept_milestone(contract, milestone, milestone.accept_until_s(), true);
     accepted.push_back(static_cast<std::uint32_t>(item + 1));
   }
@@ -87,7 +90,7 @@ Result<LiveContract> live_contract(Execution& execution, const std::string& id, 
     return error(Code::E_TERMS, "this action does not apply to a reported deal, which can only be settled",
                  field);
   LiveContract contract{ShortId::from(crypto::as_bytes(id)), std::move(*state)};
-  deem_accepted(contract, execution.time_s());
+  deem_accepted(execution, contract);
   return contract;
 }
 
@@ -104,9 +107,20 @@ void set_delivering(const Execution& execution, proto::MilestoneState& milestone
                                                                                      : 0);
 }
 
-std::int64_t last_delivery_step(const proto::MilestoneState& milestone) {
+Revision last_delivery_step(const LiveContract& contract, std::uint32_t n) {
+  Revision step{hold_key(contract.id, n)};
+  if (n > static_cast<std::uint32_t>(contract.state.milestones_size())) return step;
+  const proto::MilestoneState& milestone = contract.state.milestones(static_cast<int>(n) - 1);
   const bool is_delivering = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
-  return std::max(milestone.delivered_at_s(), is_delivering ? milestone.accept_until_s() : 0);
+  step.changed_s = std::max(milestone.delivered_at_s(), is_delivering ? milestone.accept_until_s() : 0);
+  if (step.changed_s != 0)
+    step.description = fmt::format("{},{:d},{:d}", step.changed_s, is_delivering, milestone.rejected());
+  return step;
+}
+
+void bind_counted_calls(Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  if (execution.has_signed(contract.state.seller(), kExecutive))
+    execution.bind(execution.revision_of(usage_key(contract.id, n)));
 }
 
 void write_contract(Execution& execution, LiveContract& contract, std::uint16_t effect_type,

@@ -47,8 +47,8 @@ struct LiveContract {
 
 void accept_milestone(const LiveContract& contract, proto::MilestoneState& milestone, std::int64_t at_s,
                       bool deemed);
-// Accepts what nobody has judged until `time_s`; the numbers.
-std::vector<std::uint32_t> deem_accepted(LiveContract& contract, std::int64_t time_s);
+// Accepts the deliveries that nobody has judged in time, and returns their numbers. Applies an outage's grace period.
+std::vector<std::uint32_t> deem_accepted(const Execution& execution, LiveContract& contract);
 
 // Writes the contract after an effect. With its last milestone it ends: its agreements and parties are free,
 // and a licence that nothing was accepted under is terminated.
@@ -58,7 +58,9 @@ void write_contract(Execution& execution, LiveContract& contract, std::uint16_t 
 // For a start or a rejection. From rules 3, its time is stored in `accept_until_s`, because the released message cannot
 // gain a field, and that one is unused in this status.
 void set_delivering(const Execution& execution, proto::MilestoneState& milestone);
-// When the delivery was last started, completed or rejected, or 0.
-[[nodiscard]] std::int64_t last_delivery_step(const proto::MilestoneState& milestone);
+// The last start, completion or rejection of the milestone's delivery. Empty if there was none, or no such milestone.
+[[nodiscard]] Revision last_delivery_step(const LiveContract& contract, std::uint32_t n);
+// For a record by which the seller gives up income: binds the calls that have been counted in the month.
+void bind_counted_calls(Execution& execution, const LiveContract& contract, std::uint32_t n);
 
 }  // namespace circula::ledger

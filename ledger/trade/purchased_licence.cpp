@@ -100,7 +100,7 @@ constexpr EffectType kPurchaseEffects[] = {
     effect_type<proto::PurchaseEnded>(kEffectPurchaseEnded, "purchase ended"),
 };
 constexpr SubjectFields kPurchaseSubjects[] = {
-    subject_fields<proto::PurchasesState>(SubjectKind::kPurchases, "purchases/")};
+    subject_fields<proto::PurchasesState>(SubjectKind::kPurchases, "purchases/", nothing_at_stake)};
 constexpr Action kPurchaseActions[] = {Action::kUsePurchase};
 constexpr Guard kPurchaseGuards[] = {{kPurchaseActions, purchase_guard}};
 

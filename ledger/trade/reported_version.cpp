@@ -10,8 +10,8 @@ namespace {
 
 constexpr EffectType kReportedVersionEffects[] = {
     effect_type<proto::ReportedVersionState>(kEffectVersionReported, "version pinned")};
-constexpr SubjectFields kReportedVersionSubjects[] = {
-    subject_fields<proto::ReportedVersionState>(SubjectKind::kReportedVersion, "reported_version/")};
+constexpr SubjectFields kReportedVersionSubjects[] = {subject_fields<proto::ReportedVersionState>(
+    SubjectKind::kReportedVersion, "reported_version/", nothing_at_stake)};
 
 }  // namespace
 

@@ -126,14 +126,21 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
   return {};
 }
 
-constexpr RecordType kSettlementRecords[] = {record_type<proto::Settle, settle>(23, 1, "SETTLE")};
+SubjectStake event_stake(Execution& execution, const SubjectKey& key) {
+  const auto event = execution.must_read<proto::EventState>(key);
+  return {event.product(), event.currency(), event.gross_minor(), event.exchange()};
+}
+
+constexpr RecordType kSettlementRecords[] = {
+    record_type<proto::Settle, settle>(23, 1, "SETTLE").with(kByAmountOrGrade)};
 constexpr EffectType kSettlementEffects[] = {
     effect_type<proto::EventSettled>(kEffectEventSettled, "settled"),
     effect_type<proto::TradeCertificateIssued>(kEffectTradeCertificateIssued, "trade certificate issued"),
 };
 constexpr SubjectFields kSettlementSubjects[] = {
-    subject_fields<proto::EventState>(SubjectKind::kEvent, "event/", 1),
-    subject_fields<proto::TradeCertificateState>(SubjectKind::kTradeCertificate, "trade_certificate/"),
+    subject_fields<proto::EventState>(SubjectKind::kEvent, "event/", event_stake, 1),
+    subject_fields<proto::TradeCertificateState>(SubjectKind::kTradeCertificate, "trade_certificate/",
+                                                 nothing_at_stake),
 };
 
 }  // namespace

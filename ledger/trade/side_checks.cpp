@@ -6,7 +6,9 @@
 #include "ledger/agreements/interested_exchange.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/reinstatement.h"
+#include "ledger/members/suspension.h"
 #include "ledger/money/frozen.h"
 #include "ledger/trade/contract_exchange.h"
 
@@ -16,7 +18,7 @@ Result<void> check_buyer_can_receive(Execution& execution, const LiveContract& c
                                      const std::string& field) {
   if (!execution.rules().has(Feature::kCheckedBuyers)) return {};
   const proto::ContractState& state = contract.state;
-  CIRCULA_TRY(active_organisation(execution, state.buyer(), field));
+  CIRCULA_TRY(check_active_at(execution, state.buyer(), state.exchange(), field));
   if (contract.is_free()) return {};
   CIRCULA_TRY(execution.permit(Action::kSpendHold,
                                Target::account(state.buyer(), state.exchange(), state.currency()), field));
@@ -32,12 +34,12 @@ Result<void> check_seller_could_perform(Execution& execution, const LiveContract
                                         const std::string& field) {
   if (!execution.rules().has(Feature::kSuspendedSellers)) return {};
   const std::string& seller = contract.state.seller();
-  if (execution.must_read<proto::OrgState>(org_key(seller)).status() == proto::ORG_STATUS_SUSPENDED)
+  if (is_suspended_at(execution, seller, contract.state.exchange()))
     return error(
         Code::E_ORG_SUSPENDED,
         "the seller is suspended, so the buyer cannot end a started milestone alone; open a dispute instead",
         field);
-  const Seconds until_s = reinstatement_grace_end(execution, seller);
+  const Seconds until_s = reinstatement_grace_end(execution, seller, contract.state.exchange());
   if (until_s == 0) return {};
   return error(
       Code::E_TOO_SOON,
@@ -76,25 +78,16 @@ Result<void> require_consent_to_reduce(Execution& execution, const LiveContract&
 }
 
 bool freeze_authority_signed(Execution& execution, const LiveContract& contract, const std::string& issuer) {
-  for (const Signer& signer : execution.signers()) {
-    if (signer.oid == contract.state.buyer() || !execution.has_signed(signer.oid, kExecutive) ||
-        !can_lift_freeze(execution, signer.oid, issuer))
-      continue;
-    execution.note_signed(signer.oid, kExecutive);
-    return true;
-  }
-  return false;
+  const auto regulator =
+      signer_with(execution, {.except = {contract.state.buyer()}, .orders_of = issuer}, kExecutive);
+  if (regulator) execution.note_signed(*regulator, kExecutive);
+  return regulator.has_value();
 }
 
 bool is_by_sellers_regulator(Execution& execution, const proto::ContractState& contract) {
-  const std::string& author = execution.author_oid();
-  if (!execution.rules().has(Feature::kAbandonedDeals) || author == contract.seller() ||
-      author == contract.buyer())
-    return false;
-  const auto regulator = execution.read<proto::OrgState>(org_key(author));
-  const auto seller = execution.must_read<proto::OrgState>(org_key(contract.seller()));
-  return regulator &&
-         supervises(execution.codes(), *regulator, seller.profile().region(), seller.profile().industry());
+  return execution.rules().has(Feature::kAbandonedDeals) &&
+         has_authority(execution, execution.author_oid(),
+                       {.except = {contract.seller(), contract.buyer()}, .over = {contract.seller()}});
 }
 
 }  // namespace circula::ledger

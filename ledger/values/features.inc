@@ -203,3 +203,26 @@ CIRCULA_FEATURE(kOutdatedTerminations, 3, "A [termination](trade.md#contract-ter
                 "Ends that milestone too", "Rejected")
 CIRCULA_FEATURE(kTierRefunds, 3, "A [refund](agreements.md#refunds-of-tiered-sales) of a sale that used up part of a tier",
                 "Allowed", "Requires the payees who lose by it, a regulator or a ruling")
+CIRCULA_FEATURE(kSm2Keys, 4, "[Members' keys](members.md#key)",
+                "Ed25519", "Ed25519 or SM2")
+CIRCULA_FEATURE(kNodeOperators, 4, "[Running voters and proposing decisions](governance.md#node-operators)",
+                "Exchanges and banks run voters; proposers need a node",
+                "Node operators also run voters; any exchange can propose")
+CIRCULA_FEATURE(kFirmExclusivity, 4, "[Ending a sole or exclusive licence](rights.md#ending-an-exclusive-licence)",
+                "The licensor decides", "Also requires the licensee, the licence's forum or a regulator")
+CIRCULA_FEATURE(kCosignedCorrections, 4, "[Correcting a deposit](money.md#funds_in-correct)",
+                "The bank signs", "The bank and the exchange sign")
+CIRCULA_FEATURE(kSeizureNotice, 4, "[Seizures](rights.md#notice-of-a-seizure)",
+                "Take effect immediately", "Take effect after a notice period, in which a superior can stop them")
+CIRCULA_FEATURE(kOutageGrace, 4, "Deadlines during an [outage](common.md#outages) or an emergency stop",
+                "Keep running", "Move to the end of a grace period")
+CIRCULA_FEATURE(kLocalSuspensions, 4, "[An exchange's suspension](members.md#suspension-at-an-exchange) of a member",
+                "Applies everywhere", "Applies at that exchange")
+CIRCULA_FEATURE(kLastingCollateral, 4, "[Expiry of a pledged title](pledges.md#expiry-of-the-title)",
+                "Ends the lender's remedy", "Postponed until 3 years after the debt is due")
+CIRCULA_FEATURE(kSisterCompanies, 4, "A registrar's [sister companies](members.md#affiliation)",
+                "Count as independent", "Count as affiliated")
+CIRCULA_FEATURE(kReviewedState, 4, "[Outdated drafts](common.md#reviewed-state)",
+                "Detected by their creation time", "Also detected by a digest of the state that was reviewed")
+CIRCULA_FEATURE(kFairShares, 4, "A block's [limits on effects and deadlines](common.md#shares-of-a-block)",
+                "One member can use them up", "Each other member keeps a share")

@@ -16,23 +16,6 @@ constexpr ObjectKindRow kObjectKinds[] = {
 #undef CIRCULA_OBJECT
 };
 
-// Subjects that belong to an object of another kind, whose id is the first of their key.
-constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
-    {"listing_details", ObjectKind::kListing}, {"payout_bank", ObjectKind::kPayout},
-    {"recall", ObjectKind::kRegOrder},         {"withdrawal", ObjectKind::kAsset},
-    {"pins", ObjectKind::kAgreement},          {"right", ObjectKind::kAsset},
-    {"pledged", ObjectKind::kAsset},           {"title", ObjectKind::kAsset},
-    {"operated", ObjectKind::kAsset},          {"operation_year", ObjectKind::kOperation},
-    {"unfrozen", ObjectKind::kAsset},          {"protection", ObjectKind::kAsset},
-    {"attestation", ObjectKind::kAsset},       {"filing", ObjectKind::kAsset},
-    {"counter", ObjectKind::kAgreement},       {"period", ObjectKind::kAgreement},
-    {"terms", ObjectKind::kAgreement},         {"disputed", ObjectKind::kContract},
-    {"hold", ObjectKind::kContract},           {"reported_version", ObjectKind::kContract},
-    {"usage", ObjectKind::kContract},          {"bill", ObjectKind::kContract},
-    {"tariff", ObjectKind::kListing},          {"royalties", ObjectKind::kProduct},
-    {"share_bar", ObjectKind::kCatalogue},
-};
-
 }  // namespace
 
 std::span<const ObjectKindRow> object_kinds() { return kObjectKinds; }
@@ -45,14 +28,6 @@ std::string_view prefix(ObjectKind kind) {
 
 std::optional<ObjectKind> kind_of_prefix(std::string_view text) {
   const auto row = std::ranges::find(kObjectKinds, text, &ObjectKindRow::prefix);
-  return row == std::end(kObjectKinds) ? std::nullopt : std::optional(row->kind);
-}
-
-std::optional<ObjectKind> object_of(std::string_view subject_kind) {
-  for (const auto& [name, kind] : kBelonging) {
-    if (name == subject_kind) return kind;
-  }
-  const auto row = std::ranges::find(kObjectKinds, subject_kind, &ObjectKindRow::name);
   return row == std::end(kObjectKinds) ? std::nullopt : std::optional(row->kind);
 }
 

@@ -44,10 +44,6 @@ struct ObjectKindRow {
 [[nodiscard]] std::string_view prefix(ObjectKind kind);
 [[nodiscard]] std::optional<ObjectKind> kind_of_prefix(std::string_view prefix);
 
-// What the objects of a subject kind are: the first id part of "asset/…" names an asset, and that of
-// "right/…".
-[[nodiscard]] std::optional<ObjectKind> object_of(std::string_view subject_kind);
-
 // "as-0123456789abcdefghjkmnpqrs": 29 characters.
 [[nodiscard]] std::string object_text(ObjectKind kind, const ObjectId& id);
 

@@ -7,6 +7,8 @@
 #include "crypto/checkpoint.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/merkle.h"
+#include "ledger/attestations/attestation.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/families.h"
 #include "ledger/format/membership.h"
@@ -71,6 +73,8 @@ TestChain::TestChain(const Options& options)
   message.set_time_ms(options.time_ms);
   message.set_generated_keys(!is_production(message));
   *message.mutable_parameters() = default_parameters(options.profile);
+  if (has_feature(options.rules, Feature::kOutageGrace) && !options.has_outages)
+    message.mutable_parameters()->set_outage_after_ms(std::uint64_t{1} << 50);
   unsigned number = 0;
   for (const TestOrganisation& organisation : organisations()) {
     const std::string name(organisation.name);
@@ -185,7 +189,7 @@ void TestChain::export_to(const std::string& folder) {
   file->finish().value();
 }
 
-Bytes TestChain::record_bytes(const RecordSpec& spec) {
+proto::Record TestChain::record_of(const RecordSpec& spec, std::uint64_t number) {
   proto::Record record;
   record.set_author(text(key(spec.author).public_key()));
   std::vector<std::string> signers;
@@ -197,7 +201,7 @@ Bytes TestChain::record_bytes(const RecordSpec& spec) {
   record.set_created_at_ms(created);
   record.set_expires_at_ms(created + spec.lifetime_ms);
   Bytes nonce(8, 0x77);
-  crypto::put_u64be(nonce, ++nonce_);
+  crypto::put_u64be(nonce, number);
   record.set_nonce(std::string(crypto::as_text(nonce)));
   for (const auto& [subject, version] : spec.expects) {
     proto::Expectation& expected = *record.add_expects();
@@ -209,13 +213,39 @@ Bytes TestChain::record_bytes(const RecordSpec& spec) {
   record.set_type(spec.type);
   record.set_version(spec.version);
   record.set_body(std::string(crypto::as_text(spec.body)));
-  return serialise_canonical(record);
+  return record;
+}
+
+std::vector<RecordSpec> TestChain::reviewed(std::vector<RecordSpec> records) {
+  const auto may_bind = [](const RecordSpec& one) {
+    static const std::set<std::uint16_t> kTypes{11, 13, 17, 25, 26, kRecordAttest};
+    return one.binds_state && !one.signers.empty() && kTypes.contains(one.type);
+  };
+  if (ledger_->rules().has(Feature::kReviewedState) && std::ranges::any_of(records, may_bind)) {
+    std::vector<SignedRecord> drafts(records.size());
+    for (std::size_t at = 0; at < records.size(); ++at) {
+      drafts[at].fields = record_of(records[at], nonce_ + at + 1);
+      drafts[at].id = crypto::leaf_hash(serialise_canonical(drafts[at].fields));
+    }
+    const auto runs = ledger_->dry_run(drafts, time_ms_).value();
+    for (std::size_t at = 0; at < records.size(); ++at) {
+      if (may_bind(records[at]) && !runs[at].missing_expectation.empty())
+        records[at].expects[runs[at].missing_expectation] = 0;
+    }
+  }
+  for (RecordSpec& one : records) one.binds_state = false;
+  return records;
+}
+
+Bytes TestChain::record_bytes(const RecordSpec& spec) {
+  const RecordSpec bound = reviewed({spec}).front();
+  return serialise_canonical(record_of(bound, ++nonce_));
 }
 
 EnvelopePtr TestChain::envelope(const std::vector<RecordSpec>& records) {
   std::vector<Bytes> bytes;
   std::map<PublicKey, const crypto::SigningKey*> signers;
-  for (const RecordSpec& one : records) {
+  for (const RecordSpec& one : reviewed(records)) {
     bytes.push_back(record_bytes(one));
     signers[key(one.author).public_key()] = &key(one.author);
     for (const std::string& name : one.signers) signers[key(name).public_key()] = &key(name);

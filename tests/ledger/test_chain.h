@@ -41,6 +41,7 @@ struct RecordSpec {
   std::map<std::string, std::uint64_t> expects;
   std::string on_behalf = {};
   std::string delegation = {};
+  bool binds_state = true;  // adds the expectation that a dry run reports, as clients do
 };
 
 template <class Body>
@@ -70,6 +71,8 @@ class TestChain {
     std::vector<std::string> owners = {};  // of the nodes, by name; the exchange's without
     // Region and industry of organisations, by name; without.
     std::map<std::string, std::pair<std::string, std::string>> scopes = {};
+    // Tests move time without adding blocks, which a chain founded on rules 4 normally takes for an outage.
+    bool has_outages = false;
   };
   // Organisations by name: exchange, exchange-2, registrar, bank, regulator, auditor, provider, vendor-b,
   // buyer, merchant, broker, department, tax, registrar-2, registrar-3 (without a code), arbitrator. Key
@@ -97,6 +100,8 @@ class TestChain {
 
   [[nodiscard]] Bytes record_bytes(const RecordSpec& spec);
   [[nodiscard]] EnvelopePtr envelope(const std::vector<RecordSpec>& records);
+  // The records, bound to the state that each would find now, after those before it.
+  [[nodiscard]] std::vector<RecordSpec> reviewed(std::vector<RecordSpec> records);
   // One block with these envelopes.
   ExecutedBlock execute(const std::vector<EnvelopePtr>& bodies);
   // The step to rules 2, from now on, with the officers of these organisations.
@@ -147,6 +152,7 @@ class TestChain {
 
  private:
   ExecutedBlock execute(std::vector<EnvelopePtr> bodies, Bytes configuration, BlockKind kind);
+  [[nodiscard]] proto::Record record_of(const RecordSpec& spec, std::uint64_t number);
   void export_to(const std::string& folder);
   [[nodiscard]] static std::string node_name(unsigned node_id) {
     return node_id == 1 ? "node" : "node-" + std::to_string(node_id);

@@ -15,7 +15,7 @@ SCALARS = UNSIGNED + SIGNED + ZIGZAG + ("bool", "string", "bytes")
 
 class Field:
     def __init__(self, text, one_of):
-        match = re.fullmatch(r"(repeated )?(?:[a-z.]+\.)?(\w+) (\w+) = (\d+)", text)
+        match = re.fullmatch(r"(?:optional |(repeated ))?(?:[a-z.]+\.)?(\w+) (\w+) = (\d+)", text)
         if not match:
             raise ValueError(f"no field: {text}")
         self.repeated, self.type, self.name, self.number = bool(match[1]), match[2], match[3], int(match[4])

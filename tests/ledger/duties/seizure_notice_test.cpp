@@ -91,5 +91,14 @@ TEST_F(SeizureNotices, outlast_an_outage) {
   EXPECT_EQ(chain.available("broker"), 100);
 }
 
+TEST_F(SeizureNotices, outlast_a_suspension_of_the_custodian) {
+  upgrade();
+  chain.must(seize(60));
+  chain.must(spec("regulator", kOrg, suspension(chain.oid("broker"))));
+  EXPECT_EQ(submit(seize(1)), "E_ORG_SUSPENDED");
+  idle_until(end_s);
+  EXPECT_EQ(chain.available("broker"), 60);
+}
+
 }  // namespace
 }  // namespace circula::ledger::testing

@@ -33,5 +33,27 @@ TEST_F(SisterCompanies, get_no_decision_on_their_objection) {
   expect_related("merchant", {dismissal(objection())});
 }
 
+TEST_F(SisterCompanies, shed_a_licence_by_revocation_only_with_a_regulator) {
+  const ShortId unburdened = chain.product("provider", "rails");
+  chain.must(licence(asset));
+  expect_related("provider", {spec("registrar", kCertify, revoke_body(asset))});
+  EXPECT_EQ(submit(spec("registrar", kCertify, revoke_body(asset), {"regulator"})), "E_OK");
+  EXPECT_EQ(submit(spec("registrar", kCertify, revoke_body(unburdened))), "E_OK");
+}
+
+TEST_F(SisterCompanies, get_no_renewal_by_silence) {
+  const Seconds end_s = asset_state(chain, asset).valid_to_s();
+  jump_to(end_s - 100 * kDay);
+  proto::TitleUpdate body;
+  body.mutable_renew()->set_subject(id_text(asset));
+  body.mutable_renew()->set_to_s(end_s + kDay);
+  const ShortId request = chain.made_by(spec("provider", 7, body));
+  const auto outcome = [&] { return asset_state(chain, asset).valid_to_s() > end_s ? "renewed" : "expired"; };
+  EXPECT_EQ(trial_at(end_s, outcome), "renewed");
+  expect_related("provider", {approval(request)});
+  EXPECT_EQ(tasks_of(title_request_key(request)).tasks.at(0).otherwise, "title_expires");
+  EXPECT_EQ(trial_at(end_s, outcome), "expired");
+}
+
 }  // namespace
 }  // namespace circula::ledger::testing

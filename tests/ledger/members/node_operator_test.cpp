@@ -55,6 +55,19 @@ TEST_F(NodeOperators, run_voters_and_admit_learners_except_those_of_exchanges) {
   EXPECT_EQ(chain.state().status(), proto::DECISION_STATUS_ENACTED);
 }
 
+TEST_F(NodeOperators, approve_a_key_recovery_only_if_they_run_a_voter) {
+  admit_operator();
+  admit(chain, "member", test_oid(500));
+  chain.must(
+      spec("exchange", kKey, addition(chain, "second", chain.oid("exchange"), proto::KEY_USAGE_OFFICER)));
+  const RecordSpec record =
+      spec("exchange", kKey, recovery(chain, "new", test_oid(500)), {"second", "cloud"});
+  EXPECT_EQ(chain.submit_name(record), "E_QUORUM");
+  ASSERT_TRUE(
+      changes(node(4, "cloud", proto::MEMBER_ROLE_VOTER), "cloud", {"exchange-2", "bank", "regulator"}));
+  EXPECT_EQ(chain.submit_name(record), "E_OK");
+}
+
 TEST_F(NodeOperators, are_not_admitted_by_an_exchange_and_admit_nobody) {
   admit_operator();
   proto::Org body = registration(chain, "newcomer", test_oid(500));

@@ -275,7 +275,11 @@ TEST_F(OutageWaits, include_a_key_recovery) {
   chain.must(
       spec("exchange", kKey, addition(chain, "second", chain.oid("exchange"), proto::KEY_USAGE_OFFICER)));
   chain.must(spec("exchange", kKey, recovery(chain, "new", member), {"second", "bank"}));
-  expect_moved([&] { return chain.submit_name(spec("new", kKey, revocation(chain, "member"))) == "E_OK"; });
+  expect_moved([&] {
+    if (chain.submit_name(spec("new", kKey, revocation(chain, "member"))) == "E_OK") return true;
+    EXPECT_EQ(chain.submit_name(spec("exchange", kKey, revocation(chain, "member"))), "E_LAST_KEY");
+    return false;
+  });
 }
 
 TEST_F(OutageWaits, include_a_policy_change) {

@@ -100,7 +100,9 @@ TEST_F(Sm2Keys, cannot_repeat_a_record_with_a_new_signature) {
   const std::vector<Bytes> records{joint_record()};
   const EnvelopePtr first = seal(records, sign(records)), second = seal(records, sign(records));
   EXPECT_EQ(first->id(), second->id());
-  EXPECT_EQ(chain.execute({first}).outcomes.at(0).error.code, Code::E_OK);
+  const ExecutedBlock both = chain.execute({first, second});
+  EXPECT_EQ(both.outcomes.at(0).error.code, Code::E_OK);
+  EXPECT_EQ(both.outcomes.at(1).error.code, Code::E_REPLAY);
   EXPECT_EQ(chain.execute({second}).outcomes.at(0).error.code, Code::E_REPLAY);
   EXPECT_EQ(findings_in(chain), "");
 }

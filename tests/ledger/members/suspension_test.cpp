@@ -105,5 +105,17 @@ TEST_F(LocalSuspensions, do_not_put_a_seller_in_default) {
   EXPECT_EQ(submit(termination), "E_OK");
 }
 
+TEST_F(LocalSuspensions, prevent_a_guarantee_that_would_divert_the_members_money) {
+  upgrade();
+  RevenueAgreement terms = all_to(member);
+  terms.steps = {SplitStep{{part(member, 900'000), part(chain.oid("merchant"), 100'000)}}};
+  terms.guarantees = {{chain.oid("merchant"), member, 500}};
+  terms.guaranteed_at = chain.oid("exchange");
+  const RecordSpec guarantee = chain.agreement_spec("member", chain.product("member", "rails"), terms);
+  EXPECT_EQ(trial(guarantee), "E_OK");
+  suspend();
+  EXPECT_EQ(submit(guarantee), "E_ORG_SUSPENDED");
+}
+
 }  // namespace
 }  // namespace circula::ledger::testing

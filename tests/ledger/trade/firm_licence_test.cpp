@@ -10,6 +10,12 @@ class FirmLicences : public UpgradedMarket {
   static RecordSpec revoke(const ShortId& id, Signers signers = {}, const std::string& by = "provider") {
     return spec(by, kLicence, taken_back_body(id), std::move(signers));
   }
+  void sublicense(const ShortId& parent) {
+    proto::Licence body = licence_body(chain, asset, "buyer");
+    body.mutable_grant()->set_grant(id_text(parent));
+    body.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_EXCLUSIVE);
+    chain.must(spec("merchant", kLicence, body, {"buyer"}));
+  }
 };
 
 TEST_F(FirmLicences, end_only_with_the_licensee_or_an_independent_regulator_of_both) {
@@ -46,10 +52,7 @@ TEST_F(FirmLicences, end_by_a_ruling_of_the_forum_that_signed_the_grant) {
 
 TEST_F(FirmLicences, do_not_end_with_their_parent_licence) {
   const ShortId parent = chain.made_by(licence(asset));
-  proto::Licence body = licence_body(chain, asset, "buyer");
-  body.mutable_grant()->set_grant(id_text(parent));
-  body.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_EXCLUSIVE);
-  chain.must(spec("merchant", kLicence, body, {"buyer"}));
+  sublicense(parent);
   EXPECT_EQ(trial(revoke(parent, {}, "merchant")), "E_OK");
   upgrade();
   EXPECT_EQ(submit(revoke(parent, {}, "merchant")), "E_POLICY");
@@ -77,6 +80,14 @@ TEST_F(FirmLicences, need_no_consent_of_a_former_member) {
   const ShortId id = chain.made_by(licence(asset));
   chain.must(spec("merchant", kOrg, exit_of(chain.oid("merchant")), {"exchange"}));
   EXPECT_EQ(submit(revoke(id)), "E_OK");
+}
+
+TEST_F(FirmLicences, end_by_their_parents_forum_only_against_the_sublicensor) {
+  upgrade();
+  const ShortId parent = chain.made_by(also_signed_by(licence(asset), {"arbitrator"}));
+  sublicense(parent);
+  EXPECT_EQ(submit(revoke(parent, {"arbitrator"}, "merchant")), "E_POLICY");
+  EXPECT_EQ(submit(revoke(parent, {"arbitrator"})), "E_OK");
 }
 
 }  // namespace
