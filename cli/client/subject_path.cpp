@@ -7,6 +7,7 @@
 
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
+#include "ledger/format/subject.h"
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"

@@ -78,11 +78,16 @@ Result<Council> Council::now(Names& names) {
     const bool is_exchange = is_kind(*organisation, "exchange");
     council.voters.push_back(
         {member.node_id(), member.oid(), is_exchange,
-         text_at(*organisation, "status") == "active" && (is_exchange || is_kind(*organisation, "bank"))});
+         text_at(*organisation, "status") == "active" &&
+             (is_exchange || is_kind(*organisation, "bank") || is_kind(*organisation, "node_operator"))});
   }
   for (const boost::json::value& regulator : array_at(*chain, "regulators")) {
     if (is_active_regulator(names, named(regulator))) council.vetoers.push_back(named(regulator));
   }
+  council.is_exchange = [&names](const std::string& oid) {
+    const auto organisation = names.fields("org/" + oid);
+    return organisation && is_kind(*organisation, "exchange");
+  };
   council.finality_extra = static_cast<std::uint32_t>(number_at(*parameters, "finality_extra"));
   council.veto_window_ms = number_at(*parameters, "veto_window_ms");
   council.open_ms = number_at(*parameters, "record_lifetime_max_ms");
@@ -112,8 +117,15 @@ Demand demand_of(const Council& council, const MemberDifference& change, bool si
   switch (change.needs()) {
     case MemberDifference::Needs::kOwners:
       demand.voters = 1;
-      demand.only_exchanges = true;
-      return demand;
+      demand.only_exchanges = !council_has(council, ledger::Feature::kNodeOperators) ||
+                              std::ranges::any_of(change.learners, [&](const Member& node) {
+                                return ledger::find_member(council.members, node.node_id()) == nullptr &&
+                                       council.is_exchange(node.oid());
+                              });
+      if (!demand.only_exchanges || std::ranges::any_of(council.voters, &Council::Voter::is_exchange))
+        return demand;
+      demand.only_exchanges = false;
+      break;
     case MemberDifference::Needs::kOwnerAndVoter:
       demand.voters = 1;
       demand.apart_from = change.joining[0].oid();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ struct Council {
     std::uint32_t node_id = 0;
     std::string oid;
     bool is_exchange = false;
-    bool counts = false;  // of an active exchange or bank
+    bool counts = false;  // of an active exchange, bank or node operator
   };
   ledger::proto::Configuration members;
   std::uint64_t members_version = 0;  // of config/voters
@@ -25,8 +26,9 @@ struct Council {
   std::vector<std::string> vetoers;   // active regulators that may object
   std::uint32_t finality_extra = 0;
   std::uint64_t veto_window_ms = 0;
-  std::uint64_t open_ms = 0;  // how long a decision stays open
-  std::uint64_t time_ms = 0;  // of the next block, as far as is known
+  std::uint64_t open_ms = 0;                                // how long a decision stays open
+  std::uint64_t time_ms = 0;                                // of the next block, as far as is known
+  std::function<bool(const std::string& oid)> is_exchange;  // valid as long as `names`
 
   [[nodiscard]] static Result<Council> now(Names& names);
 };

@@ -159,7 +159,8 @@ class Gaps {
       if (runs_node && has_rivals && std::ranges::count(organisation.kinds(), proto::ORG_KIND_EXCHANGE) != 0)
         add(reads_rivals_warning(name(organisation)), kReplace);
       if (!is_replaceable)
-        add(fmt::format("{} cannot replace its node if it fails: after genesis, only exchanges and banks can "
+        add(fmt::format("{} cannot replace its node if it fails: after genesis, only node operators, "
+                        "exchanges and banks can "
                         "add voters, and regulators and auditors learners",
                         name(organisation)),
             kReplace);
@@ -174,7 +175,7 @@ class Gaps {
 
 std::string reads_rivals_warning(const std::string& exchange) {
   return fmt::format(
-      "With a node, {} can read the deals of competing exchanges; let banks run the nodes "
+      "With a node, {} can read the deals of competing exchanges; let neutral operators run the nodes "
       "(docs/operations/neutral-operators.md)",
       exchange);
 }

@@ -19,6 +19,7 @@
 #include "ledger/format/json_view.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/identity.pb.h"
+#include "ledger/members/outage.h"
 #include "ledger/money/account.pb.h"
 #include "ledger/values/feature.h"
 #include "ledger/values/nearest_name.h"
@@ -202,7 +203,11 @@ Result<boost::json::object> current_parameters(const Typed& typed, const ChainPa
     return error(Code::E_USAGE, fmt::format("the parameter {} requires rules 3; see `circula rules --help`",
                                             parameter.name));
   }
-  if (!is_of_titles(parameter)) return typed.names.fields("config/parameters");
+  if (!is_of_titles(parameter)) {
+    CIRCULA_TRY(auto parameters, typed.names.fields("config/parameters"));
+    parameters.emplace("outage_after_ms", std::to_string(ledger::outage_gap_ms(proto::Parameters())));
+    return parameters;
+  }
   auto terms = typed.names.fields("config/title_terms");
   if (terms || terms.error().code != Code::E_NOT_FOUND) return terms;
   return ledger::json_view(ledger::default_title_terms());

@@ -290,7 +290,7 @@ Result<Digest> check_upgrade_target(const boost::json::object& status, const Hom
 }  // namespace
 
 Result<int> upgrade_rules(Shell& shell, const Arguments& arguments) {
-  CIRCULA_TRY(const auto target,
+  CIRCULA_TRY(auto target,
               parse_rules_number(arguments.text("NUMBER", std::to_string(ledger::kNewestRules))));
   CIRCULA_TRY(const auto from_s, time_option(arguments, "from"));
   if (from_s < 0) return error(Code::E_USAGE, "--from must not be before 1970 (UTC)");
@@ -298,6 +298,7 @@ Result<int> upgrade_rules(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto status, client.get("/v1/status"));
+  if (arguments.text("NUMBER").empty() && !flag_at(status, "rehearsal")) target = ledger::kProductionRules;
   CIRCULA_TRY(const auto chain_id, check_upgrade_target(status, home, target));
   Names names(client, home);
   std::vector<std::string> signers;

@@ -77,8 +77,14 @@ void transfer(GeneratorYearPlan& year, const RightName& right, const GeneratedOr
   Signers signers{&from.cdo(), &to.cdo()};
   if (has_feature(year.rules, ledger::Feature::kRegisteredTransfers))
     signers.push_back(&registrar_of(year.world).cdo());  // so that it counts at once
-  year.diary.write(11, transfer_body(right, from.oid, to.oid, ppm), signers);
   Holders& holders = year.truth.holders[right];
+  const GeneratedAsset& asset = *std::ranges::find(year.assets, right.first, &GeneratedAsset::id);
+  ledger::ReviewedState reviewed;
+  if (has_feature(year.rules, ledger::Feature::kReviewedState) && right.second == 'O' &&
+      asset.versions != 0 && holders[from.oid] + holders[to.oid] >= ledger::kWholePpm / 2)
+    reviewed[ledger::agreement_key(asset.agreement)] = std::to_string(asset.versions);
+  year.diary.submit(
+      year.diary.draft(11, transfer_body(right, from.oid, to.oid, ppm), signers, 1, nullptr, reviewed));
   holders[to.oid] += ppm;
   if ((holders[from.oid] -= ppm) == 0) holders.erase(from.oid);
   ++year.truth.moves[right];

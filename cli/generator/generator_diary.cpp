@@ -37,7 +37,7 @@ crypto::Digest GeneratorDiary::write(std::uint16_t type, const google::protobuf:
 
 GeneratedDraft GeneratorDiary::draft(std::uint16_t type, const google::protobuf::Message& body,
                                      const Signers& signers, std::uint16_t version,
-                                     const GeneratedMandate* mandate) {
+                                     const GeneratedMandate* mandate, const ledger::ReviewedState& reviewed) {
   ledger::proto::Record record;
   record.set_author(std::string(signers.front()->public_key().text()));
   for (const auto& [public_key, key] : by_public_key(signers)) {
@@ -49,6 +49,7 @@ GeneratedDraft GeneratorDiary::draft(std::uint16_t type, const google::protobuf:
   crypto::put_u64be(nonce, nonces_.next());
   crypto::put_u64be(nonce, nonces_.next());
   record.set_nonce(std::string(crypto::as_text(nonce)));
+  if (!reviewed.empty()) record.add_expects()->set_subject(ledger::reviewed_key(reviewed));
   record.set_type(type);
   record.set_version(version);
   record.set_body(std::string(crypto::as_text(ledger::serialise_canonical(body))));

@@ -14,6 +14,7 @@
 
 #include "cli/generator/generator_draw.h"
 #include "cli/generator/generator_ledger_year.h"
+#include "ledger/format/reviewed_state.h"
 
 namespace circula::cli {
 
@@ -50,7 +51,8 @@ class GeneratorDiary {
   // The two steps of write(). With a mandate, the author acts for its principal.
   [[nodiscard]] GeneratedDraft draft(std::uint16_t type, const google::protobuf::Message& body,
                                      const Signers& signers, std::uint16_t version = 1,
-                                     const GeneratedMandate* mandate = nullptr);
+                                     const GeneratedMandate* mandate = nullptr,
+                                     const ledger::ReviewedState& reviewed = {});
   crypto::Digest submit(GeneratedDraft record, ledger::Code outcome = ledger::Code::E_OK,
                         std::string_view what = {});
 

@@ -35,8 +35,14 @@ GeneratedDraft loan_draft(GeneratorYearPlan& year, const ShortId& title, std::si
   open.set_secured_minor(value_yuan * 100 * kLoanSharePpm / ledger::kWholePpm / 2);
   open.set_currency("CNY");
   open.set_maturity_s(year.diary.now_s() + kLoanDays * ledger::kSecondsPerDay);
+  ledger::ReviewedState reviewed;
+  for (const GeneratedProduct& product : year.products) {
+    if (product.item.id == title && has_feature(year.rules, ledger::Feature::kReviewedState))
+      reviewed[ledger::agreement_key(product.item.agreement)] = std::to_string(product.item.versions);
+  }
   return year.diary.draft(kGeneratedPledgeType, body,
-                          {&holder.cdo(), &bank.cdo(), &registrar_of(year.world).cdo()});
+                          {&holder.cdo(), &bank.cdo(), &registrar_of(year.world).cdo()}, 1, nullptr,
+                          reviewed);
 }
 
 ShortId open_loan(GeneratorYearPlan& year, const GeneratedDraft& draft, const char* label) {

@@ -151,7 +151,10 @@ void lend(GeneratorYearPlan& year, std::uint64_t number) {
       proto::Licence back;
       back.mutable_revoke()->set_grant(bytes_of(grant));
       back.mutable_revoke()->set_reason(year.text({"Used beyond the licensed purpose.", "超出许可用途。"}));
-      year.diary.write(12, back, {&owner.cdo()});
+      Signers signers{&owner.cdo()};
+      if (has_feature(year.rules, ledger::Feature::kFirmExclusivity))
+        signers.push_back(&year.member("regulator").officer());
+      year.diary.write(12, back, signers);
       year.truth.labels["licence taken back"].push_back(ledger::object_text(ObjectKind::kGrant, below));
     });
   });

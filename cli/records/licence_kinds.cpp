@@ -65,9 +65,12 @@ constexpr RecordKind kLicenceKinds[] = {
      kGrantFields,
      "as-7k2m4q --licensee @vendor-b --acts derive --purposes research --through 2028-06-30 --royalty-ppm "
      "50000",
-     &name_lent},
+     &name_lent,
+     "From rules 4, an arbitrator named with --signer becomes the forum of a sole or exclusive licence."},
     {"licence revoke", "Revoke a licence and all its sublicences", 12, "revoke", kOfficerFirst,
-     kTakeBackFields, "gr-3f8s1v --reason \"unlicensed use\""},
+     kTakeBackFields, "gr-3f8s1v --reason \"unlicensed use\"", nullptr,
+     "From rules 4, a sole or exclusive licence also requires its licensee. To record a ruling or an order "
+     "instead, name the licence's forum or a regulator with --signer."},
 };
 
 constexpr Field kLicenceContract = {

@@ -124,7 +124,9 @@ constexpr RecordKind kMemberKinds[] = {
     {"org update", "Update your organisation's profile", 1, "update", kOfficerFirst, kUpdateFields,
      "--name \"New name\"", &keep_profile},
     {"org suspend", "Suspend an organisation", 1, "suspend", kOfficerFirst, kSuspendFields,
-     "@broker --reason \"audit of 2023-05\""},
+     "@broker --reason \"audit of 2023-05\"", nullptr,
+     "From rules 4, an exchange suspends its member only at that exchange. A regulator suspends it "
+     "everywhere."},
     {"org reinstate", "Reinstate a suspended organisation", 1, "reinstate", kOfficerFirst, kMemberFields,
      "@broker"},
     {"org exit", "End a membership, with the exchange's consent", 1, "exit", kOfficerFirst, kMemberFields,

@@ -186,7 +186,7 @@ constexpr RecordKind kMoneyKinds[] = {
     {"deposit correct", "Correct a deposit (settlement bank)", kDepositV2, "correct", kFinanceFirst,
      kDepositCorrectFields, "de-7k2m4x --owner @vendor-b --reason 'account number misread'", &correct_deposit,
      "Reverses the incorrect credit. If the recipient has spent part of it, the bank covers that part and "
-     "the recipient owes it to the bank. Requires rules 2."},
+     "the recipient owes it to the bank. Requires rules 2. From rules 4, the exchange also signs."},
     {"hold place", "Reserve the money for a milestone (buyer)", 19, "place", kFinanceFirst, kHoldFields,
      "ct-4h8d2x --milestone 1 --through 2023-07-15", &hold_all},
     {"hold release", "Release a hold (seller, or buyer before delivery)", 19, "release", kFinanceFirst,

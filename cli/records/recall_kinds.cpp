@@ -83,7 +83,9 @@ constexpr RecordKind kRecallKinds[] = {
      kRecallFields, "as-7k2m4q --with-products --reason \"unlawful source\" --document order.pdf"},
     {"seize", "Move frozen shares or money to a custodian (regulator)", kRegOrderV2, "seize", kOfficerFirst,
      kSeizeFields, "ro-4h8z2t --right O --from @vendor-b --to @bank --document judgment.pdf",
-     &complete_seizure},
+     &complete_seizure,
+     "From rules 4, this announces the seizure, which takes effect after the notice period. Until then, a "
+     "superior regulator can stop it by lifting the freeze or by adding its own."},
     {"attest erasure", "Attest that you have erased licensed data", 10, "erasure", kCdoFirst, kErasureFields,
      "lc-7k2m4q --after ro-4h8z2t --document certificate.pdf", &complete_erasure},
 };

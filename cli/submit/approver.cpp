@@ -8,6 +8,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "crypto/try.h"
+#include "ledger/format/reviewed_state.h"
 #include "ledger/values/organisation_code.h"
 
 namespace circula::cli {
@@ -58,6 +59,7 @@ std::optional<Error> predicted_refusal(const boost::json::object& dry_run) {
     return error(ledger::check_oid(signer) ? Code::E_POLICY : Code::E_GRADE_APPROVAL,
                  fmt::format("missing a signature from {}", signer), "signers");
   }
+  if (dry_run.contains("missing_expectation")) return ledger::unreviewed_error();
   return std::nullopt;
 }
 

@@ -379,6 +379,13 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     if (!approver) break;
     signers.insert(*approver);
   }
+  // The reviewed state can depend on the signers, so it is bound last.
+  if (const std::string reviewed = text_at(drafted.dry_run, "missing_expectation"); !reviewed.empty()) {
+    record.add_expects()->set_subject(reviewed);
+    std::ranges::sort(*record.mutable_expects(), {}, &proto::Expectation::subject);
+    drafted.draft.records = {record_with_signers(record, signers)};
+    CIRCULA_TRY(drafted.dry_run, dry_run(client, drafted.draft));
+  }
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
   drafted.draft.oid_hints[author] = home.settings.oid;
   return drafted;

@@ -34,10 +34,11 @@ std::string agreed_text(Names& names, const boost::json::object& agreed) {
 
 // How the chain gets to the next rules, when the node's program has them and nobody has planned the step.
 std::string next_text(Shell& shell, NodeClient& client, const boost::json::object& rules) {
-  const std::uint64_t next = number_at(rules, "known");
-  if (next <= number_at(rules, "in_force")) return {};
   const auto status = client.get("/v1/status");
   if (!status) return {};
+  std::uint64_t next = number_at(rules, "known");
+  if (!flag_at(*status, "rehearsal")) next = std::min<std::uint64_t>(next, ledger::kProductionRules);
+  if (next <= number_at(rules, "in_force")) return {};
   if (!ledger::are_production_rules(next) && !flag_at(*status, "rehearsal"))
     return rules_row(tr("next"), translated(ledger::unapproved_rules_text(next)));
   return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", next,

@@ -23,6 +23,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
+#include "ledger/format/subject.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/values/object_id.h"

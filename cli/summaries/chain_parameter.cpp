@@ -23,6 +23,7 @@ constexpr ChainParameter kChainParameters[] = {
     {"key-recovery", "key_recovery_delay_ms", Unit::kTime},
     {"activation-lead", "activation_lead_ms", Unit::kTime},
     {"stop-max", "stop_max_ms", Unit::kTime},
+    {"outage-after", "outage_after_ms", Unit::kTime},
     {"two-finance-above", "two_finance_above_minor", Unit::kAmount},
     {"title-accept", "accept_working_days", Unit::kWorkingDays},
     {"title-examine", "examine_working_days", Unit::kWorkingDays},

@@ -18,6 +18,7 @@
 #include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/genesis_switches.h"
+#include "ledger/members/outage.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
 
@@ -146,7 +147,10 @@ class Screen {
 
   void show_limits() {
     const ledger::JsonViewOptions all{.with_defaults = true};
-    const auto agreed = ledger::json_view(message_.parameters(), all);
+    proto::Parameters parameters = message_.parameters();
+    if (has_feature(message_.rules(), ledger::Feature::kOutageGrace))
+      parameters.set_outage_after_ms(ledger::outage_gap_ms(parameters));
+    const auto agreed = ledger::json_view(parameters, all);
     const auto usual = ledger::json_view(ledger::default_parameters(message_.profile()), all);
     // Genesis has no title terms: rules 2 start with the defaults, and rules 1 have none.
     const auto titles = ledger::json_view(ledger::default_title_terms(), all);
@@ -156,6 +160,7 @@ class Screen {
     for (const ChainParameter& parameter : chain_parameters()) {
       if (is_of_titles(parameter) && !has_feature(message_.rules(), ledger::Feature::kTitles)) continue;
       if (is_in_terms(parameter) && !has_feature(message_.rules(), ledger::Feature::kTerms)) continue;
+      if (parameter.field == "outage_after_ms" && !parameters.has_outage_after_ms()) continue;
       // Founders choose only the switches; the other terms start the same on every chain.
       if (is_in_terms(parameter) && parameter.unit != ChainParameter::Unit::kSwitch) continue;
       const auto& values = is_of_titles(parameter) ? titles : is_in_terms(parameter) ? terms : agreed;

@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/entitlements.h"
+#include "ledger/format/subject.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/parameters.h"

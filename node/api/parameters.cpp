@@ -8,6 +8,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/format/subject.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"

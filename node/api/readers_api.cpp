@@ -8,6 +8,7 @@
 #include "ledger/assets/rights.pb.h"
 #include "ledger/disputes/dispute.pb.h"
 #include "ledger/market/listing.pb.h"
+#include "ledger/members/successors.h"
 #include "ledger/sharing/catalogue.pb.h"
 #include "ledger/values/organisation_code.h"
 #include "node/api/agent_access.h"
@@ -142,7 +143,7 @@ std::string_view access_of(const Backend& backend, const Caller& reader, const C
                                                                                         : "public";
 }
 
-boost::json::object reader_view(const Backend& backend, const crypto::PublicKey& key,
+boost::json::object reader_view(const Backend& backend, const Caller& caller, const crypto::PublicKey& key,
                                 const std::optional<Circle>& circle) {
   const Caller reader = Caller::of(backend, key);
   boost::json::object view{{"public_key", hex_text(key.view())}, {"active", !reader.oid().empty()}};
@@ -151,6 +152,13 @@ boost::json::object reader_view(const Backend& backend, const crypto::PublicKey&
   if (reader.oid().empty()) return view;
   view["usage"] = ledger::json_view(reader.key_state())["usage"];
   view["status"] = ledger::json_view(reader.organisation())["status"];
+  // An exchange's portal must respect that exchange's suspensions, and no other's.
+  const auto successors = read<ledger::proto::Successors>(backend, ledger::config_key("successors"))
+                              .value_or(ledger::proto::Successors());
+  if (reader.organisation().has_suspending_exchange() &&
+      ledger::successor_of(successors, reader.organisation().suspending_exchange(),
+                           ledger::proto::ORG_KIND_EXCHANGE) == caller.oid())
+    view["status"] = "suspended";
   return view;
 }
 
@@ -169,7 +177,7 @@ Answer list_readers(const Backend& backend, const Request& request) {
     answer["agents"] = boost::json::array(agents.begin(), agents.end());
   }
   boost::json::array readers;
-  for (const crypto::PublicKey& key : keys) readers.push_back(reader_view(backend, key, circle));
+  for (const crypto::PublicKey& key : keys) readers.push_back(reader_view(backend, caller, key, circle));
   answer["keys"] = std::move(readers);
   if (!circle || !with_documents) return json_answer(answer);
   CIRCULA_TRY(const auto documents, documents_of(backend, caller, circle->key, circle->parties));

@@ -144,6 +144,7 @@ json::object dry_run_view(const Backend& backend, const Caller& caller, const le
     consequences.note_shown(effect.subject);
   }
   record["requirements"] = std::move(requirements);
+  if (!run.missing_expectation.empty()) record["missing_expectation"] = run.missing_expectation;
   record["effects"] = std::move(effects);
   record["consequences"] = consequences.of(run, policies, omits_money);
   return record;

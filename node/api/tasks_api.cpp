@@ -36,8 +36,9 @@ std::set<views::Name> private_lists(const Backend& backend, const std::string& o
   // A bank that leaves names no successor: each exchange's next bank completes its payouts.
   if (kind == SubjectKind::kPayout && is_of_kind(backend, oid, proto::ORG_KIND_BANK))
     return {views::Name(views::kWithTasks)};
-  // A dispute does not name the regulators that can replace its forum.
-  if (kind == SubjectKind::kDispute && is_of_kind(backend, oid, proto::ORG_KIND_REGULATOR))
+  // A dispute does not name the regulators that can replace its forum, nor a seizure those that can stop it.
+  if ((kind == SubjectKind::kDispute || kind == SubjectKind::kSeizure) &&
+      is_of_kind(backend, oid, proto::ORG_KIND_REGULATOR))
     return {views::Name(views::kWithTasks)};
   std::set<views::Name> names{oid};
   const auto all =

@@ -60,6 +60,7 @@ Schemas record_schemas() {
               {has("envelope", hex()), has("height", decimal()), time("ledger_time"),
                has("records", list_of(object({has("record", hex()), has("position", number()), outcome(),
                                               details(), has("requirements", list_of(named("Requirement"))),
+                                              may_have("missing_expectation", text()),
                                               has("effects", list_of(named("Effect"))),
                                               has("consequences", list_of(named("Consequence")))})))})},
       {"Consequence",

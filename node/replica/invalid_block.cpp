@@ -90,7 +90,8 @@ Result<std::string> check_invalid_block(const proto::Evidence& evidence, const l
   // The members are those of another time, and nothing shows that they were the same at this block.
   const std::string& field = valid.error().field;
   const bool recovers = header.kind == ledger::BlockKind::kRecovery;
-  if (field == "header.proposer" || field == "members" || (recovers && field == "configuration"))
+  if (field == "header.proposer" || field == "members" || field == "suite" ||
+      (recovers && field == "configuration"))
     return not_shown("the membership at this block is not proven");
   return fmt::format("signed an invalid block {}: {}", header.height, valid.error().detail);
 }

@@ -224,8 +224,8 @@ TEST_P(GeneratedYearTest, comes_out_as_its_truth_says) {
 INSTANTIATE_TEST_SUITE_P(Seeds, GeneratedYearTest,
                          testing::Values(Generated{1, 1}, Generated{1, 2}, Generated{1, 3}, Generated{1, 4},
                                          Generated{1, 5}, Generated{2, 1}, Generated{2, 2}, Generated{2, 3},
-                                         Generated{2, 4}, Generated{2, 13}, Generated{3, 1},
-                                         Generated{3, 2}));
+                                         Generated{2, 4}, Generated{2, 13}, Generated{3, 1}, Generated{3, 2},
+                                         Generated{4, 1}, Generated{4, 2}));
 
 TEST(GeneratedYear, is_the_same_for_the_same_seed_and_another_for_another) {
   ScriptedChain chain;
@@ -405,7 +405,7 @@ TEST(GeneratedYear, has_the_same_exchange_balances_with_the_records_of_rules_3) 
 }
 
 TEST(GeneratedYear, leaves_drafts_that_succeed_once_they_are_signed) {
-  ScriptedChain chain(3);
+  ScriptedChain chain(ledger::kNewestRules);
   const auto year = generate_year(plan_for(chain, 3), chain.world);
   ASSERT_TRUE(year);
   for (const GeneratedEnvelope& envelope : year->envelopes) (void)chain.execute(envelope.bytes);

@@ -47,11 +47,37 @@ class ReleasedMessages : public ::testing::TestWithParam<std::uint32_t> {
 INSTANTIATE_TEST_SUITE_P(Rules, ReleasedMessages, ::testing::ValuesIn(corpus::kReleasedVersions),
                          ::testing::PrintToStringParamName());
 
-// Canonical form is judged by these, so one field or value more would turn a released E_FORMAT into a
-// success: nodes with the one program would come to another root than those with the other. A new version is
-// a new message. 0.2.0 added one field, Configuration.rules; 0.1.0 rejects a block that has it.
+// Every addition to a released message, with the first rules version that has it. A message that members write also needs
+// a row in ledger/format/canonical.cpp, or the addition would turn a released E_FORMAT into a success. Rules set the
+// others only under their feature. 0.1.0 rejects a block that has Configuration.rules.
+struct Addition {
+  std::uint32_t rules;
+  std::string_view to, line;
+};
+constexpr Addition kAdditions[] = {
+    {2, "Configuration", ".circula.ledger.proto.RulesInForce rules = 3"},
+    {4, "OrgKind", "ORG_KIND_NODE_OPERATOR = 14"},
+    {4, "Parameters", "optional uint64 outage_after_ms = 15"},
+    {4, "KeyState", "optional .circula.ledger.proto.KeyScheme scheme = 9"},
+    {4, "KeyAdded", "optional .circula.ledger.proto.KeyScheme scheme = 5"},
+    {4, "OrgState", "optional string suspending_exchange = 8"},
+    {4, "GrantState", "optional string forum = 10"},
+    {4, "SeizureState", "optional int64 notice_from_s = 4"},
+    {4, "SeizureState", "optional int64 notice_ends_s = 5"},
+    {4, "SeizureState", "optional string stopped_with = 6"},
+};
+
+template <class Described>
+std::string text_under(std::uint32_t rules, const Described& present) {
+  std::string text = text_of(present);
+  for (const Addition& added : kAdditions) {
+    const std::string line = "  " + std::string(added.line) + ";\n";
+    if (added.to == present.name() && rules < added.rules) text.erase(text.find(line), line.size());
+  }
+  return text;
+}
+
 TEST_P(ReleasedMessages, of_the_ledger_never_change) {
-  const std::string added = "  .circula.ledger.proto.RulesInForce rules = 3;\n";
   ASSERT_FALSE(ledger::rules_1().families().empty()) << "so that all of them are linked";
   int seen = 0;
   for (const FileDescriptor* file : files_) {
@@ -60,18 +86,13 @@ TEST_P(ReleasedMessages, of_the_ledger_never_change) {
       const Descriptor& old = *file->message_type(at);
       const Descriptor* present = now_.FindMessageTypeByName(old.full_name());
       ASSERT_NE(present, nullptr) << old.full_name();
-      std::string text = text_of(*present);
-      if (GetParam() == 1 && old.name() == "Configuration") {
-        ASSERT_NE(text.find(added), std::string::npos) << text;
-        text.erase(text.find(added), added.size());
-      }
-      EXPECT_EQ(text, text_of(old));
+      EXPECT_EQ(text_under(GetParam(), *present), text_of(old));
     }
     for (int at = 0; at < file->enum_type_count(); ++at, ++seen) {
       const EnumDescriptor& old = *file->enum_type(at);
       const EnumDescriptor* present = now_.FindEnumTypeByName(old.full_name());
       ASSERT_NE(present, nullptr) << old.full_name();
-      EXPECT_EQ(text_of(*present), text_of(old));
+      EXPECT_EQ(text_under(GetParam(), *present), text_of(old));
     }
   }
   EXPECT_GT(seen, 200);

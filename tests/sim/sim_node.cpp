@@ -377,7 +377,7 @@ void SimNode::carry_out(node::ReplicaEffects effects) {
                 auto executed = execute(**next);
                 if (!executed) return end(executed.error());
                 world_.saw_executed(*this, *executed, (*next)->frame);
-                auto due = ledger_->next_due_ms();
+                auto due = ledger_->next_block_ms();
                 if (!due) return end(due.error());
                 replica_->on_executed(*executed, *due);
               }));
