@@ -6,6 +6,10 @@
 #include <cstdlib>
 
 #include "ledger/agreements/event.pb.h"
+#include "ledger/assets/title.h"
+#include "ledger/duties/recall.h"
+#include "ledger/duties/seizure.h"
+#include "ledger/members/suspension.h"
 #include "ledger/money/account.pb.h"
 #include "tests/adversary/counterexample.h"
 #include "tests/adversary/move.h"
@@ -85,6 +89,17 @@ void count_extremes(World& world, std::map<std::string, int>& counts) {
     if (const auto event = world.chain.read<proto::EventState>(event_key(short_id(id))))
       currencies.insert(event->currency());
   }
+  const auto& effects = world.chain.effect_types();
+  reached["a seizure after its notice"] = effects.contains({kEffectSeized, true});
+  reached["a stopped seizure"] = effects.contains({kEffectSeizureStopped, true});
+  reached["an acceptance period extended by a stop"] = effects.contains({2204, true});
+  reached["a pledged title beyond its expiry"] = effects.contains({kEffectTitleNoted, true});
+  reached["a suspension at an exchange"] = effects.contains({kEffectSuspendedAtExchange, false});
+  reached["an outdated draft"] = world.outdated_drafts > 0;
+  reached["a flood of deadlines"] = world.floods > 0;
+  const proto::Configuration nodes = world.chain.ledger().members()->now;
+  reached["a node operator's node"] =
+      std::ranges::count(nodes.members(), world.chain.oid("operator"), &proto::Member::oid) != 0;
   reached["a balance at its limit"] = is_full;
   reached["income in several currencies"] = currencies.size() > 1;
   for (const auto& [name, is_reached] : reached) counts[name] += is_reached ? 1 : 0;

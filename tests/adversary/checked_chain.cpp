@@ -68,9 +68,12 @@ void CheckedChain::check_queries(std::span<const SubjectKey> keys) {
   check_faults();
 }
 
+void CheckedChain::report(const std::string& property, const std::string& text) {
+  breaches_.try_emplace(property + "/" + text, Breach{{property, text, 0, text}, steps_.size()});
+}
+
 void CheckedChain::check_faults() {
-  for (const std::string& fault : watch_.take())
-    breaches_.try_emplace("fault/" + fault, Breach{{"fault", fault, 0, fault}, steps_.size()});
+  for (const std::string& fault : watch_.take()) report("fault", fault);
 }
 
 bool CheckedChain::apply_configuration(bool leaves_rules_1) {
@@ -98,6 +101,8 @@ std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first,
     for (const proto::IndexedEffect& effect : row.effects()) {
       effects.push_back({effect.subject(), {effect.effect().begin(), effect.effect().end()}});
       changed.push_back(effect.subject());
+      effect_types_.emplace(decode_effect(effects.back().bytes).value().type,
+                            std::holds_alternative<DueEntry>(entry));
     }
     const auto* record = std::get_if<RecordEntry>(&entry);
     const SignedRecord* own =

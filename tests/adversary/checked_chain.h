@@ -44,6 +44,10 @@ class CheckedChain : public TestChain {
   void run_only(const std::vector<ChainStep>& steps);
 
   [[nodiscard]] const SharedBlocks& shared_blocks() const { return shared_blocks_; }
+  // For properties that no effect shows.
+  void report(const std::string& property, const std::string& text);
+  // The types of all effects so far, each with whether a deadline caused it.
+  [[nodiscard]] const std::set<std::pair<std::uint16_t, bool>>& effect_types() const { return effect_types_; }
   // The steps that succeeded, shared a block or caused a violation.
   [[nodiscard]] const std::vector<ChainStep>& steps() const { return steps_; }
   // The first violation of each kind, such as "royalties/underpaid (rules 2, legacy)" or "audit/I29 (rules 3)".
@@ -59,6 +63,7 @@ class CheckedChain : public TestChain {
   AuditRules audit_;
   std::vector<ChainStep> steps_, open_;
   SharedBlocks shared_blocks_;
+  std::set<std::pair<std::uint16_t, bool>> effect_types_;
   std::map<std::string, Breach> breaches_;
 };
 

@@ -13,7 +13,7 @@ void voter_signs(Turn& t) { t.signer(t.named({"exchange", "exchange-2", "bank"})
 void members_sign(Turn& t) {
   voter_signs(t);
   if (t.one_in(4)) return;
-  for (const char* name : {"exchange", "exchange-2", "bank", "regulator"}) {
+  for (const char* name : {"exchange", "exchange-2", "bank", "operator", "regulator"}) {
     if (!t.one_in(6)) t.signer(t.named({name}));
   }
 }
@@ -34,7 +34,8 @@ void propose_members(Turn& t, proto::MemberChange& op) {
     t.honest_if(now.members_size() < 6);
   } else {
     op.add_remove(node.node_id());
-    if (node.role() == proto::MEMBER_ROLE_VOTER && !t.cheats()) add(node.role(), node.oid());
+    if (node.role() == proto::MEMBER_ROLE_VOTER && !t.cheats())
+      add(node.role(), t.one_in(2) ? node.oid() : t.named({"operator"}));
   }
 }
 
@@ -66,11 +67,11 @@ void propose_rules(Turn& t, proto::RulesInForce& op) {
 
 void propose_admit(Turn& t, proto::GenesisOrganisation& op) {
   members_sign(t);
-  const bool bank = t.one_in(2);
-  const char* name = bank ? "bank-2" : "regulator-2";
-  op = t.world.chain.organisation_entry(name, t.named({name}),
-                                        {bank ? proto::ORG_KIND_BANK : proto::ORG_KIND_REGULATOR}, "");
-  if (!bank) op.mutable_profile()->set_region("35");
+  const auto [name, kind] = t.one_of({std::pair("bank-2", proto::ORG_KIND_BANK),
+                                      std::pair("regulator-2", proto::ORG_KIND_REGULATOR),
+                                      std::pair("operator", proto::ORG_KIND_NODE_OPERATOR)});
+  op = t.world.chain.organisation_entry(name, t.named({name}), {kind}, "");
+  if (kind == proto::ORG_KIND_REGULATOR) op.mutable_profile()->set_region("35");
 }
 
 void propose_standing(Turn& t, proto::StandingChange& op) {
@@ -137,6 +138,9 @@ void propose_region(Turn& t, proto::RegionAddition& op) {
 
 void propose_stop(Turn& t, proto::StopChange& op) {
   members_sign(t);
+  // Just before silence would accept a delivery.
+  const auto contract = t.read<proto::ContractState>("contract", t.world.pick("contract"));
+  if (!contract.milestones().empty()) t.world.wait_until(contract.milestones(0).accept_until_s() - 60);
   const RecordType& type = *record_operations().at(t.world.draw.of(all_moves()).name).type;
   op.set_type(type.number);
   op.set_until_ms(ledger_ms(t.in_days(1)));

@@ -19,23 +19,27 @@ void org_register(Turn& t, proto::Org& body) {
 }
 
 void org_update(Turn& t, proto::OrgUpdate& op) {
-  op.set_oid(t.signer(t.anybody()));
+  const bool joins_group = t.one_in(2);  // which makes registrars and applicants sister companies
+  op.set_oid(t.signer(!joins_group ? t.anybody() : t.one_in(2) ? t.trader() : t.named({"registrar-2"})));
   *op.mutable_profile() = t.read<proto::OrgState>(org_key(op.oid())).profile();
+  if (joins_group) return op.mutable_profile()->set_parent(t.named({"department"}));
   op.mutable_profile()->set_region(t.one_of({"35", "44", "81"}));
   if (t.cheats()) op.mutable_profile()->set_parent(t.anybody());
 }
 
 void org_suspend(Turn& t, proto::OrgSuspend& op) {
-  t.signer(t.one_in(4) ? t.exchange() : t.regulator());
-  op.set_oid(t.anybody());
-  t.honest_if(t.world.colludes(op.oid()));
+  const bool by_exchange = t.one_in(2);
+  t.signer(by_exchange ? t.exchange() : t.regulator());
+  op.set_oid(by_exchange ? t.newcomer() : t.anybody());
+  t.honest_if(by_exchange || t.world.colludes(op.oid()));
 }
 
 void org_reinstate(Turn& t, proto::OrgReinstate& op) {
   t.signer(t.one_in(4) ? t.exchange() : t.regulator());
   Ids suspended = t.world.objects("org");
   std::erase_if(suspended, [&](const std::string& oid) {
-    return t.read<proto::OrgState>(org_key(oid)).status() != proto::ORG_STATUS_SUSPENDED;
+    const auto state = t.read<proto::OrgState>(org_key(oid));
+    return state.status() != proto::ORG_STATUS_SUSPENDED && !state.has_suspending_exchange();
   });
   op.set_oid(t.among(suspended));
 }

@@ -40,7 +40,7 @@ void funds_correct(Turn& t, proto::DepositCorrection& op) {
   t.signer(t.bank_of(t.read<proto::DepositState>("deposit", t.id).exchange()));
   op.set_deposit(t.id);
   if (t.one_in(3)) return;
-  op.set_oid(t.trader());
+  op.set_oid(t.cheats() ? t.attempt.signers.front() : t.trader());
   op.set_amount_minor(t.amount());
 }
 

@@ -74,6 +74,13 @@ std::string Turn::anybody() {
   return named({"exchange", "exchange-2", "bank", "bank-2", "regulator", "registrar-2", "broker", "tax"});
 }
 
+std::string Turn::newcomer() {
+  Ids admitted = world.objects("org");
+  std::erase_if(admitted,
+                [&](const auto& oid) { return read<proto::OrgState>(org_key(oid)).admitted_by().empty(); });
+  return among(admitted);
+}
+
 proto::LicenceTerms Turn::licence_terms() {
   proto::LicenceTerms terms;
   terms.add_acts(one_in(5) ? proto::LICENCE_ACT_QUERY : proto::LICENCE_ACT_DERIVE);

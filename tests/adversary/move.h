@@ -42,6 +42,8 @@ struct Turn {
   [[nodiscard]] std::string among(const Ids& oids);
   [[nodiscard]] std::string trader();
   [[nodiscard]] std::string anybody();
+  // A member that an exchange has admitted, unlike those in genesis; any trader if there is none.
+  [[nodiscard]] std::string newcomer();
   [[nodiscard]] std::string exchange() { return named({one_in(12) ? "exchange-2" : "exchange"}); }
   [[nodiscard]] std::string regulator() { return named({one_in(6) ? "regulator-2" : "regulator"}); }
   [[nodiscard]] std::int64_t amount();

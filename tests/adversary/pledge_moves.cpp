@@ -26,6 +26,7 @@ void pledge_enforce(Turn& t, proto::Pledge& body) {
   t.signer(pledge.lender());
   if (pledge.maturity_s() <= t.in_days(0) && t.one_in(2))
     t.world.wait_until(enforceable_from(pledge.maturity_s()));
+  if (t.one_in(6)) t.world.wait_until(t.registration(pledge.subject()).valid_to_s());
   body = pledge_enforce_body(short_id(t.id), pledge, t.signer(t.one_in(3) ? pledge.lender() : t.trader()));
   if (t.one_in(4)) body.mutable_enforce()->set_ppm(t.one_of({1U, pledge.ppm() + 1}));
   if (t.one_in(2)) body.mutable_enforce()->set_regulator(t.cheats() ? t.anybody() : t.regulator());

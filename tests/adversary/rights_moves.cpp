@@ -43,11 +43,13 @@ void licence_grant(Turn& t, proto::LicenceGrant& op) {
   }
   op.set_licensee(t.signer(t.trader()));
   t.honest_if(std::ranges::count(t.attempt.signers, op.licensee()) == 1);
+  if (t.one_in(3)) t.signer(t.named({"arbitrator"}));
 }
 
 void licence_revoke(Turn& t, proto::LicenceRevoke& op) {
   const auto grant = t.read<proto::GrantState>("grant", t.id);
   t.signer(t.one_in(3) ? grant.licensee() : grant.licensor());
+  if (!t.cheats() && t.one_in(2)) t.signer(t.one_in(2) ? t.regulator() : t.named({"arbitrator"}));
   op.set_grant(t.id);
   op.set_reason("ended early");
 }

@@ -4,6 +4,7 @@
 #include <deque>
 #include <utility>
 
+#include "tests/adversary/ambush.h"
 #include "tests/adversary/full_balance.h"
 #include "tests/adversary/move.h"
 #include "tests/ledger/record_numbers.h"
@@ -59,6 +60,10 @@ const std::vector<Workflow> kWorkflows{
                         "SHARE resume", "SHARE end", "ATTEST use"},
     {"LICENCE grant", "REG_ORDER recall", "ATTEST erasure", "REG_ORDER seize", "REG_ORDER unfreeze"},
     {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
+    {"ORG register", "ORG suspend", "ORDER place", "ORG reinstate"},
+    Workflow{"ORG update", "ORG update"} + kNewAsset,
+    {"ORDER place", "ORDER accept", "CONTRACT sign", "FUNDS_IN", "HOLD place", "DELIVERY start",
+     "DELIVERY complete", "GOVERN propose stop"},
 };
 
 const std::vector<const Move*>& versions_of(const std::string& operation) {
@@ -94,6 +99,12 @@ class Player {
     if (draw_.one_in(4)) world_.switch_currency();
     if (world_.dimensions.shared_blocks && draw_.one_in(6)) {
       race();
+    } else if (world_.chain.ledger().rules().has(Feature::kReviewedState) && draw_.one_in(40)) {
+      Focus focus{{"title", world_.pick("title")}};
+      focus["product"] = world_.pick("product");
+      keep_signed_sale(world_, std::string(focus["title"]), [&] {
+        play(versions_of(draw_.of(Ids{"LICENCE grant", "AGREEMENT register", "PRODUCT version"})), focus);
+      });
     } else if (draw_.one_in(4)) {
       pursue({*draw_.of(workflows_)});
     } else if (!paused_.empty() && draw_.one_in(6)) {
@@ -264,6 +275,8 @@ void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcome
     player.play_something();
   }
   world.chain.check_queries(world.inventory().subjects());
+  if (world.chain.ledger().rules().has(Feature::kFairShares) && world.draw.one_in(6))
+    flood_deadlines(world, world.pick("listing"));
   for (int count = 0; count < 32 && world.wait_for_deadline(400); ++count) continue;
   if (world.dimensions.shared_blocks && world.chain.breaches().empty()) replay_in_shared_blocks(world);
 }

@@ -67,7 +67,7 @@ void listing_describe(Turn& t, proto::ListingDescribe& op) {
 
 void order_place(Turn& t, proto::OrderPlace& op) {
   const auto listing = t.read<proto::ListingState>("listing", t.id);
-  t.signer(t.trader());
+  t.signer(t.one_in(8) ? t.newcomer() : t.trader());
   op.set_listing(t.id);
   op.set_price_version(listing.price_version());
   op.set_quantity(1);

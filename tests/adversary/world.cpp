@@ -28,7 +28,7 @@ World::World(std::uint64_t seed, std::uint32_t rules, int colluders)
       draw(seed),
       chain(rules, seed % 2 == 0 ? proto::PROFILE_PRODUCTION : proto::PROFILE_REHEARSAL, seed) {
   // Names the institutions that a resolution can admit later.
-  for (const char* name : {"bank-2", "regulator-2"})
+  for (const char* name : {"bank-2", "regulator-2", "operator"})
     (void)chain.organisation_entry(name, test_oid(serial()), {}, "");
   const Ids traders{"provider", "vendor-b", "merchant", "buyer"};
   const Ids institutions{"exchange", "exchange-2", "registrar-2", "bank", "regulator", "regulator-2"};

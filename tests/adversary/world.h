@@ -41,6 +41,8 @@ class World {
 
   // Executes the record if it is valid, and then moves the focus to the objects that it changed.
   Error submit(Attempt attempt, Focus& focus);
+  // Without an envelope if no key is available.
+  [[nodiscard]] ChainStep sign(const Attempt& attempt);
   // Until close_block() or the next wait, valid records are only collected for one block.
   void open_block() { is_block_open_ = true; }
   [[nodiscard]] bool is_block_open() const { return is_block_open_; }
@@ -73,12 +75,12 @@ class World {
   const Dimensions dimensions;
   Draw draw;
   CheckedChain chain;
+  int outdated_drafts = 0, floods = 0;  // see ambush.h
 
  private:
   struct HeldKey {
     std::string name, holder;
   };
-  [[nodiscard]] ChainStep sign(const Attempt& attempt);
   // Lets one of the author's agents try the record, whether or not its mandate covers it.
   [[nodiscard]] bool submit_as_agent(Attempt attempt, Focus& focus);
   void appoint_banks();

@@ -113,12 +113,11 @@ class GrowingMarket(Market):
 
 
 @contextlib.contextmanager
-def growing_market(voters=1, learners=0):
+def growing_market(voters=1, learners=0, clock=("--clock", "scripted", "--time", "2026-04-28T08:00:00+08:00")):
     scratch = Path(circula).parent.parent / "scratch"
     scratch.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(dir=scratch, prefix="market-") as name:
         founder = Market(Path(name))
-        clock = "--clock", "scripted", "--time", "2026-04-28T08:00:00+08:00"
         founder.run("", "up", "--dir", founder.net, "--voters", voters, "--learners", learners, *clock)
         try:
             yield GrowingMarket(Path(name))

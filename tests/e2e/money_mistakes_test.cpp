@@ -12,7 +12,9 @@ using Words = std::vector<std::string>;
 class MoneyMistakes : public Consortium {
  protected:
   void SetUp() override {
-    const Ended ended = run({"up", "--dir", net(), "--voters", "1", "--learners", "0"}, variables());
+    // The bank corrects deposits alone under these rules; safeguards.py covers the exchange's signature.
+    const Ended ended =
+        run({"up", "--dir", net(), "--voters", "1", "--learners", "0", "--rules", "3"}, variables());
     ASSERT_EQ(ended.exit, 0) << ended.err;
     up_ = true;
   }

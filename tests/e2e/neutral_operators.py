@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""docs/operations/neutral-operators.md: banks take over the exchanges' voters under load, and an exchange then does its
-whole job without a node."""
+"""docs/operations/neutral-operators.md: a bank and two node operators take over the exchanges' voters under load, and
+an exchange then does its whole job without a node."""
 import contextlib
 import itertools
 import json
@@ -164,7 +164,7 @@ def renew_policy(market):
         assert len(current) == len(nodes)
         return all(voter in (market.net / "policy.txt").read_bytes() for voter in current)
 
-    eventually("the trust policy names the banks' voters", is_renewed)
+    eventually("the trust policy names the new voters", is_renewed)
 
 
 def the_exchange_does_its_job(market, server):
@@ -174,7 +174,10 @@ def the_exchange_does_its_job(market, server):
     market.deposit("buyer", "1500.00", "T-1")
     contract = market.contract(sale["listing"], "buyer")
     market.perform(contract, "1000.00")
-    assert "E_NOT_PARTY" in market.output("exchange-b", "show", contract, expected=5)
+    for outsider in "exchange-b", "host-b":
+        assert "E_NOT_PARTY" in market.output(outsider, "show", contract, expected=5)
+    market.decide("exchange-a", "decide", "parameter", "erasure", 20)
+    assert market.run("buyer", "show", "config/terms")["fields"]["erasure_working_days"] == 20
 
     market.run("exchange-a", "clock", "advance", "--by", "5d")
     market.submit("provider", "close", sale["agreement"], "--from", "2026-04-01", "--to", "2026-05-01")
@@ -244,11 +247,11 @@ def an_encrypted_backup_restores(market, node, contract):
 nodes, witness = [], Witness("exchange-a.example/witness")
 with postgres() as server, growing_market(voters=3) as market, contextlib.ExitStack() as cleanup:
     founding_warns_only_of_other_layouts(market)
-    for bank in "bank-b", "bank-c":
-        market.admit_institution(bank, "bank")
+    for operator in "host-b", "host-c":
+        market.admit_institution(operator, "node_operator")
     with under_load(market):
-        for leaving, bank in (3, "bank"), (2, "bank-b"), (1, "bank-c"):
-            replace_voter(market, cleanup, leaving, bank)
+        for leaving, owner in (3, "bank"), (2, "host-b"), (1, "host-c"):
+            replace_voter(market, cleanup, leaving, owner)
         run("down", "--dir", market.net)
         failed = nodes.pop()
         failed.process.kill()

@@ -3,7 +3,7 @@
 
 Both parts run under load and faults; without an argument, both run.
 
-    newest  a rolling upgrade of the newest release's sample market, then a rollback of two nodes
+    newest  a rolling upgrade of the newest release's sample market, a rollback of two nodes, then new rules
     older   five voters, then the sample market of each older release, including the upgrade of their rules
 
 The test is skipped unless the releases are beside the source directory. It stops only the processes that it started.
@@ -129,10 +129,10 @@ class Cluster:
             eventually(f"rules {number} are in force at node {node}",
                        lambda: self.ask(node, "/v1/rules")["in_force"] == number)
 
-    def upgrade_to_rules_3(self):
-        result = answer("rules", "upgrade", "--yes", "--home", self.home("regulator"))
-        assert (result["status"], result["in_force"]) == ("complete", 3), result
-        self.wait_for_rules(3, self.ports)
+    def upgrade_rules(self, nodes=None):
+        result = answer("rules", "upgrade", "--yes", "--home", self.home("regulator"), "--url", ",".join(self.urls()))
+        assert (result["status"], result["in_force"]) == ("complete", 4), result
+        self.wait_for_rules(4, nodes or self.ports)
 
     def expect_rules_of_blocks(self, versions):
         found, path = set(), "/v1/entries?first=0&limit=1000"
@@ -245,6 +245,17 @@ def go_over_without_leader(cluster):
     cluster.wait_for_rules(2, {leader})
 
 
+def upgrade_rules_between_kills(cluster):
+    """The leader misses the upgrade, and another voter is killed just after it."""
+    leader = cluster.leader()
+    others = set(cluster.ports) - {leader}
+    cluster.stop(leader, signal.SIGKILL)
+    cluster.upgrade_rules(others)
+    cluster.stop(min(others), signal.SIGKILL)
+    run("up", "--dir", cluster.directory)
+    cluster.wait_for_rules(4, cluster.ports)
+
+
 def check_acknowledged(cluster, writers):
     """Every node has each record where its writer was told that it is."""
     records = [record for writer in writers for record in writer.acknowledged]
@@ -269,10 +280,10 @@ def refuse_old_program(cluster, released):
     before = stored()
     done = subprocess.run([released, "node", "run", "--config", place / "node.toml"], capture_output=True, text=True,
                           timeout=PATIENCE)
-    assert done.returncode == 9 and "rules 3" in done.stderr, (done.returncode, done.stderr)
+    assert done.returncode == 9 and "rules 4" in done.stderr, (done.returncode, done.stderr)
     assert stored() == before, "the released program has changed a directory that it does not know"
     versions = {file.parent.name: content for file, content in before.items() if file.name == "VERSION"}
-    assert len(versions) == 4 and all(b"rules 3" in version for version in versions.values()), versions
+    assert len(versions) == 4 and all(b"rules 4" in version for version in versions.values()), versions
     print("ok    the released program refuses the directories, and touches nothing", flush=True)
 
 
@@ -285,7 +296,7 @@ def upgrade_under_load(directory, released):
             upgrade_one_by_one(cluster, writers)
             go_over_without_leader(cluster)
             records_go_on(writers)
-            cluster.upgrade_to_rules_3()
+            cluster.upgrade_rules()
             records_go_on(writers)
         check_acknowledged(cluster, writers)
     cluster.audit(1, 5)
@@ -323,7 +334,7 @@ def trade(cluster, scratch):
                      "--home", cluster.home("vendor-b"))
     assert account["lines"][-1]["reference"] == event, account
     run("verify", proof, "--policy", cluster.directory / "policy.txt")
-    print("ok    a trade under rules 3, from the order to a proven account", flush=True)
+    print("ok    a trade under rules 4, from the order to a proven account", flush=True)
 
 
 def refuse_early_plan(cluster):
@@ -356,10 +367,10 @@ def upgrade_market(release, rules, scratch):
             upgrade_one_by_one(cluster, writers)
             if rules == 1:
                 refuse_early_plan(cluster)
-            cluster.upgrade_to_rules_3()
+            cluster.upgrade_rules()
             records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks([rules, 3])
+        cluster.expect_rules_of_blocks([1, 4] if rules == 1 else [2, 3, 4])
         if rules == 1:
             trade(cluster, scratch)
     cluster.audit(1, 5)
@@ -383,7 +394,7 @@ def scratch_directory():
 
 
 def upgrade_newest(scratch):
-    """This chain already has the newest rules, so only the binary changes, and a rollback remains possible."""
+    """A rollback is possible until the rules change."""
     directory, released = unpack_market(RULES_3_RELEASE, scratch), unpack(RULES_3_RELEASE, scratch)
     with running(directory, program=released) as cluster:
         writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
@@ -391,9 +402,15 @@ def upgrade_newest(scratch):
             records_go_on(writers)
             upgrade_one_by_one(cluster, writers)
             rolled_back = roll_back(cluster, writers, released)
+            for node in rolled_back, cluster.learners[0]:
+                cluster.stop(node, signal.SIGKILL)
+                cluster.restart(node, circula)
+            upgrade_rules_between_kills(cluster)
+            records_go_on(writers)
         check_acknowledged(cluster, writers)
-    upgraded = min(set(cluster.ports) - {rolled_back, *cluster.learners})
-    cluster.audit(upgraded, rolled_back)
+        cluster.expect_rules_of_blocks([3, 4])
+    cluster.audit(cluster.learners[0], rolled_back)
+    refuse_old_program(cluster, released)
 
 
 def upgrade_older(scratch):
