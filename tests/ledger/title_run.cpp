@@ -465,6 +465,7 @@ TitleDifference TitleRun::run_block(const Steps& steps) {
     proto::ClockMove tick;
     tick.set_to_ms(chain_.time_ms());
     require_ok(chain_.submit(spec("exchange", kClock, tick)));
+    model_.begin_block(model_.time_s);
   }
   std::vector<SignedRecord> successful;
   for (const TitleStep* step : steps) {
