@@ -490,6 +490,7 @@ Result<void> end(Execution& execution, const proto::AgreementEnd& body) {
   if (auto good = check_may_end(execution, id, "end.agreement"); !good) return good;
   const auto to_s = end_of(execution, body, period);
   if (!to_s) return to_s.error();
+  if (newest > 1) execution.bind({agreement_key(id), std::to_string(newest)});
   period.set_to_s(*to_s);
   Bound bound;
   close_versions(execution, id, *state, bound);

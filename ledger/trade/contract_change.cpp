@@ -275,6 +275,13 @@ Result<void> amend_contract(Execution& execution, const proto::ContractAmend& bo
     CIRCULA_TRY(require_neutral_reduction(execution, *contract, "amend.total_minor"));
   }
 
+  // Otherwise a side could keep a signed amendment, and undo a later one with it.
+  Revision schedule{contract_key(contract->id)};
+  for (const proto::MilestoneState& one : state.milestones())
+    schedule.description +=
+        fmt::format("{},{},{};", one.amount_minor(), static_cast<int>(one.trigger()), one.due_s());
+  execution.bind(schedule);
+
   const int before = state.milestones_size();
   for (int item = 0; item < body.milestones_size(); ++item) {
     const bool kept = item < before && !is_untouched(state.milestones(item));

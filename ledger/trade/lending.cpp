@@ -13,6 +13,7 @@
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/members/identity.h"
@@ -202,6 +203,9 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   *state.mutable_terms() = body.terms();
   state.set_royalty_ppm(body.royalty_ppm());
   CIRCULA_TRY(appoint_licence_forum(execution, state));
+  if (execution.rules().has(Feature::kReviewedState) &&
+      body.terms().exclusivity() != proto::EXCLUSIVITY_NONE && !lending->above)
+    execution.bind(last_product_change(execution, lending->subject.id()));
   const auto& purposes = body.terms().purposes();
   CIRCULA_TRY(
       execution.permit(Action::kProvide,

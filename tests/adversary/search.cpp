@@ -103,7 +103,8 @@ class Player {
       Focus focus{{"title", world_.pick("title")}};
       focus["product"] = world_.pick("product");
       keep_signed_sale(world_, std::string(focus["title"]), [&] {
-        play(versions_of(draw_.of(Ids{"LICENCE grant", "AGREEMENT register", "PRODUCT version"})), focus);
+        const Workflow burdens{"LICENCE grant", "AGREEMENT register", "PRODUCT version"};
+        play(versions_of(draw_.of(burdens)), focus);
       });
     } else if (draw_.one_in(4)) {
       pursue({*draw_.of(workflows_)});

@@ -75,6 +75,36 @@ TEST_P(ReviewedDrafts, a_transfer_binds_agreement_versions) {
   expect_outdated(transfer(sale.product), second_version(sale, all_to(chain.oid("merchant"))));
 }
 
+TEST_P(ReviewedDrafts, an_exclusive_licence_binds_the_products_retirement) {
+  const ShortId product = chain.made_by(chain.product_spec("provider", asset, "index"));
+  chain.certify(product, "provider");
+  expect_outdated(licence(product), spec("provider.cdo", kProduct, retire_body(product)));
+}
+
+TEST_P(ReviewedDrafts, the_end_of_an_agreement_binds_its_versions) {
+  OnSale unlisted;
+  unlisted.product = chain.product("provider", "rails");
+  const RevenueAgreement terms = all_to(chain.oid("merchant"));
+  unlisted.agreement = chain.made_by(chain.agreement_spec("provider", unlisted.product, terms));
+  chain.advance_ms(1'000);
+  proto::Agreement body;
+  body.mutable_end()->set_agreement(id_text(unlisted.agreement));
+  body.mutable_end()->set_effective_to_s(chain.now_s() + kDay);
+  expect_outdated(chain.by_cdos(kAgreement, body, {"provider", "merchant"}), second_version(unlisted, terms));
+}
+
+TEST_P(ReviewedDrafts, an_amendment_binds_the_schedule) {
+  const ShortId contract = chain.signed_contract(sale, "provider", "buyer", {1'000});
+  const auto amendment = [&](std::int64_t minor) {
+    proto::Contract body;
+    body.mutable_amend()->set_contract(id_text(contract));
+    *body.mutable_amend()->mutable_milestones() = chain.sign_body(contract, {minor}).sign().milestones();
+    body.mutable_amend()->set_total_minor(minor);
+    return chain.sign_spec(body, "provider", "buyer");
+  };
+  expect_outdated(amendment(3'000), amendment(2'000));
+}
+
 TEST_P(ReviewedDrafts, a_report_binds_the_one_that_it_replaces) {
   for (const char* assessor : {"broker", "merchant"}) accredit(chain, assessor);
   const proto::Attest body = valuation_body(asset, chain.oid("provider"));
