@@ -84,7 +84,7 @@ TEST_F(Founding, defaults_to_rules_3_and_refuses_rules_2_in_production) {
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",
                                  "a",       "--origin", "test.example/chain",     "--rules"};
   for (const auto& [number, reason] : {std::pair("2", "rules 2 are not approved for production"),
-                                       std::pair("9", "--rules must be 1 to 3, not 9")}) {
+                                       std::pair("9", "--rules must be 1 to 4, not 9")}) {
     words.emplace_back(number);
     const CommandRun refused = run(words);
     EXPECT_EQ(refused.exit, 2);
