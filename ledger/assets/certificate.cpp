@@ -11,7 +11,6 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
-#include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/affiliation.h"
 #include "ledger/members/identity.h"
@@ -479,11 +478,14 @@ Result<void> refuse(Execution& execution, const proto::CertifyRefuse& body) {
 
 // A holder that cannot deregister its title must not have an affiliate revoke it instead.
 Result<void> require_neutral_revocation(Execution& execution, const Registered& subject) {
-  const auto is_affiliate = [&](const std::string& oid) {
-    return are_affiliated(execution, execution.author_oid(), oid);
+  const auto is_held_by_affiliate = [&](proto::RightKind right) {
+    return std::ranges::any_of(right_table(execution, subject.id(), right).holders(),
+                               [&](const proto::Holder& holder) {
+                                 return are_affiliated(execution, execution.author_oid(), holder.oid());
+                               });
   };
   if (!execution.rules().has(Feature::kSisterCompanies) ||
-      std::ranges::none_of(title_owners(execution, subject.id()), is_affiliate) ||
+      std::ranges::none_of(kRightKinds, is_held_by_affiliate) ||
       execution.permit(Action::kDeregister, Target::title(subject.id()), {}))
     return {};
   return require_any_authority(

@@ -33,8 +33,7 @@ TEST(Sm2, never_uses_a_prepared_ed25519_key) {
                             {ed25519.public_key(), {}, Sm2Signature::from(padded)},
                             {sm2.public_key(), {}, sm2.sign({})}};
   BatchVerifier verifier;
-  for (int round = 0; round < 10; ++round)
-    ASSERT_EQ(verifier.verify(jobs), (std::vector{true, false, true}));
+  for (int round = 0; round < 10; ++round) ASSERT_EQ(verifier.verify(jobs), (std::vector{true, false, true}));
 }
 
 TEST(Sm2, recovers_the_prefix_of_a_device_signature) {

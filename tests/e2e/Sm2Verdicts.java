@@ -22,7 +22,7 @@ class Sm2Verdicts {
 
   public static void main(String[] cases) {
     for (String one : cases) {
-      byte[][] parts = Arrays.stream(one.split(":")).map(HexFormat.of()::parseHex).toArray(byte[][]::new);
+      byte[][] parts = Arrays.stream(one.split(":")).map(HexFormat.of()::parseHex).toArray(byte[][] ::new);
       System.out.println(accepts(parts[0], parts[1], parts[2]));
     }
   }
