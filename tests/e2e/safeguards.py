@@ -117,7 +117,8 @@ def an_outage_extends_a_veto_window(market):
     time.sleep(10)
     os.kill(node, signal.SIGCONT)
     eventually("the outage is recorded", lambda: market.client().ask("GET", "/v1/subjects/config/outage").status == 200)
-    [veto] = [task for task in market.run("regulator", "tasks")["items"] if task["action"] == "object"]
+    subjects = market.run("regulator", "tasks")["subjects"]
+    [veto] = [task for subject in subjects for task in subject["tasks"] if task["action"] == "object"]
     assert int(veto["due_ms"]) >= 1000 * int(fields(market, "config/outage")["grace_until_s"]), veto
 
 
