@@ -47,7 +47,7 @@ class Service(ConnectorTest):
         )
 
         metrics = ask(connector.operator_port, "/metrics").body.decode()
-        for page in "monitoring/alerts.yml", "docs/operations/monitoring.md":
+        for page in "monitoring/alerts.yml", "docs/reference/metrics.md":
             for name in re.findall(r"circula_connector_\w+", (ROOT / page).read_text()):
                 self.assertRegex(metrics, f"(?m)^{name}[ {{]")
 
