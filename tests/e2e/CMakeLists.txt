@@ -43,6 +43,7 @@ circula_story(withheld ci python3 withheld.py 600)
 circula_story(setup ci bash setup.sh 300)
 circula_story(test_report ci python3 test_report.py 120)
 circula_story(parts ci python3 parts.py 120)
+circula_story(translations ci python3 translations.py 120)
 circula_story(abort_sites ci python3 abort_sites.py 120)
 
 # The binary's libraries, with bugs in its rules.

@@ -1,14 +1,19 @@
 #!/usr/bin/env python3
-"""Runs the commands of the READMEs, the quick starts and the trading guide in bash, as a reader would paste them.
+"""Runs the commands of the READMEs, the quick starts and the guides in bash, as a reader would paste them.
 
 A line such as `ASSET=as-…` takes the last such id that was printed. Each line of a `text` block must appear in the
 output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
+
+A translation that is not in PAGES must have the commands of its source, and is not run again. To check its sample
+output as well, name it as an argument.
 """
 import os
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
+from itertools import zip_longest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -30,9 +35,7 @@ PAGES = [
     "docs/guides/pledges.md",
     "docs/guides/security.md",
     "docs/guides/sharing.md",
-    "docs/zh/sharing.md",
     "docs/guides/operation.md",
-    "docs/zh/operation.md",
 ]
 END = "-- end of block --"
 FIRST_SALE_COMMANDS_MAX = 12
@@ -102,7 +105,25 @@ def check_page(page, directory):
     print(f"ok  {page}: {commands} commands")
 
 
+def command_words(page):
+    """Ignores comments, line breaks and the choice of language."""
+    script = "".join(re.findall(r"(?ms)^```sh\n(.*?)^```", (ROOT / page).read_text(encoding="utf-8")))
+    script = re.sub(r"(?m)^export CIRCULA_LANG=zh *(#.*)?$| CIRCULA_LANG=zh|\\\n", "", script)
+    return shlex.split(script, comments=True)
+
+
+def check_translation(page):
+    translation = f"docs/zh/{Path(page).name}"
+    if not page.startswith("docs/guides/") or translation in PAGES:
+        return
+    for ours, theirs in zip_longest(command_words(translation), command_words(page)):
+        assert ours == theirs, f"{translation} has {ours!r} where {page} has {theirs!r}; use the same commands"
+    print(f"ok  {translation}: the same commands")
+
+
 if __name__ == "__main__":
     for name in sys.argv[1:] or PAGES:
+        if not sys.argv[1:]:
+            check_translation(name)
         with tempfile.TemporaryDirectory() as scratch:
             check_page(name, Path(scratch))
