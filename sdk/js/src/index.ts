@@ -167,7 +167,7 @@ export {
 } from "./values/certificate_number.ts";
 export { type ObjectKind, objectId, objectText, parseObjectId } from "./values/object_id.ts";
 export { checkOrganisationCode, isOrganisationCode } from "./values/organisation_code.ts";
-export { type Code, LedgerError } from "./values/problem.ts";
+export { type Code, LedgerError, type UserMessage } from "./values/problem.ts";
 export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
 export { parseUnitPrice, unitPriceText } from "./values/unit_price.ts";

@@ -146,6 +146,7 @@ async function sendApproval(
       result.code as Code,
       result.detail ?? "the APPROVAL record was refused",
       result.field,
+      result.message,
     );
 }
 

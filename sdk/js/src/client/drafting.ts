@@ -41,7 +41,7 @@ export async function draftRecord<T extends object>(
     if (chosen.every((key) => signersOf(draft).includes(key)) || round === maxRounds)
       throw run.code === "E_OK"
         ? new LedgerError("E_POLICY", `too few keys were found for ${unmet[0]?.oid}; add them to signers`)
-        : new LedgerError(run.code as Code, run.detail ?? "", run.field);
+        : new LedgerError(run.code as Code, run.detail ?? "", run.field, run.message);
     signers = chosen.map(hexToBytes);
   }
 }

@@ -35,7 +35,7 @@ export class NodeProblem extends LedgerError {
   readonly problem: Problem;
 
   constructor(answer: Problem) {
-    super(answer.code as Code, answer.detail || answer.title, answer.fields?.join(", "));
+    super(answer.code as Code, answer.detail || answer.title, answer.fields?.join(", "), answer.message);
     this.status = answer.status;
     this.title = answer.title;
     this.remedy = answer.remedy;

@@ -4,6 +4,12 @@ import type { outcomes } from "../generated/outcomes.ts";
 
 export type Code = keyof typeof outcomes;
 
+/** A translatable text. `id` is its English form, with `{}` for each argument. */
+export interface UserMessage {
+  id: string;
+  arguments: (string | UserMessage)[];
+}
+
 export class LedgerError extends Error {
   override readonly name: string = "LedgerError";
   readonly code: Code;
@@ -11,11 +17,14 @@ export class LedgerError extends Error {
   readonly detail: string;
   /** The place, such as "records[0].nonce"; empty when none is meant. */
   readonly field: string;
+  /** `detail` in translatable form, if a server supplied it. */
+  readonly userMessage?: UserMessage | undefined;
 
-  constructor(code: Code, detail: string, field = "") {
+  constructor(code: Code, detail: string, field = "", userMessage?: UserMessage) {
     super(field ? `${field}: ${detail}` : detail);
     this.code = code;
     this.detail = detail;
     this.field = field;
+    this.userMessage = userMessage;
   }
 }

@@ -136,8 +136,14 @@ class JsonReader {
 
   #fault(detail: string): LedgerError {
     const lines = this.#text.slice(0, this.#at).split("\n");
-    const place = `line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`;
-    return new LedgerError("E_FORMAT", `invalid JSON: ${detail}`, place);
+    const position = { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+    const fault = new LedgerError(
+      "E_FORMAT",
+      `invalid JSON: ${detail}`,
+      `line ${position.line}, column ${position.column}`,
+    );
+    fault.cause = position;
+    return fault;
   }
 }
 

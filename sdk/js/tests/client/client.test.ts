@@ -55,6 +55,7 @@ describe("a question to a node", () => {
           title: "Too much",
           status: 429,
           detail: "8 at once",
+          message: { id: "{} at once", arguments: ["8"] },
           remedy: "Wait.",
           code: "E_QUOTA",
           retryable: true,
@@ -66,6 +67,7 @@ describe("a question to a node", () => {
     await expect(ask(node, "/v1/status")).rejects.toMatchObject({
       code: "E_QUOTA",
       message: "limit: 8 at once",
+      userMessage: { id: "{} at once", arguments: ["8"] },
       remedy: "Wait.",
       retryable: true,
     });
