@@ -39,7 +39,10 @@ export function firstLoad({ mostBytes, without }: Limits): Plugin {
           .map(({ fileName }) => fileName);
       const shell = ["index.html", ...chunks.filter((chunk) => chunk.isEntry).map((chunk) => chunk.fileName)];
       const router = chunks.find((chunk) => chunk.moduleIds.some(isRouter));
+      // The shell also imports the error catalogue, which is not a page.
+      const catalogue = containing("/errors/chinese.ts");
       const [largest] = (router?.dynamicImports ?? [])
+        .filter((name) => !catalogue.includes(name))
         .map((page) => ({ page, bytes: bytesWith(...shell, page) }))
         .sort((a, b) => b.bytes - a.bytes);
       if (!largest) return this.error("no pages found in shell/pages.ts");

@@ -36,15 +36,16 @@ export type Answers = Readonly<Record<string, unknown>>;
 
 class Refusal {
   readonly status: number;
-  readonly code: string;
+  readonly body: object;
 
-  constructor(status: number, code: string) {
+  constructor(status: number, body: object) {
     this.status = status;
-    this.code = code;
+    this.body = body;
   }
 }
 
-export const problem = (status: number, code: string) => new Refusal(status, code);
+export const problem = (status: number, code: string, fields: object = {}) =>
+  new Refusal(status, { status, code, title: code, ...fields });
 
 export interface View {
   readonly language?: "en" | "zh";
@@ -129,7 +130,7 @@ async function servePages(folder: string): Promise<ServedPages> {
       (path.startsWith("/v1/") ? problem(404, "E_NOT_FOUND") : undefined);
     if (answer instanceof Refusal) {
       response.writeHead(answer.status, { "Content-Type": "application/problem+json" });
-      return response.end(JSON.stringify({ ...answer, title: answer.code }));
+      return response.end(JSON.stringify(answer.body));
     }
     if (answer) {
       response.writeHead(200, { "Content-Type": "application/json" });

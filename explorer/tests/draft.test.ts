@@ -18,7 +18,6 @@ import {
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
-import { translate } from "../src/draft/chinese_errors.ts";
 import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
 import { nodes, status, subject } from "./answers.ts";
@@ -110,14 +109,6 @@ describe("the inbox", () => {
     expect(sent(suspension([otherSeed]), suspension([]))).toEqual([["APPROVAL", "APPROVAL"]]);
     expect(sent(suspension([]), suspension([otherSeed]))).toEqual([["LISTING"], ["APPROVAL"]]);
   });
-});
-
-test("a refusal is translated with its values, and an unknown one is kept", () => {
-  expect(translate("the record must come from A, the settlement bank of B")).toBe(
-    "该记录必须由 B 的结算银行 A 发起",
-  );
-  expect(translate("a dispute requires a ground")).toBe("提起争议须写明事由");
-  expect(translate("unheard-of")).toBe("unheard-of");
 });
 
 describePages("a draft on a chain without an inbox", (pages) => {

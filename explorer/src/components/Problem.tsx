@@ -1,10 +1,11 @@
-import { useEffect, useState } from "preact/hooks";
 import { signInLink } from "../address.ts";
-import { ask } from "../api.ts";
 import type { ProblemDetails } from "../api_types.ts";
 import { language } from "../language.ts";
 import { Banner } from "./Banner.tsx";
 import { Button } from "./Button.tsx";
+import { EnglishDetail } from "./errors/EnglishDetail.tsx";
+import { sentenceCase, useExplain, withFullStop } from "./errors/explain.ts";
+import { Loading } from "./Loading.tsx";
 import { PageHeader } from "./PageHeader.tsx";
 import { words } from "./words.ts";
 
@@ -17,9 +18,11 @@ interface Props {
 
 /** An error from the node, with its remedy. */
 export function Problem({ problem, again, isWholePage }: Props) {
-  const { sentence, remedy } = useExplanation(problem);
+  const text = useProblemText(problem);
   const say = words();
   if (problem.code === "E_SESSION") return <SignInRequired isPart={!isWholePage} />;
+  if (!text) return <Loading />;
+  const { sentence, remedy, original } = text;
   const retry = again && <Button onClick={again}>{say.tryAgain}</Button>;
   return (
     <div class="problem stack">
@@ -27,6 +30,7 @@ export function Problem({ problem, again, isWholePage }: Props) {
       <Banner tone="down" title={!isWholePage && sentence} actions={retry}>
         {remedy && <p>{remedy}</p>}
         {problem.code.startsWith("E_") && <p class="quiet">{say.code(problem.code)}</p>}
+        <EnglishDetail text={original} />
       </Banner>
     </div>
   );
@@ -44,49 +48,46 @@ export function SignInRequired({ isPart }: { isPart?: boolean }) {
   );
 }
 
-interface Explanation {
+interface ProblemText {
   readonly sentence: string;
+  /** The cause and the fix. */
   readonly remedy?: string | undefined;
+  readonly original?: string | undefined;
 }
 
-/** What happens often has words of its own; of the rest the node says what it is. */
-function useExplanation({ code, title, detail, remedy }: ProblemDetails): Explanation {
+/** Undefined without a problem, and while its translation loads. */
+export function useProblemText(problem: ProblemDetails | undefined): ProblemText | undefined {
   const say = words();
-  const usual: Readonly<Record<string, Explanation>> = {
+  const fixed = problem && fixedText(problem);
+  const explain = useExplain(problem !== undefined && !fixed);
+  if (fixed || !problem || !explain) return fixed;
+  const isEnglish = language() === "en";
+  const {
+    title = isEnglish ? problem.title : say.requestFailed,
+    cause,
+    remedy = problem.remedy,
+    original,
+  } = explain(problem);
+  const detail = sentenceCase(withFullStop(cause));
+  if (problem.code === "E_NOT_FOUND" && !original) return { sentence: say.notFound, remedy: detail };
+  // A problem without a remedy has the fix in its detail.
+  const parts = [detail, (problem.remedy || original) && remedy];
+  return { sentence: title, remedy: parts.filter(Boolean).join(isEnglish ? " " : ""), original };
+}
+
+/** Frequent problems, and those that the page finds itself, need no catalogue. */
+function fixedText({ code, status, title, detail }: ProblemDetails): ProblemText | undefined {
+  const say = words();
+  const usual: Readonly<Record<string, ProblemText>> = {
     NO_ANSWER: { sentence: say.noAnswer, remedy: say.noAnswerRemedy },
-    NOT_THE_NODE: { sentence: say.notTheNode(title), remedy: say.notTheNodeRemedy },
+    NOT_THE_NODE: { sentence: say.notTheNode(status, title), remedy: say.notTheNodeRemedy },
     NO_PORTAL: { sentence: say.noPortal, remedy: say.noPortalRemedy },
     PORTAL_SESSION: { sentence: say.portalSession, remedy: say.portalSessionRemedy },
     E_SESSION: { sentence: say.signInRequired },
     E_NOT_PARTY: { sentence: say.notParty, remedy: say.notPartyRemedy },
     E_WITHHELD: { sentence: say.withheld, remedy: say.withheldRemedy },
-    E_NOT_FOUND: { sentence: say.notFound, remedy: detail && asSentence(detail) },
   };
-  const known = Object.hasOwn(usual, code) ? usual[code] : undefined;
-  const translated = useTitle(code, !known && code.startsWith("E_"));
-  return (
-    known ?? {
-      sentence: translated ?? title,
-      remedy: [detail && asSentence(detail), remedy].filter(Boolean).join(" "),
-    }
-  );
-}
-
-/** Details are written to follow a colon. */
-function asSentence(detail: string): string {
-  const stop = language() === "zh" && /\p{Script=Han}/u.test(detail) ? "。" : ".";
-  return `${detail.charAt(0).toUpperCase()}${detail.slice(1)}${detail.endsWith(stop) ? "" : stop}`;
-}
-
-/** The title of a code in Chinese; the node's answers have the English one. */
-function useTitle(code: string, isNeeded: boolean): string | undefined {
-  const [title, setTitle] = useState<string>();
-  useEffect(() => {
-    if (!isNeeded || language() !== "zh") return;
-    ask<{ zh: string }>(`/errors/${code}`).then(
-      ({ zh }) => setTitle(zh),
-      () => undefined,
-    );
-  }, [code, isNeeded]);
-  return title;
+  if (Object.hasOwn(usual, code)) return usual[code];
+  if (code === "E_NOT_FOUND" && !detail) return { sentence: say.notFound };
+  return code.startsWith("E_") || status !== 0 ? undefined : { sentence: title, original: detail };
 }

@@ -1,12 +1,13 @@
-import { type Code, outcomes } from "circula";
 import { Banner } from "../components/Banner.tsx";
+import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
+import { splitAtIds, useExplain, withFullStop } from "../components/errors/explain.ts";
+import { outcomeOf } from "../components/errors/outcome.ts";
+import type { Reported } from "../components/errors/types.ts";
 import { UserText } from "../components/UserText.tsx";
 import { words as shared } from "../components/words.ts";
-import { loadTranslator, splitAtIds } from "../draft/Refusal.tsx";
 import { language } from "../language.ts";
 import { SubjectLink } from "../ledger/SubjectLink.tsx";
 import { isObjectId, subjectAddress } from "../ledger/subject_address.ts";
-import { useLoaded } from "../loaded.ts";
 import { words } from "./words.ts";
 
 const detailMax = 400;
@@ -22,38 +23,43 @@ const Mention = ({ id }: { id: string }) =>
     <SubjectLink id={id} />
   );
 
-interface Props {
-  readonly code?: string;
-  readonly detail?: string;
+interface Props extends Reported {
   /** The request is not repeated automatically. */
   readonly isFinal?: boolean;
 }
 
 /** A refusal by the node or by the connector. */
-export function Denied({ code = "", detail = "", isFinal }: Props) {
+export function Denied({ code = "", detail, message, isFinal }: Props) {
   const say = words();
-  const translate = useLoaded(loadTranslator, []).value;
-  if (!translate) return null;
+  const explained = useExplain()?.({ code, detail, message });
+  if (!explained) return null;
   const cause = (
     <p>
-      {splitAtIds(translate(String(detail).slice(0, detailMax))).map((part, at) =>
+      {splitAtIds(withFullStop(explained.cause.slice(0, detailMax))).map((part, at) =>
         at % 2 ? <Mention id={part} /> : <UserText text={part} most={detailMax} />,
       )}
-      {detail && say.fullStop}
     </p>
   );
-  if (code === "E_TERMS") return <Banner tone="info">{cause}</Banner>;
+  const original = <EnglishDetail text={explained.original} />;
+  if (code === "E_TERMS")
+    return (
+      <Banner tone="info">
+        {cause}
+        {original}
+      </Banner>
+    );
   const awaited = textFor(say.awaited, code);
   if (awaited) {
     return (
       <Banner tone="pending" title={awaited}>
         {cause}
         <p>{isFinal ? say.remedies.E_UNAVAILABLE : say.updates}</p>
+        {original}
       </Banner>
     );
   }
-  const known = Object.hasOwn(outcomes, code) ? outcomes[code as Code][language()] : undefined;
-  const remedy = textFor(say.remedies, code);
+  const known = outcomeOf(code)?.[language()];
+  const remedy = textFor(say.remedies, code) ?? (explained.original && explained.remedy);
   return (
     <Banner
       tone={code === "E_FROZEN" ? "frozen" : "down"}
@@ -62,6 +68,7 @@ export function Denied({ code = "", detail = "", isFinal }: Props) {
       {cause}
       {remedy && <p>{remedy}</p>}
       {known && <p class="quiet">{shared().code(code)}</p>}
+      {original}
     </Banner>
   );
 }

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { answerTimeoutMs } from "../api.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
+import { reportOf } from "../components/errors/explain.ts";
 import { Loading } from "../components/Loading.tsx";
 import { pinnedChainId } from "../connection.ts";
 import { unlockedKeys } from "../identity/keys.ts";
@@ -38,7 +39,7 @@ export function useConnector(url: string, subject: string) {
       setNotice(await action(client, signer.fileName));
     } catch (fault) {
       if (fault instanceof LedgerError && fault.code !== "E_CONNECT") {
-        setNotice(<Denied code={fault.code} detail={fault.detail} isFinal />);
+        setNotice(<Denied {...reportOf(fault)} isFinal />);
       } else if (fault instanceof LedgerError || signal.aborted) {
         setNotice(
           <Banner tone="down" title={say.unreachable}>

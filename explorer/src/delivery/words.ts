@@ -76,7 +76,6 @@ export const words = inBothLanguages(
       E_SESSION: "The connector rejected the token",
       E_UNAVAILABLE: "The connector is temporarily unavailable",
     },
-    fullStop: ".",
     refused: "Access refused",
     remedies: {
       E_FROZEN: "Access resumes when the regulator lifts its order.",
@@ -152,7 +151,6 @@ export const words = inBothLanguages(
     unreachable: "无法连接到连接器",
     unreachableWhy: (host) => `${host} 上没有连接器响应。请检查地址和网络，或联系提供方。`,
     refusals: { E_SESSION: "连接器拒绝了访问令牌", E_UNAVAILABLE: "连接器暂时不可用" },
-    fullStop: "。",
     refused: "访问被拒绝",
     remedies: {
       E_FROZEN: "监管机构解除命令后即可恢复访问。",

@@ -1,10 +1,11 @@
-import { type Draft, fetchApproval, LedgerError, missingSigners, sealDraft, toHex } from "circula";
+import { type Draft, fetchApproval, missingSigners, sealDraft, toHex } from "circula";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { thisNode } from "../api.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
 import { EmptyState } from "../components/EmptyState.tsx";
+import { pageError } from "../components/errors/explain.ts";
 import { Field } from "../components/Field.tsx";
 import { Section } from "../components/Layout.tsx";
 import { UserText } from "../components/UserText.tsx";
@@ -162,7 +163,7 @@ async function load(
   const [context] = await Promise.all([signingContext(signal), requireRunning(signal)]);
   const isFile = "chainId" in source;
   if (isFile && toHex(source.chainId) !== toHex(context.chainId))
-    throw new LedgerError("E_CHAIN", words().otherChain);
+    throw pageError("E_CHAIN", words().otherChain);
   const id = !isFile && source.request;
   const requests = id ? [(await fetchApproval(thisNode(signal), context.chainId, id)).draft] : [];
   const earlier = requests.flatMap(({ records }) => records);

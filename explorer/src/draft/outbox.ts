@@ -11,11 +11,12 @@ import {
   toHex,
 } from "circula";
 import { anonymousNode } from "../api.ts";
+import { reportOf } from "../components/errors/explain.ts";
+import type { Reported } from "../components/errors/types.ts";
 
-export interface Outcome {
+export interface Outcome extends Reported {
   readonly record: LedgerRecord;
   readonly code: string;
-  readonly detail?: string | undefined;
   readonly hasReceipt?: boolean;
 }
 
@@ -58,6 +59,7 @@ async function attempt(envelope: SignedEnvelope, signal: AbortSignal): Promise<O
             record,
             code: result.code,
             detail: result.detail,
+            message: result.message,
             hasReceipt: Boolean(result.receipt) || result.code === "E_OK",
           }
         : [];
@@ -66,6 +68,6 @@ async function attempt(envelope: SignedEnvelope, signal: AbortSignal): Promise<O
   } catch (fault) {
     if (!(fault instanceof LedgerError)) throw fault;
     if (!(fault instanceof NodeProblem) || fault.retryable) return undefined;
-    return envelope.records.map((record) => ({ record, code: fault.code, detail: fault.detail }));
+    return envelope.records.map((record) => ({ record, ...reportOf(fault) }));
   }
 }

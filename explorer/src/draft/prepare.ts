@@ -5,7 +5,6 @@ import {
   dryRun,
   fromView,
   type Json,
-  LedgerError,
   type MessageType,
   newDraft,
   type RecordHead,
@@ -15,6 +14,7 @@ import {
   toHex,
 } from "circula";
 import { thisNode } from "../api.ts";
+import { inOwnWords, pageError } from "../components/errors/explain.ts";
 import { bytesOf, type SigningContext } from "./context.ts";
 import { createdBy, dependsOn } from "./created.ts";
 import type { DraftInput } from "./new_record.ts";
@@ -117,7 +117,7 @@ export async function prepare(
 /** A dry run only reports a missing expectation, whereas the ledger refuses the record. */
 const asSubmitted = (outcome: DryRun["records"][number]): typeof outcome =>
   isAccepted(outcome) && outcome.missing_expectation
-    ? { ...outcome, code: "E_CONFLICT", detail: words().unbound, effects: [], consequences: [] }
+    ? { ...outcome, code: "E_CONFLICT", ...inOwnWords(words().unbound), effects: [], consequences: [] }
     : outcome;
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
@@ -173,7 +173,7 @@ function build(
     const own = keys.filter(({ oid }) => oid === by);
     // Only the author's key represents a principal, and contracts require an executive one.
     const author = own.find(({ usage }) => onBehalf && ["cdo", "officer"].includes(usage)) ?? own[0];
-    if (!author) throw new LedgerError("E_KEY_UNKNOWN", words().noKey(by));
+    if (!author) throw pageError("E_KEY_UNKNOWN", words().noKey(by));
     const type = recordTypes.find((known) => known.body.name === body)?.body as MessageType<object>;
     const view = typeof fields === "function" ? fields(created) : fields;
     const head = { author: bytesOf(author.key), signers: keys.map(({ key }) => bytesOf(key)), ...times };

@@ -131,22 +131,6 @@ export const words = inBothLanguages(
     reviewAgain: "Review again",
     continue: "Continue",
     view: (kind: string) => `View ${kind.toLowerCase()}`,
-    remedies: {
-      E_STATE: "Check the item's current status. Another party may have acted, or may need to act first.",
-      E_CONFLICT: "Review the current state, then create or request a new draft.",
-      E_FUNDS: "Add funds at this exchange, then check again.",
-      E_FROZEN: "Contact the regulator that issued the freeze.",
-      E_NOT_FOUND:
-        "Check the ID. If another request creates this item, that request must be completed first.",
-      E_REPLAY: "This draft has already been submitted. Creating it again would repeat the action.",
-      E_TYPE: "This ledger's rules do not support the action yet. Ask your exchange about an upgrade.",
-      E_NOTICE: "Publish the notice, then wait until the notice period ends.",
-      E_NOT_CERTIFIED: "Apply to a registrar for a certificate first.",
-      E_LICENCE_INACTIVE: "Check the licence's dates. If it has ended, obtain a new one.",
-      E_BANK: "Ask the exchange which bank settles this currency.",
-      E_QUORUM: "Wait for more members to approve.",
-      E_STOPPED: "Try again after the suspension ends.",
-    },
   },
   {
     actions: {
@@ -235,20 +219,5 @@ export const words = inBothLanguages(
     reviewAgain: "重新核对",
     continue: "继续",
     view: (kind) => `查看${kind}`,
-    remedies: {
-      E_STATE: "请查看该事项的当前状态：其他当事方可能已经办理，或须先行办理。",
-      E_CONFLICT: "请核对当前状态，再重新起草或请对方重新起草。",
-      E_FUNDS: "请先在该交易机构入金，再重新检查。",
-      E_FROZEN: "请联系作出冻结的监管机构。",
-      E_NOT_FOUND: "请核对编号。如该对象由另一请求创建，须先完成该请求。",
-      E_REPLAY: "此草稿已提交。重新创建会导致重复办理。",
-      E_TYPE: "本账本的规则版本尚不支持此操作，请向数据交易机构咨询升级事宜。",
-      E_NOTICE: "请先公示，并等待公示期满。",
-      E_NOT_CERTIFIED: "请先向登记机构申请登记凭证。",
-      E_LICENCE_INACTIVE: "请核对许可期限；如已终止，请重新取得许可。",
-      E_BANK: "请向数据交易机构确认该币种的结算银行。",
-      E_QUORUM: "请等待更多成员同意。",
-      E_STOPPED: "请在暂停结束后重试。",
-    },
   },
 );

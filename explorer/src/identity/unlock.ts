@@ -1,9 +1,10 @@
 // Decrypts key files, and checks them against the ledger.
 
-import { closeSession, fromHex, LedgerError, openSession, portalToken, toHex } from "circula";
+import { closeSession, fromHex, openSession, portalToken, toHex } from "circula";
 import { to } from "../address.ts";
 import { ApiProblem, anonymousNode, answerTimeoutMs, ask, hasCode, problemOf } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
+import { pageError } from "../components/errors/explain.ts";
 import { pinnedChainId, portalUrls } from "../connection.ts";
 import { subjectFields } from "../ledger/queries.ts";
 import { renewSession, sessionToken, startSession, storePortalTokens } from "../session.ts";
@@ -137,8 +138,8 @@ function unlockedKey({ key, seed, fileName }: NewKey, { oid, usage }: KeyState, 
     usage,
     fileName,
     seedFor(chainId) {
-      if (toHex(chainId) !== chain) throw new LedgerError("E_CHAIN", words().otherChain);
-      if (isErased) throw new LedgerError("E_KEY_FILE", words().locked(fileName));
+      if (toHex(chainId) !== chain) throw pageError("E_CHAIN", words().otherChain);
+      if (isErased) throw pageError("E_KEY_FILE", words().locked(fileName));
       return seed;
     },
     portalTokens,

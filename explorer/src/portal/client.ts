@@ -5,7 +5,6 @@ import { ApiProblem, answerTimeoutMs, ask, hasCode, nodeAt, problemOf } from "..
 import type { Status, Subject, Who } from "../api_types.ts";
 import { imported } from "../components/lazy.tsx";
 import { connection, pinnedChainId, portalUrls, usePinnedPortals } from "../connection.ts";
-import { language } from "../language.ts";
 import { useLoaded } from "../loaded.ts";
 import { portalSessionToken, renewSession, sessionToken, useSession } from "../session.ts";
 import type { Portal, PortalIdentity } from "./types.ts";
@@ -160,22 +159,10 @@ async function send(portal: Portal, path: string, token: string | undefined, opt
     const isRefused = problem.code === "E_SESSION" && (token || sessionToken());
     if (isRefused) throw new ApiProblem({ ...problem, code: "PORTAL_SESSION" });
     // The detail contains the fix. A code's general remedy is written for a node.
-    const { detail } = problem;
-    throw new ApiProblem(
-      detail ? { ...problem, detail: await inReadersLanguage(detail), remedy: "" } : problem,
-    );
+    throw new ApiProblem(problem.detail ? { ...problem, remedy: "" } : problem);
   } finally {
     clearTimeout(timer);
   }
-}
-
-/** Translates one of the portal's English messages. */
-export async function inReadersLanguage(message: string): Promise<string> {
-  if (language() === "en") return message;
-  return import("./chinese_errors.ts").then(
-    ({ translate }) => translate(message),
-    () => message,
-  );
 }
 
 function noPortal(): ApiProblem {

@@ -1,5 +1,6 @@
 // Requests and responses of the portal's API, as docs/reference/portal.md specifies them.
 
+import type { UserMessage } from "circula";
 import type { Language } from "../language.ts";
 
 export type ChannelKind = "mail" | "wecom" | "dingtalk" | "feishu";
@@ -118,4 +119,6 @@ export interface Channel {
   /** Shortened for a robot. */
   readonly address: string;
   readonly error?: string;
+  /** `error` in translatable form. */
+  readonly message?: UserMessage;
 }

@@ -2,6 +2,7 @@ import type { VerifyStep } from "circula";
 import { useState } from "preact/hooks";
 import { Facts } from "../components/Facts.tsx";
 import { Option } from "../components/Form.tsx";
+import { language } from "../language.ts";
 import { wordFor } from "../ledger/words.ts";
 import { words } from "./words.ts";
 
@@ -9,6 +10,7 @@ import { words } from "./words.ts";
 export function ProofSteps({ steps }: { steps: readonly VerifyStep[] }) {
   const [isTechnical, setTechnical] = useState(false);
   const say = words();
+  const isEnglish = language() === "en";
   return (
     <div class="proof-steps">
       <Facts
@@ -18,7 +20,8 @@ export function ProofSteps({ steps }: { steps: readonly VerifyStep[] }) {
             `${ok ? "✓" : "✗"} ${wordFor(say.steps, name)}`,
             <>
               {ok && Object.hasOwn(say.done, name) && <>{say.done[name as keyof typeof say.done]} </>}
-              {(isTechnical || !ok || !Object.hasOwn(say.done, name)) && (
+              {!ok && !isEnglish && <>{say.stepFailed} </>}
+              {(isTechnical || (isEnglish && !(ok && Object.hasOwn(say.done, name)))) && (
                 <small class="quiet" lang="en">
                   {text}
                 </small>

@@ -6,6 +6,7 @@ export const words = inBothLanguages(
     matches: "Ledger data matches its proof",
     meaning: "Your browser has checked the data against the signatures of the nodes that run the ledger.",
     technical: "Show technical details",
+    stepFailed: "This check failed.",
     waiting: "Proof pending: the voters have not signed yet",
     differs: "Does not match its proof",
     differsWhy:
@@ -80,6 +81,7 @@ export const words = inBothLanguages(
     matches: "账本数据与证明一致",
     meaning: "您的浏览器已依据账本各节点的签名核对数据。",
     technical: "显示技术细节",
+    stepFailed: "此项检查未通过。",
     waiting: "等待证明：投票节点尚未签署",
     differs: "与证明不一致",
     differsWhy: "节点显示的内容与投票节点签署的内容不同。请保存证明，并告知节点的运维方。",

@@ -12,6 +12,7 @@ import {
 import { useMemo } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
+import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
 import { Facts } from "../components/Facts.tsx";
 import { Id } from "../components/Id.tsx";
 import { Disclosure, Section } from "../components/Layout.tsx";
@@ -86,7 +87,7 @@ function Content({ found, beside }: { found: Verification; beside: Beside }) {
         title={say.titles.evidence}
         claim={say.evidence(found.facts.signers.map(({ node_id }) => node_id).join(", "))}
       >
-        <p lang="en">{found.shows}</p>
+        <EnglishDetail text={found.shows} />
       </Finding>
     );
   if (found.kind === "voters" && found.facts) return <Voters of={found.facts.voters.now} beside={beside} />;
@@ -100,11 +101,7 @@ function Failure({ found }: { found: Verification }) {
     <Banner tone="down" title={say.notVerified}>
       <p class="finding">{reason.what}</p>
       <p>{reason.help}</p>
-      {(found.reason === "other" || found.reason === "too_large") && (
-        <p class="quiet" lang="en">
-          {found.advice}
-        </p>
-      )}
+      {(found.reason === "other" || found.reason === "too_large") && <EnglishDetail text={found.advice} />}
     </Banner>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
 import { EmptyState } from "../components/EmptyState.tsx";
+import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
 import { Facts } from "../components/Facts.tsx";
 import { LanguageSwitch } from "../components/LanguageSwitch.tsx";
 import { Section } from "../components/Layout.tsx";
@@ -51,9 +52,8 @@ export function Verifier() {
         </PageHeader>
         {given.faults.map(({ name, text }) => (
           <Banner key={name} tone="down" title={say.unreadable(<UserText text={name} />)}>
-            <p lang="en">
-              <UserText text={text} />
-            </p>
+            <p>{say.unreadableWhy}</p>
+            <EnglishDetail text={text} />
           </Banner>
         ))}
         {result ?? (

@@ -19,6 +19,7 @@ export const words = inBothLanguages(
     draft: "Draft",
     nameless: "To see names instead of IDs, add the proof's .details file.",
     unreadable: (name: Part): Part => ["Cannot read ", name],
+    unreadableWhy: "The file is damaged or was altered. Ask its sender for a new copy.",
 
     signDraft: "Sign a draft",
     policyForNames: "Add the trust policy (policy.txt) to verify and display the names in this draft.",
@@ -234,6 +235,7 @@ export const words = inBothLanguages(
     draft: "草稿",
     nameless: "添加随附的 .details 文件后，可显示名称。",
     unreadable: (name) => ["无法读取 ", name],
+    unreadableWhy: "文件已损坏或被改动，请向发送方重新索取。",
 
     signDraft: "签署草稿",
     policyForNames: "添加信任策略（policy.txt）后，可验证并显示草稿中的名称。",

@@ -16,7 +16,10 @@ import {
   readRecord,
   recordTime,
   referenceDigest,
+  sealDraft,
+  signDraft,
   statusOf,
+  submit,
   toHex,
   verify,
   verifyDraftProofs,
@@ -26,6 +29,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { englishIn } from "../english.ts";
 import { newPerson, type Person, type PersonOptions, submitKeys } from "./people.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
 
@@ -77,7 +81,7 @@ async function requestFromBank(reference: string): Promise<Draft> {
 async function openDraft({ go, page }: Person, records: Uint8Array[], chainId = market.chainId) {
   await go("#/draft");
   await page
-    .getByLabel("Open draft file")
+    .getByLabel(/Open draft file|打开草稿文件/)
     .setInputFiles(file("draft.json", writeDraft(newDraft(chainId, records))));
 }
 
@@ -460,5 +464,25 @@ describe.skipIf(!program || !chromiumPath)(
         await expectUsableOnPhone(buyer.page);
       },
     );
+
+    test("a problem, a stored outcome and the page's own error are explained in Chinese", async () => {
+      const bank = await person("bank", { locale: "zh-CN" });
+      const shows = async (hasText: RegExp) => {
+        const banner = bank.page.locator("main [role=alert]", { hasText });
+        expect(englishIn(await banner.innerText())).toEqual([]);
+        expect(await banner.locator("details").count()).toBe(0);
+      };
+      await bank.go("#/deal/ct-unknown");
+      await shows(/ct-unknown/);
+
+      const [first, repeated] = [await deposit("twice-1"), await deposit("twice-1")];
+      const { seed } = await market.signer("bank", "finance");
+      await submit(market, sealDraft(signDraft(newDraft(market.chainId, [first, repeated]), seed)));
+      await bank.go(`#/record/${toHex(readRecord(repeated).id)}`);
+      await shows(/流水号.*流水号/);
+
+      await openDraft(bank, [first], new Uint8Array(32));
+      await shows(/草稿.*E_CHAIN/);
+    });
   },
 );

@@ -2,7 +2,9 @@ import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
+import { Cause } from "../../components/errors/Cause.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
+import { words as shared } from "../../components/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
 import { Status } from "../Status.tsx";
@@ -11,7 +13,7 @@ import { words } from "./words.ts";
 
 /** Explains why a sale is currently refused. */
 export function RestrictionNotice({ of: restriction }: { of: Restriction }) {
-  const { code, detail, freeze } = restriction;
+  const { code, freeze } = restriction;
   const say = words();
   return (
     <Banner tone={freeze ? "frozen" : "warning"}>
@@ -24,7 +26,8 @@ export function RestrictionNotice({ of: restriction }: { of: Restriction }) {
       </p>
       {!freeze && (
         <Disclosure title={say.details}>
-          <p lang="en">{`${code}: ${detail}`}</p>
+          <Cause of={restriction} />
+          <p class="quiet">{shared().code(code)}</p>
         </Disclosure>
       )}
     </Banner>

@@ -5,13 +5,13 @@ import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { Cause } from "../../components/errors/Cause.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { imported, lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
 import { recordTypeLabel } from "../../ledger/labels/labels.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -86,11 +86,7 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
 
       {entry.outcome !== 0 && (
         <Banner tone="down" title={outcomes[entry.code as Code]?.[language()] ?? entry.code}>
-          {full?.detail && (
-            <p lang="en">
-              <UserText text={full.detail} />
-            </p>
-          )}
+          {full?.detail && <Cause of={full} />}
         </Banner>
       )}
       <Columns side={<Overview {...record} />}>

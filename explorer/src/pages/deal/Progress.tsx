@@ -1,4 +1,6 @@
 import { Banner } from "../../components/Banner.tsx";
+import { Cause } from "../../components/errors/Cause.tsx";
+import { withFullStop } from "../../components/errors/explain.ts";
 import { Stepper } from "../../components/Stepper.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
@@ -59,13 +61,15 @@ export function NextAction({
       {say.responsible(<Actors of={task} reader={reader} />)}
       {due_ms && (overdue ? say.wasDue : say.due)(lastMoment(Number(due_ms)))}
       {otherwise && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
-      {blocked && (
-        <p>
-          {blocked.code === "E_FROZEN"
-            ? say.frozen
-            : say.blockedBy(missingText(blocked.code) ?? blocked.detail)}
-        </p>
-      )}
+      {blocked && <Obstacle of={blocked} />}
     </Banner>
   );
+}
+
+function Obstacle({ of: blocked }: { of: NonNullable<Next["blocked"]> }) {
+  const say = words();
+  if (blocked.code === "E_FROZEN") return <p>{say.frozen}</p>;
+  const sentence = (cause: string) => say.blockedBy(withFullStop(cause));
+  const missing = missingText(blocked.code);
+  return missing ? <p>{sentence(missing)}</p> : <Cause of={blocked}>{sentence}</Cause>;
 }

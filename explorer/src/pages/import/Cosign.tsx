@@ -1,6 +1,7 @@
 // Reviews and signs the drafts of another party's import.
-import { type Draft, LedgerError, toHex } from "circula";
+import { type Draft, toHex } from "circula";
 import { Banner } from "../../components/Banner.tsx";
+import { pageError } from "../../components/errors/explain.ts";
 import { isAccepted } from "../../draft/prepare.ts";
 import { Refusal } from "../../draft/Refusal.tsx";
 import { words as reviewWords } from "../../draft/review/words.ts";
@@ -40,9 +41,9 @@ async function checkDrafts(all: readonly Draft[], job: Check) {
   const open = new Map<string, Draft[]>();
   for (const draft of all) {
     if (toHex(draft.chainId) !== toHex(job.context.chainId))
-      throw new LedgerError("E_CHAIN", draftWords().otherChain);
+      throw pageError("E_CHAIN", draftWords().otherChain);
     const name = commonStage(draft);
-    if (!name) throw new LedgerError("E_DRAFT", words().foreignDraft);
+    if (!name) throw pageError("E_DRAFT", words().foreignDraft);
     const outcomes = await forecast(draft.chainId, draft.records, job);
     if (outcomes.every(({ code }) => code === "E_REPLAY")) continue;
     const refused = outcomes.find((outcome) => !isAccepted(outcome));

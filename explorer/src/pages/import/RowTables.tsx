@@ -1,14 +1,14 @@
 // The problems and the status of each row.
 import { excerpt, rowList } from "circula/tables";
 import type { ComponentChildren } from "preact";
+import { EnglishDetail } from "../../components/errors/EnglishDetail.tsx";
+import { useExplain } from "../../components/errors/explain.ts";
+import { Loading } from "../../components/Loading.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { loadTranslator } from "../../draft/Refusal.tsx";
-import { language } from "../../language.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { useLoaded } from "../../loaded.ts";
 import { importWord, type RowProblem } from "./definition.ts";
 import type { PlannedRow } from "./plan.ts";
 import { words } from "./words.ts";
@@ -27,22 +27,29 @@ interface ProblemProps {
 
 export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const say = words();
-  const translate = useLoaded(loadTranslator, [language()]).value;
-  const message = ({ problem, cause = problem, value, detail }: RowProblem) => {
+  const hasRefusal = rows.some((row) => row[list].some(({ problem }) => problem === "refused"));
+  const explain = useExplain(hasRefusal);
+  if (hasRefusal && !explain) return <Loading />;
+  const describe = ({ problem, cause = problem, value, detail, message }: RowProblem) => {
     const shown = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
-    const reason = problem === "refused" && translate ? translate(detail) : detail;
+    const refusal = problem === "refused" ? explain?.({ code: value, detail, message }) : undefined;
+    const reason = refusal?.original ? refusal.cause + refusal.remedy : (refusal?.cause ?? detail);
     const text = importWord(list === "fixed" ? "changes" : "problems", cause).replace(
       /\{value\}|\{detail\}/g,
       (name) => (name === "{value}" ? shown : reason),
     );
-    return list === "problems" && cause in say.remedies ? `${text} ${wordFor(say.remedies, cause)}` : text;
+    const hasRemedy = list === "problems" && cause in say.remedies;
+    return {
+      text: hasRemedy ? `${text} ${wordFor(say.remedies, cause)}` : text,
+      original: refusal?.original ?? "",
+    };
   };
   // Rows with the same message share a line.
-  const lines = new Map<string, { numbers: number[]; column: string; text: string }>();
+  const lines = new Map<string, { numbers: number[]; column: string; text: string; original: string }>();
   for (const row of rows) {
     for (const problem of row[list]) {
-      const line = { numbers: [row.row], column: problem.column, text: message(problem) };
-      const key = `${line.column} ${line.text}`;
+      const line = { numbers: [row.row], column: problem.column, ...describe(problem) };
+      const key = `${line.column} ${line.text} ${line.original}`;
       if (!lines.get(key)?.numbers.push(row.row)) lines.set(key, line);
     }
   }
@@ -51,7 +58,11 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const columns: Column<(typeof found)[number]>[] = [
     textColumn(say.row, ({ numbers }) => rowList(numbers, numbers.length)),
     textColumn(say.column, ({ column }) => headingOf(column)),
-    textColumn(say.details, ({ text }) => text),
+    {
+      title: say.details,
+      show: ({ text, original }) => [<UserText text={text} most={600} />, <EnglishDetail text={original} />],
+      csv: ({ text, original }) => (original ? `${text} (${original})` : text),
+    },
   ];
   return <Table caption={say[list]} file={`import-${list}`} rows={found} pageSize={10} columns={columns} />;
 }

@@ -6,7 +6,6 @@ import {
   decode,
   dryRun,
   fromBase64Url,
-  LedgerError,
   type LedgerRecord,
   type MessageType,
   newDraft,
@@ -17,6 +16,7 @@ import {
 } from "circula";
 import { thisNode } from "../../api.ts";
 import type { Who } from "../../api_types.ts";
+import { pageError } from "../../components/errors/explain.ts";
 import { bytesOf, type SigningContext } from "../../draft/context.ts";
 import { createdBy } from "../../draft/created.ts";
 import { type Demand, keyRing, keysFor, type SigningKey } from "../../draft/signing_keys.ts";
@@ -102,8 +102,9 @@ class GroupDrafter {
     // The first record usually reveals all signers, which saves a dry run of the others.
     await this.#settle(rows.slice(0, 1));
     const { records, outcomes } = await this.#settle(rows);
-    for (const [at, { code, detail }] of outcomes.entries()) {
-      if (code !== "E_OK") rows[at]?.problems.push(rowProblem("", "refused", code, detail));
+    for (const [at, { code, detail, message }] of outcomes.entries()) {
+      if (code !== "E_OK")
+        rows[at]?.problems.push({ ...rowProblem("", "refused", code, detail), ...(message && { message }) });
     }
     const empty = newDraft(chainId, [], new Map(this.#keys.map((one) => [one.key, one.oid])));
     const accepted = records.filter((_, at) => outcomes[at]?.code === "E_OK");
@@ -146,7 +147,7 @@ class GroupDrafter {
     const author = this.#keys.find(
       ({ oid, usage }) => oid === context.oid && this.#authorUsages.includes(usage),
     );
-    if (!author) throw new LedgerError("E_KEY_UNKNOWN", draftWords().noKey(context.oid));
+    if (!author) throw pageError("E_KEY_UNKNOWN", draftWords().noKey(context.oid));
     const type: MessageType<object> | undefined = recordTypes.find(
       (one) => one.type === step.type && one.version === step.version,
     )?.body;
@@ -160,6 +161,6 @@ class GroupDrafter {
     };
     const record = type && body && readRecord(buildRecord(type, decode(type, body), head));
     if (record && stageOf(kind, record) === step.stage && matchesRow(record, cells)) return record;
-    throw new LedgerError("E_DRAFT", words().wrongPlan(row.row));
+    throw pageError("E_DRAFT", words().wrongPlan(row.row));
   }
 }

@@ -1,5 +1,6 @@
 // Signs a reviewed stage, and submits its complete drafts.
-import { type Draft, LedgerError, missingSigners, type Shape, sealDraft, toHex } from "circula";
+import { type Draft, missingSigners, type Shape, sealDraft, toHex } from "circula";
+import { pageError } from "../../components/errors/explain.ts";
 import { signWith } from "../../draft/envelopes.ts";
 import { type Outcome, send } from "../../draft/outbox.ts";
 import { bodyOf } from "../../draft/requests.ts";
@@ -52,5 +53,5 @@ async function checkTitlesAreNew({ records }: Draft, signal: AbortSignal): Promi
     signal,
     progress: () => undefined,
   });
-  if (plan.rows.some(({ subject }) => subject)) throw new LedgerError("E_DUPLICATE", words().overtaken);
+  if (plan.rows.some(({ subject }) => subject)) throw pageError("E_DUPLICATE", words().overtaken);
 }

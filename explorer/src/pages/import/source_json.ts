@@ -70,12 +70,16 @@ function jsonRecords(text: string) {
     if (!line.trim()) continue;
     const record = parsed(line);
     if (record instanceof LedgerError)
-      throw new UnusableFile(at === 0 ? words().invalidJson(document.detail) : words().invalidRow(at + 1));
+      throw new UnusableFile(
+        at === 0 ? words().invalidJson(positionOf(document), document.detail) : words().invalidRow(at + 1),
+      );
     if (isCkanResponse(record)) appendResponse(record);
     else records.push([at + 1, record]);
   }
   return { records, portalRows };
 }
+
+const positionOf = ({ cause }: LedgerError) => cause as { line: number; column: number };
 
 function skipReason(kind: Kind, record: JsonObject): SkipReason | undefined {
   // An exported catalogue also contains listed products.

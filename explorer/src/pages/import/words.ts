@@ -20,7 +20,8 @@ export const words = inBothLanguages(
     tooManyCells: "The file has too many cells. Split it, or remove unused sheets.",
     tooManyKeys: (limit: number) =>
       `The rows have more than ${limit} different keys. Remove the unused ones.`,
-    invalidJson: (cause: string) => `The file is not valid JSON (${cause}). Correct it, or export it again.`,
+    invalidJson: ({ line, column }: { line: number; column: number }, cause: string) =>
+      `The file is not valid JSON (${cause}). Correct line ${line}, column ${column}, or export it again.`,
     invalidRow: (row: number) => `Row ${row} is not a valid JSON object. Correct or remove it.`,
     codeBlock: "The JSON is inside a Markdown code block. Remove the lines that start with ```.",
     ckanError: "The file contains an error from CKAN instead of datasets. Repeat the request.",
@@ -123,7 +124,8 @@ export const words = inBothLanguages(
     tooManyRows: (limit) => `文件超过 ${limit} 行，请拆分。`,
     tooManyCells: "文件的单元格过多，请拆分或删除不用的工作表。",
     tooManyKeys: (limit) => `数据包含超过 ${limit} 个不同的键，请删除不用的键。`,
-    invalidJson: (cause) => `文件不是有效的 JSON（${cause}），请更正或重新导出。`,
+    invalidJson: ({ line, column }) =>
+      `文件不是有效的 JSON（第 ${line} 行第 ${column} 列有误），请更正或重新导出。`,
     invalidRow: (row) => `第 ${row} 行不是有效的 JSON 对象，请更正或删除。`,
     codeBlock: "JSON 位于 Markdown 代码块中。请删除以 ``` 开头的行。",
     ckanError: "文件内容是 CKAN 返回的错误，而不是数据集。请重新请求。",

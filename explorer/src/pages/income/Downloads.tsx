@@ -1,4 +1,5 @@
 import { DownloadButton } from "../../components/DownloadButton.tsx";
+import { fault } from "../../documents/fault.ts";
 import { downloadText } from "../../download.ts";
 import { incomeCsv } from "../../ledger/income/csv.ts";
 import { documentOf } from "../../proof/check.ts";
@@ -34,7 +35,7 @@ export function Downloads({ of }: { of: Statement | (Payee & { period: string })
 }
 
 async function save({ period, file, proven, lines, currency, names, nowMs }: Statement, format: Format) {
-  if (!proven?.income) throw new Error(words().invalidProof);
+  if (!proven?.income) throw fault("INVALID_PROOF", words().invalidProof);
   const text =
     format === "html"
       ? await documentOf([file], await detailsOf(proven))

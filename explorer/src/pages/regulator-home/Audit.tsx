@@ -4,6 +4,7 @@ import type { Status } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { FileButton } from "../../components/Button.tsx";
+import { Cause } from "../../components/errors/Cause.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
@@ -86,10 +87,10 @@ function Findings({ of: { details, observed, guarantees, names } }: { of: AuditR
     },
     {
       title: say.description,
-      show: ({ text }) => (
-        <span lang="en">
-          <UserText text={named(text)} most={600} />
-        </span>
+      show: ({ text, message }) => (
+        <Cause of={{ detail: named(text), message }}>
+          {(cause) => <UserText text={named(cause)} most={600} />}
+        </Cause>
       ),
       csv: ({ text }) => named(text),
     },

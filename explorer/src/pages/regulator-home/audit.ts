@@ -1,10 +1,13 @@
 // The result of `circula audit --json`. The browser keeps the last one, since no node has it.
 
+import type { UserMessage } from "circula";
+
 export interface AuditFinding {
   readonly rule?: string;
   readonly pattern?: string;
   readonly height: number;
   readonly text: string;
+  readonly message?: UserMessage;
   readonly time?: string;
 }
 

@@ -6,6 +6,7 @@ import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
+import { EnglishDetail } from "../../components/errors/EnglishDetail.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
@@ -179,7 +180,13 @@ function byWay(parts: readonly SharedPart[], oid: string): [SharedPart[], Shared
 
 function Recalculation({ again, parts, settled }: ProvenSale) {
   const say = words();
-  if (typeof again === "object") return <Banner tone="down">{say.differs(again.place, again.detail)}</Banner>;
+  if (typeof again === "object")
+    return (
+      <Banner tone="down">
+        <p>{say.differs}</p>
+        <EnglishDetail text={`${again.place}: ${again.detail}`} />
+      </Banner>
+    );
   if (again === "partly")
     return <Banner tone="info">{say.partly(count(parts.length), count(settled.nodes))}</Banner>;
   return <Banner tone={again === "missing" ? "warning" : "valid"}>{say[again]}</Banner>;

@@ -34,8 +34,7 @@ export const words = inBothLanguages(
     partly: (seen: string, all: string) =>
       `You can view ${seen} of the ${all} splits in this sale. Recalculation requires access to all of them.`,
     missing: "The amounts could not be recalculated, because the node did not prove the revenue agreements.",
-    differs: (place: string, detail: string) =>
-      `The amounts differ from the revenue agreements at ${place}: ${detail}. Report this to your regulator.`,
+    differs: "The amounts differ from the revenue agreements. Report this to your regulator.",
   },
   {
     title: "交易",
@@ -67,6 +66,6 @@ export const words = inBothLanguages(
     confidential: "已按收益分配协议重新计算本机构的收益，金额一致。本笔交易的其他部分属于保密内容。",
     partly: (seen, all) => `本笔交易共有 ${all} 项分配，您可查看其中 ${seen} 项。重新计算需要查看全部分配。`,
     missing: "节点未提供收益分配协议的有效证明，无法重新计算。",
-    differs: (place, detail) => `金额与收益分配协议不符（${place}）：${detail}。请向监管机构报告。`,
+    differs: "金额与收益分配协议不符，请向监管机构报告。",
   },
 );

@@ -15,6 +15,8 @@ import {
 } from "circula";
 import { ApiProblem } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
+import { reportOf } from "../../components/errors/explain.ts";
+import { words as shared } from "../../components/words.ts";
 import { type History, type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { type PledgeHistory, pledgeHistory } from "../../ledger/pledged.ts";
@@ -143,7 +145,7 @@ function changesIn(history: History): TitleChange[] {
     return chainOfTitle(history.rows.map(eventOf));
   } catch (fault) {
     if (!(fault instanceof LedgerError)) throw fault;
-    throw new ApiProblem({ code: fault.code, status: 0, title: fault.message });
+    throw new ApiProblem({ ...reportOf(fault), status: 0, title: shared().requestFailed });
   }
 }
 

@@ -2,6 +2,7 @@ import { Plus } from "lucide-preact";
 import { useEffect, useRef } from "preact/hooks";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
+import { Cause } from "../../../components/errors/Cause.tsx";
 import { Field } from "../../../components/Field.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import type { Channel, ChannelKind } from "../../../portal/types.ts";
@@ -20,7 +21,7 @@ export function addressError({ kind, address }: NewChannel): string | undefined 
 }
 
 export function SavedChannel({
-  channel: { kind, address, error },
+  channel: { kind, address, error, message },
   onRemove,
 }: {
   channel: Channel;
@@ -39,9 +40,7 @@ export function SavedChannel({
       </div>
       {error && (
         <Banner tone="down" title={say.failing}>
-          <p>
-            <UserText text={error} />
-          </p>
+          <Cause of={{ detail: error, message }} />
           <p>{say.failingWhy}</p>
         </Banner>
       )}

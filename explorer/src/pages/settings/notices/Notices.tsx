@@ -12,14 +12,7 @@ import { Tabs } from "../../../components/Tabs.tsx";
 import { useAttempt } from "../../../identity/use_attempt.ts";
 import { type Language, language } from "../../../language.ts";
 import { useLoaded } from "../../../loaded.ts";
-import {
-  askPortal,
-  inReadersLanguage,
-  isPortalDown,
-  type Portal,
-  portalFor,
-  portals,
-} from "../../../portal/client.ts";
+import { askPortal, isPortalDown, type Portal, portalFor, portals } from "../../../portal/client.ts";
 import { OperatorName } from "../../../portal/Operator.tsx";
 import type { Preferences } from "../../../portal/types.ts";
 import { AddChannel, addressError, type NewChannel, NewChannelFields, SavedChannel } from "./Channels.tsx";
@@ -64,17 +57,11 @@ export default function Notices({ who, operator }: { who: Who; operator: string 
   );
 }
 
-async function loadPreferences(portal: Portal, signal: AbortSignal): Promise<Preferences> {
-  const preferences = await askPortal<Preferences>(portal, path, { signal });
-  const channels = preferences.channels.map(async (channel) =>
-    channel.error ? { ...channel, error: await inReadersLanguage(channel.error) } : channel,
-  );
-  return { ...preferences, channels: await Promise.all(channels) };
-}
-
 function PortalNotices({ portal, isReadOnly }: { portal: Portal; isReadOnly: boolean }) {
   const say = words();
-  const loaded = useLoaded((signal) => loadPreferences(portal, signal), [], { everyMs: refreshMs });
+  const loaded = useLoaded((signal) => askPortal<Preferences>(portal, path, { signal }), [], {
+    everyMs: refreshMs,
+  });
   // The response to a change replaces the loaded value until the next refresh.
   const [posted, setPosted] = useState<{ before: Preferences; after: Preferences }>();
   const side = (

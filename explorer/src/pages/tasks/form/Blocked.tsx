@@ -1,9 +1,10 @@
 import { isOrganisationCode } from "circula";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
+import { Cause } from "../../../components/errors/Cause.tsx";
+import { splitAtIds } from "../../../components/errors/explain.ts";
 import { Disclosure } from "../../../components/Layout.tsx";
 import { UserText } from "../../../components/UserText.tsx";
-import { loadTranslator } from "../../../draft/Refusal.tsx";
 import { loadTasks, type Next } from "../../../ledger/deal/next.ts";
 import { SubjectLink } from "../../../ledger/SubjectLink.tsx";
 import { MissingFilings } from "../../../ledger/security/MissingFilings.tsx";
@@ -21,28 +22,24 @@ interface Props {
 }
 
 /** The cause of a blocked task, and the filings that would unblock it. */
-export function Blocked({ task: { id, subject, kind }, cause: { code, detail }, reader }: Props) {
+export function Blocked({ task: { id, subject, kind }, cause, reader }: Props) {
   const say = words();
-  const isGate = missingText(code) !== undefined;
+  const isGate = missingText(cause.code) !== undefined;
   const loaded = useLoaded(
-    (signal) => Promise.all([loadTranslator(), isGate ? loadTasks({ of: subject, kind }, signal) : []]),
+    async (signal) => (isGate ? loadTasks({ of: subject, kind }, signal) : []),
     [subject],
   );
   const linked = (part: string) =>
     isObjectId(part) || isOrganisationCode(part) ? <SubjectLink id={part} /> : <UserText text={part} />;
   return (
     <Answer of={loaded} isPart>
-      {([translate, subjects]) => {
+      {(subjects) => {
         const tasks = subjects.find((one) => one.subject === subject)?.tasks ?? [];
         return (
           <>
-            <Banner tone="warning" title={say.blocked(blockedReason(code))}>
+            <Banner tone="warning" title={say.blocked(blockedReason(cause.code))}>
               <Disclosure title={say.details} open={isGate}>
-                <p>
-                  {translate(detail)
-                    .split(/\b([0-9A-Z]{18}|[a-z]{2}-[0-9a-z]{26})\b/)
-                    .map(linked)}
-                </p>
+                <Cause of={cause}>{(text) => splitAtIds(text).map(linked)}</Cause>
               </Disclosure>
             </Banner>
             <MissingFilings tasks={tasks.map((task) => ({ ...task, id }))} reader={reader} />
