@@ -76,8 +76,9 @@ Result<int> explain(Shell& shell, const Arguments& arguments) {
     }
     names.push_back(name);
   }
-  return error(Code::E_NOT_FOUND,
-               fmt::format("unknown error code \"{}\"", wanted) + ledger::nearest_name_hint(wanted, names));
+  return error(
+      Code::E_NOT_FOUND,
+      UserMessage("unknown error code \"{}\"", wanted).followed_by(ledger::nearest_name_hint(wanted, names)));
 }
 
 Result<int> version(Shell& shell, const Arguments& arguments) {
@@ -113,7 +114,7 @@ Result<int> completion(Shell& shell, const Arguments& arguments) {
     shell.answer("completion", {{name, text}}, text);
     return 0;
   }
-  return error(Code::E_USAGE, fmt::format("SHELL must be bash, zsh or fish, not \"{}\"", name));
+  return error(Code::E_USAGE, UserMessage("SHELL must be bash, zsh or fish, not \"{}\"", name));
 }
 
 Result<int> manual(Shell& shell, const Arguments& arguments) {
@@ -131,7 +132,7 @@ Result<int> manual(Shell& shell, const Arguments& arguments) {
   const std::string word = arguments.text("COMMAND");
   const auto page = pages.find(word.empty() ? "circula.1" : "circula-" + word + ".1");
   if (page == pages.end())
-    return error(Code::E_NOT_FOUND, fmt::format("unknown command \"{}\"; see `circula help all`", word));
+    return error(Code::E_NOT_FOUND, UserMessage("unknown command \"{}\"; see `circula help all`", word));
   shell.answer("manual", {{page->first, page->second}}, page->second);
   return 0;
 }

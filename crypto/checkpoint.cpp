@@ -1,7 +1,5 @@
 #include "crypto/checkpoint.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -27,9 +25,9 @@ Result<Checkpoint> Checkpoint::parse(std::string_view text) {
   }
   if (lines.size() < 3) return malformed("checkpoint: expected three lines with origin, size and root hash");
   const auto size = u64_from_decimal(lines[1]);
-  if (!size) return malformed(fmt::format("checkpoint: size: {}", size.error().detail));
+  if (!size) return malformed(UserMessage("checkpoint: size: {}", size.error().detail));
   const auto root = to_fixed<Digest>(from_base64(lines[2]), "root");
-  if (!root) return malformed(fmt::format("checkpoint: root: {}", root.error().detail));
+  if (!root) return malformed(UserMessage("checkpoint: root: {}", root.error().detail));
   Checkpoint checkpoint{std::string(lines[0]), *size, *root, {}};
   checkpoint.extensions.assign(lines.begin() + 3, lines.end());
   return checkpoint;

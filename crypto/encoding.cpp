@@ -1,7 +1,5 @@
 #include "crypto/encoding.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/endian/conversion.hpp>
 #include <charconv>
@@ -31,7 +29,7 @@ constexpr DecodeTable kFromBase64Url = decode_table(kBase64Url);
 constexpr DecodeTable kFromBase32 = decode_table(kBase32);
 
 Error bad_character(std::string_view encoding, std::size_t position) {
-  return malformed(fmt::format("{}: unexpected character at position {}", encoding, position));
+  return malformed(UserMessage("{}: unexpected character at position {}", encoding, position));
 }
 
 // Regroups bytes into characters of `kBits` bits, most significant first, the last one filled with zeros.
@@ -67,9 +65,9 @@ Result<Bytes> decode_bits(std::string_view text, const DecodeTable& table, unsig
       bytes.push_back(static_cast<std::uint8_t>(held >> held_bits));
     }
   }
-  if (held_bits >= bits) return malformed(fmt::format("{}: invalid length {}", encoding, text.size()));
+  if (held_bits >= bits) return malformed(UserMessage("{}: invalid length {}", encoding, text.size()));
   if ((held & ((1U << held_bits) - 1)) != 0)
-    return malformed(fmt::format("{}: padding bits are not zero", encoding));
+    return malformed(UserMessage("{}: padding bits are not zero", encoding));
   return bytes;
 }
 
@@ -100,7 +98,7 @@ std::string to_base64(ByteView bytes) {
 
 Result<Bytes> from_base64(std::string_view text) {
   if (text.size() % 4 != 0) {
-    return malformed(fmt::format("base64: the length must be a multiple of 4, not {}", text.size()));
+    return malformed(UserMessage("base64: the length must be a multiple of 4, not {}", text.size()));
   }
   for (int padding = 0; padding < 2 && text.ends_with('='); ++padding) text.remove_suffix(1);
   return decode_bits(text, kFromBase64, 6, "base64");
@@ -115,7 +113,7 @@ std::string to_base32(const ShortId& id) { return encode_bits<5>(id, kBase32); }
 
 Result<ShortId> short_id_from_base32(std::string_view text) {
   if (text.size() != kShortIdCharacters) {
-    return malformed(fmt::format("id: expected 26 characters, found {}", text.size()));
+    return malformed(UserMessage("id: expected 26 characters, found {}", text.size()));
   }
   return to_fixed<ShortId>(decode_bits(text, kFromBase32, 5, "base32"), "id");
 }
@@ -156,8 +154,8 @@ ByteView Reader::bytes(std::size_t count) {
 }
 
 Result<void> Reader::finish(std::string_view what) const {
-  if (short_) return malformed(fmt::format("{}: truncated data", what));
-  if (!rest_.empty()) return malformed(fmt::format("{}: unexpected trailing bytes ({})", what, rest_.size()));
+  if (short_) return malformed(UserMessage("{}: truncated data", what));
+  if (!rest_.empty()) return malformed(UserMessage("{}: unexpected trailing bytes ({})", what, rest_.size()));
   return {};
 }
 

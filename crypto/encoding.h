@@ -5,8 +5,6 @@
 // size.
 #pragma once
 
-#include <fmt/core.h>
-
 #include <concepts>
 #include <string>
 
@@ -35,12 +33,12 @@ inline constexpr std::size_t kShortIdCharacters = 26;
 [[nodiscard]] bool is_base32_prefix(std::string_view text);
 
 // A fixed-size value out of its hex or base64 text; the error names the length found.
-template <class Fixed>
-[[nodiscard]] Result<Fixed> to_fixed(Result<Bytes> bytes, std::string_view what) {
+template <class Fixed, class Name>
+[[nodiscard]] Result<Fixed> to_fixed(Result<Bytes> bytes, const Name& what) {
   if (!bytes) return std::move(bytes).error();
   if (bytes->size() != Fixed::kSize) {
     return Error{Fault::kMalformed,
-                 fmt::format("{}: expected {} bytes, found {}", what, Fixed::kSize, bytes->size())};
+                 UserMessage("{}: expected {} bytes, found {}", what, Fixed::kSize, bytes->size())};
   }
   return Fixed::from(*bytes);
 }

@@ -7,8 +7,6 @@
 #include <openssl/x509.h>
 #include <sodium.h>
 
-#include <fmt/core.h>
-
 #include "crypto/openssl.h"
 #include "crypto/private_file.h"
 #include "crypto/try.h"
@@ -38,13 +36,13 @@ class Wiped {
   std::span<std::uint8_t> bytes_;
 };
 
-Error library_fault(const std::string& what) {
-  return {Fault::kEnvironment, what + ": " + take_openssl_error()};
+Error library_fault(const UserMessage& what) {
+  return {Fault::kEnvironment, UserMessage("{}: {}", what, take_openssl_error())};
 }
 
-Error not_a_key(const std::string& detail) {
+Error not_a_key(const UserMessage& detail) {
   ERR_clear_error();
-  return {Fault::kInvalidKey, fmt::format("key file: {}", detail)};
+  return {Fault::kInvalidKey, UserMessage("key file: {}", detail)};
 }
 
 // The first PEM block: its label and DER bytes.
@@ -140,7 +138,7 @@ auto read_pem(const std::filesystem::path& path, std::optional<std::string_view>
   if (!pem) return pem.error();
   const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
   auto key = parse(*pem, passphrase);
-  if (!key) return Error{key.error().fault, path.string() + ": " + key.error().detail};
+  if (!key) return Error{key.error().fault, UserMessage("{}: {}", path.string(), key.error().detail)};
   return key;
 }
 
@@ -164,7 +162,7 @@ Result<MemberKey> member_key_from_pem(std::string_view pem, std::optional<std::s
     return signing_key_of(**info);
   }
   if (block->label != kPlainLabel)
-    return not_a_key(fmt::format("expected PRIVATE KEY, found {}", block->label));
+    return not_a_key(UserMessage("expected PRIVATE KEY, found {}", block->label));
   const std::uint8_t* at = block->der.data();
   const Pkcs8 info(d2i_PKCS8_PRIV_KEY_INFO(nullptr, &at, static_cast<long>(block->der.size())));
   if (!info) return not_a_key("its content is not PKCS#8");
@@ -213,7 +211,7 @@ Result<bool> key_file_is_encrypted(const std::filesystem::path& path) {
   if (!pem) return pem.error();
   const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
   Result<PemBlock> block = first_pem_block(*pem);
-  if (!block) return Error{block.error().fault, path.string() + ": " + block.error().detail};
+  if (!block) return Error{block.error().fault, UserMessage("{}: {}", path.string(), block.error().detail)};
   const Wiped wiped_der(block->der);
   return block->label == kEncryptedLabel;
 }

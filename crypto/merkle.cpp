@@ -1,7 +1,5 @@
 #include "crypto/merkle.h"
 
-#include <fmt/core.h>
-
 #include <bit>
 
 #include "crypto/encoding.h"
@@ -12,8 +10,8 @@ namespace {
 // The largest power of two below n. REQUIRES n >= 2.
 std::uint64_t split_of(std::uint64_t n) { return std::bit_floor(n - 1); }
 
-Error out_of_range(std::string detail) { return {Fault::kOutOfRange, std::move(detail)}; }
-Error wrong_root(std::string detail) { return {Fault::kWrongRoot, std::move(detail)}; }
+Error out_of_range(UserMessage detail) { return {Fault::kOutOfRange, std::move(detail)}; }
+Error wrong_root(UserMessage detail) { return {Fault::kWrongRoot, std::move(detail)}; }
 Error path_too_long() {
   return {Fault::kMalformed, "proof: the path is too long for this index and tree size"};
 }
@@ -141,7 +139,7 @@ Result<Digest> MemoryTree::root_at(std::uint64_t size) const { return head_at(*t
 Result<Digest> MemoryTree::subtree(unsigned level, std::uint64_t index) const {
   if (level >= levels_.size() || index >= levels_[level].size()) {
     return out_of_range(
-        fmt::format("tree of {} leaves: no perfect subtree {} at level {}", size(), index, level));
+        UserMessage("tree of {} leaves: no perfect subtree {} at level {}", size(), index, level));
   }
   return levels_[level][static_cast<std::size_t>(index)];
 }
@@ -166,7 +164,7 @@ Result<Digest> head_at(const HashSource& source, std::uint64_t size) { return no
 
 Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index, std::uint64_t size) {
   if (index >= size) {
-    return out_of_range(fmt::format("inclusion: no leaf {} in a tree of size {}", index, size));
+    return out_of_range(UserMessage("inclusion: no leaf {} in a tree of size {}", index, size));
   }
   HashPath path;  // from the root down first
   Span node{0, size};
@@ -186,7 +184,7 @@ Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index, 
 // RFC 9162 section 2.1.4.1: PROOF(m, D[n]) = SUBPROOF(m, D[n], true).
 Result<HashPath> prove_consistency(const HashSource& source, std::uint64_t old_size, std::uint64_t size) {
   if (old_size == 0 || old_size > size) {
-    return out_of_range(fmt::format("consistency: no proof from size {} to {}", old_size, size));
+    return out_of_range(UserMessage("consistency: no proof from size {} to {}", old_size, size));
   }
   HashPath path;  // from the root down first
   Span node{0, size};
@@ -213,7 +211,7 @@ Result<HashPath> prove_consistency(const HashSource& source, std::uint64_t old_s
 Result<HashPath> prove_range(const HashSource& source, std::uint64_t begin, std::uint64_t end,
                              std::uint64_t size) {
   if (begin >= end || end > size) {
-    return out_of_range(fmt::format("range: [{}, {}) is invalid in a tree of size {}", begin, end, size));
+    return out_of_range(UserMessage("range: [{}, {}) is invalid in a tree of size {}", begin, end, size));
   }
   HashPath path;
   if (auto done = collect_outside(source, {0, size}, begin, end, path); !done) return done.error();
@@ -223,7 +221,7 @@ Result<HashPath> prove_range(const HashSource& source, std::uint64_t begin, std:
 Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint64_t size,
                               std::span<const Digest> path, const Digest& root, NodeHash node) {
   if (index >= size) {
-    return out_of_range(fmt::format("inclusion: no leaf {} in a tree of size {}", index, size));
+    return out_of_range(UserMessage("inclusion: no leaf {} in a tree of size {}", index, size));
   }
   std::uint64_t fn = index;
   std::uint64_t sn = size - 1;
@@ -245,7 +243,7 @@ Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint
   if (sn != 0) return path_too_short();
   if (head != root) {
     return wrong_root(
-        fmt::format("inclusion: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
+        UserMessage("inclusion: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
   }
   return {};
 }
@@ -253,12 +251,12 @@ Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint
 Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, std::uint64_t size,
                                 const Digest& root, std::span<const Digest> path) {
   if (old_size == 0 || old_size > size) {
-    return out_of_range(fmt::format("consistency: no proof from size {} to {}", old_size, size));
+    return out_of_range(UserMessage("consistency: no proof from size {} to {}", old_size, size));
   }
   if (old_size == size) {
     if (!path.empty()) return path_too_long();
     if (old_root != root)
-      return wrong_root(fmt::format("consistency: the sizes are equal, but the root hashes {} and {} differ",
+      return wrong_root(UserMessage("consistency: the sizes are equal, but the root hashes {} and {} differ",
                                     to_hex(old_root), to_hex(root)));
     return {};
   }
@@ -292,12 +290,12 @@ Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, 
   }
   if (sn != 0) return path_too_short();
   if (old_head != old_root) {
-    return wrong_root(fmt::format("consistency: expected old root hash {}, computed {}", to_hex(old_root),
+    return wrong_root(UserMessage("consistency: expected old root hash {}, computed {}", to_hex(old_root),
                                   to_hex(old_head)));
   }
   if (head != root) {
     return wrong_root(
-        fmt::format("consistency: expected new root hash {}, computed {}", to_hex(root), to_hex(head)));
+        UserMessage("consistency: expected new root hash {}, computed {}", to_hex(root), to_hex(head)));
   }
   return {};
 }
@@ -305,7 +303,7 @@ Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, 
 Result<void> verify_range(std::span<const Digest> leaves, std::uint64_t begin, std::uint64_t size,
                           std::span<const Digest> path, const Digest& root) {
   if (leaves.empty() || begin >= size || leaves.size() > size - begin) {
-    return out_of_range(fmt::format("range: length {} from leaf {} is invalid in a tree of size {}",
+    return out_of_range(UserMessage("range: length {} from leaf {} is invalid in a tree of size {}",
                                     leaves.size(), begin, size));
   }
   RangeFold fold(leaves, begin, path);
@@ -313,7 +311,7 @@ Result<void> verify_range(std::span<const Digest> leaves, std::uint64_t begin, s
   if (!fold.head({0, size}, head)) return path_too_short();
   if (!fold.path_used_up()) return path_too_long();
   if (head != root)
-    return wrong_root(fmt::format("range: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
+    return wrong_root(UserMessage("range: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
   return {};
 }
 

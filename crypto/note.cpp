@@ -1,7 +1,5 @@
 #include "crypto/note.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 
@@ -59,7 +57,7 @@ Result<Claim> claim_of(const NoteSignature& line, std::size_t number, SignatureT
     if (!parts) return parts.error();
     return Claim{number, parts->time_s, cosignature_message(text, parts->time_s), parts->signature};
   }
-  const auto signature = to_fixed<Signature>(line.signature, fmt::format("signature of {}", line.name));
+  const auto signature = to_fixed<Signature>(line.signature, UserMessage("signature of {}", line.name));
   if (!signature) return Error{Fault::kBadSignature, signature.error().detail};
   return Claim{number, 0, text, *signature};
 }
@@ -92,19 +90,19 @@ Result<VerifierKey> VerifierKey::parse(std::string_view text) {
   if (!bytes) return bytes.error();
   if (bytes->empty() || !is_known_type(bytes->front())) {
     return malformed(
-        fmt::format("verifier key of {}: expected type 0x01 (Ed25519) or 0x04 (cosignature)", name));
+        UserMessage("verifier key of {}: expected type 0x01 (Ed25519) or 0x04 (cosignature)", name));
   }
   const auto key =
-      to_fixed<PublicKey>(Bytes(bytes->begin() + 1, bytes->end()), fmt::format("verifier key of {}", name));
+      to_fixed<PublicKey>(Bytes(bytes->begin() + 1, bytes->end()), UserMessage("verifier key of {}", name));
   if (!key) return key.error();
   const VerifierKey parsed{std::string(name), static_cast<SignatureType>(bytes->front()), *key};
   if (const std::string id = hex8(parsed.id()); text.substr(first + 1, second - first - 1) != id) {
-    return malformed(fmt::format("verifier key of {}: expected id {}, found {}", parsed.name, id,
+    return malformed(UserMessage("verifier key of {}: expected id {}, found {}", parsed.name, id,
                                  text.substr(first + 1, second - first - 1)));
   }
   if (!is_valid_key(parsed.key)) {
     return Error{Fault::kInvalidKey,
-                 fmt::format("verifier key of {}: not a point of the prime-order subgroup", parsed.name)};
+                 UserMessage("verifier key of {}: not a point of the prime-order subgroup", parsed.name)};
   }
   return parsed;
 }
@@ -127,9 +125,9 @@ Result<NoteSignature> NoteSignature::parse(std::string_view line) {
   if (!is_key_name(signature.name)) return malformed("note: a signature line has an invalid key name");
   const auto bytes = from_base64(line.substr(space + 1));
   if (!bytes)
-    return malformed(fmt::format("note: signature of {}: {}", signature.name, bytes.error().detail));
+    return malformed(UserMessage("note: signature of {}: {}", signature.name, bytes.error().detail));
   if (bytes->size() <= kKeyIdBytes)
-    return malformed(fmt::format("note: the signature of {} is truncated", signature.name));
+    return malformed(UserMessage("note: the signature of {} is truncated", signature.name));
   signature.key_id = Reader(*bytes).u32be();
   signature.signature.assign(bytes->begin() + kKeyIdBytes, bytes->end());
   return signature;
@@ -189,12 +187,13 @@ Result<Cosignature> parse_cosignature(const NoteSignature& line) {
   Cosignature parts;
   parts.time_s = reader.u64be();
   parts.signature = reader.fixed<Signature>();
-  if (auto done = reader.finish(fmt::format("cosignature of {}", line.name)); !done) {
-    return Error{Fault::kBadSignature, done.error().detail};
-  }
+  if (line.signature.size() != sizeof(parts.time_s) + Signature::kSize)
+    return Error{Fault::kBadSignature,
+                 UserMessage("{}: expected {} bytes, found {}", UserMessage("cosignature of {}", line.name),
+                             sizeof(parts.time_s) + Signature::kSize, line.signature.size())};
   if (parts.time_s > kMaxCosignatureTime) {
     return Error{Fault::kBadSignature,
-                 fmt::format("cosignature of {}: the time exceeds 2^63 - 1", line.name)};
+                 UserMessage("cosignature of {}: the time exceeds 2^63 - 1", line.name)};
   }
   return parts;
 }
@@ -214,7 +213,7 @@ Result<std::vector<NoteSigner>> verify_note(const Note& note, std::span<const Ve
   }
   if (claims.empty()) {
     return Error{Fault::kUnknownKey,
-                 fmt::format("note: none of its {} signatures is by a known key", note.signatures.size())};
+                 UserMessage("note: none of its {} signatures is by a known key", note.signatures.size())};
   }
 
   std::vector<VerifyJob> jobs;
@@ -225,7 +224,7 @@ Result<std::vector<NoteSigner>> verify_note(const Note& note, std::span<const Ve
   for (std::size_t i = 0; i < claims.size(); ++i) {
     if (!verdicts[i]) {
       return Error{Fault::kBadSignature,
-                   fmt::format("note: the signature of {} does not verify", keys[claims[i].key].name)};
+                   UserMessage("note: the signature of {} does not verify", keys[claims[i].key].name)};
     }
     std::uint64_t& time_s = signers[claims[i].key];
     time_s = std::max(time_s, claims[i].time_s);

@@ -1,7 +1,5 @@
 #include "crypto/policy.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -11,8 +9,8 @@
 namespace circula::crypto {
 namespace {
 
-Error malformed_line(std::size_t line, const std::string& detail) {
-  return {Fault::kMalformed, fmt::format("policy line {}: {}", line, detail)};
+Error malformed_line(std::size_t line, const UserMessage& detail) {
+  return {Fault::kMalformed, UserMessage("policy line {}: {}", line, detail)};
 }
 
 using Words = std::vector<std::string_view>;
@@ -39,7 +37,7 @@ class PolicyParser {
     if (words[0] == "witness") return witness(words);
     if (words[0] == "group") return group(words);
     if (words[0] == "quorum") return quorum(words);
-    return fault(fmt::format("expected log, witness, group or quorum, found {}", words[0]));
+    return fault(UserMessage("expected log, witness, group or quorum, found {}", words[0]));
   }
 
   Result<Policy> finish() {
@@ -48,7 +46,7 @@ class PolicyParser {
   }
 
  private:
-  [[nodiscard]] Error fault(const std::string& detail) const { return malformed_line(number_, detail); }
+  [[nodiscard]] Error fault(const UserMessage& detail) const { return malformed_line(number_, detail); }
 
   Result<void> log(const Words& words) {
     if (words.size() < 2 || words.size() > 3) return fault("expected log <vkey> [<url>]");
@@ -77,9 +75,9 @@ class PolicyParser {
     if (policy_.groups.size() == Policy::kMaxLines) return fault("more than 256 groups");
     Policy::Group group{std::string(words[1]), 0, {}};
     for (const std::string_view member : std::span(words).subspan(3)) {
-      if (!defined_.contains(member)) return fault(fmt::format("{} is not defined above", member));
+      if (!defined_.contains(member)) return fault(UserMessage("{} is not defined above", member));
       if (!members_.emplace(member).second)
-        return fault(fmt::format("{} already belongs to a group", member));
+        return fault(UserMessage("{} already belongs to a group", member));
       group.members.emplace_back(member);
     }
     if (words[2] == "all") {
@@ -89,7 +87,7 @@ class PolicyParser {
     } else {
       const auto threshold = u64_from_decimal(words[2]);
       if (!threshold || *threshold == 0 || *threshold > group.members.size()) {
-        return fault(fmt::format("expected all, any or a number from 1 to {}, found {}", group.members.size(),
+        return fault(UserMessage("expected all, any or a number from 1 to {}, found {}", group.members.size(),
                                  words[2]));
       }
       group.threshold = static_cast<std::size_t>(*threshold);
@@ -103,7 +101,7 @@ class PolicyParser {
     if (words.size() != 2) return fault("expected quorum <name|none>");
     if (!policy_.quorum.empty()) return fault("duplicate quorum line");
     if (words[1] != Policy::kNoQuorum && !defined_.contains(words[1])) {
-      return fault(fmt::format("{} is not defined above", words[1]));
+      return fault(UserMessage("{} is not defined above", words[1]));
     }
     policy_.quorum = std::string(words[1]);
     return {};
@@ -112,18 +110,18 @@ class PolicyParser {
   Result<VerifierKey> parse_key(std::string_view text, SignatureType type, const char* expected) {
     auto key = VerifierKey::parse(text);
     if (!key) return Error{key.error().fault, malformed_line(number_, key.error().detail).detail};
-    if (key->type != type) return fault(fmt::format("{}; {} has a different type", expected, key->name));
+    if (key->type != type) return fault(UserMessage("{}; {} has a different type", expected, key->name));
     // A key ground to share another's name and id would turn that one's signatures into bad ones.
     if (!signature_names_.emplace(key->name, key->id()).second && !log_keys_.contains(key->key) &&
         !witness_keys_.contains(key->key)) {
-      return fault(fmt::format("another key has the same name and id as {}", key->name));
+      return fault(UserMessage("another key has the same name and id as {}", key->name));
     }
     return key;
   }
 
   Result<void> define(std::string_view name) {
     if (name == Policy::kNoQuorum) return fault("the name none is reserved");
-    if (!defined_.emplace(name).second) return fault(fmt::format("the name {} is already defined", name));
+    if (!defined_.emplace(name).second) return fault(UserMessage("the name {} is already defined", name));
     return {};
   }
 
@@ -144,7 +142,7 @@ std::string joined(const std::vector<std::string>& names) {
 Result<void> check_quorum(const Policy& policy, const std::set<std::string>& signed_by) {
   if (policy.quorum == Policy::kNoQuorum) return {};
   std::set<std::string> witnessed = signed_by;
-  std::string detail = fmt::format("{} has not cosigned", policy.quorum);
+  UserMessage detail = UserMessage("{} has not cosigned", policy.quorum);
   for (const Policy::Group& group : policy.groups) {
     std::vector<std::string> missing;
     for (const std::string& member : group.members) {
@@ -154,12 +152,12 @@ Result<void> check_quorum(const Policy& policy, const std::set<std::string>& sig
     if (found >= group.threshold) {
       witnessed.insert(group.name);
     } else if (group.name == policy.quorum) {
-      detail = fmt::format("{} needs {} of {}, found {}; missing: {}", group.name, group.threshold,
+      detail = UserMessage("{} needs {} of {}, found {}; missing: {}", group.name, group.threshold,
                            group.members.size(), found, joined(missing));
     }
   }
   if (witnessed.contains(policy.quorum)) return {};
-  return Error{Fault::kQuorum, fmt::format("checkpoint: quorum not reached: {}", detail)};
+  return Error{Fault::kQuorum, UserMessage("checkpoint: quorum not reached: {}", detail)};
 }
 
 }  // namespace
@@ -218,14 +216,14 @@ Result<AcceptedCheckpoint> Policy::accept(std::string_view signed_note) const {
   const std::size_t log_keys = keys.size();
   if (log_keys == 0) {
     return Error{Fault::kUnknownKey,
-                 fmt::format("checkpoint: the trust policy does not list the log {}", checkpoint->origin)};
+                 UserMessage("checkpoint: the trust policy does not list the log {}", checkpoint->origin)};
   }
   for (const Witness& witness : witnesses) keys.push_back(witness.key);
   const auto signers = verify_note(*note, keys);
   if (!signers) return signers.error();
   if (signers->front().key >= log_keys) {
     return Error{Fault::kUnknownKey,
-                 fmt::format("checkpoint: not signed by any key that the trust policy lists for the log {}",
+                 UserMessage("checkpoint: not signed by any key that the trust policy lists for the log {}",
                              checkpoint->origin)};
   }
 

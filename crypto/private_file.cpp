@@ -16,9 +16,9 @@
 namespace circula::crypto {
 namespace {
 
-Error environment(fmt::format_string<std::string> what, const std::filesystem::path& path, int code) {
-  return {Fault::kEnvironment,
-          fmt::format(what, path.string()) + ": " + std::generic_category().message(code)};
+Error environment(std::string_view what, const std::filesystem::path& path, int code) {
+  return {Fault::kEnvironment, UserMessage("{}: {}", UserMessage::of(what, {path.string()}),
+                                           std::generic_category().message(code))};
 }
 
 class Descriptor {
@@ -80,7 +80,7 @@ Result<void> write_private_file(const std::filesystem::path& path, std::string_v
     unlink(fresh.c_str());
     if (code == EEXIST)
       return Error{Fault::kEnvironment,
-                   fmt::format("{} already exists and will not be overwritten", path.string())};
+                   UserMessage("{} already exists and will not be overwritten", path.string())};
     return environment("cannot create {}", path, code);
   }
   const Descriptor directory(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
@@ -96,16 +96,16 @@ Result<std::string> read_private_file(const std::filesystem::path& path, std::si
   struct stat status {};
   if (fstat(file.number(), &status) != 0) return environment("cannot read {}", path, errno);
   if (!S_ISREG(status.st_mode))
-    return Error{Fault::kEnvironment, fmt::format("{} is not a regular file", path.string())};
+    return Error{Fault::kEnvironment, UserMessage("{} is not a regular file", path.string())};
   if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
     std::array<char, 8> mode{};
     std::snprintf(mode.data(), mode.size(), "%04o", status.st_mode & 07777U);
-    return Error{Fault::kEnvironment, fmt::format("{} is accessible to other users (mode {}); run chmod 600 "
+    return Error{Fault::kEnvironment, UserMessage("{} is accessible to other users (mode {}); run chmod 600 "
                                                   "on it, and replace the key if it may have been read",
                                                   path.string(), mode.data())};
   }
   if (status.st_size < 0 || static_cast<std::uint64_t>(status.st_size) > max_bytes) {
-    return Error{Fault::kMalformed, fmt::format("{}: expected at most {} bytes, found {}", path.string(),
+    return Error{Fault::kMalformed, UserMessage("{}: expected at most {} bytes, found {}", path.string(),
                                                 max_bytes, status.st_size)};
   }
   std::string content(static_cast<std::size_t>(status.st_size), '\0');

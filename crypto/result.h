@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/user_message.h"
+
 namespace circula::crypto {
 
 enum class Fault : std::uint8_t {
@@ -28,10 +30,10 @@ enum class Fault : std::uint8_t {
 
 struct Error {
   Fault fault;
-  std::string detail;  // for people: what was expected, what was found
+  UserMessage detail;  // for people: what was expected, what was found
 };
 
-[[nodiscard]] inline Error malformed(std::string detail) { return {Fault::kMalformed, std::move(detail)}; }
+[[nodiscard]] inline Error malformed(UserMessage detail) { return {Fault::kMalformed, std::move(detail)}; }
 
 template <class T>
 using Result = boost::system::result<T, Error>;
@@ -39,7 +41,7 @@ using Result = boost::system::result<T, Error>;
 // Boost.System calls this from result::value() on an error, which is a programmer's mistake: every
 // caller looks before it reads.
 [[noreturn]] inline void throw_exception_from_error(const Error& error, const boost::source_location&) {
-  throw std::logic_error("unchecked result: " + error.detail);
+  throw std::logic_error("unchecked result: " + error.detail.text());
 }
 
 }  // namespace circula::crypto

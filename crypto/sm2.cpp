@@ -269,7 +269,7 @@ Result<void> test_sm2() {
     throw LibraryFailure();
   } catch (const LibraryFailure& failure) {
     return Error{Fault::kEnvironment,
-                 fmt::format("the SM2 self-test failed ({}); install an OpenSSL that supports SM2 and SM3",
+                 UserMessage("the SM2 self-test failed ({}); install an OpenSSL that supports SM2 and SM3",
                              failure.what())};
   }
 }

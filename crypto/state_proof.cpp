@@ -1,7 +1,5 @@
 #include "crypto/state_proof.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
@@ -29,7 +27,7 @@ Digest fold(const Digest& key_hash, Digest head, std::span<const Digest> sibling
 Result<void> check_root(std::string_view claim, std::string_view key, const Digest& expected,
                         const Digest& found) {
   if (expected == found) return {};
-  return Error{Fault::kWrongRoot, fmt::format("{} for {}: expected state root {}, computed {}", claim, key,
+  return Error{Fault::kWrongRoot, UserMessage("{} for {}: expected state root {}, computed {}", claim, key,
                                               to_hex(expected), to_hex(found))};
 }
 
@@ -59,7 +57,7 @@ Result<StateProof> StateProof::decode(ByteView bytes) {
   StateProof proof;
   const std::size_t count = reader.u16be();
   if (count > kMaxSiblings) {
-    return malformed(fmt::format("state proof: expected at most 256 siblings, found {}", count));
+    return malformed(UserMessage("state proof: expected at most 256 siblings, found {}", count));
   }
   const ByteView bitmap = reader.bytes((count + 7) / 8);
   if (!reader.ok()) return malformed("state proof: truncated data");

@@ -1,7 +1,5 @@
 #include "crypto/tiles.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -90,7 +88,7 @@ Result<TileName> TileName::parse(std::string_view path) {
   const auto index = parse_index(rest);
   if (!index) return index.error();
   name.index = *index;
-  if (name.path() != path) return malformed(fmt::format("tile path: expected {}", name.path()));
+  if (name.path() != path) return malformed(UserMessage("tile path: expected {}", name.path()));
   return name;
 }
 

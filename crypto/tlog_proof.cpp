@@ -1,7 +1,5 @@
 #include "crypto/tlog_proof.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -10,8 +8,8 @@ namespace {
 constexpr std::string_view kExtra = "extra ";
 constexpr std::string_view kIndex = "index ";
 
-Error malformed_file(std::string detail) {
-  return {Fault::kMalformed, fmt::format("proof file: {}", std::move(detail))};
+Error malformed_file(UserMessage detail) {
+  return {Fault::kMalformed, UserMessage("proof file: {}", std::move(detail))};
 }
 
 // The next line without its LF, taken from the front; nothing when no line ends.
@@ -42,14 +40,14 @@ Result<TlogProof> TlogProof::parse(std::string_view text) {
   if (!take_line(text, line)) return malformed_file("no index line");
   if (line.starts_with(kExtra)) {
     auto extra = from_base64(line.substr(kExtra.size()));
-    if (!extra) return malformed_file(fmt::format("invalid extra line: {}", extra.error().detail));
+    if (!extra) return malformed_file(UserMessage("invalid extra line: {}", extra.error().detail));
     if (extra->empty()) return malformed_file("an empty extra line must be omitted");
     proof.extra = std::move(*extra);
     if (!take_line(text, line)) return malformed_file("no index line");
   }
   if (!line.starts_with(kIndex)) return malformed_file("no index line");
   const auto index = u64_from_decimal(line.substr(kIndex.size()));
-  if (!index) return malformed_file(fmt::format("invalid index line: {}", index.error().detail));
+  if (!index) return malformed_file(UserMessage("invalid index line: {}", index.error().detail));
   proof.index = *index;
   for (;;) {
     if (!take_line(text, line)) return malformed_file("no empty line before the checkpoint");

@@ -1,6 +1,5 @@
 #include "ledger/block_run.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -66,7 +65,7 @@ Result<void> check_no_audit_key(const Execution& execution) {
   for (const Signer& signer : execution.signers()) {
     if (signer.usage == proto::KEY_USAGE_AUDIT && execution.rules().has(Feature::kReadOnlyAuditKeys))
       return error(Code::E_POLICY,
-                   fmt::format("audit keys are read-only; sign with another key of {}", signer.oid),
+                   UserMessage("audit keys are read-only; sign with another key of {}", signer.oid),
                    std::string(field));
     field = "signers";
   }
@@ -237,15 +236,16 @@ Result<void> BlockRun::check_expectations(const Execution& execution, const prot
     if (binds_reviewed_state(chain_.rules, expected)) continue;
     const auto kind = find_kind(expected.subject());
     if (!kind || !chain_.rules.has_subjects(*kind)) {
-      return error(Code::E_REF, fmt::format("{} is not a valid subject", expected.subject()), "expects");
+      return error(Code::E_REF, UserMessage("{} is not a valid subject", expected.subject()), "expects");
     }
     if (!execution.touched(expected.subject())) continue;
     const SubjectPtr subject = state_.subject(expected.subject());
     const std::uint64_t version = subject ? subject->count() : 0;
     if (version != expected.version()) {
-      std::string detail = fmt::format("{} is at version {}, but the record expects version {}",
+      UserMessage detail = UserMessage("{} is at version {}, but the record expects version {}",
                                        expected.subject(), version, expected.version());
-      if (subject) detail += "; " + fmt::format("it last changed in entry {}", subject->newest_entry);
+      if (subject)
+        detail = detail.followed_by(UserMessage("it last changed in entry {}", subject->newest_entry));
       return error(Code::E_CONFLICT, detail, "expects");
     }
   }
@@ -267,7 +267,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   const RecordType* type = chain_.rules.find_record_type(fields.type(), fields.version());
   if (type == nullptr || !is_active(chain_, fields)) {
     return error(Code::E_TYPE,
-                 fmt::format("record type {} version {} is not active", fields.type(), fields.version()),
+                 UserMessage("record type {} version {} is not active", fields.type(), fields.version()),
                  "type");
   }
   CIRCULA_TRY(check_not_stopped(chain_, fields, time_ms_));
@@ -314,7 +314,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   for (const proto::Expectation& expected : fields.expects()) {
     if (!execution.touched(expected.subject()) && !binds_reviewed_state(chain_.rules, expected)) {
       return error(Code::E_REF,
-                   fmt::format("the record expects a version of {}, but neither reads nor changes it",
+                   UserMessage("the record expects a version of {}, but neither reads nor changes it",
                                expected.subject()),
                    "expects");
     }
@@ -349,7 +349,7 @@ Error BlockRun::decide(Execution& execution, const SignedRecord& record, const E
     if (done) done = take_room(execution);
     if (!done) {
       outcome = done.error();
-      outcome.detail = shown_text(outcome.detail);  // it may quote what the author wrote
+      outcome.detail = outcome.detail.filtered(shown_text);  // it may quote what the author wrote
       if (touched_confidential_terms(execution)) outcome = without_terms(std::move(outcome));
       execution.roll_back();
     }
@@ -380,7 +380,7 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   proto::IndexedEntry& row = record_row_;
   row.Clear();
   row.set_body(body);
-  row.set_error_detail(outcome.detail);
+  row.set_error_detail(outcome.detail.text());
   row.set_error_field(outcome.field);
   const Effects effects = commit(execution, record.bytes, row);
   RecordEntry entry;
@@ -406,7 +406,7 @@ DryRun BlockRun::dry_record(const SignedRecord& record, bool explains) {
     done = rule_fault_error();
   result.accesses = execution.accesses();
   result.error = done ? Error{Code::E_OK, {}, {}} : done.error();
-  result.error.detail = shown_text(result.error.detail);
+  result.error.detail = result.error.detail.filtered(shown_text);
   result.requirements = execution.requirements();
   if (result.error.code == Code::E_NO_RIGHT)
     std::ranges::copy(execution.shortfall(), std::back_inserter(result.requirements));

@@ -39,7 +39,7 @@ Result<ChainContext> read_current_context(BlockState& state, const Genesis& gene
   CIRCULA_TRY(const auto voters, read_config<proto::Configuration>(state, "voters"));
   const Rules* rules = book.find(rules_of(voters));
   if (rules == nullptr)
-    return error(Code::E_FORMAT_VERSION, fmt::format("unknown rules version {}", rules_of(voters)));
+    return error(Code::E_FORMAT_VERSION, UserMessage("unknown rules version {}", rules_of(voters)));
   CIRCULA_TRY(auto chain, read_chain_context(state, genesis, *rules));
   chain.time_ms = time_ms;
   return chain;

@@ -1,8 +1,6 @@
 // Reads the chain's configuration from the config/ subjects. All functions can throw StorageFault.
 #pragma once
 
-#include <fmt/core.h>
-
 #include "ledger/format/genesis.h"
 #include "ledger/state/registry.h"
 
@@ -13,7 +11,7 @@ template <class Fields>
   const SubjectPtr subject = state.subject(config_key(name));
   Fields fields;
   if (!subject || !fields.ParseFromString(subject->fields)) {
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("config/{} is missing from state/", name));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("config/{} is missing from state/", name));
   }
   return fields;
 }

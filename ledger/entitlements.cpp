@@ -1,6 +1,5 @@
 #include "ledger/entitlements.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -70,15 +69,15 @@ Result<Permission> permit_fixed_price_calls(Execution& execution, const LiveCont
                                             Seconds end_s) {
   for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.state.milestones()) {
     if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED)
-      return error(Code::E_LICENCE_INACTIVE, fmt::format("milestone {} was terminated", n));
+      return error(Code::E_LICENCE_INACTIVE, UserMessage("milestone {} was terminated", n));
     if (lacks_funds(execution, contract, n)) {
       if (execution.time_s() >= milestone.due_s())
         return error(Code::E_NOT_FUNDED,
-                     fmt::format("milestone {} is overdue; the buyer must place a hold", n));
+                     UserMessage("milestone {} is overdue; the buyer must place a hold", n));
       end_s = std::min(end_s, milestone.due_s());
     }
     if (milestone.rejected() && !has_standing_delivery(milestone))
-      return error(Code::E_NOT_DELIVERED, fmt::format("the buyer has rejected milestone {}", n));
+      return error(Code::E_NOT_DELIVERED, UserMessage("the buyer has rejected milestone {}", n));
     ++n;
   }
   return with_delivered_milestones(execution, contract, end_s);
@@ -91,10 +90,10 @@ Result<Permission> permit_metered_calls(Execution& execution, const LiveContract
       std::ranges::find_if(milestones, [&](const auto& one) { return month.contains(one.due_s()); });
   if (current == milestones.end() || current->status() > proto::CONTRACT_STATUS_DELIVERING)
     return error(Code::E_LICENCE_INACTIVE,
-                 fmt::format("the contract has no running month {}", month_key(month.from)));
+                 UserMessage("the contract has no running month {}", month_key(month.from)));
   const auto n = static_cast<std::uint32_t>(current - milestones.begin()) + 1;
   if (lacks_funds(execution, contract, n))
-    return error(Code::E_NOT_FUNDED, fmt::format("the month {} has no hold; the buyer must place one first",
+    return error(Code::E_NOT_FUNDED, UserMessage("the month {} has no hold; the buyer must place one first",
                                                  month_key(month.from)));
   const auto usage = execution.read<proto::UsageState>(usage_key(contract.id, n));
   if (!usage) return error(Code::E_NOT_DELIVERED, "the seller has not started to meter this month yet");
@@ -136,7 +135,7 @@ Result<Entitlement> grant_entitlement(Execution& execution, const ShortId& id) {
     if (grant.ended_at_s() != 0) return error(Code::E_LICENCE_INACTIVE, "the licence was terminated");
     if (!Period{terms.from_s(), terms.to_s()}.contains(execution.time_s()))
       return error(Code::E_LICENCE_INACTIVE,
-                   fmt::format("the licence is not in force; its term is {} to {} (exclusive)",
+                   UserMessage("the licence is not in force; its term is {} to {} (exclusive)",
                                format_time(terms.from_s()), format_time(terms.to_s())));
     CIRCULA_TRY(execution.permit(
         Action::kDeliver,
@@ -169,7 +168,7 @@ Result<Entitlement> share_entitlement(Execution& execution, const ShortId& id) {
 
 Result<Entitlement> subject_entitlement(Execution& execution, const SubjectKey& key) {
   const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
-  if (!id || !execution.exists(key)) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
+  if (!id || !execution.exists(key)) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key));
   if (kind_of(key) == SubjectKind::kContract) return contract_entitlement(execution, *id);
   return kind_of(key) == SubjectKind::kGrant ? grant_entitlement(execution, *id)
                                              : share_entitlement(execution, *id);

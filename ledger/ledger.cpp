@@ -1,6 +1,5 @@
 #include "ledger/ledger.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <span>
 
@@ -109,7 +108,7 @@ Result<std::unique_ptr<Ledger>> Ledger::open_stores(const Genesis& genesis, Stor
     if (book.find_record_type(active.type(), active.version()) == nullptr) {
       return error(
           Code::E_FORMAT_VERSION,
-          fmt::format("the genesis activates record type {} version {}, which this binary does not support",
+          UserMessage("the genesis activates record type {} version {}, which this binary does not support",
                       active.type(), active.version()));
     }
   }
@@ -137,10 +136,10 @@ Result<const Rules*> Ledger::find_rules(const proto::Configuration& configuratio
   const std::string& program = configuration.rules().program();
   return error(
       Code::E_FORMAT_VERSION,
-      fmt::format(
+      UserMessage(
           "the chain requires rules {}, but this binary supports only up to rules {}; install {}", number,
           book_.newest().number(),
-          (program.empty() ? "a newer version of circula" : fmt::format("circula {} or newer", program))));
+          (program.empty() ? "a newer version of circula" : UserMessage("circula {} or newer", program))));
 }
 
 Result<void> Ledger::check_consistency() const {
@@ -218,7 +217,7 @@ Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) t
   current_entry_ = {before.log.size()};
   if (header.height != before.height + 1 || header.parent != before.block_hash) {
     return error(Code::E_STATE,
-                 fmt::format("block {} does not follow block {}", header.height, before.height));
+                 UserMessage("block {} does not follow block {}", header.height, before.height));
   }
   Result<proto::Configuration> configuration = proto::Configuration();
   const Rules* rules = rules_;

@@ -1,6 +1,5 @@
 #include "ledger/officers.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -21,7 +20,7 @@ Result<Fields> read(const Ledger& ledger, const SubjectKey& key) {
   if (!subject) return subject.error();
   Fields fields;
   if (!*subject || !fields.ParseFromString((*subject)->fields))
-    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
+    return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key));
   return fields;
 }
 
@@ -33,16 +32,16 @@ Result<std::string> officer_of(const Ledger& ledger, const std::string& officer,
   const auto parsed = MemberSignature::parse(crypto::as_bytes(signature));
   const crypto::VerifyJob job{key, text, parsed.value_or(MemberSignature())};
   if (!parsed || !crypto::verify_batch({&job, 1}).front())
-    return error(Code::E_SIG, fmt::format("the signature by {} is invalid", name), "approvals");
+    return error(Code::E_SIG, UserMessage("the signature by {} is invalid", name), "approvals");
   const auto state = read<proto::KeyState>(ledger, key_key(key));
   if (!state && state.error().code != Code::E_NOT_FOUND) return state.error();
   if (!state || scheme_of(*state) != parsed->scheme())
-    return error(Code::E_POLICY, fmt::format("key {} is not registered", name), "approvals");
+    return error(Code::E_POLICY, UserMessage("key {} is not registered", name), "approvals");
   const auto now_s = static_cast<std::int64_t>(ledger.time_ms() / 1000);
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= now_s;
   if (state->usage() != proto::KEY_USAGE_OFFICER || state->revoked_at_s() != 0 || late ||
       state->not_before_s() > now_s)
-    return error(Code::E_POLICY, fmt::format("key {} is not a valid officer key", name), "approvals");
+    return error(Code::E_POLICY, UserMessage("key {} is not a valid officer key", name), "approvals");
   return state->oid();
 }
 
@@ -65,11 +64,11 @@ Result<std::vector<std::string>> recovery_officers(const Ledger& ledger, std::ui
     auto organisation = officer_of(ledger, approval.officer(), approval.signature(), text);
     if (!organisation) return organisation.error();
     if (std::ranges::count(members->now.members(), *organisation, &proto::Member::oid) == 0)
-      return error(Code::E_POLICY, fmt::format("{} does not run a node", *organisation), "approvals");
+      return error(Code::E_POLICY, UserMessage("{} does not run a node", *organisation), "approvals");
     if (std::ranges::count(organisations, *organisation) != 0)
       return error(
           Code::E_POLICY,
-          fmt::format("both officers belong to {}; they must be from different organisations", *organisation),
+          UserMessage("both officers belong to {}; they must be from different organisations", *organisation),
           "approvals");
     organisations.push_back(std::move(*organisation));
   }
@@ -91,11 +90,11 @@ std::size_t RulesOfficers::voters_needed() const {
 
 Result<void> RulesOfficers::are_enough() const {
   if (voters_agreed() < voters_needed())
-    return error(Code::E_QUORUM, fmt::format("officers of {} of {} voters have signed, but the quorum is {}",
+    return error(Code::E_QUORUM, UserMessage("officers of {} of {} voters have signed, but the quorum is {}",
                                              voters_agreed(), voters.size(), voters_needed()));
   for (const std::string& regulator : regulators) {
     if (!has_agreed(regulator))
-      return error(Code::E_POLICY, fmt::format("an officer of regulator {} must also sign", regulator));
+      return error(Code::E_POLICY, UserMessage("an officer of regulator {} must also sign", regulator));
   }
   return {};
 }
@@ -137,7 +136,7 @@ Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce&
   if (!members) return members.error();
   if (has_feature(rules_of(*members), Feature::kUpgradeByResolution) || rules.number() <= rules_of(*members))
     return error(Code::E_STATE,
-                 fmt::format("the chain is on rules {}, so a plan cannot upgrade it to rules {}",
+                 UserMessage("the chain is on rules {}, so a plan cannot upgrade it to rules {}",
                              rules_of(*members), rules.number()));
   // Anybody may pass on what officers have signed, and the leader makes a block of it.
   if (auto good = check_configuration_step(*members, serialise_canonical(with_rules(*members, rules))); !good)
@@ -147,12 +146,12 @@ Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce&
   // What was agreed long ago may have been forgotten, and other people may be in office.
   if (time_ms >= rules.from_ms() + parameters->record_lifetime_max_ms())
     return error(Code::E_EXPIRED,
-                 fmt::format("the plan for rules {} has expired; create a new plan", rules.number()));
+                 UserMessage("the plan for rules {} has expired; create a new plan", rules.number()));
   const auto officers = rules_officers(ledger, rules);
   if (!officers) return officers.error();
   if (auto enough = officers->are_enough(); !enough) return enough;
   if (time_ms < rules.from_ms())
-    return error(Code::E_TOO_SOON, fmt::format("rules {} cannot take effect before {}", rules.number(),
+    return error(Code::E_TOO_SOON, UserMessage("rules {} cannot take effect before {}", rules.number(),
                                                format_time_ms(rules.from_ms())));
   return {};
 }

@@ -1,7 +1,5 @@
 #include "ledger/restrictions.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/assets/product_lineage.h"
@@ -15,8 +13,8 @@ Result<ShortId> find_saleable_object(Execution& execution, const SubjectKey& key
   const auto kind = find_kind(key);
   const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
   if (!id || (kind != SubjectKind::kAsset && kind != SubjectKind::kProduct && kind != SubjectKind::kListing))
-    return error(Code::E_REQUEST, fmt::format("{} is not an asset, product or listing", key));
-  if (!execution.exists(key)) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
+    return error(Code::E_REQUEST, UserMessage("{} is not an asset, product or listing", key));
+  if (!execution.exists(key)) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key));
   return *id;
 }
 

@@ -1,4 +1,3 @@
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -27,8 +26,8 @@ bool may_change_nothing(const DueRow& due) {
   return due.rule == kDueVetoWindowOver || due.rule == kDueResolutionWindowOver;
 }
 
-Error lie(std::string_view detail) {
-  return error(Code::E_PROOF, fmt::format("invalid snapshot: {}", detail));
+Error lie(const UserMessage& detail) {
+  return error(Code::E_PROOF, UserMessage("invalid snapshot: {}", detail));
 }
 
 Bytes part_mark(std::size_t part) {
@@ -83,7 +82,7 @@ Result<void> SnapshotImport::check_head() {
   block_ = *block;
   log_ = std::move(*log);
   if (rule_book().find(block_.rules) == nullptr)
-    return error(Code::E_FORMAT_VERSION, fmt::format("the chain requires rules {}, which this binary does "
+    return error(Code::E_FORMAT_VERSION, UserMessage("the chain requires rules {}, which this binary does "
                                                      "not support; install a newer version of circula",
                                                      block_.rules));
   if (block_.first + block_.entries + 1 != log_.size())
@@ -223,7 +222,7 @@ Result<void> SnapshotImport::keep_part() {
     batch.put(row.key, row.value);
   }
   if (crypto::state_node(hashed, head_.part_bits()) != parts_[part_])
-    return lie(fmt::format("part {} does not match the state root", part_));
+    return lie(UserMessage("part {} does not match the state root", part_));
   batch.put(part_mark(part_), mark_of(parts_[part_], head_.part_bits()));
   if (auto written = replace(part_range(part_), batch); !written) return written;
   ++part_;
@@ -267,7 +266,7 @@ Result<void> SnapshotImport::derive() {
   // A processed deadline has changed its subject, or has failed. Any other waits for the next block.
   for (const auto& [marker, subject] : overdue) {
     if (!failed.contains(marker))
-      return lie(fmt::format("an expired deadline of {} has not been processed", subject));
+      return lie(UserMessage("an expired deadline of {} has not been processed", subject));
   }
   std::ranges::sort(hours_, {}, &SpentHour::hour);
   return state_->write(due);
@@ -290,7 +289,7 @@ Result<void> SnapshotImport::check_hour() {
   for (const auto& [log_index, id] : ids_)
     history.append(history_leaf(log_index, spent_effect(id, history.size())));
   if (!(history == hour.history))
-    return lie(fmt::format("the ids of records expiring in hour {} do not match the state", hour.hour));
+    return lie(UserMessage("the ids of records expiring in hour {} do not match the state", hour.hour));
   ++hour_;
   return {};
 }

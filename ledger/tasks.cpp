@@ -51,7 +51,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
   std::vector<SubjectTasks> found;
   for (const SubjectKey& key : keys) {
     const SubjectPtr subject = state.subject(key);
-    if (!subject) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
+    if (!subject) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key));
     Execution execution(state, chain, {.time_ms = time_ms});
     auto list = run_task_rules(chain.rules, key, subject->fields, &execution, candidate);
     if (!list) {

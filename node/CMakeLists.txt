@@ -15,6 +15,18 @@ endforeach()
 configure_file(imports/embedded.cpp.in imports_embedded.cpp @ONLY)
 target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/imports_embedded.cpp)
 
+foreach(language en zh)
+  file(GLOB files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/sdk/locale/${language}/*.json)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
+  set(messages_${language} "{}")
+  foreach(file ${files})
+    file(READ ${file} entries)
+    string(APPEND messages_${language} ",${entries}")
+  endforeach()
+endforeach()
+configure_file(messages/embedded.cpp.in messages_embedded.cpp @ONLY)
+target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/messages_embedded.cpp)
+
 # False alarms of GCC 12 about coroutines: mismatched allocation once they are inlined; and that the thread
 # sanitizer does not see Asio's fences (it does see the mutexes beside them).
 set(asio_options -Wno-mismatched-new-delete)

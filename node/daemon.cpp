@@ -1,7 +1,5 @@
 #include "node/daemon.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -48,9 +46,9 @@ Result<std::unique_ptr<Daemon>> Daemon::start(const NodeConfig& config, std::str
 
 Daemon::~Daemon() { stop(); }
 
-void Daemon::end_process(int exit_code, const std::string& reason) {
-  log_failed_execution(reason);  // a store can fail in the middle of a rule
-  log_event(LogLevel::kCritical, "node_stops", {{"code", exit_code}, {"reason", reason}});
+void Daemon::end_process(int exit_code, const UserMessage& reason) {
+  log_failed_execution(reason.text());  // a store can fail in the middle of a rule
+  log_event(LogLevel::kCritical, "node_stops", {{"code", exit_code}, {"reason", reason.text()}});
   close_event_log();
   std::_Exit(exit_code);
 }
@@ -67,7 +65,7 @@ Result<void> Daemon::open() {
   std::filesystem::create_directories(config_.data_dir, failed);
   if (failed)
     return error(Code::E_FILE,
-                 fmt::format("cannot create {}: {}", config_.data_dir.string(), failed.message()));
+                 UserMessage("cannot create {}: {}", config_.data_dir.string(), failed.message()));
   count_evidence();
   reserve_.emplace(ledger::system_disk(), config_.data_dir.string(), config_.reserve_bytes,
                    config_.resume_bytes);
@@ -100,7 +98,8 @@ Result<std::unique_ptr<ledger::Storage>> Daemon::open_storage(const std::string&
   options.on_read_failure = [this, store](const ledger::Error& failure) { on_read_failure(store, failure); };
   options.on_failure = [this, name, store, mends = options.notes_corruption](const ledger::Error& failure) {
     if (failure.code == Code::E_STORAGE_CORRUPT) damage_.report(store, failure);
-    end_process(mends ? exit_code_of_state(failure) : exit_code_of(failure), name + "/: " + failure.detail);
+    end_process(mends ? exit_code_of_state(failure) : exit_code_of(failure),
+                UserMessage("{}/: {}", name, failure.detail));
   };
   auto opened = ledger::open_store(std::move(options));
   // A crash may leave past/ and ahead/ incomplete, which is not damage.
@@ -131,7 +130,7 @@ void Daemon::start_replica(Replica::Restored restored) {
     auto block = store_->block(height);
     // Without it a follower that needs it would hear heartbeats for ever and nothing else.
     if (!block && block.error().code != ledger::Code::E_NOT_FOUND)
-      end_process(exit_code_of(block.error()), "chain/: " + block.error().detail);
+      end_process(exit_code_of(block.error()), UserMessage("chain/: {}", block.error().detail));
     return block;
   };
   options.prove_block = [this](std::uint64_t height, const FinalCheckpoint& covering) {

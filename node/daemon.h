@@ -99,7 +99,7 @@ class Daemon final : public Backend {
   [[nodiscard]] ledger::Result<std::optional<Bytes>> stored_block(std::uint64_t height) const override;
   [[nodiscard]] std::string metrics() const override;
   [[nodiscard]] bool alive() const override;
-  [[nodiscard]] std::optional<std::string> not_ready() const override;
+  [[nodiscard]] std::optional<UserMessage> not_ready() const override;
   [[nodiscard]] bool is_state_damaged() const override { return rebuild_at_ms_ != 0; }
   [[nodiscard]] std::uint64_t lacks_before() const override { return lacks_before_; }
   void submit(Bytes envelope, WaitFor wait, std::chrono::milliseconds timeout,
@@ -151,7 +151,7 @@ class Daemon final : public Backend {
   void start_replica(Replica::Restored restored);
   [[nodiscard]] TransportOptions transport_options();
   [[nodiscard]] ledger::Result<void> start_transport();
-  [[noreturn]] void end_process(int exit_code, const std::string& reason);
+  [[noreturn]] void end_process(int exit_code, const UserMessage& reason);
 
   // daemon_peers.cpp: who this node is, and to whom it talks.
   [[nodiscard]] ledger::Result<void> read_invitations();

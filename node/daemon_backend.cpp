@@ -3,8 +3,6 @@
 #include <prometheus/gauge.h>
 #include <prometheus/registry.h>
 
-#include <fmt/core.h>
-
 #include <chrono>
 
 #include "crypto/encoding.h"
@@ -63,7 +61,7 @@ ledger::Result<std::optional<Bytes>> Daemon::stored_block(std::uint64_t height) 
 
 bool Daemon::alive() const { return last_step_ms_.load(std::memory_order_relaxed) + kAliveMs >= mono_ms(); }
 
-std::optional<std::string> Daemon::not_ready() const {
+std::optional<UserMessage> Daemon::not_ready() const {
   const NodeStatus now = status();
   if (stopping_) return "stopping";
   if (now.role == "left") return "this node has left the chain and can be shut down";
@@ -73,7 +71,7 @@ std::optional<std::string> Daemon::not_ready() const {
   if (now.is_far_behind || now.executed_height + kReadyLagBlocks < now.committed_height)
     return "execution is behind";
   if (const std::uint64_t height = lacks_before_; height != 0)
-    return fmt::format("this node is backfilling the history before block {}", height);
+    return UserMessage("this node is backfilling the history before block {}", height);
   if (now.read_only) return "this node's free disk space is below the reserve";
   return std::nullopt;
 }

@@ -109,8 +109,8 @@ void Daemon::end_if_stuck() {
 void Daemon::carry_out(ReplicaEffects effects) {
   // Also and above all when it shows why this node stops.
   for (const proto::Evidence& evidence : effects.evidence) keep_evidence(evidence);
-  if (effects.stop) end_process(kExitDiverged, *effects.stop);
-  if (effects.outdated) end_process(kExitOutdated, *effects.outdated);
+  if (effects.stop) end_process(kExitDiverged, UserMessage(*effects.stop));
+  if (effects.outdated) end_process(kExitOutdated, UserMessage(*effects.outdated));
   if (effects.save) {
     if (auto saved = store_->save_hard_state(*effects.save); !saved)
       end_process(kExitDisk, saved.error().detail);

@@ -1,5 +1,4 @@
 // What is wrong with this node and the others: looked at every second, logged, and told to the others.
-#include <fmt/core.h>
 
 #include "ledger/members/faults.h"
 #include "node/daemon.h"
@@ -53,7 +52,7 @@ std::optional<Finding> Daemon::rule_fault_finding(const NodeStatus& status) cons
   if (rule_faults_.count() == 0 || now_ms >= rule_faults_.time_ms() + kReportedMs) return std::nullopt;
   return Finding{.kind = FindingKind::kRuleFault,
                  .node = status.node_id,
-                 .text = fmt::format("a bug in a rule failed log entry {}; such entries on this chain: {}",
+                 .text = UserMessage("a bug in a rule failed log entry {}; such entries on this chain: {}",
                                      rule_faults_.entry(), rule_faults_.count()),
                  .remedy = "report the log event rule_fault to the developers (docs/operations/runbook.md)",
                  .command = {}};
@@ -84,8 +83,8 @@ void Daemon::watch_health(std::uint64_t now_ms) {
     log_event(LogLevel::kWarn, "finding_begins",
               {{"finding", word_of(finding.kind)},
                {"about", finding.node},
-               {"text", finding.text},
-               {"remedy", finding.remedy},
+               {"text", finding.text.text()},
+               {"remedy", finding.remedy.text()},
                {"command", finding.command}});
   }
   for (const Finding& finding : news.ended)

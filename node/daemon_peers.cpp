@@ -21,7 +21,8 @@ Result<void> Daemon::read_invitations() {
   if (std::error_code gone; !config_.invite.empty() && std::filesystem::exists(config_.invite, gone)) {
     auto file = read_invite(read_whole(config_.invite).value_or(""));
     if (!file)
-      return error(file.error().code, config_.invite.string() + ": " + file.error().detail, "invite");
+      return error(file.error().code, UserMessage("{}: {}", config_.invite.string(), file.error().detail),
+                   "invite");
     invite_ = std::move(file->invite);
   }
   return {};
@@ -35,7 +36,7 @@ Result<void> Daemon::check_identity(const MemberLog::ByHeight& members) const {
 
   if (self == nullptr)
     return error(Code::E_CONFIG,
-                 fmt::format("node {} is not in the genesis or any stored block; start it from an invite, "
+                 UserMessage("node {} is not in the genesis or any stored block; start it from an invite, "
                              "with `circula node join`",
                              config_.node_id),
                  "node_id");

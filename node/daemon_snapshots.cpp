@@ -236,7 +236,7 @@ void Daemon::end_over(const ledger::Error& failure) {
   past_.reset();
   past_state_.reset();
   remove_past();  // the next start does it anew
-  end_process(ledger::outcome_row(failure.code).exit_code, "history: " + failure.detail);
+  end_process(ledger::outcome_row(failure.code).exit_code, UserMessage("{}: {}", "history", failure.detail));
 }
 
 void Daemon::on_snapshot_frame(PeerId from, const crypto::Bytes& payload) {

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "node/messages/stored_text.h"
+
 namespace circula::node {
 
 bool FinalReads::is_reached(const Reader& reader) const {
@@ -26,7 +28,7 @@ void FinalReads::expire(std::uint64_t now_ms, const std::string& waiting_for) {
   while (!readers_.empty() && readers_.begin()->first <= now_ms)
     readers_.extract(readers_.begin())
         .mapped()
-        .done(ledger::error(ledger::Code::E_FINALITY_STALLED, waiting_for));
+        .done(ledger::error(ledger::Code::E_FINALITY_STALLED, identify_stored(waiting_for)));
 }
 
 }  // namespace circula::node

@@ -1,7 +1,5 @@
 #include "node/key_recovery_watch.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/identity.pb.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
@@ -15,7 +13,7 @@ ledger::Result<std::optional<ledger::KeyRecovery>> recovery_of_key(const Backend
                                                                    const std::string& public_key) {
   const ledger::SubjectKey key = ledger::key_key(crypto::PublicKey::from(crypto::as_bytes(public_key)));
   const auto missing =
-      ledger::error(ledger::Code::E_NOT_FOUND, fmt::format("the record that added {} is missing", key));
+      ledger::error(ledger::Code::E_NOT_FOUND, UserMessage("the record that added {} is missing", key));
   const auto history = backend.index().history(key, 0, 1);
   if (!history) return history.error();
   if (history->empty()) return missing;
@@ -42,7 +40,7 @@ void KeyRecoveryWatch::poll(const Backend& backend, std::uint64_t now_ms) {
   const bool is_backfilling = backend.lacks_before() != 0;  // older records are expected to be missing
   if (read || is_backfilling || now_ms < next_warning_ms_) return;
   next_warning_ms_ = now_ms + kWarningIntervalMs;
-  log_event(LogLevel::kWarn, "key_recovery_check_failed", {{"detail", read.error().detail}});
+  log_event(LogLevel::kWarn, "key_recovery_check_failed", {{"detail", read.error().detail.text()}});
 }
 
 ledger::Result<void> KeyRecoveryWatch::read_page(const Backend& backend) {
@@ -68,7 +66,7 @@ ledger::Result<void> KeyRecoveryWatch::inspect(const Backend& backend, const led
   ledger::proto::OrgState state;
   if (!state.ParseFromString(organisation.fields))
     return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                         fmt::format("cannot parse the stored value of {}", key));
+                         UserMessage("cannot parse the stored value of {}", key));
   Inspected found{organisation.count(), {}};
   bool has_future_key = false;
   for (const ledger::proto::OfficerKey& officer : state.officers()) {

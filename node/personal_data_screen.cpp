@@ -1,7 +1,5 @@
 #include "node/personal_data_screen.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/assets/asset.h"
@@ -56,15 +54,15 @@ PersonalDataSigns signs_in_draft(const std::string& draft) {
   return record.ParseFromString(draft) ? personal_data_signs(record) : PersonalDataSigns();
 }
 
-ledger::Error not_stored(std::size_t position, const std::string& cause, const std::string& field) {
+ledger::Error not_stored(std::size_t position, const UserMessage& cause, const std::string& field) {
   return ledger::error(ledger::Code::E_PI_FIELD,
-                       fmt::format("record {} was not stored: {}", position + 1, cause), field);
+                       UserMessage("record {} was not stored: {}", position + 1, cause), field);
 }
 
 ledger::Error not_stored(std::size_t position, const PersonalDataSigns& signs) {
   return not_stored(position,
                     signs.field.empty() ? "a digest of personal information is not salted"
-                                        : fmt::format("the text appears to contain personal information ({})",
+                                        : UserMessage("the text appears to contain personal information ({})",
                                                       to_string(signs.pattern)),
                     signs.field);
 }

@@ -12,7 +12,7 @@ namespace circula::node {
 namespace {
 
 void keep(std::string_view what, const ledger::Error& reason) {
-  log_event(LogLevel::kError, "not_reloaded", {{"what", what}, {"reason", reason.detail}});
+  log_event(LogLevel::kError, "not_reloaded", {{"what", what}, {"reason", reason.detail.text()}});
 }
 
 void note(std::string& changed, std::string_view what) {
@@ -57,13 +57,13 @@ void Reload::withheld_texts() {
 bool Reload::renew_certificate(const Users& users) {
   auto tls = read_certificate(config_);
   if (tls && *tls == in_force_) {
-    fault_.clear();
+    fault_ = {};
     return false;
   }
   const ledger::Result<void> renewed = tls ? users.certificate(**tls) : tls.error();
   if (renewed) {
     in_force_ = std::move(*tls);
-    fault_.clear();
+    fault_ = {};
     return true;
   }
   // Once for each fault: it is tried again and again, and half of a renewal mends itself.
@@ -120,7 +120,7 @@ void Reload::everything(const Users& users) {
   const auto wanted = read_config(config_file_);
   if (!wanted) fails("configuration", wanted.error());
   const bool needs_restart = wanted && take_over(*wanted, users, changed);
-  fault_.clear();  // whoever asks hears it again
+  fault_ = {};  // whoever asks hears it again
   if (renew_certificate(users)) note(changed, "certificate");
   is_whole = is_whole && fault_.empty();
   if (is_whole || !changed.empty())

@@ -60,7 +60,7 @@ class Reload {
   const std::shared_ptr<WithheldList> withheld_ = std::make_shared<WithheldList>();
   std::shared_ptr<api::AccessLog> access_log_;
   std::optional<HttpTls> in_force_;
-  std::string fault_;  // of the files that are there now, as it was logged; empty: none
+  UserMessage fault_;  // of the files that are there now, as it was logged; empty: none
 };
 
 }  // namespace circula::node

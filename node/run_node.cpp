@@ -5,8 +5,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
@@ -95,7 +93,7 @@ std::unique_ptr<WitnessService> start_witnesses(const NodeConfig& config, const 
 
 int fail(const ledger::Error& problem) {
   std::fprintf(stderr, "error[%s]: %s%s%s\n", std::string(ledger::name(problem.code)).c_str(),
-               problem.field.c_str(), problem.field.empty() ? "" : ": ", problem.detail.c_str());
+               problem.field.c_str(), problem.field.empty() ? "" : ": ", problem.detail.text().c_str());
   return ledger::outcome_row(problem.code).exit_code;
 }
 
@@ -230,7 +228,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   std::signal(SIGPIPE, SIG_IGN);
 
   if (const rlim_t limit = raise_descriptor_limit(kDescriptorsWanted); limit < kDescriptorsMin)
-    return fail(error(Code::E_FILE, fmt::format("the limit on open files is {}, and a node requires at least "
+    return fail(error(Code::E_FILE, UserMessage("the limit on open files is {}, and a node requires at least "
                                                 "{}: raise it with `ulimit -n` or LimitNOFILE",
                                                 limit, kDescriptorsMin)));
   if (auto ready = crypto::init(); !ready) return fail(error(Code::E_UNAVAILABLE, ready.error().detail));
@@ -241,8 +239,8 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   install_fault_handlers(config.log_format, config.node_id);
   release_memory_in_background();
   const NodeCheck checked = check_node(reading);
-  for (const std::string& warning : checked.warnings)
-    log_event(LogLevel::kWarn, "configuration", {{"warning", warning}});
+  for (const UserMessage& warning : checked.warnings)
+    log_event(LogLevel::kWarn, "configuration", {{"warning", warning.text()}});
   for (const ledger::Error& fault : checked.faults) (void)fail(fault);
   if (!checked.faults.empty()) return ledger::outcome_row(checked.faults.front().code).exit_code;
   // Protobuf would write a line of its own for every malformed text that a peer sends.

@@ -1,5 +1,4 @@
 // audit, export chain: the whole chain, executed again.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <chrono>
 #include <filesystem>
@@ -18,9 +17,22 @@
 #include "ledger/audit/audit_directory.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_file.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
+
+// For the web UI, which shows a saved report in its reader's language.
+void add_finding_messages(boost::json::value& report) {
+  for (const char* list : {"/details", "/observed", "/earlier_details", "/guarantees/details"}) {
+    boost::system::error_code absent;
+    boost::json::value* findings = report.find_pointer(list, absent);
+    if (findings == nullptr) continue;
+    for (boost::json::value& finding : findings->as_array())
+      finding.as_object().emplace("message",
+                                  node::message_json(node::detail_at(finding.as_object(), "text")));
+  }
+}
 
 Result<ledger::GenesisFile> read_genesis(const std::string& path) {
   auto text = read_text(path);
@@ -39,13 +51,13 @@ Result<std::string> genesis_path(const Arguments& arguments, const std::string& 
     if (!one || !other || one->genesis != other->genesis)
       return error(
           Code::E_CHAIN,
-          fmt::format("{} and {} belong to different chains; choose one with --genesis", inside, beside));
+          UserMessage("{} and {} belong to different chains; choose one with --genesis", inside, beside));
   }
   if (exists(beside)) return beside;
   if (exists(inside)) return inside;
   return error(
       Code::E_NOTHING,
-      fmt::format("no genesis.json in {} or its parent directory; specify it with --genesis", directory));
+      UserMessage("no genesis.json in {} or its parent directory; specify it with --genesis", directory));
 }
 
 // A chain out of a file or from a node brings its own genesis, and so proves nothing about the chain that somebody
@@ -55,13 +67,13 @@ Result<void> check_beginning(const std::string& source, const ledger::GenesisFil
   auto founded = read_genesis(genesis);
   if (!founded) return founded.error();
   if (own.genesis == founded->genesis) return {};
-  return error(Code::E_CHAIN, fmt::format("{} does not start from the genesis in {}", source, genesis));
+  return error(Code::E_CHAIN, UserMessage("{} does not start from the genesis in {}", source, genesis));
 }
 
 Result<ledger::AuditReport> audit_stored(const Arguments& arguments, const std::string& directory,
                                          const ledger::AuditOptions& options) {
   if (!ledger::holds_a_chain(directory))
-    return error(Code::E_NOTHING, fmt::format("nothing to audit in {}", directory));
+    return error(Code::E_NOTHING, UserMessage("nothing to audit in {}", directory));
   auto path = genesis_path(arguments, directory);
   if (!path) return path.error();
   auto genesis = read_genesis(*path);
@@ -120,7 +132,8 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
     const auto note = crypto::Note::parse(document ? document->checkpoint : *text);
     const auto known =
         note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
-    if (!known) return error(Code::E_FORMAT, arguments.text("checkpoint") + ": " + known.error().detail);
+    if (!known)
+      return error(Code::E_FORMAT, UserMessage("{}: {}", arguments.text("checkpoint"), known.error().detail));
     options.known = *known;
   }
   if (!arguments.has("continue")) return options;
@@ -158,7 +171,7 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   const std::string json = ledger::audit_json(*report);
   if (wants_document(shell, arguments)) {
     if (report->checkpoint_size == 0)
-      return error(Code::E_FINDINGS, fmt::format("cannot write the audit report: {}", kOneNodesWord));
+      return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
     auto page = audit_document(shell, report->checkpoint, json);
     if (!page) return page.error();
     shell.terminal().print(*page);
@@ -166,12 +179,14 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   } else {
     boost::system::error_code failed;
     boost::json::value object = boost::json::parse(json, failed);
+    add_finding_messages(object);
     shell.answer("audit", failed ? boost::json::object{} : std::move(object.get_object()), text);
   }
   if (!report->good()) {
-    return error(Code::E_FINDINGS, fmt::format("audit findings in {}: {}", place, report->findings.count()));
+    return error(Code::E_FINDINGS, UserMessage("audit findings in {}: {}", place, report->findings.count()));
   }
-  if (is_one_nodes_word(*report)) return error(Code::E_FINDINGS, place + ": " + std::string(kOneNodesWord));
+  if (is_one_nodes_word(*report))
+    return error(Code::E_FINDINGS, UserMessage("{}: {}", place, std::string(kOneNodesWord)));
   return 0;
 }
 
@@ -180,7 +195,7 @@ Result<int> export_chain(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("output");
   if (path.empty()) return error(Code::E_USAGE, "an output file is required; specify -o FILE");
   if (!ledger::holds_a_chain(directory))
-    return error(Code::E_NOTHING, fmt::format("no chain in {}", directory));
+    return error(Code::E_NOTHING, UserMessage("no chain in {}", directory));
   auto founded = genesis_path(arguments, directory);
   if (!founded) return founded.error();
   auto genesis = read_genesis(*founded);

@@ -37,9 +37,9 @@ std::string finding_text(const Terminal& terminal, const ledger::AuditFinding& f
   std::string text = mark + " " + finding.rule + tr("  block {}", finding.height);
   if (finding.entry) text += tr("  entry {}", *finding.entry);
   if (finding.time_ms > 0) text += "  " + ledger::format_time_ms(finding.time_ms);
-  text += "\n" + rows_of(translated(finding.text), report, terminal.width());
+  text += "\n" + rows_of(translated_report(finding.text), report, terminal.width());
   if (!finding.about.empty())
-    text += rows_of(tr("record {}", translated(finding.about)), report, terminal.width());
+    text += rows_of(tr("record {}", translated_report(finding.about)), report, terminal.width());
   return text;
 }
 
@@ -117,10 +117,11 @@ std::string audit_text(const Terminal& terminal, const ledger::AuditReport& repo
   for (const ledger::AuditFinding& one : observed.kept) {
     if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
     ++shown;
-    text += terminal.attention() + " " +
-            sentence_rows(tr("Observation ({}): {}", one.rule, with_names(translated(one.text), report)),
-                          {2, 4, terminal.width()}) +
-            "\n";
+    text +=
+        terminal.attention() + " " +
+        sentence_rows(tr("Observation ({}): {}", one.rule, with_names(translated_report(one.text), report)),
+                      {2, 4, terminal.width()}) +
+        "\n";
   }
   if (observed.count > shown) text += tr("  Further observations: {} (see --json)\n", observed.count - shown);
   text += guarantees_text(terminal, report);

@@ -1,6 +1,5 @@
 #include "cli/audit/node_chain.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/checkpoint.h"
@@ -37,7 +36,7 @@ Result<NodeChain> NodeChain::open(NodeClient& client) {
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   if (!checkpoint)
     return error(Code::E_UNAVAILABLE,
-                 fmt::format("the node's checkpoint is invalid: {}", checkpoint.error().detail));
+                 UserMessage("the node's checkpoint is invalid: {}", checkpoint.error().detail));
   auto last = height_at_log_size(client, checkpoint->size);
   if (!last) return last.error();
   chain.last_ = *last;

@@ -49,7 +49,7 @@ Result<BenchPlan> plan_of(const Arguments& arguments) {
     auto value = arguments.number(name, otherwise);
     if (value && arguments.has(name) && (*value < least || *value > most))
       return error(Code::E_USAGE,
-                   fmt::format("--{} must be from {} to {}, not {}", name, least, most, *value));
+                   UserMessage("--{} must be from {} to {}, not {}", name, least, most, *value));
     return value;
   };
   auto rate = within("rate", 0, 1, kRateMax);
@@ -67,7 +67,7 @@ Result<BenchPlan> plan_of(const Arguments& arguments) {
   plan.wait = arguments.text("wait", plan.wait);
   plan.is_synced = arguments.has("kill-leader");
   if (plan.wait != "ordered" && plan.wait != "final")
-    return error(Code::E_USAGE, fmt::format("--wait must be ordered or final, not \"{}\"", plan.wait));
+    return error(Code::E_USAGE, UserMessage("--wait must be ordered or final, not \"{}\"", plan.wait));
   return plan;
 }
 
@@ -119,7 +119,7 @@ Result<std::vector<ledger::KeyHandle>> keys_of(Shell& shell, const Arguments& ar
       passphrase = *asked;
     }
     auto key = crypto::read_member_key_file(file, passphrase);
-    if (!key) return error(Code::E_KEY_FILE, file + ": " + key.error().detail);
+    if (!key) return error(Code::E_KEY_FILE, UserMessage("{}: {}", file, key.error().detail));
     keys.push_back(ledger::KeyHandle::owning(std::move(*key)));
   }
   if (keys.empty()) return error(Code::E_KEY_FILE, "no key file found; specify one with --key FILE");
@@ -214,7 +214,7 @@ class LeaderKill {
     const std::string name = fmt::format("node {}, the leader", node.id);
     load.mark_kill();
     if (auto killed = kill_node(node); !killed) {
-      text_ = name + ": " + killed.error().detail;
+      text_ = name + ": " + killed.error().detail.text();
       return;
     }
     const auto deadline = std::chrono::steady_clock::now() + kPatience;
@@ -268,7 +268,7 @@ Result<void> describe_cluster(node::HttpClient& client, BenchReport& report) {
   boost::system::error_code failed;
   const auto status = boost::json::parse(reply->body, failed);
   if (reply->status != 200 || failed || !status.is_object())
-    return error(Code::E_UNAVAILABLE, fmt::format("/v1/status returned HTTP {}", reply->status));
+    return error(Code::E_UNAVAILABLE, UserMessage("/v1/status returned HTTP {}", reply->status));
   const auto* voters = status.as_object().if_contains("voters");
   const auto* durability = status.as_object().if_contains("durability");
   if (voters != nullptr && voters->is_int64()) report.voters = static_cast<std::uint64_t>(voters->as_int64());
@@ -342,7 +342,7 @@ Result<int> bench(Shell& shell, const Arguments& arguments) {
                  "--kill-leader requires a cluster on this machine; specify its directory with --dir DIR");
   const std::string kind = arguments.text("record", "asset");
   if (kind != "asset" && kind != "org")
-    return error(Code::E_USAGE, fmt::format("--record must be asset or org, not \"{}\"", kind));
+    return error(Code::E_USAGE, UserMessage("--record must be asset or org, not \"{}\"", kind));
   auto keys = keys_of(shell, arguments, *target);
   if (!keys) return keys.error();
   auto client = node::HttpClient::make({.url = target->nodes.front().url});

@@ -50,7 +50,7 @@ struct BenchLoad::Client {
   std::map<std::string, std::uint64_t> refused;
   std::map<std::string, std::uint64_t> outcomes;
   std::uint64_t resent = 0;
-  std::string error;
+  UserMessage error;
 
   ~Client() {
     if (file >= 0) close(file);
@@ -80,7 +80,8 @@ Result<BenchLoadResult> BenchLoad::run() {
   for (std::size_t number = 0; number < clients.size(); ++number) {
     const std::string path = directory_ + "/client-" + std::to_string(number) + ".acknowledged";
     clients[number].file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0644);
-    if (clients[number].file < 0) return error(Code::E_UNAVAILABLE, path + ": " + std::strerror(errno));
+    if (clients[number].file < 0)
+      return error(Code::E_UNAVAILABLE, UserMessage("{}: {}", path, std::strerror(errno)));
     clients[number].node = number % target_.nodes.size();
     result_.files.push_back(path);
   }
@@ -199,7 +200,7 @@ bool BenchLoad::acknowledge(Client& client, const BenchEnvelope& envelope, Bench
   }
   if (write(client.file, lines.data(), lines.size()) != static_cast<ssize_t>(lines.size()) ||
       (plan_.is_synced && fdatasync(client.file) != 0)) {
-    client.error = fmt::format("cannot save an acknowledgement: {}", std::strerror(errno));
+    client.error = UserMessage("cannot save an acknowledgement: {}", std::strerror(errno));
     return true;
   }
   client.samples.push_back(sample);

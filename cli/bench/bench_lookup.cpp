@@ -75,7 +75,7 @@ FoundEntries entries_of(node::HttpClient& client, std::uint64_t first, std::uint
   while (first < size) {
     const auto page = insist_on(client, "/v1/entries?first=" + std::to_string(first) +
                                             "&limit=" + std::to_string(std::min(kPage, size - first)));
-    if (!page) found.why_no_more = page.error().detail;
+    if (!page) found.why_no_more = page.error().detail.text();
     const auto* entries = page ? page->if_contains("entries") : nullptr;
     if (entries == nullptr || !entries->is_array() || entries->as_array().empty()) return found;
     for (const json::value& each : entries->as_array()) {
@@ -92,7 +92,8 @@ FoundEntries entries_of(node::HttpClient& client, std::uint64_t first, std::uint
 
 std::string block_roots(node::HttpClient& client, std::uint64_t height) {
   const auto block = insist_on(client, "/v1/blocks/" + std::to_string(height));
-  return block ? text_at(*block, "log_root") + " " + text_at(*block, "state_root") : block.error().detail;
+  return block ? text_at(*block, "log_root") + " " + text_at(*block, "state_root")
+               : block.error().detail.text();
 }
 
 // Where a node has the records of an envelope without acknowledgement: their indices, or "unknown".
@@ -147,13 +148,13 @@ Result<BenchAcknowledgements> read_acknowledgements(const std::vector<std::strin
   BenchAcknowledgements all;
   for (const std::string& path : files) {
     std::ifstream file(path);
-    if (!file) return error(Code::E_UNAVAILABLE, fmt::format("cannot open {}", path));
+    if (!file) return error(Code::E_UNAVAILABLE, UserMessage("cannot open {}", path));
     std::string record;
     std::uint64_t index = 0;
     std::int64_t outcome = 0;
     while (file >> record >> index >> outcome) all.emplace(index, BenchAcknowledged{record, outcome});
     if (!file.eof())
-      return error(Code::E_UNAVAILABLE, fmt::format("{} contains a malformed acknowledgement", path));
+      return error(Code::E_UNAVAILABLE, UserMessage("{} contains a malformed acknowledgement", path));
   }
   return all;
 }

@@ -80,9 +80,9 @@ std::string faults_text(const BenchReport& report) {
   if (!report.load.unanswered.empty())
     text += line(tr("unanswered"), tr("{} envelopes, of which {} are in the ledger",
                                       report.load.unanswered.size(), report.lookup.unanswered_found));
-  for (const std::string& each : report.lookup.lost) text += line(tr("lost"), translated(each));
+  for (const std::string& each : report.lookup.lost) text += line(tr("lost"), translated_report(each));
   for (const std::string& each : report.lookup.contradictions)
-    text += line(tr("contradiction"), translated(each));
+    text += line(tr("contradiction"), translated_report(each));
   for (const std::uint16_t node : report.lookup.not_asked)
     text += line(tr("not checked"), tr("node {} does not respond", node));
   return text;
@@ -139,7 +139,7 @@ std::string report_text(const BenchReport& report) {
   if (!is_optimised()) text += line("", unoptimised_notice());
   text += line(tr("cluster"), tr("{} voters, {} nodes queried, sync mode {}", report.voters, report.nodes,
                                  report.durability));
-  text += line(tr("workload"), translated(report.workload) + "; " + plan_text(report.plan));
+  text += line(tr("workload"), translated_report(report.workload) + "; " + plan_text(report.plan));
   text +=
       line(tr("throughput"),
            tr("{} records/s, {} envelopes/s over {} s", fixed(records / std::max(report.seconds, 0.001), 0),
@@ -148,7 +148,7 @@ std::string report_text(const BenchReport& report) {
   text += line(tr("to ordered"), percentile_line(report.ordered));
   text += line(tr("to final"), percentile_line(report.final));
   text += line(tr("per record"), cost_text(report.cost));
-  if (report.killed) text += line(tr("killed"), translated(report.killed_text));
+  if (report.killed) text += line(tr("killed"), translated_report(report.killed_text));
   text += faults_text(report);
   if (report.lookup.contradictions.empty())
     text += line(tr("roots"), tr("equal on {} nodes at height {}", report.lookup.nodes.size(),

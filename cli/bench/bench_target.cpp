@@ -70,7 +70,7 @@ Result<BenchTarget> BenchTarget::of_directory(const std::string& directory) {
   }
   std::ranges::sort(target.nodes, {}, &BenchNode::id);
   if (target.nodes.empty())
-    return error(Code::E_NOT_FOUND, fmt::format("no cluster in {}", target.directory));
+    return error(Code::E_NOT_FOUND, UserMessage("no cluster in {}", target.directory));
   return target;
 }
 
@@ -129,14 +129,15 @@ std::optional<std::uint64_t> peer_bytes_out(const BenchNode& node) {
 
 Result<void> kill_node(const BenchNode& node) {
   const auto process = read_pid_file(node.pid_file);
-  const std::string name = fmt::format("node {}", node.id);
-  if (!process) return error(Code::E_UNAVAILABLE, fmt::format("node {} is not running", node.id));
-  if (kill(process->pid, SIGKILL) != 0) return error(Code::E_UNAVAILABLE, name + ": " + std::strerror(errno));
+  const UserMessage name("node {}", node.id);
+  if (!process) return error(Code::E_UNAVAILABLE, UserMessage("node {} is not running", node.id));
+  if (kill(process->pid, SIGKILL) != 0)
+    return error(Code::E_UNAVAILABLE, UserMessage("{}: {}", name, std::strerror(errno)));
   const auto deadline = std::chrono::steady_clock::now() + kKillPatience;
   while (is_running(*process)) {
     waitpid(process->pid, nullptr, WNOHANG);  // where it is our own child
     if (std::chrono::steady_clock::now() > deadline)
-      return error(Code::E_TIMEOUT, fmt::format("node {} did not exit", node.id));
+      return error(Code::E_TIMEOUT, UserMessage("node {} did not exit", node.id));
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
   return {};

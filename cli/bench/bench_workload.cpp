@@ -42,7 +42,7 @@ Result<crypto::Bytes> org_update_body(node::HttpClient& client, const std::strin
   const json::object* fields = fields_of(*subject);
   const auto* profile = fields == nullptr ? nullptr : fields->if_contains("profile");
   if (profile == nullptr)
-    return error(Code::E_UNAVAILABLE, fmt::format("the organisation {} has no profile", oid));
+    return error(Code::E_UNAVAILABLE, UserMessage("the organisation {} has no profile", oid));
   // The view shows every field; the defaults among them are no canonical form.
   ledger::proto::OrgProfile& copy = *body.mutable_update()->mutable_profile();
   if (!profile->is_object())
@@ -115,7 +115,7 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<ledger::KeyHandle> keys, c
   }
   if (workload.authors_.empty())
     return error(Code::E_KEY_UNKNOWN,
-                 fmt::format("none of the {} keys may sign this record type on this chain", keys.size()));
+                 UserMessage("none of the {} keys may sign this record type on this chain", keys.size()));
   return workload;
 }
 

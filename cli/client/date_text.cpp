@@ -31,9 +31,8 @@ std::string date_text(const std::string& iso) {
   return with_chinese_times(iso);
 }
 
-std::string translated_with_times(std::string_view english) {
-  return output_language() == Language::kEnglish ? std::string(english)
-                                                 : with_chinese_times(translated(english));
+std::string translated_with_times(const UserMessage& english) {
+  return output_language() == Language::kEnglish ? english.text() : with_chinese_times(translated(english));
 }
 
 }  // namespace circula::cli

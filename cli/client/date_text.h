@@ -4,12 +4,14 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/user_message.h"
+
 namespace circula::cli {
 
 // A year, quarter, month, day, time or "height:N" in the output language. Other text is unchanged.
 [[nodiscard]] std::string date_text(const std::string& iso);
 
 // translated(), with date_text() applied to each timestamp. Not for messages that contain user text.
-[[nodiscard]] std::string translated_with_times(std::string_view english);
+[[nodiscard]] std::string translated_with_times(const UserMessage& english);
 
 }  // namespace circula::cli

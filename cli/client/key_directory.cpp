@@ -1,6 +1,5 @@
 #include "cli/client/key_directory.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -21,7 +20,7 @@ Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
   if (!keys.empty()) return keys;
   std::string wanted;
   for (const std::string& usage : usages) wanted += (wanted.empty() ? "" : "/") + usage;
-  return error(Code::E_NOT_FOUND, fmt::format("{} has no {} key on the ledger", oid, wanted));
+  return error(Code::E_NOT_FOUND, UserMessage("{} has no {} key on the ledger", oid, wanted));
 }
 
 Result<PublicKey> KeyDirectory::find(const std::string& oid, const std::vector<std::string>& usages) {

@@ -1,6 +1,5 @@
 #include "cli/client/names.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -99,10 +98,10 @@ Result<std::string> Names::oid(const std::string& typed) {
     for (const std::string& oid : found->second) oids += (oids.empty() ? "" : ", ") + oid;
     if (from_ == NamesFrom::kLedgerToo)
       return error(Code::E_USAGE,
-                   fmt::format("several organisations are named \"{}\"; specify one of {}", text, oids));
+                   UserMessage("several organisations are named \"{}\"; specify one of {}", text, oids));
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "\"{}\" is not an alias in {}, and names reported by the node are not trusted for signing. The "
             "node reports {}; check this code independently, then use it instead of the name",
             text, home_.path("aliases.json"), oids));
@@ -110,8 +109,8 @@ Result<std::string> Names::oid(const std::string& typed) {
   std::vector<std::string> known;
   for (const auto& [alias, unused] : aliases_) known.push_back(alias);
   for (const auto& [organisation, unused] : organisations_) known.push_back(organisation);
-  return error(Code::E_NOT_FOUND,
-               fmt::format("no organisation is named \"{}\"", text) + ledger::nearest_name_hint(name, known));
+  return error(Code::E_NOT_FOUND, UserMessage("no organisation is named \"{}\"", text)
+                                      .followed_by(ledger::nearest_name_hint(name, known)));
 }
 
 Result<std::string> Names::organisation(const std::string& typed) {
@@ -170,7 +169,7 @@ Result<std::string> subject_kind(std::string_view object) {
     if (row.prefix == prefix) return std::string(row.name);
     known += (known.empty() ? "" : ", ") + std::string(row.prefix) + "-…";
   }
-  return error(Code::E_USAGE, fmt::format("\"{}\" is not an object id; expected one of {}", object, known));
+  return error(Code::E_USAGE, UserMessage("\"{}\" is not an object id; expected one of {}", object, known));
 }
 
 Result<std::string> Names::object(const std::string& typed) {
@@ -183,7 +182,7 @@ Result<std::string> Names::object(const std::string& typed) {
   std::string whole = text_at(*subject, "id");
   if (whole.starts_with(text) && ledger::parse_object_name(whole)) return whole;
   return error(Code::E_UNAVAILABLE,
-               fmt::format("the node resolved \"{}\" to a different object, \"{}\"", text, whole));
+               UserMessage("the node resolved \"{}\" to a different object, \"{}\"", text, whole));
 }
 
 Result<std::string> Names::object(const std::string& typed, std::string_view kind) {
@@ -191,7 +190,7 @@ Result<std::string> Names::object(const std::string& typed, std::string_view kin
   auto found = subject_kind(text);
   if (found && *found != kind) {
     return error(Code::E_USAGE,
-                 fmt::format("\"{}\" is the wrong kind of id: expected {}, found {}", text, kind, *found));
+                 UserMessage("\"{}\" is the wrong kind of id: expected {}, found {}", text, kind, *found));
   }
   return object(text);
 }
@@ -231,7 +230,7 @@ Result<std::string> Names::exchange_of(const std::string& text, const std::strin
   std::string all;
   for (const std::string& exchange : exchanges_) all += (all.empty() ? "" : ", ") + described(exchange);
   return error(Code::E_USAGE,
-               fmt::format("{} can have accounts at any exchange; use --exchange to select one of {}",
+               UserMessage("{} can have accounts at any exchange; use --exchange to select one of {}",
                            described(oid), all));
 }
 

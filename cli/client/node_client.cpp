@@ -1,6 +1,5 @@
 #include "cli/client/node_client.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
@@ -14,6 +13,7 @@
 #include "node/chain/config.h"
 #include "node/chain/withheld_list.h"
 #include "node/http/session.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -32,7 +32,7 @@ Result<boost::json::object> object_of(const std::string& target, const std::stri
   if (failed || !value.is_object()) {
     return error(
         Code::E_UNAVAILABLE,
-        fmt::format("the response to {} is not a JSON object; check that the URL points to a Circula node",
+        UserMessage("the response to {} is not a JSON object; check that the URL points to a Circula node",
                     target));
   }
   return std::move(value.get_object());
@@ -50,13 +50,13 @@ std::vector<std::string> split_urls(const std::string& urls) {
 }
 
 // What may help when nobody answers where the node of this home listens; empty: another node was asked.
-std::string own_node_hint(const Shell& shell, const Home& home, const std::string& url) {
+UserMessage own_node_hint(const Shell& shell, const Home& home, const std::string& url) {
   const auto config = node::read_config(home.path("node/node.toml"));
   if (!config || !url.ends_with("://" + config->listen_http.text())) return {};
   if (!config->http_certificate.empty() && url.starts_with("http://"))
-    return fmt::format("\nThis home's node uses TLS; set its address with `{}`",
+    return UserMessage("\nThis home's node uses TLS; set its address with `{}`",
                        shell.next_command({"context", "set", "--node", "https://NAME:PORT"}));
-  return fmt::format("\nIf this home's node is not running, start it with `{}`",
+  return UserMessage("\nIf this home's node is not running, start it with `{}`",
                      shell.next_command({"node", "run"}));
 }
 
@@ -120,14 +120,14 @@ Error error_of_problem(std::uint16_t status, std::string_view body) {
   const boost::json::object* problem = failed ? nullptr : value.if_object();
   const auto code = problem == nullptr ? std::nullopt : ledger::code_from_name(text_at(*problem, "code"));
   if (!code) {
-    return error(Code::E_UNAVAILABLE, fmt::format("the node returned HTTP {}: {}", status,
+    return error(Code::E_UNAVAILABLE, UserMessage("the node returned HTTP {}: {}", status,
                                                   ledger::shown_text(body.substr(0, 200))));
   }
   std::string field;
   if (const auto& fields = array_at(*problem, "fields"); !fields.empty() && fields.front().is_string()) {
     field = ledger::shown_text(fields.front().get_string());
   }
-  return error(*code, ledger::shown_text(text_at(*problem, "detail")), field);
+  return error(*code, node::detail_at(*problem), field);
 }
 
 Result<NodeClient> NodeClient::make(Shell& shell) {
@@ -195,9 +195,10 @@ void NodeClient::next_node() {
 
 Error NodeClient::with_hint(const Error& failure) const {
   if (failure.code != Code::E_CONNECT) return failure;
-  if (failure.detail.find("certificate verify failed") != std::string::npos)
+  if (failure.detail.text().find("certificate verify failed") != std::string::npos)
     return error(Code::E_CONNECT, failure.detail, "certificate");
-  return error(Code::E_CONNECT, failure.detail + own_node_hint(*shell_, home_, urls_.front()));
+  return error(Code::E_CONNECT,
+               UserMessage("{}{}", failure.detail, own_node_hint(*shell_, home_, urls_.front())));
 }
 
 Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
@@ -269,12 +270,12 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   if (origin != text_at(challenge, "origin")) {
     return error(
         Code::E_SESSION,
-        fmt::format("the node reports its origin as {}, but was reached at {}. If it is behind a proxy, its "
+        UserMessage("the node reports its origin as {}, but was reached at {}. If it is behind a proxy, its "
                     "operator must set http.origin = \"{}\" in node.toml and forward the Host header",
                     text_at(challenge, "origin"), origin, origin));
   }
   if (!home_.settings.chain_id.empty() && home_.settings.chain_id != text_at(challenge, "chain_id")) {
-    return error(Code::E_CHAIN, fmt::format("the node is on chain {}, but this home is on chain {}",
+    return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}",
                                             text_at(challenge, "chain_id"), home_.settings.chain_id));
   }
   CIRCULA_TRY(auto key, open_key(*shell_, stored.path));
@@ -341,12 +342,12 @@ Result<boost::json::array> NodeClient::get_all(const std::string& target, std::s
 Result<boost::json::object> get_object(node::HttpClient& client, const std::string& target) {
   auto reply = read_with_retries([&] { return client.get(target); });
   if (!reply) return reply.error();
-  if (reply->status == 404) return error(Code::E_NOT_FOUND, target);
+  if (reply->status == 404) return error(Code::E_NOT_FOUND, UserMessage(target));
   boost::system::error_code failed;
   auto value = boost::json::parse(reply->body, failed);
   if (reply->status != 200 || failed || !value.is_object())
     return error(Code::E_UNAVAILABLE,
-                 fmt::format("{} returned an unexpected response (HTTP {})", target, reply->status));
+                 UserMessage("{} returned an unexpected response (HTTP {})", target, reply->status));
   return value.as_object();
 }
 

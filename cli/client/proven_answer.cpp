@@ -1,7 +1,5 @@
 #include "cli/client/proven_answer.h"
 
-#include <fmt/core.h>
-
 #include "cli/client/date_text.h"
 #include "cli/client/subject_path.h"
 #include "cli/shell/language.h"
@@ -44,12 +42,12 @@ Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey&
   ProvenAnswer answer{std::move(*verdict.facts), std::move(*bundle), block.entry.time_ms,
                       block.entry.height,        block.index() + 1,  {}};
   const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
-  answer.by = fmt::format("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
+  answer.by = UserMessage("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
                           ledger::format_time_ms(answer.as_of_ms));
   return answer;
 }
 
-std::string proof_text(const std::string& by) {
+std::string proof_text(const UserMessage& by) {
   if (by.empty()) return tr("Not proven: no trust policy is configured (--policy).\n");
   return tr("Complete and unaltered: proven against the {}.\n", translated_with_times(by)) +
          tr("The time of each line is reported by the node, unverified.\n");

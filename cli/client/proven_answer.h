@@ -21,7 +21,7 @@ struct ProvenAnswer {
   std::uint64_t as_of_ms = 0;  // ledger time of the block that it shows
   std::uint64_t height = 0;
   std::uint64_t log_size = 0;  // with that block
-  std::string by;              // "checkpoint of size … of …, as of …"
+  UserMessage by;              // "checkpoint of size … of …, as of …"
 };
 
 // None when nothing names a policy: then an answer is shown as the node gave it, and says so.
@@ -36,6 +36,6 @@ struct ProvenAnswer {
                                                  const crypto::Policy& policy);
 
 // Lines about what was shown, for people. `by` is empty when nothing was proven.
-[[nodiscard]] std::string proof_text(const std::string& by);
+[[nodiscard]] std::string proof_text(const UserMessage& by);
 
 }  // namespace circula::cli

@@ -1,6 +1,5 @@
 #include "cli/client/subject_path.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
@@ -20,7 +19,7 @@ Result<std::string> right_letter(const std::string& text) {
   if (text == "U" || text == "u" || text == "use") return std::string("U");
   if (text == "O" || text == "o" || text == "operation") return std::string("O");
   return error(Code::E_USAGE,
-               fmt::format("--right must be H (holding), U (use) or O (operation), not \"{}\"", text));
+               UserMessage("--right must be H (holding), U (use) or O (operation), not \"{}\"", text));
 }
 
 // "bank/@exchange-a/CNY" with the code in place of the name; accounts have both, <oid>@<exchange>.
@@ -63,7 +62,7 @@ Result<std::string> subject_path(Names& names, const std::string& id, const std:
     const auto kind = subject_kind(id);
     if (!kind || (*kind != "asset" && *kind != "product"))
       return error(Code::E_USAGE,
-                   fmt::format("--right requires an asset id (as-…) or a product id (pd-…), not {}", id));
+                   UserMessage("--right requires an asset id (as-…) or a product id (pd-…), not {}", id));
     auto letter = right_letter(right);
     if (!letter) return letter.error();
     return "right/" + id + "/" + *letter;
@@ -95,7 +94,7 @@ Result<ledger::SubjectKey> subject_key(Names& names, const std::string& path) {
 
 Error explain_absence(Error problem, const std::string& path) {
   if (problem.code == Code::E_NOT_FOUND && (path.starts_with("account/") || path.starts_with("income/")))
-    problem.detail = fmt::format(
+    problem.detail = UserMessage(
         "{} has no postings, so its balance is 0; if you expected some, check the organisation and the "
         "currency",
         path);

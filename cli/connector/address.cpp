@@ -1,6 +1,5 @@
 #include "cli/connector/address.h"
 
-#include <fmt/core.h>
 #include <boost/url/parse.hpp>
 
 #include "cli/connector/proven_fields.h"
@@ -47,7 +46,7 @@ Result<std::string> connector_origin(std::string_view address) {
       return std::string(url->encoded_origin());
   }
   return error(Code::E_USAGE,
-               fmt::format("{} is not a connector's address; write it as https://HOST or https://HOST:PORT",
+               UserMessage("{} is not a connector's address; write it as https://HOST or https://HOST:PORT",
                            quoted_text(node::redacted_url(address))));
 }
 
@@ -59,7 +58,7 @@ Result<std::string> process_of_origin(const std::string& origin) {
   if (process.size() <= ledger::kProcessNameBytesMax && !authority.starts_with('[') && keeps_scheme)
     return process;
   return error(Code::E_CONFIG,
-               fmt::format("a delivery cannot record the address {}; use a public host name or IPv4 address, "
+               UserMessage("a delivery cannot record the address {}; use a public host name or IPv4 address, "
                            "of at most 54 characters with its port",
                            origin),
                "http.origin");
@@ -81,7 +80,7 @@ Result<std::string> find_connector(NodeClient& client, const Deal& deal, const A
   if (!proven && proven.error().code != Code::E_WITHHELD) return proven.error();
   const std::string contact = proven ? *proven : "";
   if (auto origin = connector_origin(contact); origin && contact.ends_with(kContactPath)) return origin;
-  return error(Code::E_USAGE, fmt::format("the ledger names no connector for {}; ask the provider for its "
+  return error(Code::E_USAGE, UserMessage("the ledger names no connector for {}; ask the provider for its "
                                           "address, and pass it with --connector",
                                           deal.id));
 }

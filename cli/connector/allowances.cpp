@@ -1,7 +1,5 @@
 #include "cli/connector/allowances.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 
 namespace circula::cli::connector {
@@ -29,7 +27,7 @@ ledger::Result<void> Allowances::take(const std::string& contract, const ledger:
   }
   wants_scan_ = wants_scan_ || unlogged_[contract] != 0;
   return ledger::error(ledger::Code::E_EXCEEDS_HOLD,
-                       fmt::format("this month's budget of {} calls is used up", *month.units_max));
+                       UserMessage("this month's budget of {} calls is used up", *month.units_max));
 }
 
 Allowances::Calls Allowances::unlogged() const {

@@ -64,7 +64,7 @@ class ConnectorConfigReader : service::ConfigReader {
         fault("expected the full id of a product, asset or catalogue entry, as `circula show` prints it",
               field + ".for");
       if (config.api_for(api.title) != nullptr)
-        fault(fmt::format("{} is listed twice", api.title), field + ".for");
+        fault(UserMessage("{} is listed twice", api.title), field + ".for");
       if (!node::imports::normal_api_address(api.url))
         fault(
             "an API's address needs a scheme and a host, and must not contain a user name or password; "

@@ -1,5 +1,4 @@
 // `circula connector run` and `circula connector publish`: the seller's commands.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/connector/publish.h"
@@ -32,7 +31,7 @@ Result<int> run_connector(Shell& shell, const Arguments& arguments) {
 Result<std::uint32_t> ordinal_option(const Arguments& arguments, std::string_view name) {
   CIRCULA_TRY(const auto number, arguments.number(name));
   if (arguments.has(name) && (number == 0 || number > UINT32_MAX))
-    return error(Code::E_USAGE, fmt::format("--{} counts from 1, and cannot be {}", name, number));
+    return error(Code::E_USAGE, UserMessage("--{} counts from 1, and cannot be {}", name, number));
   return static_cast<std::uint32_t>(number);
 }
 

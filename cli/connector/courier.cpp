@@ -1,6 +1,5 @@
 #include "cli/connector/courier.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/connector/address.h"
@@ -152,7 +151,7 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
         round.problems.push_back(
             {ProblemKind::kUncounted, job.contract,
              error(Code::E_CONFIG,
-                   fmt::format("the API of {} has no logs to count; add the setting logs", job.title))});
+                   UserMessage("the API of {} has no logs to count; add the setting logs", job.title))});
       // An earlier month had no service, so it stays the buyer's to release.
       else if (ledger::month_around(round.now_s)
                    .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
@@ -232,13 +231,13 @@ Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& 
         {ProblemKind::kNoFile, deal.id,
          error(
              Code::E_NOT_FOUND,
-             fmt::format(
+             UserMessage(
                  "the buyer has rejected milestone {}; publish a corrected file, or deliver it again by hand",
                  n))});
   } else if (n == 1 || round.now_s + kMissingFileNotice >= milestone.due_s()) {
     round.problems.push_back(
         {ProblemKind::kNoFile, deal.id,
-         error(Code::E_NOT_FOUND, fmt::format("no file is published for milestone {}; run `circula connector "
+         error(Code::E_NOT_FOUND, UserMessage("no file is published for milestone {}; run `circula connector "
                                               "publish FILE --for {} --milestone {}`",
                                               n, deal.id, n))});
   }

@@ -16,6 +16,7 @@
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/lending.pb.h"
 #include "ledger/values/text.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -57,7 +58,7 @@ Result<void> take_contract(NodeClient& client, const ledger::ObjectId& id, const
   CIRCULA_TRY(const auto licence, proven_fields<proto::LicenceState>(client, ledger::licence_key(id)));
   if (!licence)
     return error(Code::E_TERMS,
-                 fmt::format("{} was made outside an exchange, so no connector delivers it", deal.id));
+                 UserMessage("{} was made outside an exchange, so no connector delivers it", deal.id));
   deal.provider = deal.contract.seller();
   deal.recipient = deal.contract.buyer();
   deal.title = ledger::short_id(licence->product());
@@ -124,7 +125,7 @@ Result<ledger::SubjectKey> deal_key(std::string_view id) {
   }
   return error(
       Code::E_USAGE,
-      fmt::format("{} is not a contract (ct-…), a standalone licence (gr-…) or a sharing request (sh-…)",
+      UserMessage("{} is not a contract (ct-…), a standalone licence (gr-…) or a sharing request (sh-…)",
                   id));
 }
 
@@ -137,11 +138,11 @@ Result<Deal> prove_deal(NodeClient& client, const std::string& id) {
       const auto answer,
       proven_answer(client, key,
                     is_contract ? ledger::BundleQuestion(ledger::AskHistory{}) : ledger::AskState{}, policy));
-  if (!answer.facts.value) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", id));
+  if (!answer.facts.value) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", id));
   Deal deal;
   deal.id = id;
   deal.version = answer.facts.value->count;
-  deal.proven_by = answer.by;
+  deal.proven_by = answer.by.text();
   const crypto::ByteView fields = crypto::as_bytes(answer.facts.value->fields);
   CIRCULA_TRY(is_contract                               ? take_contract(client, name.id, answer.facts, deal)
               : name.kind == ledger::ObjectKind::kGrant ? take_grant(fields, deal)
@@ -188,8 +189,7 @@ Result<boost::json::object> ask_entitlements(NodeClient& client, std::span<const
 Result<void> check_allowed(const boost::json::object& permission) {
   if (flag_at(permission, "allowed")) return {};
   const Code code = ledger::code_from_name(text_at(permission, "code")).value_or(Code::E_OK);
-  return error(code == Code::E_OK ? Code::E_UNAVAILABLE : code,
-               ledger::shown_text(text_at(permission, "detail")));
+  return error(code == Code::E_OK ? Code::E_UNAVAILABLE : code, node::detail_at(permission));
 }
 
 }  // namespace circula::cli::connector

@@ -121,7 +121,7 @@ Result<bool> fetch(Terminal& terminal, Recipient& recipient, const WantedFile& w
                                        wanted.salt ? 0600 : 0666));
   if (!file.is_open()) return error(Code::E_FILE, ledger::disk_error("cannot create {}", part).detail);
   if (disk.lock(file.number()) != 0)
-    return error(Code::E_FILE, fmt::format("another download is writing {}; wait for it to end", part));
+    return error(Code::E_FILE, UserMessage("another download is writing {}; wait for it to end", part));
   CIRCULA_TRY(std::uint64_t have, file_bytes(part));
   const bool is_resumed = have != 0;
   terminal.note(is_resumed ? tr("Resuming after {} of {} bytes", have, wanted.size_bytes)
@@ -149,7 +149,7 @@ Result<void> obtain(Shell& shell, Recipient& recipient, const WantedFile& wanted
     if (is_same) return {};
     return error(
         Code::E_FILE,
-        fmt::format("{} already exists with other content; choose another name with -o", wanted.path));
+        UserMessage("{} already exists with other content; choose another name with -o", wanted.path));
   }
   CIRCULA_TRY(check_writable(wanted.path));
   const std::string part =
@@ -167,7 +167,7 @@ Result<void> obtain(Shell& shell, Recipient& recipient, const WantedFile& wanted
     return ledger::proof_error(
         "the connector sent a file that does not match its own digest; contact the provider");
   return ledger::proof_error(
-      fmt::format("the connector sent a file that does not match the digest on the ledger; contact the "
+      UserMessage("the connector sent a file that does not match the digest on the ledger; contact the "
                   "seller, or reject the delivery with `circula submit acceptance reject {} --milestone {}`",
                   recipient.deal().id, wanted.milestone));
 }
@@ -176,11 +176,11 @@ Result<void> obtain(Shell& shell, Recipient& recipient, const WantedFile& wanted
 Result<void> keep_salt(const WantedFile& wanted) {
   const std::string path = wanted.path + ".salt";
   if (!exists(path) && !crypto::write_private_file(path, crypto::to_hex(wanted.salt->view()) + "\n"))
-    return error(Code::E_FILE, fmt::format("cannot create {}", path));
+    return error(Code::E_FILE, UserMessage("cannot create {}", path));
   CIRCULA_TRY(const auto kept, kept_salt(path));
   if (kept == *wanted.salt) return {};
   return error(Code::E_FILE,
-               fmt::format("{} already exists with other content; choose another name with -o", path));
+               UserMessage("{} already exists with other content; choose another name with -o", path));
 }
 
 // Returns whether the ledger has the acknowledgement. The download has succeeded even if it has not.

@@ -1,6 +1,5 @@
 #include "cli/connector/gate.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <thread>
 
@@ -58,7 +57,7 @@ Result<Token> Gate::verified(std::string_view text) {
 Result<void> Gate::check_unrevoked(const Token& token) const {
   const auto revoked = revocations_.find(token.subject);
   if (revoked == revocations_.end() || token.issued_s >= revoked->second) return {};
-  return error(Code::E_SESSION, fmt::format("the recipient has revoked all tokens made before {}",
+  return error(Code::E_SESSION, UserMessage("the recipient has revoked all tokens made before {}",
                                             ledger::format_time(revoked->second)));
 }
 
@@ -175,7 +174,7 @@ Result<DecisionPtr> Gate::check(const Pass& pass, Way way) {
   if (permission->units_max)
     return error(Code::E_NOT_DELIVERED, "the seller has not started to meter this month yet");
   return error(Code::E_LICENCE_INACTIVE,
-               fmt::format("access ended at {}", ledger::format_time(permission->end_s)));
+               UserMessage("access ended at {}", ledger::format_time(permission->end_s)));
 }
 
 // A revocation only restricts, so it is accepted while access is frozen or the ledger is unreachable.

@@ -1,6 +1,5 @@
 #include "cli/connector/meter.h"
 
-#include <fmt/core.h>
 #include <glob.h>
 #include <sys/stat.h>
 #include <boost/json.hpp>
@@ -37,7 +36,7 @@ Result<LogFiles> find_logs(const ApiConfig& api) {
     if (failed != 0)
       return error(
           Code::E_FILE,
-          fmt::format("no log matches {}; check the setting logs, and the directory's permissions", pattern));
+          UserMessage("no log matches {}; check the setting logs, and the directory's permissions", pattern));
   }
   LogFiles logs;
   for (const auto& [age, path] : by_age) {

@@ -18,7 +18,7 @@ void Problems::report(const std::string& source, std::vector<Problem> problems) 
                       {{"kind", problem.name()},
                        {"subject", problem.subject},
                        {"code", ledger::name(problem.cause.code)},
-                       {"detail", problem.cause.detail}});
+                       {"detail", problem.cause.detail.text()}});
   }
   known = std::move(problems);
   if (known.empty()) by_source_.erase(source);

@@ -1,6 +1,5 @@
 #include "cli/connector/publish.h"
 
-#include <fmt/core.h>
 #include <filesystem>
 
 #include "cli/connector/proven_fields.h"
@@ -21,12 +20,12 @@ Result<bool> aim_at_contract(NodeClient& client, const PublishTarget& target, Pu
   CIRCULA_TRY(const auto deal, prove_deal(client, target.id));
   if (deal.provider != home.settings.oid)
     return error(Code::E_ROLE,
-                 fmt::format("you are not the seller of {}; select the seller's home", target.id));
+                 UserMessage("you are not the seller of {}; select the seller's home", target.id));
   if (!deal.allows_files() || ledger::is_metered(*deal.milestone(1)))
     return error(Code::E_SCOPE_EXCEEDS, "the terms do not allow delivery as a file");
   publication.milestone = target.milestone == 0 && deal.milestone(2) == nullptr ? 1 : target.milestone;
   if (deal.milestone(publication.milestone) == nullptr)
-    return error(Code::E_USAGE, fmt::format("{} has the milestones 1 to {}; choose one with --milestone",
+    return error(Code::E_USAGE, UserMessage("{} has the milestones 1 to {}; choose one with --milestone",
                                             target.id, deal.contract.milestones_size()));
   return is_personal_title(client, deal.title, deal.title_version);
 }
@@ -43,9 +42,9 @@ Result<std::uint32_t> product_versions(NodeClient& client, const ledger::ObjectI
 Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, const PublishTarget& target,
                             Publication& publication) {
   CIRCULA_TRY(const auto versions, product_versions(client, id));
-  if (versions == 0) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", target.id));
+  if (versions == 0) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", target.id));
   if (target.version > versions)
-    return error(Code::E_USAGE, fmt::format("{} has the versions 1 to {}; choose one with --product-version",
+    return error(Code::E_USAGE, UserMessage("{} has the versions 1 to {}; choose one with --product-version",
                                             target.id, versions));
   publication.version = target.version == 0 ? versions : target.version;
   return is_personal_title(client, id, publication.version);
@@ -56,7 +55,7 @@ Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) 
   if (!is_title && kind != ObjectKind::kCatalogue && kind != ObjectKind::kContract)
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "a file cannot be published for {}; name a product, an asset, a catalogue entry or a contract",
             target.id));
   const char* const misplaced = target.version != 0 && kind != ObjectKind::kProduct      ? "--product-version"
@@ -64,7 +63,7 @@ Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) 
                                 : !target.month.empty() && !is_title                     ? "--month"
                                                                                          : nullptr;
   if (misplaced == nullptr) return {};
-  return error(Code::E_USAGE, fmt::format("{} does not apply to {}; leave it out", misplaced, target.id));
+  return error(Code::E_USAGE, UserMessage("{} does not apply to {}; leave it out", misplaced, target.id));
 }
 
 }  // namespace
@@ -75,10 +74,10 @@ Result<Publication> publish_file(Names& names, Store& store, const std::string& 
   CIRCULA_TRY(check_target_options(name.kind, target));
   if (std::filesystem::is_directory(path))
     return error(Code::E_FILE,
-                 fmt::format("{} is a directory; publish an archive of it, such as a .zip file", path));
+                 UserMessage("{} is a directory; publish an archive of it, such as a .zip file", path));
   CIRCULA_TRY(const auto size_bytes, file_bytes(path));
   if (size_bytes == 0)
-    return error(Code::E_FILE, fmt::format("{} is empty; check the export that wrote it", path));
+    return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
   Publication publication{std::filesystem::path(path).filename()};
   if (!target.month.empty()) {
     CIRCULA_TRY(const auto month, billing_month(names, target.month));

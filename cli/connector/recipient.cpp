@@ -31,8 +31,8 @@ Result<std::string> only_contract_of(NodeClient& client, const std::string& own,
   if (found.size() == 1) return found.front();
   if (found.empty())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("you have no contract for {}; select the buyer's home, or name a licence", id));
-  return error(Code::E_USAGE, fmt::format("you have {} contracts for {}; name one, such as {}", found.size(),
+                 UserMessage("you have no contract for {}; select the buyer's home, or name a licence", id));
+  return error(Code::E_USAGE, UserMessage("you have {} contracts for {}; name one, such as {}", found.size(),
                                           id, found.back()));
 }
 
@@ -80,11 +80,11 @@ Result<void> await_files(NodeClient& client, const std::string& id, std::chrono:
     if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS &&
         flag_at(object_at(entitlement, "api"), "allowed"))
       return error(Code::E_SCOPE_EXCEEDS,
-                   fmt::format("{} is for an API, not a file; create a key with `circula token {}`", id, id));
+                   UserMessage("{} is for an API, not a file; create a key with `circula token {}`", id, id));
     if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed;
     if (std::chrono::steady_clock::now() >= deadline)
       return error(Code::E_NOT_DELIVERED,
-                   fmt::format("{}; ask the seller whether its connector is running and has the file",
+                   UserMessage("{}; ask the seller whether its connector is running and has the file",
                                allowed.error().detail));
     if (is_first) client.shell().terminal().note(tr("Waiting for the seller's connector to deliver"));
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
@@ -97,7 +97,7 @@ Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, con
   CIRCULA_TRY(auto deal, prove_deal(client, id));
   if (deal.recipient != home.settings.oid)
     return error(Code::E_ROLE,
-                 fmt::format("only {} receives the data of {}; select its home with --home or --ctx",
+                 UserMessage("only {} receives the data of {}; select its home with --home or --ctx",
                              Names(client, home).described(deal.recipient), id));
   CIRCULA_TRY(auto key, token_key(client, home, arguments));
   return Recipient(client, arguments, std::move(deal), chain_id, std::move(key));
@@ -149,7 +149,7 @@ Result<boost::json::object> Recipient::chosen_file(const boost::json::object& ac
   }
   return error(
       Code::E_NOT_DELIVERED,
-      fmt::format(
+      UserMessage(
           "the connector offers no file for milestone {} of {}; check --milestone, or contact the provider",
           wanted, deal_.id));
 }
@@ -160,17 +160,17 @@ std::string file_path_of(const boost::json::object& file) {
 
 Error connector_refusal(const node::HttpReply& reply) {
   if (!reply.headers.contains("circula-code"))
-    return error(Code::E_UNAVAILABLE, fmt::format("the connector's address returned HTTP {}; check it with "
+    return error(Code::E_UNAVAILABLE, UserMessage("the connector's address returned HTTP {}; check it with "
                                                   "the provider, and pass another with --connector",
                                                   reply.status));
   Error refusal = error_of_problem(reply.status, reply.body);
   if (refusal.code == Code::E_UNAVAILABLE || refusal.code == Code::E_QUOTA || refusal.code == Code::E_SESSION)
-    refusal.detail = fmt::format("{}; try again, or contact the provider", refusal.detail);
+    refusal.detail = UserMessage("{}; try again, or contact the provider", refusal.detail);
   return refusal;
 }
 
 Error connector_failure(const Error& failure) {
-  return error(failure.code, fmt::format("the connector cannot be reached: {}; try again, or ask the "
+  return error(failure.code, UserMessage("the connector cannot be reached: {}; try again, or ask the "
                                          "provider for its address and pass it with --connector",
                                          failure.detail));
 }

@@ -104,7 +104,7 @@ node::Handler Routes::admitting(const char* route, Scope scope, Serve serve) {
 Result<Publication> Routes::stored(const Gate::Pass& pass, const OfferedFile& file) {
   const std::string& id = pass.token.subject;
   Result<Publication> found =
-      error(Code::E_NOT_FOUND, fmt::format("the file delivered for milestone {} is not in the store; run "
+      error(Code::E_NOT_FOUND, UserMessage("the file delivered for milestone {} is not in the store; run "
                                            "`circula connector publish FILE --for {} --milestone {}`",
                                            file.milestone, id, file.milestone));
   if (file.publication) found = *file.publication;

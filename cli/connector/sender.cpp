@@ -102,7 +102,7 @@ Result<node::Response> Sender::begin(const node::Request& request, const Gate::P
     if (const auto running = downloads_.find(pass.token.subject);
         running != downloads_.end() && running->second >= kDownloadsPerDealMax)
       return error(Code::E_QUOTA,
-                   fmt::format("a deal can have at most {} downloads at a time", kDownloadsPerDealMax));
+                   UserMessage("a deal can have at most {} downloads at a time", kDownloadsPerDealMax));
   }
   const std::string hex = crypto::to_hex(publication.digest.view()), tag = "\"" + hex + "\"";
   auto descriptor = site_.store.open(publication);

@@ -9,6 +9,7 @@
 #include "cli/shell/local_file.h"
 #include "crypto/try.h"
 #include "ledger/storage/directory.h"
+#include "node/messages/message_json.h"
 #include "node/runtime/metrics.h"
 
 namespace circula::cli::connector {
@@ -63,7 +64,8 @@ class Service {
       list.push_back(boost::json::object{{"kind", problem.name()},
                                          {"subject", problem.subject},
                                          {"code", ledger::name(problem.cause.code)},
-                                         {"detail", problem.cause.detail}});
+                                         {"detail", problem.cause.detail.text()},
+                                         {"message", node::message_json(problem.cause.detail)}});
     return node::Response::json(200, pretty(boost::json::object{{"problems", std::move(list)}}));
   }
 

@@ -1,7 +1,6 @@
 #include "cli/connector/store.h"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/file.h>
 #include <boost/json.hpp>
 
@@ -94,7 +93,7 @@ Result<Publications> Store::publications(const std::string& id) const {
     auto publication = publication_in(object_in(item));
     if (!publication)
       return error(Code::E_FILE,
-                   fmt::format("{} is damaged; restore it, or remove it and publish its files again", path));
+                   UserMessage("{} is damaged; restore it, or remove it and publish its files again", path));
     all.push_back(std::move(*publication));
   }
   return all;
@@ -103,7 +102,7 @@ Result<Publications> Store::publications(const std::string& id) const {
 Result<Descriptor> Store::open(const Publication& publication) {
   auto file = files_.open({publication.sha256, publication.size_bytes});
   if (file || file.error().code != Code::E_DIGEST) return file;
-  return error(Code::E_DIGEST, fmt::format("{} is missing or has changed; publish {} again",
+  return error(Code::E_DIGEST, UserMessage("{} is missing or has changed; publish {} again",
                                            files_.path_of(publication.sha256), publication.name));
 }
 
@@ -119,7 +118,7 @@ Result<std::map<std::string, ledger::Seconds>> Store::revocations() const {
     const auto before_s = ledger::parse_time(text);
     if (!before_s)
       return error(Code::E_FILE,
-                   fmt::format("{}/{} is damaged; restore it, because revoked tokens would work without it",
+                   UserMessage("{}/{} is damaged; restore it, because revoked tokens would work without it",
                                directory, name));
     all[name] = *before_s;
   }

@@ -1,6 +1,5 @@
 #include "cli/connector/token.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -30,7 +29,7 @@ Result<Token> token_of_claims(const service::Jwt& jwt) {
   token.issued_s = jwt.issued_s;
   token.expires_s = jwt.expires_s;
   if (token.expires_s - token.issued_s > longest_lifetime(token.scope))
-    return error(Code::E_SESSION, fmt::format("a token of the scope {} can last at most {} seconds", *scope,
+    return error(Code::E_SESSION, UserMessage("a token of the scope {} can last at most {} seconds", *scope,
                                               longest_lifetime(token.scope)));
   if (token.scope != Scope::kRevoke) return token;
   CIRCULA_TRY(token.before_s, jwt.time("before"));
@@ -66,7 +65,7 @@ Result<Token> verify_token(std::string_view text, const crypto::Digest& chain_id
 
 Result<void> check_usable(const Token& token, Scope scope, Seconds now_s) {
   if (token.scope != scope)
-    return error(Code::E_SESSION, fmt::format("this request requires a token of the scope {}, not {}",
+    return error(Code::E_SESSION, UserMessage("this request requires a token of the scope {}, not {}",
                                               scope_name(scope), scope_name(token.scope)));
   return service::check_period(std::max(token.issued_s, token.before_s), token.expires_s, now_s);
 }

@@ -90,7 +90,7 @@ Result<int> run_restore(Shell& shell, const Arguments& arguments) {
     const auto text = read_text(path);
     if (!text) return text.error();
     auto plan = node::read_recovery(*text);
-    if (!plan) return error(plan.error().code, path + ": " + plan.error().detail);
+    if (!plan) return error(plan.error().code, UserMessage("{}: {}", path, plan.error().detail));
     accepted.push_back(std::move(*plan));
   }
   const auto contents = node::restore_backup(*genesis, *config, arguments.text("DIR"), accepted);

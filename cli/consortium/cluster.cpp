@@ -1,6 +1,5 @@
 #include "cli/consortium/cluster.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <atomic>
 #include <boost/json.hpp>
@@ -59,10 +58,10 @@ std::vector<Institution> institutions_of(const ClusterPlan& plan) {
 Result<Cluster> plan_cluster(const std::string& directory, const ClusterPlan& plan) {
   if (plan.voters < 1 || plan.voters > ledger::kVotersMax)
     return error(Code::E_USAGE,
-                 fmt::format("--voters must be 1 to 9, not {}; 4 or 7 is recommended", plan.voters));
+                 UserMessage("--voters must be 1 to 9, not {}; 4 or 7 is recommended", plan.voters));
   if (plan.learners > kLearnersMax)
     return error(Code::E_USAGE,
-                 fmt::format("--learners must be 0 to {}, not {}", kLearnersMax, plan.learners));
+                 UserMessage("--learners must be 0 to {}, not {}", kLearnersMax, plan.learners));
   Cluster cluster;
   cluster.directory = directory;
   const std::vector<Institution> institutions = institutions_of(plan);
@@ -353,7 +352,7 @@ Result<Cluster> read_cluster(const std::string& directory) {
   const boost::json::object* object = value->if_object();
   if (object == nullptr || text_at(*object, "format") != kFormat)
     return error(Code::E_FORMAT,
-                 fmt::format("{}/cluster.json was written by an incompatible version of circula", directory));
+                 UserMessage("{}/cluster.json was written by an incompatible version of circula", directory));
   Cluster cluster;
   cluster.directory = directory;
   for (const boost::json::value& item : array_at(*object, "nodes")) {
@@ -373,7 +372,7 @@ Result<Cluster> read_cluster(const std::string& directory) {
 Result<void> check_founding_place(const std::string& directory) {
   for (const std::string& name : names_besides_ours(directory)) {
     return error(Code::E_FILE,
-                 fmt::format("{} contains {} but no cluster.json; choose another --dir, or remove the "
+                 UserMessage("{} contains {} but no cluster.json; choose another --dir, or remove the "
                              "directory if an earlier `circula up` left it unfinished",
                              directory, name));
   }

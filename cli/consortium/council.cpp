@@ -1,6 +1,5 @@
 #include "cli/consortium/council.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -203,7 +202,7 @@ std::vector<std::string> enough_signers(Names& names, const Council& council, co
   return agreed;
 }
 
-std::string earliest_text(Names& names, const Council& council, const Demand& demand,
+UserMessage earliest_text(Names& names, const Council& council, const Demand& demand,
                           const std::vector<std::string>& agreed, std::uint64_t window_ends_ms) {
   std::vector<std::string> may_object;
   for (const std::string& regulator : council.vetoers) {
@@ -213,10 +212,10 @@ std::string earliest_text(Names& names, const Council& council, const Demand& de
   if (!demand.may_be_vetoed || is_attested || may_object.empty() || window_ends_ms <= council.time_ms)
     return missing(names, council, demand, agreed).empty() ? "at once" : "as soon as they agree";
   if (contains(may_object, demand.recused))
-    return fmt::format(
+    return UserMessage(
         "{} at the earliest, when the veto window ends; {} cannot veto a proposal about itself",
         ledger::format_time_ms(window_ends_ms), names.display(demand.recused));
-  return fmt::format("{} at the earliest, since {} may veto until then; at once if they all sign",
+  return UserMessage("{} at the earliest, since {} may veto until then; at once if they all sign",
                      ledger::format_time_ms(window_ends_ms), names_text(names, may_object));
 }
 

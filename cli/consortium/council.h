@@ -68,7 +68,7 @@ struct Missing {
                                                       const std::vector<std::string>& last = {});
 
 // "at once", "as soon as they agree" when somebody is missing, or from when on, and why.
-[[nodiscard]] std::string earliest_text(Names& names, const Council& council, const Demand& demand,
+[[nodiscard]] UserMessage earliest_text(Names& names, const Council& council, const Demand& demand,
                                         const std::vector<std::string>& agreed, std::uint64_t window_ends_ms);
 
 // "@exchange-a, @exchange-b, @exchange-c"

@@ -1,6 +1,5 @@
 // decide …: what the members decide about their chain. It drafts proposals, shows what is open, and agrees or
 // objects. Changes of nodes are drafted by `voter …` (voter_commands.cpp); all else here is for both.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <functional>
@@ -19,6 +18,7 @@
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -107,9 +107,9 @@ Result<std::vector<std::string>> signers_of(const Session& session, const Argume
 Result<void> check_forecast(const boost::json::object& dry_run) {
   const auto code = ledger::code_from_name(text_at(dry_run, "code"));
   if (!code || *code == Code::E_OK) return {};
-  std::string detail = text_at(dry_run, "detail");
+  UserMessage detail = node::detail_at(dry_run);
   const std::string field = text_at(dry_run, "field");
-  const auto advise = [&](const std::string& advice) { detail += "; " + advice; };
+  const auto advise = [&](const UserMessage& advice) { detail = detail.followed_by(advice); };
   if (field.ends_with(".successor")) advise("specify the successor with --successor");
   if (field == "author") advise("select an eligible member's home with --ctx or --home");
   return error(*code, detail);  // nobody has typed the field
@@ -135,7 +135,7 @@ Result<int> propose(const Session& session, const Arguments& arguments, Proposed
 
   const DecisionText decision = decision_text(*proposal, session.name);
   const Missing absent = missing(session.names, session.council, demand, *signers);
-  const std::string when = earliest_text(session.names, session.council, demand, *signers,
+  const UserMessage when = earliest_text(session.names, session.council, demand, *signers,
                                          session.council.time_ms + session.council.veto_window_ms);
   boost::json::array oids;
   for (const std::string& oid : *signers) oids.emplace_back(oid);
@@ -158,7 +158,7 @@ Result<int> propose(const Session& session, const Arguments& arguments, Proposed
                                  {"meaning", decision.meaning},
                                  {"officers_of", std::move(oids)},
                                  {"missing", missing_json(absent)},
-                                 {"when", when}};
+                                 {"when", when.text()}};
   if (arguments.has("dry-run")) {
     boost::json::object answer = plan;
     answer["dry_run"] = drafted->dry_run;
@@ -247,7 +247,7 @@ Result<int> answer_decision(const Session& session, const Arguments& arguments, 
   if (!drafted) return drafted.error();
   if (auto good = check_forecast(drafted->dry_run); !good) {
     if (good.error().code != Code::E_TOO_SOON) return good.error();
-    return error(Code::E_TOO_SOON, fmt::format("the proposal cannot take effect yet: {}",
+    return error(Code::E_TOO_SOON, UserMessage("the proposal cannot take effect yet: {}",
                                                earliest_text(session.names, session.council, decision->demand,
                                                              decision->agreed, decision->window_ends_ms)));
   }

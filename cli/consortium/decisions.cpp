@@ -1,6 +1,5 @@
 #include "cli/consortium/decisions.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -17,6 +16,7 @@
 #include "ledger/format/json_view.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/values/calendar.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -70,7 +70,7 @@ Result<void> add_decisions(NodeClient& client, const std::string& kind, const Co
     const std::string key = text_at(row, "subject");
     decision.id = key.substr(key.find('/') + 1);
     decision.status = status_of(state.status(), state.proposed_at_ms(), council);
-    decision.why = quoted_text(state.reason());
+    decision.why = UserMessage(quoted_text(state.reason()));
     decision.vetoed_by = state.vetoed_by();
     decision.proposed_by = state.proposed_by();
     decision.proposed_at_ms = state.proposed_at_ms();
@@ -105,7 +105,7 @@ Result<boost::json::object> try_to_enact(NodeClient& client, Names& names, const
       officer = text_at(object_in(key), "public_key");
   }
   const auto author = crypto::fixed_from_hex<PublicKey>(officer, "officer");
-  if (!author) return error(Code::E_FORMAT, fmt::format("{} has no officer key", decision.proposed_by));
+  if (!author) return error(Code::E_FORMAT, UserMessage("{} has no officer key", decision.proposed_by));
   proto::Record record;
   record.set_author(std::string(author->text()));
   record.set_created_at_ms(council.time_ms);
@@ -126,10 +126,10 @@ std::string_view status_text(Status status) {
   return kTexts[static_cast<std::size_t>(status)];
 }
 
-std::string when_text(const Decision& decision, const Council& council, Names& names) {
-  std::string when = earliest_text(names, council, decision.demand, decision.agreed, decision.window_ends_ms);
+UserMessage when_text(const Decision& decision, const Council& council, Names& names) {
+  UserMessage when = earliest_text(names, council, decision.demand, decision.agreed, decision.window_ends_ms);
   if (when != "at once") return when;
-  return fmt::format("now: run `circula decide enact {}`", decision.id.substr(0, 8));
+  return UserMessage("now: run `circula decide enact {}`", decision.id.substr(0, 8));
 }
 
 }  // namespace
@@ -152,7 +152,7 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
   const bool is_hex =
       std::ranges::all_of(id, [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
   if (id.size() < kDigitsMin || !is_hex)
-    return error(Code::E_USAGE, fmt::format("invalid decision id \"{}\"; use at least the first {} digits of "
+    return error(Code::E_USAGE, UserMessage("invalid decision id \"{}\"; use at least the first {} digits of "
                                             "an id from `circula decide list`",
                                             text, kDigitsMin));
   CIRCULA_TRY(auto all, all_decisions(client, council, name));
@@ -163,8 +163,8 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
   if (found.size() == 1) return std::move(*found.front());
   if (found.empty())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("decision {} not found; see `circula decide list --all`", text));
-  return error(Code::E_USAGE, fmt::format("several decision ids begin with {}; give more digits", text));
+                 UserMessage("decision {} not found; see `circula decide list --all`", text));
+  return error(Code::E_USAGE, UserMessage("several decision ids begin with {}; give more digits", text));
 }
 
 Result<void> read_proposal(NodeClient& client, const Council& council, const NameOf& name,
@@ -190,7 +190,7 @@ Result<void> look_whether_outdated(NodeClient& client, Names& names, const Counc
       !text_at(tried, "field").ends_with("enact.decision"))
     return {};
   decision.status = Status::kOutdated;
-  decision.why = shown_sentence(text_at(tried, "detail"));
+  decision.why = node::detail_at(tried);
   return {};
 }
 
@@ -243,10 +243,11 @@ boost::json::object decision_json(const Decision& decision, const Council& counc
                            {"agreed", boost::json::array(decision.agreed.begin(), decision.agreed.end())}};
   if (decision.is_open()) {
     json["missing"] = missing_json(missing(names, council, decision.demand, decision.agreed));
-    json["counts"] = when_text(decision, council, names);
+    json["counts"] = when_text(decision, council, names).text();
   }
   if (decision.status == Status::kVetoed) json["vetoed_by"] = decision.vetoed_by;
-  if (decision.status == Status::kVetoed || decision.status == Status::kOutdated) json["why"] = decision.why;
+  if (decision.status == Status::kVetoed || decision.status == Status::kOutdated)
+    json["why"] = decision.why.text();
   return json;
 }
 

@@ -23,7 +23,7 @@ struct Decision {
   std::string id;             // 32 hex digits
   std::uint32_t version = 1;  // of its records
   Status status = Status::kOpen;
-  std::string why;  // of a veto, or what has changed
+  UserMessage why;  // of a veto, or what has changed
   std::string vetoed_by;
   std::string proposed_by;
   std::uint64_t proposed_at_ms = 0;

@@ -1,6 +1,5 @@
 #include "cli/consortium/founding_gaps.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <map>
 
@@ -37,7 +36,7 @@ class Gaps {
   }
 
  private:
-  void add(std::string what, std::string_view decision) { gaps_.push_back({std::move(what), decision}); }
+  void add(UserMessage what, std::string_view decision) { gaps_.push_back({std::move(what), decision}); }
   [[nodiscard]] std::vector<const proto::GenesisOrganisation*> all_of(proto::OrgKind kind) const {
     std::vector<const proto::GenesisOrganisation*> found;
     for (const auto& organisation : genesis_.organisations()) {
@@ -54,7 +53,7 @@ class Gaps {
     if (registrars.empty()) add("No certificate can be issued: there is no registrar", kAdmit);
     for (const auto* registrar : registrars) {
       if (registrar->registrar_code().empty())
-        add(fmt::format("{} cannot issue certificates: it has no registrar code", name(*registrar)),
+        add(UserMessage("{} cannot issue certificates: it has no registrar code", name(*registrar)),
             "decide standing ORG --registrar-code CODE");
     }
   }
@@ -63,13 +62,13 @@ class Gaps {
     for (const auto* exchange : exchanges) {
       // Its deals are numbered by it, or by a part of its organisation code.
       if (exchange->oid().starts_with("lei:") && exchange->registrar_code().empty())
-        add(fmt::format("Nothing can be traded at {}: an exchange identified by an LEI needs a registrar "
+        add(UserMessage("Nothing can be traded at {}: an exchange identified by an LEI needs a registrar "
                         "code to number its deals",
                         name(*exchange)),
             "decide standing ORG --registrar-code CODE");
     }
     if (exchanges.size() == 1)
-      add(fmt::format("If {} loses its last officer key, the key cannot be replaced: recovery requires a "
+      add(UserMessage("If {} loses its last officer key, the key cannot be replaced: recovery requires a "
                       "second exchange",
                       name(*exchanges.front())),
           kAdmit);
@@ -83,7 +82,7 @@ class Gaps {
     }
     for (const auto* exchange : all_of(proto::ORG_KIND_EXCHANGE)) {
       if (std::ranges::find(banks, exchange->oid(), &proto::SettlementBank::exchange) == banks.end())
-        add(fmt::format("No deal can be settled at {}: it has no settlement bank", name(*exchange)),
+        add(UserMessage("No deal can be settled at {}: it has no settlement bank", name(*exchange)),
             kAppoint);
     }
   }
@@ -118,10 +117,10 @@ class Gaps {
       });
       if (!has_holidays)
         add(ledger::official_year(wanted)
-                ? fmt::format("Every weekday of {} is a working day: no holidays are set, although "
+                ? UserMessage("Every weekday of {} is a working day: no holidays are set, although "
                               "--holidays official provides them",
                               wanted)
-                : fmt::format("Every weekday of {} is a working day: no holidays are set, and this release "
+                : UserMessage("Every weekday of {} is a working day: no holidays are set, and this release "
                               "has no official calendar for that year",
                               wanted),
             "decide holidays YEAR DATES");
@@ -143,7 +142,7 @@ class Gaps {
     for (const auto& organisation : genesis_.organisations()) {
       const std::uint32_t own = nodes[organisation.oid()];
       if (own < 2 || own <= voters - needed) continue;  // fewer than a third
-      add(fmt::format("Finality depends on {}: it runs {} of {} voters", name(organisation), own, voters),
+      add(UserMessage("Finality depends on {}: it runs {} of {} voters", name(organisation), own, voters),
           "voter add INVITE --vote");
     }
   }
@@ -159,7 +158,7 @@ class Gaps {
       if (runs_node && has_rivals && std::ranges::count(organisation.kinds(), proto::ORG_KIND_EXCHANGE) != 0)
         add(reads_rivals_warning(name(organisation)), kReplace);
       if (!is_replaceable)
-        add(fmt::format("{} cannot replace its node if it fails: after genesis, only node operators, "
+        add(UserMessage("{} cannot replace its node if it fails: after genesis, only node operators, "
                         "exchanges and banks can "
                         "add voters, and regulators and auditors learners",
                         name(organisation)),
@@ -173,8 +172,8 @@ class Gaps {
 
 }  // namespace
 
-std::string reads_rivals_warning(const std::string& exchange) {
-  return fmt::format(
+UserMessage reads_rivals_warning(const std::string& exchange) {
+  return UserMessage(
       "With a node, {} can read the deals of competing exchanges; let neutral operators run the nodes "
       "(docs/operations/neutral-operators.md)",
       exchange);

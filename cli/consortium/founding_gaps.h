@@ -5,17 +5,18 @@
 #include <string_view>
 #include <vector>
 
+#include "crypto/user_message.h"
 #include "ledger/format/genesis.pb.h"
 
 namespace circula::cli {
 
 struct Gap {
-  std::string what;           // names of organisations stand in quotes
+  UserMessage what;           // names of organisations stand in quotes
   std::string_view decision;  // the command that drafts it, without the program's name
 };
 // The most important first.
 [[nodiscard]] std::vector<Gap> founding_gaps(const ledger::proto::Genesis& genesis);
 
-[[nodiscard]] std::string reads_rivals_warning(const std::string& exchange);
+[[nodiscard]] UserMessage reads_rivals_warning(const std::string& exchange);
 
 }  // namespace circula::cli

@@ -1,6 +1,5 @@
 #include "cli/consortium/founding_switches.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -34,7 +33,7 @@ Result<void> check_switch_names(const std::vector<std::string>& names) {
     std::string known;
     for (const FoundingSwitch& each : switches) known += (known.empty() ? "" : ", ") + each.name;
     return error(Code::E_USAGE,
-                 fmt::format("invalid switch {}; use --switches all, --switches none, or a list of: {}",
+                 UserMessage("invalid switch {}; use --switches all, --switches none, or a list of: {}",
                              quoted_text(name), known));
   }
   return {};
@@ -51,7 +50,7 @@ Result<boost::json::object> choose_switches(Shell& shell, const Arguments& argum
   if (!has_feature(genesis.rules(), ledger::Feature::kTerms)) {
     if (names.empty() || is_given("none")) return chosen;
     return error(Code::E_USAGE,
-                 fmt::format("rules {} have no switches; omit --rules or --switches", genesis.rules()));
+                 UserMessage("rules {} have no switches; omit --rules or --switches", genesis.rules()));
   }
   Terminal& terminal = shell.terminal();
   const bool asks = names.empty() && terminal.is_interactive() && !shell.json();

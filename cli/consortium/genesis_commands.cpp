@@ -2,7 +2,6 @@
 // signs the draft between the two (sign_command.cpp).
 //
 // The draft is a genesis file with the signatures so far, so that it can travel, and be merged, in any order.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
@@ -79,9 +78,8 @@ Result<const NamedMember*> find_member(const std::vector<NamedMember>& members, 
     known.insert(known.end(), member.names.begin(), member.names.end());
     there += (there.empty() ? "" : ", ") + member.names.front();
   }
-  return error(Code::E_NOT_FOUND,
-               fmt::format("no member file matches \"{}\" (available: {})", wanted, there) +
-                   ledger::nearest_name_hint(wanted, known));
+  return error(Code::E_NOT_FOUND, UserMessage("no member file matches \"{}\" (available: {})", wanted, there)
+                                      .followed_by(ledger::nearest_name_hint(wanted, known)));
 }
 
 Result<void> add_nodes(const std::vector<NamedMember>& members, const std::vector<std::string>& wanted,
@@ -93,12 +91,13 @@ Result<void> add_nodes(const std::vector<NamedMember>& members, const std::vecto
     if (member.address.empty()) {
       return error(
           Code::E_USAGE,
-          fmt::format("{} has no node address; use `circula org init --address`, or set \"address\" in {}",
+          UserMessage("{} has no node address; use `circula org init --address`, or set \"address\" in {}",
                       name, (*found)->path));
     }
     const auto address = node::parse_host_port(member.address, "node.address");
     if (!address)
-      return error(Code::E_USAGE, (*found)->path + ": " + address.error().detail, address.error().field);
+      return error(Code::E_USAGE, UserMessage("{}: {}", (*found)->path, address.error().detail),
+                   address.error().field);
     proto::Member& node = *genesis.mutable_configuration()->add_members();
     node = member.node;
     node.set_node_id(static_cast<std::uint32_t>(genesis.configuration().members_size()));
@@ -142,7 +141,7 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
     const auto slash = text.rfind('/');
     if (equals == std::string::npos || slash == std::string::npos || slash < equals) {
       return error(Code::E_USAGE,
-                   fmt::format("--settlement-bank must have the form EXCHANGE=BANK/CCY, not \"{}\"", text));
+                   UserMessage("--settlement-bank must have the form EXCHANGE=BANK/CCY, not \"{}\"", text));
     }
     auto exchange = find_member(members, text.substr(0, equals));
     if (!exchange) return exchange.error();
@@ -150,7 +149,7 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
     if (!bank) return bank.error();
     const std::pair venue((*exchange)->member.organisation.oid(), text.substr(slash + 1));
     if (!banks.emplace(venue, (*bank)->member.organisation.oid()).second)
-      return error(Code::E_USAGE, fmt::format("{} has two settlement banks for {}; specify only one",
+      return error(Code::E_USAGE, UserMessage("{} has two settlement banks for {}; specify only one",
                                               text.substr(0, equals), venue.second));
   }
   for (const auto& [venue, bank] : banks) {
@@ -197,9 +196,10 @@ Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::str
   for (const std::string& text : arguments.list(option)) {
     if (option == "holidays" && text == kOfficialHolidays) continue;
     const auto range = parse_days(text);
-    if (!range) return error(Code::E_USAGE, "--" + std::string(option) + ": " + range.error().detail);
+    if (!range)
+      return error(Code::E_USAGE, UserMessage("{}: {}", "--" + std::string(option), range.error().detail));
     if (range->first < 0)
-      return error(Code::E_USAGE, fmt::format("the dates in --{} must not be before 1970", option));
+      return error(Code::E_USAGE, UserMessage("the dates in --{} must not be before 1970", option));
     for (ledger::DayNumber day = range->first; day <= range->last; ++day) {
       const bool is_weekday = ledger::WorkCalendar().is_working_day(day);
       if (range->first == range->last || is_weekday == (option == "holidays")) days.insert(day);
@@ -230,9 +230,9 @@ Result<void> choose_rules(const Arguments& arguments, proto::Genesis& genesis) {
   if (!number) return number.error();
   if (*number == 0 || *number > ledger::kNewestRules)
     return error(Code::E_USAGE,
-                 fmt::format("--rules must be 1 to {}, not {}", ledger::kNewestRules, *number));
+                 UserMessage("--rules must be 1 to {}, not {}", ledger::kNewestRules, *number));
   if (!ledger::are_rules_approved(genesis, *number))
-    return error(Code::E_USAGE, fmt::format("{}; omit --rules, or add --profile rehearsal",
+    return error(Code::E_USAGE, UserMessage("{}; omit --rules, or add --profile rehearsal",
                                             ledger::unapproved_rules_text(*number)));
   genesis.set_rules(static_cast<std::uint32_t>(*number));
   if (has_feature(*number, ledger::Feature::kExplicitRules))
@@ -245,9 +245,9 @@ Result<void> add_terms(const Arguments& arguments, proto::Genesis& genesis) {
   const std::string clock = arguments.text("clock", "wall");
   if (profile != "production" && profile != "rehearsal")
     return error(Code::E_USAGE,
-                 fmt::format("--profile must be production or rehearsal, not \"{}\"", profile));
+                 UserMessage("--profile must be production or rehearsal, not \"{}\"", profile));
   if (clock != "wall" && clock != "scripted")
-    return error(Code::E_USAGE, fmt::format("--clock must be wall or scripted, not \"{}\"", clock));
+    return error(Code::E_USAGE, UserMessage("--clock must be wall or scripted, not \"{}\"", clock));
   genesis.set_format(ledger::kFormatVersion);
   genesis.set_profile(profile == "production" ? proto::PROFILE_PRODUCTION : proto::PROFILE_REHEARSAL);
   genesis.set_clock(clock == "wall" ? proto::CLOCK_WALL : proto::CLOCK_SCRIPTED);
@@ -293,14 +293,14 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
     const auto& organisation = member.member.organisation;
     if (ledger::has_sm2_key(organisation) && !has_feature(message.rules(), ledger::Feature::kSm2Keys))
       return error(Code::E_USAGE,
-                   fmt::format("{} contains SM2 keys, which require rules {}; specify them with --rules",
+                   UserMessage("{} contains SM2 keys, which require rules {}; specify them with --rules",
                                member.path, first_rules(ledger::Feature::kSm2Keys)));
     if (by_oid.emplace(organisation.oid(), &organisation).second) continue;
     const auto first = std::ranges::find(*members, organisation.oid(), [](const NamedMember& other) {
       return other.member.organisation.oid();
     });
     return error(Code::E_USAGE,
-                 fmt::format("{} and {} both describe {} ({}); omit one of them", first->path, member.path,
+                 UserMessage("{} and {} both describe {} ({}); omit one of them", first->path, member.path,
                              organisation.oid(), quoted_text(organisation.profile().name())));
   }
   for (const auto& [oid, organisation] : by_oid) *message.add_organisations() = *organisation;
@@ -327,7 +327,7 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
     const std::string decision = "circula " + std::string(gap.decision);
     gap_rows += "  " + sentence_rows(translated(gap.what), {2, 2, shell.terminal().width()}) + "\n      " +
                 decision + "\n";
-    gaps.push_back(boost::json::object{{"what", gap.what}, {"decision", decision}});
+    gaps.push_back(boost::json::object{{"what", gap.what.text()}, {"decision", decision}});
   }
   if (!gap_rows.empty()) {
     gap_rows = tr("\nLimitations of this consortium, and the commands that remove them\n") + gap_rows;
@@ -368,15 +368,16 @@ Result<std::optional<NodeReady>> set_up_own_node(Shell& shell, const ledger::Gen
 Result<int> finish(Shell& shell, const Arguments& arguments) {
   // A chain is founded once: a mistyped home would leave this founder without its node.
   if (auto home = shell.home(); arguments.has("home") && home && !exists(home->directory))
-    return error(Code::E_NOT_FOUND, fmt::format("the home {} does not exist", home->directory));
+    return error(Code::E_NOT_FOUND, UserMessage("the home {} does not exist", home->directory));
   ledger::GenesisFile all;
   for (const std::string& path : arguments.list("DRAFT")) {
     auto text = read_text(path);
     if (!text) return text.error();
     auto file = ledger::read_genesis_file(*text);
-    if (!file) return error(file.error().code, path + ": " + file.error().detail, file.error().field);
+    if (!file)
+      return error(file.error().code, UserMessage("{}: {}", path, file.error().detail), file.error().field);
     if (!all.genesis.empty() && file->genesis != all.genesis)
-      return error(Code::E_DRAFT, fmt::format("{} is a draft of another genesis", path));
+      return error(Code::E_DRAFT, UserMessage("{} is a draft of another genesis", path));
     all.genesis = file->genesis;
     all.signatures.insert(file->signatures.begin(), file->signatures.end());
   }
@@ -387,7 +388,7 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
   const std::string policy = ledger::parent_directory(path) + "/policy.txt";
   if (exists(path))
     return error(Code::E_FILE,
-                 fmt::format("{} already exists; to start a node on that chain, run `circula node join {}`",
+                 UserMessage("{} already exists; to start a node on that chain, run `circula node join {}`",
                              path, path));
   if (auto written = write_text_once(policy, ledger::policy_file(*genesis)); !written) return written.error();
   if (auto written = write_text(path, ledger::write_genesis_file(all)); !written) return written.error();
@@ -426,7 +427,7 @@ constexpr Option kAssembleOptions[] = {
     {"--origin", "NAME", "Name the chain, as a URL without a scheme"},
     {"--time", "TIME", "Start a scripted clock at TIME"},
     {"--finality-extra", "N", "Require N cosignatures beyond the quorum"},
-    {"--rules", "N", "Rules version: 3 (default) or 1; 2 only for scripted and rehearsal chains"},
+    {"--rules", "N", "Rules version: 4 (default), 3 or 1; 2 only for scripted and rehearsal chains"},
     {"--switches", "NAMES",
      "Turn on compliance switches: all (recommended), none, or any of risk-required, compliance-required and "
      "operation-required (default: ask on a terminal, otherwise none)",

@@ -1,6 +1,5 @@
 // node init|invite|join: how a node that is not in genesis comes to follow the chain. What it may do there is
 // for the members to decide (voter_commands.cpp).
-#include <fmt/core.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <algorithm>
@@ -38,7 +37,7 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   if (!member) return member.error();
   const std::string path = arguments.text("dir") + "/member.json";
   if (exists(path))
-    return error(Code::E_FILE, fmt::format("{} already exists; choose another --dir for a new node", path));
+    return error(Code::E_FILE, UserMessage("{} already exists; choose another --dir for a new node", path));
   auto address = typed_address(shell, arguments, "address");
   if (!address) return address.error();
   auto node = make_node_keys(shell, arguments.text("dir"));
@@ -156,7 +155,7 @@ Result<void> hand_to_node(Shell& shell, const node::NodeConfig& config, const st
   if (::geteuid() != 0 || data.st_uid == 0) return write_text(path, text);
   const Error refused = error(
       Code::E_FILE,
-      fmt::format("cannot write as the owner of {}; run the command as that user", config.data_dir.string()));
+      UserMessage("cannot write as the owner of {}; run the command as that user", config.data_dir.string()));
   if (::seteuid(data.st_uid) != 0) return refused;
   const Result<void> written = write_text(path, text);
   return ::seteuid(0) == 0 ? written : Result<void>(refused);
@@ -172,7 +171,7 @@ Result<int> invite(Shell& shell, const Arguments& arguments) {
   if (member->address.empty())
     return error(
         Code::E_USAGE,
-        fmt::format("{} has no node address; create the file with `circula node init --address HOST:PORT`",
+        UserMessage("{} has no node address; create the file with `circula node init --address HOST:PORT`",
                     arguments.text("MEMBER")));
   auto genesis_text = read_text(config->genesis.string());
   if (!genesis_text) return genesis_text.error();
@@ -230,7 +229,7 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
   auto text = read_text(path);
   if (!text) return text.error();
   const auto named = [&](const Error& problem) {
-    return error(problem.code, path + ": " + problem.detail, problem.field);
+    return error(problem.code, UserMessage("{}: {}", path, problem.detail), problem.field);
   };
   if (auto founded = ledger::read_genesis_file(*text); founded) {
     auto genesis = ledger::Genesis::decode(founded->genesis);
@@ -240,7 +239,7 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
     if (!node) return node.error();
     if (*node) return std::move(**node);
     return error(Code::E_KEY_FILE,
-                 fmt::format("no node in {} uses the keys in {}; check the genesis file, or use --home to "
+                 UserMessage("no node in {} uses the keys in {}; check the genesis file, or use --home to "
                              "select the home that `circula org init` created\nIf your organisation runs no "
                              "node, connect to another member's with `circula context set --node URL`",
                              path, home.directory));
@@ -249,7 +248,7 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
   if (!file && text->find("circula-invite-") == std::string::npos)
     return error(
         Code::E_FORMAT,
-        fmt::format(
+        UserMessage(
             "{} is neither an invite from `circula node invite` nor a genesis from `circula genesis finish`",
             path));
   if (!file) return named(file.error());
@@ -258,7 +257,7 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
   auto own = own_member(home, directory, guest);
   if (!own) return own.error();
   if (!*own)
-    return error(Code::E_KEY_FILE, fmt::format("neither {}/keys nor {} contains the invited keys; use --dir "
+    return error(Code::E_KEY_FILE, UserMessage("neither {}/keys nor {} contains the invited keys; use --dir "
                                                "to select the directory that `circula node init` created",
                                                directory, home.directory));
   return NewNode{

@@ -1,6 +1,5 @@
 #include "cli/consortium/member_plan.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/consortium/council.h"
@@ -52,10 +51,10 @@ Result<MemberPlan> plan_change(Names& names, const ledger::proto::MemberChange& 
   return plan;
 }
 
-std::string quorums_text(const Configuration& members, std::uint32_t finality_extra) {
+UserMessage quorums_text(const Configuration& members, std::uint32_t finality_extra) {
   const std::uint32_t voters = ledger::voter_count(members);
 
-  return fmt::format("ordered by {} of {} voters, final with {} of {}, decided by {} of {}", voters / 2 + 1,
+  return UserMessage("ordered by {} of {} voters, final with {} of {}, decided by {} of {}", voters / 2 + 1,
                      voters, ledger::finality_quorum(voters, finality_extra), voters,
                      ledger::decision_quorum(voters), voters);
 }
@@ -83,7 +82,7 @@ boost::json::object plan_json(const MemberPlan& plan) {
   return {{"now", quorums(plan.now)},
           {"after", quorums(plan.next)},
           {"officers_of", std::move(signers)},
-          {"when", plan.when}};
+          {"when", plan.when.text()}};
 }
 
 }  // namespace circula::cli

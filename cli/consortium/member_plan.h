@@ -16,7 +16,7 @@ struct MemberPlan {
   ledger::MemberDifference change;
   std::uint32_t finality_extra = 0;
   std::vector<std::string> signers;  // organisations, the author's first, whose officers are enough
-  std::string when;                  // "at once", or from when on, and why
+  UserMessage when;                  // "at once", or from when on, and why
 };
 
 // Members and parameters as a node has them.
@@ -27,7 +27,7 @@ struct MemberPlan {
                                              const std::vector<std::string>& signers);
 
 // "ordered by 3 of 4 voters, final with 3 of 4, decided by 3 of 4"
-[[nodiscard]] std::string quorums_text(const ledger::proto::Configuration& members,
+[[nodiscard]] UserMessage quorums_text(const ledger::proto::Configuration& members,
                                        std::uint32_t finality_extra);
 [[nodiscard]] std::string plan_text(const MemberPlan& plan, Names& names);
 [[nodiscard]] boost::json::object plan_json(const MemberPlan& plan);

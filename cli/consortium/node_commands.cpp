@@ -1,5 +1,4 @@
 // node run, config check: a node as a process and its configuration.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -29,7 +28,7 @@ Result<int> run(Shell& shell, const Arguments& arguments) {
   if (!home) return home.error();
   const std::string config = home->path("node/node.toml");
   if (exists(config)) return node::run_node(config, CIRCULA_VERSION, pages(), document_file("words.json"));
-  return error(Code::E_FILE, fmt::format("{} does not exist; create it with `circula node join "
+  return error(Code::E_FILE, UserMessage("{} does not exist; create it with `circula node join "
                                          "genesis.json`, or select another file with --config",
                                          config));
 }
@@ -70,13 +69,14 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
   Terminal& terminal = shell.terminal();
   std::string text;
   for (const Error& fault : checked.faults) {
-    faults.push_back(boost::json::object{
-        {"code", std::string(ledger::name(fault.code))}, {"field", fault.field}, {"detail", fault.detail}});
+    faults.push_back(boost::json::object{{"code", std::string(ledger::name(fault.code))},
+                                         {"field", fault.field},
+                                         {"detail", fault.detail.text()}});
     text += terminal.bad() + " " + (fault.field.empty() ? "" : fault.field + ": ") +
             sentence_rows(translated(fault.detail), {fault.field.size() + 4, 2, terminal.width()}) + "\n";
   }
-  for (const std::string& warning : checked.warnings) {
-    warnings.emplace_back(warning);
+  for (const UserMessage& warning : checked.warnings) {
+    warnings.emplace_back(warning.text());
     // Unfolded: it may end with a command to paste.
     text += terminal.attention() + " " + translated(warning) + "\n";
   }

@@ -7,6 +7,7 @@
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 
@@ -20,8 +21,10 @@ std::string findings_text(Terminal& terminal, const boost::json::object& status)
   std::string text;
   for (const boost::json::value& item : array_at(status, "findings")) {
     const boost::json::object& finding = object_in(item);
-    text += terminal.attention() + " " + sentence_rows(translated(text_at(finding, "text")), {2, 2, width}) +
-            "\n    " + sentence_rows(translated(text_at(finding, "remedy")), {4, 4, width}) + "\n";
+    text += terminal.attention() + " " +
+            sentence_rows(translated(node::detail_at(finding, "text")), {2, 2, width}) + "\n    " +
+            sentence_rows(translated(node::detail_at(finding, "remedy", "remedy_message")), {4, 4, width}) +
+            "\n";
     // Not folded: it is to be copied.
     if (finding.contains("command")) text += "      " + shown_sentence(text_at(finding, "command")) + "\n";
   }
@@ -42,7 +45,7 @@ std::string summary_text(Terminal& terminal, const boost::json::object& status) 
 std::string survives_text(const boost::json::object& status) {
   if (!status.contains("survives")) return {};
   return status_row(tr("failures"),
-                    shown_sentence(translated(text_at(object_at(status, "survives"), "text"))));
+                    shown_sentence(translated_report(text_at(object_at(status, "survives"), "text"))));
 }
 
 bool does_not_count(const boost::json::object& status, std::uint64_t node) {

@@ -15,6 +15,7 @@
 #include "cli/submit/quiet_submission.h"
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -82,7 +83,7 @@ std::string status_text(Terminal& terminal, const boost::json::object& status) {
        {std::pair("not_ready", tr("not ready")), std::pair("why_in_doubt", tr("unconfirmed")),
         std::pair("why_not_final", tr("not final")), std::pair("why_not_leader", tr("not leader"))}) {
     if (const std::string why = text_at(status, key); !why.empty())
-      text += status_row(label, translated(why));
+      text += status_row(label, translated_report(why));
   }
   return text;
 }
@@ -162,7 +163,7 @@ Result<int> rejections(Shell& shell, const Arguments&) {
     const boost::json::object& row = object_in(item);
     const std::string field = text_at(row, "field").empty() ? "" : " (" + text_at(row, "field") + ")";
     text += text_at(row, "wall") + "  " + text_at(row, "code") + "  " +
-            shown_sentence(translated(text_at(row, "detail")) + field) + "\n";
+            shown_sentence(translated(node::detail_at(row)) + field) + "\n";
   }
   if (text.empty()) text = tr("The node has refused no records since it started.\n");
   shell.answer("rejections", *answer, text);
@@ -192,7 +193,7 @@ Result<int> evidence(Shell& shell, const Arguments& arguments) {
   for (const boost::json::value& item : array_at(*answer, "evidence")) {
     const boost::json::object& row = object_in(item);
     text += text_at(row, "id") + tr("  node {}  ", text_at(row, "signer")) +
-            translated(text_at(row, "reason")) + "\n";
+            translated_report(text_at(row, "reason")) + "\n";
   }
   if (text.empty()) text = tr("The node has no evidence of misconduct.\n");
   shell.answer("evidence", *answer, text);

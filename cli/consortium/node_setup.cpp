@@ -1,6 +1,5 @@
 #include "cli/consortium/node_setup.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -119,7 +118,7 @@ Result<std::optional<OwnMember>> own_member(
     const std::string path = keys + "/transport.pem";
     if (!exists(path)) continue;
     const auto key = crypto::read_key_file(path);
-    if (!key) return error(Code::E_KEY_FILE, path + ": " + key.error().detail);
+    if (!key) return error(Code::E_KEY_FILE, UserMessage("{}: {}", path, key.error().detail));
     const auto found =
         std::ranges::find(members, key->public_key().text(), &ledger::proto::Member::transport_key);
     if (found == members.end()) continue;
@@ -134,7 +133,7 @@ Result<NodeReady> set_up_node(const Home& home, const NewNode& node, const NodeP
   const std::string config = place.directory + "/node.toml";
   if (exists(config))
     return error(Code::E_FILE,
-                 fmt::format("{} already exists; start that node with `circula node run --config {}`, or "
+                 UserMessage("{} already exists; start that node with `circula node run --config {}`, or "
                              "move the file away to use another chain or invite",
                              config, config));
   auto genesis = ledger::Genesis::decode(node.genesis.genesis);

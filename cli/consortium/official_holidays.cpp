@@ -1,7 +1,5 @@
 #include "cli/consortium/official_holidays.h"
 
-#include <fmt/core.h>
-
 namespace circula::cli {
 
 ledger::Result<ledger::CalendarExceptions> official_days(std::int32_t first_year, std::int32_t last_year) {
@@ -10,7 +8,7 @@ ledger::Result<ledger::CalendarExceptions> official_days(std::int32_t first_year
     auto days = ledger::official_year(year);
     if (!days)
       return error(ledger::Code::E_USAGE,
-                   fmt::format("this release includes the official holidays of {} to {}, but not of {}; list "
+                   UserMessage("this release includes the official holidays of {} to {}, but not of {}; list "
                                "the dates from the State Council's notice instead",
                                ledger::kFirstOfficialYear, ledger::kLastOfficialYear, year));
     all.holidays.merge(days->holidays);

@@ -1,6 +1,5 @@
 #include "cli/consortium/proposals.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -66,8 +65,8 @@ Result<void> put_kinds(const std::vector<std::string>& typed, google::protobuf::
   for (const std::string& text : typed) {
     const auto found = std::ranges::find(names, text);
     if (found == names.end())
-      return error(Code::E_USAGE, fmt::format("unknown value \"{}\" for --{}", text, "kind") +
-                                      ledger::nearest_name_hint(text, names));
+      return error(Code::E_USAGE, UserMessage("unknown value \"{}\" for --{}", text, "kind")
+                                      .followed_by(ledger::nearest_name_hint(text, names)));
     chosen.insert(known->value(static_cast<int>(found - names.begin()) + 1)->number());
   }
   kinds.Assign(chosen.begin(), chosen.end());
@@ -111,7 +110,7 @@ Result<void> add_dates(const YearOfDays& of, const std::string& text, bool weekd
     const std::int32_t year = ledger::civil_date(end).year;
     if (year == of.year) continue;
     return error(Code::E_USAGE,
-                 fmt::format("{} is not in {}; propose it separately with `circula decide holidays {} …`",
+                 UserMessage("{} is not in {}; propose it separately with `circula decide holidays {} …`",
                              ledger::format_date(end), of.year, year));
   }
   for (DayNumber day = range->first; day <= range->last; ++day) {
@@ -121,10 +120,10 @@ Result<void> add_dates(const YearOfDays& of, const std::string& text, bool weekd
       return error(
           Code::E_USAGE,
           weekdays
-              ? fmt::format("{} is a {}, which is already a day off; omit it, or to make it a working day, "
+              ? UserMessage("{} is a {}, which is already a day off; omit it, or to make it a working day, "
                             "list it in --workdays (comma-separated, without spaces)",
                             text, weekday_text(day))
-              : fmt::format("{} is a {}, which is already a working day; omit it", text, weekday_text(day)));
+              : UserMessage("{} is a {}, which is already a working day; omit it", text, weekday_text(day)));
     }
   }
   return {};
@@ -157,7 +156,7 @@ Result<std::set<DayNumber>> changed_days(const YearOfDays& of, const std::set<Da
   }
   for (const DayNumber day : days) {
     if (day > of.today || now.contains(day)) continue;
-    return error(Code::E_USAGE, fmt::format("{} is not in the future; only dates from {} can be changed",
+    return error(Code::E_USAGE, UserMessage("{} is not in the future; only dates from {} can be changed",
                                             ledger::format_date(day), ledger::format_date(of.today + 1)));
   }
   days.insert(now.begin(), now.upper_bound(of.today));
@@ -180,7 +179,7 @@ Result<ledger::CalendarExceptions> proposed_days(const Arguments& arguments, con
     if (after != now) return after;
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "nothing would change; list the holidays of {}, such as 2027-10-01/2027-10-07, or \"none\"",
             of.year));
   }
@@ -192,7 +191,7 @@ Result<ledger::CalendarExceptions> proposed_days(const Arguments& arguments, con
   if (after != now) return after;
   return error(
       Code::E_USAGE,
-      fmt::format("nothing would change; the rest of {} already follows the official calendar", of.year));
+      UserMessage("nothing would change; the rest of {} already follows the official calendar", of.year));
 }
 
 // The fields of the subject that contains the parameter.
@@ -200,7 +199,7 @@ Result<boost::json::object> current_parameters(const Typed& typed, const ChainPa
   if (is_in_terms(parameter)) {
     if (has_feature(ledger::rules_of(typed.council.members), ledger::Feature::kTerms))
       return typed.names.fields("config/terms");
-    return error(Code::E_USAGE, fmt::format("the parameter {} requires rules 3; see `circula rules --help`",
+    return error(Code::E_USAGE, UserMessage("the parameter {} requires rules 3; see `circula rules --help`",
                                             parameter.name));
   }
   if (!is_of_titles(parameter)) {
@@ -222,8 +221,8 @@ Result<std::uint32_t> type_of(const std::string& text) {
       names.emplace_back(type.name);
     }
   }
-  return error(Code::E_USAGE, fmt::format("unknown record type \"{}\" (see docs/reference/records)", text) +
-                                  ledger::nearest_name_hint(wanted, names));
+  return error(Code::E_USAGE, UserMessage("unknown record type \"{}\" (see docs/reference/records)", text)
+                                  .followed_by(ledger::nearest_name_hint(wanted, names)));
 }
 
 // The type, and the end of its present stop.
@@ -293,7 +292,7 @@ Proposed propose_release(const Typed& typed) {
 Proposed propose_bank(const Typed& typed) {
   const std::string currency = in_capitals(typed.arguments.text("CURRENCY"));
   if (currency.size() != 3 || !std::ranges::all_of(currency, [](char c) { return c >= 'A' && c <= 'Z'; }))
-    return error(Code::E_USAGE, fmt::format("the second argument must be a currency such as CNY, not \"{}\"",
+    return error(Code::E_USAGE, UserMessage("the second argument must be a currency such as CNY, not \"{}\"",
                                             typed.arguments.text("CURRENCY")));
   auto exchange = typed.names.organisation(typed.arguments.text("EXCHANGE"));
   if (!exchange) return exchange.error();
@@ -315,11 +314,11 @@ Proposed propose_holidays(const Typed& typed) {
   const auto year = crypto::u64_from_decimal(text);
   if (!year || text.size() != 4)
     return error(Code::E_USAGE,
-                 fmt::format("the first argument must be a year such as 2027, not \"{}\"", text));
+                 UserMessage("the first argument must be a year such as 2027, not \"{}\"", text));
   const YearOfDays of{static_cast<std::int32_t>(*year),
                       ledger::day_of(static_cast<ledger::Seconds>(typed.council.time_ms / 1000))};
   if (of.year < ledger::civil_date(of.today).year)
-    return error(Code::E_USAGE, fmt::format("the year {} is in the past", text));
+    return error(Code::E_USAGE, UserMessage("the year {} is in the past", text));
   auto parameters = read_fields<proto::Parameters>(typed.names, "config/parameters");
   if (!parameters) return parameters.error();
   const auto holidays = days_in(of.year, parameters->holidays());
@@ -356,8 +355,8 @@ Proposed propose_parameter(const Typed& typed) {
   }
   std::string all;
   for (const std::string& known : names) all += (all.empty() ? "" : ", ") + known;
-  return error(Code::E_USAGE, fmt::format("unknown parameter \"{}\" (available: {})", name, all) +
-                                  ledger::nearest_name_hint(name, names));
+  return error(Code::E_USAGE, UserMessage("unknown parameter \"{}\" (available: {})", name, all)
+                                  .followed_by(ledger::nearest_name_hint(name, names)));
 }
 
 Proposed propose_currency(const Typed& typed) {
@@ -389,7 +388,7 @@ Proposed propose_stop(const Typed& typed) {
   if (typed.arguments.has("for") && *wanted == 0)
     return error(Code::E_USAGE, "--for must be a positive duration, such as 12h");
   if (*wanted > max_ms) {
-    return error(Code::E_USAGE, fmt::format("--for exceeds this chain's limit of {}; renew the stop later, "
+    return error(Code::E_USAGE, UserMessage("--for exceeds this chain's limit of {}; renew the stop later, "
                                             "or raise the limit with `circula decide parameter stop-max`",
                                             duration_text(max_ms)));
   }
@@ -407,7 +406,7 @@ Proposed propose_resumption(const Typed& typed) {
   if (!change) return change.error();
   if (change->before_ms() == 0)
     return error(Code::E_USAGE,
-                 fmt::format("records of type {} are not stopped", typed.arguments.text("TYPE")));
+                 UserMessage("records of type {} are not stopped", typed.arguments.text("TYPE")));
   proto::Proposal proposal;
   *proposal.mutable_stop() = std::move(*change);
   return proposal;

@@ -1,6 +1,5 @@
 // recover plan|check|apply|accept: going on after a majority of the voters is lost for good
 // (ledger/format/recovery.h). The officers sign in between, with `circula sign`.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
@@ -57,7 +56,7 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
     if (node == "none") continue;
     const auto number = crypto::u64_from_decimal(node);
     if (!number || *number > UINT16_MAX)
-      return error(Code::E_USAGE, fmt::format("--lost must list node ids, not \"{}\"", node));
+      return error(Code::E_USAGE, UserMessage("--lost must list node ids, not \"{}\"", node));
     lost.insert(static_cast<std::uint32_t>(*number));
   }
   auto planned = node::Recovery(stopped->genesis, stopped->config).plan(lost);
@@ -67,7 +66,7 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
   const auto earlier = there ? node::read_recovery(*there) : Result<node::proto::RecoveryPlan>(there.error());
   if (earlier && earlier->configuration().recovery().approvals_size() > 0)
     return error(Code::E_FILE,
-                 fmt::format("{} already exists and has signatures; choose another file with -o", path));
+                 UserMessage("{} already exists and has signatures; choose another file with -o", path));
   if (auto written = write_text(path, node::write_recovery(*planned)); !written) return written.error();
   answer_plan(
       shell, path, *planned,
@@ -104,7 +103,7 @@ Result<int> apply(Shell& shell, const Arguments& arguments) {
     shell.terminal().note(recovery_text(shell, *plan));
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "the excluded nodes must never run again; if you are certain of this, add --confirm \"{}\"",
             words));
   }

@@ -1,5 +1,4 @@
 // The commands that show and upgrade the rules version of a chain.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -23,13 +22,13 @@ namespace {
 Result<void> check_next_rules(const boost::json::object& status, std::uint64_t number) {
   const std::uint64_t in_force = number_at(object_at(status, "rules"), "in_force");
   if (in_force == 0)
-    return error(Code::E_STATE, fmt::format("node {} runs a version older than 0.2, which cannot upgrade the "
+    return error(Code::E_STATE, UserMessage("node {} runs a version older than 0.2, which cannot upgrade the "
                                             "rules; upgrade it, or use --url to query another node",
                                             text_at(status, "node")));
   if (number <= in_force)
     return error(
         Code::E_STATE,
-        fmt::format("the chain uses rules {}, so the new version must be higher, not {}", in_force, number));
+        UserMessage("the chain uses rules {}, so the new version must be higher, not {}", in_force, number));
   CIRCULA_TRY(check_rules_available(status, number));
   if (has_feature(in_force, ledger::Feature::kUpgradeByResolution))
     return error(Code::E_STATE, "a plan can only upgrade from rules 1; use `circula rules upgrade`");
@@ -53,11 +52,11 @@ Result<std::uint64_t> begin_of_rules(NodeClient& client, const boost::json::obje
   const std::uint64_t latest_ms = now_ms + number_at(fields, "record_lifetime_max_ms");
   if (lead_ms != 0 && from_ms < earliest_ms)
     return error(Code::E_TOO_SOON,
-                 fmt::format("--from must be {} or later, to give the members time to prepare",
+                 UserMessage("--from must be {} or later, to give the members time to prepare",
                              ledger::format_time_ms(earliest_ms)));
   if (from_ms > latest_ms)
     return error(Code::E_TIME,
-                 fmt::format("--from must be {} or earlier, because only a later plan can replace this one",
+                 UserMessage("--from must be {} or earlier, because only a later plan can replace this one",
                              ledger::format_time_ms(latest_ms)));
   return from_ms;
 }
@@ -75,7 +74,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*status, "chain_id"), "chain id");
   if (!chain)
     return error(Code::E_FORMAT,
-                 fmt::format("the node returned no valid chain id: {}", chain.error().detail));
+                 UserMessage("the node returned no valid chain id: {}", chain.error().detail));
 
   auto from_ms =
       begin_of_rules(*client, *status, arguments.has("from") ? std::optional(*from) : std::nullopt);

@@ -1,6 +1,5 @@
 #include "cli/consortium/rules_readiness.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/language.h"
@@ -11,7 +10,7 @@ namespace circula::cli {
 
 Result<std::uint64_t> parse_rules_number(const std::string& text) {
   if (const auto number = crypto::u64_from_decimal(text)) return *number;
-  return error(Code::E_USAGE, fmt::format("the rules version must be a number such as 3, not \"{}\"", text));
+  return error(Code::E_USAGE, UserMessage("the rules version must be a number such as 3, not \"{}\"", text));
 }
 
 std::string first_release_of_rules(std::uint64_t number) {
@@ -23,7 +22,7 @@ std::string first_release_of_rules(std::uint64_t number) {
 Result<void> check_rules_available(const boost::json::object& status, std::uint64_t number) {
   if (number > ledger::kNewestRules)
     return error(Code::E_FORMAT_VERSION,
-                 fmt::format("this binary supports up to rules {}; install a version that supports rules {}",
+                 UserMessage("this binary supports up to rules {}; install a version that supports rules {}",
                              ledger::kNewestRules, number));
   if (!ledger::are_production_rules(number) && !flag_at(status, "rehearsal"))
     return error(Code::E_STATE, ledger::unapproved_rules_text(number));
@@ -56,7 +55,7 @@ std::string not_ready_text(const Terminal& terminal, const boost::json::array& n
   std::string text;
   for (const boost::json::value& node : nodes) {
     text += "  " + terminal.attention() + tr(" node {} ", text_at(object_in(node), "node_id")) +
-            translated(text_at(object_in(node), "what")) + "\n";
+            translated_report(text_at(object_in(node), "what")) + "\n";
   }
   return text;
 }

@@ -17,6 +17,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -62,7 +63,7 @@ class UpgradeStep {
       if (number_at(pending, "number") > versions_.to)
         return error(
             Code::E_STATE,
-            fmt::format(
+            UserMessage(
                 "rules {} are already scheduled; replace that plan with `circula rules plan {} --from TIME`",
                 number_at(pending, "number"), versions_.to));
       versions_.to = static_cast<std::uint32_t>(number_at(pending, "number"));
@@ -106,7 +107,7 @@ class UpgradeStep {
     for (const boost::json::value& item : array_at(status, "findings")) {
       if (text_at(object_in(item), "finding") != "key_recovery") continue;
       terminal().complain(tr("warning: the upgrade does not cancel this key recovery: {}\n",
-                             shown_sentence(translated(text_at(object_in(item), "text")))));
+                             shown_sentence(translated(node::detail_at(object_in(item), "text")))));
     }
     return {};
   }
@@ -125,7 +126,7 @@ class UpgradeStep {
     const std::uint64_t latest_ms = (is_resolution ? earliest_ms : now_ms()) + lifetime_ms;
     if (request_.from_ms > latest_ms)
       return error(Code::E_TIME,
-                   fmt::format("--from must be {} or earlier", ledger::format_time_ms(latest_ms)));
+                   UserMessage("--from must be {} or earlier", ledger::format_time_ms(latest_ms)));
     std::uint64_t from_ms = std::max(request_.from_ms, earliest_ms);
     if (is_resolution && from_ms < earliest_ms + margin_ms) {
       // A scripted clock stands still during submission.
@@ -151,7 +152,7 @@ class UpgradeStep {
     if (are_valid && further.empty()) return absent;
     return error(
         Code::E_DRAFT,
-        fmt::format(
+        UserMessage(
             "the required signers have changed since {} was written; delete it and run the command again",
             path_));
   }
@@ -231,7 +232,7 @@ class UpgradeStep {
       CIRCULA_TRY(const auto rules, request_.client.get("/v1/rules"));
       if (number_at(rules, "in_force") >= versions_.to) return std::nullopt;
       if (std::chrono::steady_clock::now() >= deadline)
-        return error(Code::E_TIMEOUT, fmt::format("rules {} are approved but not yet in force; see `circula "
+        return error(Code::E_TIMEOUT, UserMessage("rules {} are approved but not yet in force; see `circula "
                                                   "rules` for the cause, then run this command again",
                                                   versions_.to));
       std::this_thread::sleep_for(std::chrono::milliseconds(200));
@@ -275,11 +276,11 @@ Result<Digest> check_upgrade_target(const boost::json::object& status, const Hom
   CIRCULA_TRY(check_rules_available(status, target));
   const boost::json::object& rules = object_at(status, "rules");
   if (target < number_at(rules, "in_force"))
-    return error(Code::E_STATE, fmt::format("the chain uses rules {} and cannot return to rules {}",
+    return error(Code::E_STATE, UserMessage("the chain uses rules {} and cannot return to rules {}",
                                             number_at(rules, "in_force"), target));
   if (number_at(rules, "known") < target)
     return error(Code::E_STATE,
-                 fmt::format("node {} does not support rules {}; install the new binary on all nodes first",
+                 UserMessage("node {} does not support rules {}; install the new binary on all nodes first",
                              text_at(status, "node"), target));
   const auto chain_id = crypto::fixed_from_hex<Digest>(home.settings.chain_id);
   if (chain_id && home.settings.chain_id == text_at(status, "chain_id")) return *chain_id;

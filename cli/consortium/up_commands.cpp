@@ -1,7 +1,6 @@
 // up, down: a whole consortium on this machine (cli/consortium/cluster.h).
 #include <sys/wait.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <thread>
@@ -20,6 +19,7 @@
 #include "cli/shell/web_files.h"
 #include "crypto/try.h"
 #include "ledger/storage/directory.h"
+#include "node/messages/message_json.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
@@ -120,7 +120,7 @@ Result<bool> is_ready(Shell& shell, const Cluster& cluster, const ClusterNode& n
     const boost::json::object& finding = object_in(item);
     if (text_at(finding, "finding") == "disk_full")
       return error(Code::E_DISK_FULL,
-                   fmt::format("{} (storage.reserve_bytes in node.toml)", text_at(finding, "text")));
+                   UserMessage("{} (storage.reserve_bytes in node.toml)", node::detail_at(finding, "text")));
   }
   // A learner need not know who leads: it pulls what is committed from anybody.
   if (!flag_at(*status, "ready") || (role != "learner" && number_at(*status, "leader") == 0)) return false;
@@ -139,7 +139,7 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     if (const auto ended = started.ended()) {
       const ClusterNode& node = begun[ended->at];
       return error(ended->exit_code == exit_code(Code::E_CONNECT) ? Code::E_CONNECT : Code::E_UNAVAILABLE,
-                   fmt::format("node {} exited:\n{}", node.id, last_lines(log_file(cluster, node))));
+                   UserMessage("node {} exited:\n{}", node.id, last_lines(log_file(cluster, node))));
     }
     const auto is_next = is_ready(shell, cluster, cluster.nodes[ready]);
     if (!is_next) return is_next.error();
@@ -149,7 +149,7 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     }
     if (Clock::now() > deadline) {
       const ClusterNode& late = cluster.nodes[ready];
-      return error(Code::E_TIMEOUT, fmt::format("node {} was not ready within 60 s; see {}", late.id,
+      return error(Code::E_TIMEOUT, UserMessage("node {} was not ready within 60 s; see {}", late.id,
                                                 log_file(cluster, late)));
     }
     std::this_thread::sleep_for(kPoll);
@@ -339,7 +339,7 @@ Result<void> check_same_plan(const std::string& directory, const Arguments& argu
         std::pair("profile", cluster->profile), std::pair("clock", cluster->clock),
         std::pair("rules", std::to_string(cluster->rules))}) {
     if (!arguments.has(option) || arguments.text(option) == there) continue;
-    return error(Code::E_USAGE, fmt::format("the consortium in {} was founded with --{} {}, not {}; omit the "
+    return error(Code::E_USAGE, UserMessage("the consortium in {} was founded with --{} {}, not {}; omit the "
                                             "option, or create a new consortium in another --dir",
                                             directory, option, there, arguments.text(option)));
   }
@@ -427,7 +427,7 @@ Result<int> down(Shell& shell, const Arguments& arguments) {
   if (!directory) return directory.error();
   if (!is_cluster(*directory))
     return error(Code::E_NOT_FOUND,
-                 fmt::format("{} contains no consortium created by `circula up`; to stop a node started with "
+                 UserMessage("{} contains no consortium created by `circula up`; to stop a node started with "
                              "`circula node run`, press Ctrl-C or `kill` its process",
                              *directory));
   auto cluster = read_cluster(*directory);

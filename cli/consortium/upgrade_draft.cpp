@@ -1,6 +1,5 @@
 #include "cli/consortium/upgrade_draft.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -73,7 +72,7 @@ Result<UpgradeDraft> UpgradeDraft::read(const std::string& path, const Digest& c
       draft.rules().program() == first_release_of_rules(versions.to) &&
       draft.resolution_.has_value() == versions.is_resolution())
     return draft;
-  return error(Code::E_DRAFT, fmt::format("{} is not a valid upgrade of this chain to rules {}; move it, or "
+  return error(Code::E_DRAFT, UserMessage("{} is not a valid upgrade of this chain to rules {}; move it, or "
                                           "choose another directory with --drafts",
                                           path, versions.to));
 }

@@ -1,6 +1,5 @@
 #include "cli/consortium/upgrade_signers.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
@@ -92,7 +91,7 @@ Result<UpgradeSigners::Officers> UpgradeSigners::choose(Names& names, const Sign
     if (!key)
       return error(
           Code::E_ROLE,
-          fmt::format(
+          UserMessage(
               "{} has no officer who can approve the upgrade; use --signer to choose operators of voters",
               names.display(oid)));
     chosen[*key] = oid;

@@ -77,11 +77,11 @@ Result<std::string> chosen_text(const TextsByField& texts, const std::string& su
   std::vector<std::string> fields;
   for (const auto& [path, text] : texts) fields.push_back(path);
   if (fields.empty())
-    return error(Code::E_USAGE, fmt::format("{} has no free text here; a listing's is in listing_details/ID, "
+    return error(Code::E_USAGE, UserMessage("{} has no free text here; a listing's is in listing_details/ID, "
                                             "and a text in `circula history` needs the number of its --entry",
                                             subject));
-  return error(Code::E_USAGE, fmt::format("FIELD must be one of the free texts of {}: {}", subject,
-                                          fmt::join(fields, ", ")));
+  return error(Code::E_USAGE, UserMessage("FIELD must be one of the free texts of {}: {}", subject,
+                                          fmt::to_string(fmt::join(fields, ", "))));
 }
 
 // A node replaces every equal string, so a keyword such as "final" would also remove a status.
@@ -90,7 +90,7 @@ Result<void> check_withholdable(NodeClient& client, const std::string& text) {
   if (text.size() < node::kWithheldBytesMin || text.size() > node::kWithheldBytesMax ||
       text.find_first_not_of("0123456789abcdef") == std::string::npos || ledger::check_oid(text) ||
       ledger::parse_object_name(text) || vocabulary.find('"' + text + '"') != std::string::npos)
-    return error(Code::E_USAGE, fmt::format("{} cannot be withheld, because it can also be an id, a number "
+    return error(Code::E_USAGE, UserMessage("{} cannot be withheld, because it can also be an id, a number "
                                             "or a code; have its author change it",
                                             quoted_text(text)));
   return {};
@@ -114,7 +114,7 @@ Result<void> add_withholding(NodeClient& client, const node::NodeConfig& config,
   if (node::WithheldTexts({&added, 1}).occur_in(crypto::as_text(genesis.bytes())))
     return error(
         Code::E_USAGE,
-        fmt::format("{} cannot be withheld, because it is in the genesis, which every verifier needs",
+        UserMessage("{} cannot be withheld, because it is in the genesis, which every verifier needs",
                     quoted_text(text)));
   client.shell().terminal().note(tr("Withholding {}", quoted_text(text)));
   if (!node::WithheldTexts(list).has(text)) list.push_back(added);
@@ -138,7 +138,7 @@ Result<void> edit_withholdings(Shell& shell, const node::NodeConfig& config, con
   if (std::erase_if(list, [&](const auto& one) { return one.subject == subject && one.field == field; }) > 0)
     return {};
   return error(Code::E_NOT_FOUND,
-               fmt::format("{} is not in the list; give the subject and the field as --list shows them",
+               UserMessage("{} is not in the list; give the subject and the field as --list shows them",
                            quoted_text(subject + " " + field)));
 }
 
@@ -162,7 +162,7 @@ Result<int> run_withhold(Shell& shell, const Arguments& arguments) {
     namespace fs = std::filesystem;
     std::error_code failed;
     fs::permissions(file, fs::perms::group_read | fs::perms::others_read, fs::perm_options::add, failed);
-    if (failed) return error(Code::E_FILE, fmt::format("cannot write to {}: {}", file, failed.message()));
+    if (failed) return error(Code::E_FILE, UserMessage("cannot write to {}: {}", file, failed.message()));
     text =
         tr("The node applies the change within a minute, or at once on `systemctl reload circula`.\nEvery "
            "other node needs the same change.\n");

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <fstream>
 #include <sstream>
@@ -66,10 +65,10 @@ Result<std::vector<AcknowledgedRecord>> read_acknowledged(const std::string& dir
       AcknowledgedRecord one;
       if (!(words >> one.record >> one.index >> one.outcome >> one.envelope >> one.node))
         return error(Code::E_FILE,
-                     fmt::format("{}/{} contains a malformed acknowledgement", directory, name));
+                     UserMessage("{}/{} contains a malformed acknowledgement", directory, name));
       all.push_back(std::move(one));
     }
-    if (!file.eof()) return error(Code::E_FILE, fmt::format("cannot read {}/{}", directory, name));
+    if (!file.eof()) return error(Code::E_FILE, UserMessage("cannot read {}/{}", directory, name));
   }
   return all;
 }

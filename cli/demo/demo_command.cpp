@@ -1,8 +1,6 @@
 // demo: a consortium that is founded, used, hurt and checked (cli/demo/demo_run.h).
 #include "cli/demo/demo_run.h"
 
-#include <fmt/core.h>
-
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
@@ -24,7 +22,7 @@ Result<std::uint32_t> parse_scale(const std::string& text) {
     if (scale_ppm >= 20'000 && scale_ppm <= 1'000'000) return static_cast<std::uint32_t>(scale_ppm);
   }
   return error(Code::E_USAGE,
-               fmt::format("--scale must be from 0.02 to 1, with at most 6 decimals, not \"{}\"", text));
+               UserMessage("--scale must be from 0.02 to 1, with at most 6 decimals, not \"{}\"", text));
 }
 
 Result<int> demo(Shell& shell, const Arguments& arguments) {

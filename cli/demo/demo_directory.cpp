@@ -1,6 +1,5 @@
 #include "cli/demo/demo_directory.h"
 
-#include <fmt/core.h>
 #include <cerrno>
 
 #include "cli/shell/local_file.h"
@@ -38,10 +37,10 @@ Result<std::string> make_demo_directory(const std::string& name, const std::stri
     if (!made) return made.error();
     if (*made) return *path;
     if (!name.empty())
-      return error(Code::E_FILE, fmt::format("{} already exists; remove it or choose another --dir", *path));
+      return error(Code::E_FILE, UserMessage("{} already exists; remove it or choose another --dir", *path));
   }
   return error(Code::E_FILE,
-               fmt::format("{} directories named {}-N already exist; remove them or specify --dir", kDemosMax,
+               UserMessage("{} directories named {}-N already exist; remove them or specify --dir", kDemosMax,
                            kDemoName));
 }
 

@@ -52,7 +52,7 @@ Result<std::unique_ptr<DemoPortal>> DemoPortal::start(const Cluster& cluster) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
   CIRCULA_TRY(const auto output, read_text(log));
-  return error(Code::E_UNAVAILABLE, fmt::format("the portal did not become ready:\n{}", output));
+  return error(Code::E_UNAVAILABLE, UserMessage("the portal did not become ready:\n{}", output));
 }
 
 DemoPortal::~DemoPortal() { (void)stop_processes({process_}, std::chrono::seconds(10)); }

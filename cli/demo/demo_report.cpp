@@ -9,19 +9,19 @@ namespace circula::cli {
 
 void DemoReport::compare(const CheckName& what, std::string_view left, std::string_view right,
                          const std::string& summary) {
-  const std::string value = summary.empty() ? translated(left) : summary;
+  const std::string value = summary.empty() ? translated_report(left) : summary;
   const bool same = left == right;
   add(what, same, std::string(left) + (same ? " = " : " differs from ") + std::string(right),
-      same ? value : tr("found {}, expected {}", translated(left), translated(right)));
+      same ? value : tr("found {}, expected {}", translated_report(left), translated_report(right)));
 }
 
 void DemoReport::check(const CheckName& what, bool good, std::string_view text) {
-  add(what, good, std::string(text), translated(text));
+  add(what, good, std::string(text), translated_report(text));
 }
 
 void DemoReport::fail(const CheckName& what, const ledger::Error& problem) {
   const std::string code(ledger::name(problem.code));
-  add(what, false, code + " " + problem.detail, code + " " + translated(problem.detail));
+  add(what, false, code + " " + problem.detail.text(), code + " " + translated(problem.detail));
 }
 
 void DemoReport::add(const CheckName& what, bool good, std::string text, const std::string& shown) {

@@ -1,6 +1,5 @@
 #include "cli/demo/demo_run.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <thread>
@@ -57,7 +56,7 @@ Result<ProcessName> bring_up(const std::string& directory, Language language) {
   }
   if (interrupted()) return *up;
   const auto text = read_text(log);
-  return error(Code::E_UNAVAILABLE, fmt::format("`circula up` exited before the nodes were ready:\n{}",
+  return error(Code::E_UNAVAILABLE, UserMessage("`circula up` exited before the nodes were ready:\n{}",
                                                 (text ? *text : std::string{})));
 }
 
@@ -93,7 +92,7 @@ Result<ledger::proto::OrgKind> kind_named(const std::string& text) {
     if (ledger::enum_text(*kinds->value(at)) == text)
       return static_cast<ledger::proto::OrgKind>(kinds->value(at)->number());
   }
-  return error(Code::E_FORMAT, fmt::format("unknown organisation kind {}", text));
+  return error(Code::E_FORMAT, UserMessage("unknown organisation kind {}", text));
 }
 
 // The members with the keys that stand in their homes.

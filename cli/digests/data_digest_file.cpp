@@ -24,14 +24,14 @@ constexpr std::size_t kSaltFileBytesMax = 128;   // 64 hex characters and a line
 constexpr std::size_t kPartBytes = 1024 * 1024;  // data may be larger than memory
 
 ledger::Result<void> read_parts(const std::string& path, const std::function<void(crypto::ByteView)>& take) {
-  if (std::filesystem::is_directory(path)) return error(Code::E_FILE, fmt::format("{} is a directory", path));
+  if (std::filesystem::is_directory(path)) return error(Code::E_FILE, UserMessage("{} is a directory", path));
   std::ifstream file(path, std::ios::binary);
-  if (!file) return error(Code::E_FILE, fmt::format("cannot open {}", path));
+  if (!file) return error(Code::E_FILE, UserMessage("cannot open {}", path));
   std::string part(kPartBytes, '\0');
   while (file.read(part.data(), static_cast<std::streamsize>(part.size())) || file.gcount() > 0) {
     take(crypto::as_bytes(std::string_view(part).substr(0, static_cast<std::size_t>(file.gcount()))));
   }
-  if (file.bad()) return error(Code::E_FILE, fmt::format("I/O error while reading {}", path));
+  if (file.bad()) return error(Code::E_FILE, UserMessage("I/O error while reading {}", path));
   return {};
 }
 
@@ -40,7 +40,7 @@ ledger::Result<crypto::Digest> read_salt_file(const std::string& path) {
   if (!text) return error(Code::E_FILE, text.error().detail);
   while (!text->empty() && text->back() == '\n') text->pop_back();
   auto salt = crypto::fixed_from_hex<crypto::Digest>(*text, "salt");
-  if (!salt) return error(Code::E_FORMAT, path + ": " + salt.error().detail);
+  if (!salt) return error(Code::E_FORMAT, UserMessage("{}: {}", path, salt.error().detail));
   return *salt;
 }
 

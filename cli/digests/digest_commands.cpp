@@ -2,7 +2,6 @@
 //
 // A salted digest is HMAC-SHA-256 under a salt of its own, which stays with the submitter: FILE.salt, 32
 // bytes in hex. Destroying the salt makes the digest say nothing.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/digests/data_digest_file.h"
@@ -34,7 +33,7 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
       salt_path = path + ".salt";
       if (exists(salt_path)) {
         return error(Code::E_FILE,
-                     fmt::format("{} already exists; each record needs its own salt", salt_path));
+                     UserMessage("{} already exists; each record needs its own salt", salt_path));
       }
       digest = make_salted_digest(path, salt_path);
     } else {
@@ -66,7 +65,7 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
       "digest_check", {{"file", path}, {"matches", same}, {"computed", crypto::to_hex(digest->view())}},
       same ? tr("{} {} matches the digest\n", shell.terminal().good(), path)
            : tr("{} {} has the digest {}\n", shell.terminal().bad(), path, crypto::to_hex(digest->view())));
-  if (!same) return error(Code::E_PROOF, fmt::format("{} does not match the digest", path));
+  if (!same) return error(Code::E_PROOF, UserMessage("{} does not match the digest", path));
   return 0;
 }
 

@@ -1,6 +1,5 @@
 #include "cli/digests/typed_reference.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/locale/encoding_utf.hpp>
 #include <cstdio>
@@ -48,7 +47,7 @@ Result<void> check_stable_characters(std::string_view text) {
     std::snprintf(name, sizeof name, "U+%04X", static_cast<unsigned>(*point));
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "the character {} would make the digest depend on the Unicode version: remove or replace it",
             name));
   }
@@ -71,7 +70,7 @@ Result<std::optional<std::string>> form_in_file(const std::string& path, std::st
   if (bytes.starts_with("\xFE\xFF") || bytes.starts_with("\xFF\xFE")) bytes = from_utf16(bytes);
   if (bytes.size() > kTextBytesMax || !is_text(bytes)) return std::nullopt;
   auto formed = form_of(bytes, form);
-  if (!formed) return error(formed.error().code, path + ": " + formed.error().detail);
+  if (!formed) return error(formed.error().code, UserMessage("{}: {}", path, formed.error().detail));
   return std::optional(std::move(*formed));
 }
 
@@ -88,7 +87,7 @@ Result<crypto::Digest> digest_of_file(const std::string& path, Form form) {
 Result<crypto::Digest> digest_of(const std::string& text_or_file, Form form) {
   if (text_or_file.starts_with(kFile)) return digest_of_file(text_or_file.substr(kFile.size()), form);
   if (exists(text_or_file)) {
-    return error(Code::E_USAGE, fmt::format("\"{}\" is a file; write file:{} to use its contents",
+    return error(Code::E_USAGE, UserMessage("\"{}\" is a file; write file:{} to use its contents",
                                             text_or_file, text_or_file));
   }
   auto formed = form_of(text_or_file, form);
@@ -108,7 +107,7 @@ Result<std::string> reference_in_file(const std::string& path) {
   auto formed = form_in_file(path, *bytes, &one_form);
   if (!formed) return formed.error();
   if (*formed) return std::move(**formed);
-  return error(Code::E_USAGE, fmt::format("{} must be a text file of at most {} bytes", path, kTextBytesMax));
+  return error(Code::E_USAGE, UserMessage("{} must be a text file of at most {} bytes", path, kTextBytesMax));
 }
 
 Result<crypto::Digest> address_digest(const std::string& text_or_file) {

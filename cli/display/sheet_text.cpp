@@ -105,7 +105,8 @@ std::string sheet_summary(const StatementSheet& sheet, const NameOf& name_of) {
         sum_minor += other.where == total.where ? other.amount_minor : 0;
       rows.push_back({subtotal_label(sheet, total.where), amount(sum_minor)});
     }
-    rows.push_back({"  " + translated(total.kind), amount(total.amount_minor), counted_lines(total.lines)});
+    rows.push_back(
+        {"  " + translated(UserMessage(total.kind)), amount(total.amount_minor), counted_lines(total.lines)});
   }
   rows.push_back(
       {is_income ? tr("Closing cumulative income") : tr("Closing balance"), amount(sheet.closing_minor)});

@@ -1,6 +1,5 @@
 #include "cli/display/statement_sheet.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -174,7 +173,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Income
                                       : object_id(ObjectKind::kEvent, booked.event());
     line.contract = object_id(ObjectKind::kContract, booked.contract());
     line.agreement = object_id(ObjectKind::kAgreement, one.agreement()) + "@" + std::to_string(one.version());
-    if (!one.path().empty()) line.place = fmt::format("node {} step {}", one.path(), one.step());
+    if (!one.path().empty()) line.place = UserMessage("node {} step {}", one.path(), one.step());
     add_line(sheet, std::move(line));
   }
 }

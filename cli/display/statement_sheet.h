@@ -34,7 +34,7 @@ struct SheetLine {
   std::string reference;           // ev-…, ct-…, po-…, or the beginning of a record's id
   std::string contract;            // ct-… or empty
   std::string agreement;           // ag-…@version
-  std::string place;               // in the sale's cascade: "node 0.0 step 3"
+  UserMessage place;               // in the sale's cascade: "node 0.0 step 3"
 };
 
 // Lines of the same `where` and `kind`.

@@ -1,6 +1,5 @@
 #include "cli/documents/asked_document.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/chain_feature.h"
@@ -33,7 +32,7 @@ Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
   const auto time = ledger::parse_time(bound->text);
   if (!time || *time <= 0)
     return error(Code::E_USAGE,
-                 fmt::format("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
+                 UserMessage("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
   return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound->and_at ? 1 : 0)});
 }
 
@@ -60,7 +59,7 @@ class Proofs {
   [[nodiscard]] Result<void> add_existing(const std::string& path, const ledger::BundleQuestion& question) {
     if (auto added = add(path, question); !added) return added;
     if (is_there_) return {};
-    return explain_absence(error(Code::E_NOT_FOUND, fmt::format("{} does not exist", path)), path);
+    return explain_absence(error(Code::E_NOT_FOUND, UserMessage("{} does not exist", path)), path);
   }
   // Only those that a certificate has given.
   [[nodiscard]] Result<void> add_rights(const std::string& object, const ledger::BundleQuestion& question) {
@@ -98,7 +97,7 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
   for (const char* part : {"from", "through", "to"}) {
     if (arguments.has(part))
       return error(Code::E_USAGE,
-                   fmt::format("a document cannot use --{}; use --as-of for the history up to a date", part));
+                   UserMessage("a document cannot use --{}; use --as-of for the history up to a date", part));
   }
   const auto question = history_question(arguments);
   if (!question) return question.error();

@@ -1,8 +1,6 @@
 // What an auditor says: everything in it is out of the report, and nothing of that is proven.
 #include "cli/documents/audit_sheet.h"
 
-#include <fmt/core.h>
-
 #include "cli/display/document_text.h"
 #include "cli/documents/sheet.h"
 #include "ledger/audit/audit_rule.h"
@@ -39,8 +37,8 @@ json::array finding_list(const json::object& report, std::string_view list, std:
 }  // namespace
 
 Result<json::object> read_audit_report(std::string_view text) {
-  const auto invalid = [](const std::string& fault) {
-    return error(Code::E_PROOF, fmt::format("invalid audit report: {}", fault));
+  const auto invalid = [](const UserMessage& fault) {
+    return error(Code::E_PROOF, UserMessage("invalid audit report: {}", fault));
   };
   auto report = ledger::parse_json(text);
   if (!report) return invalid(report.error().detail);
@@ -48,7 +46,7 @@ Result<json::object> read_audit_report(std::string_view text) {
   for (const char* list : {"details", "observed"}) {
     const json::value* items = report->get_object().if_contains(list);
     if (items != nullptr && items->is_array() && items->get_array().size() > ledger::AuditList::kKeptMax)
-      return invalid(fmt::format("{} has more than {} items", list, ledger::AuditList::kKeptMax));
+      return invalid(UserMessage("{} has more than {} items", list, ledger::AuditList::kKeptMax));
   }
   return std::move(report->get_object());
 }

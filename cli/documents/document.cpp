@@ -1,6 +1,5 @@
 #include "cli/documents/document.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/client/witness_policy.h"
@@ -109,7 +108,7 @@ VerifiedParts verify_audit(const DocumentParts& parts, const ChosenPolicy& polic
     return verified;
   }
   const crypto::Checkpoint& log = accepted->checkpoint;
-  verified.verdict.add("checkpoint", fmt::format("final, of {} entries of {}", log.size, log.origin));
+  verified.verdict.add("checkpoint", UserMessage("final, of {} entries of {}", log.size, log.origin));
   if (const auto report = read_audit_report(parts.report); !report)
     verified.verdict.add("report", report.error());
   verified.checkpoint = std::move(*accepted);

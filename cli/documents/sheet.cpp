@@ -83,7 +83,7 @@ json::object subject_values(const ledger::BundleVerdict& verdict, const Beside& 
   const ledger::Bundle& bundle = *verdict.bundle;
   const std::string currency = currency_in(bundle.subject);
   json::object values = about(bundle.subject, beside);
-  values["shows"] = bundle.shows();
+  values["shows"] = bundle.shows().text();
   values["absent"] = !bundle.value;
   json::array rows, events;
   if (bundle.value && std::holds_alternative<ledger::AskState>(bundle.question)) {

@@ -1,6 +1,5 @@
 #include "cli/drafts/draft_file.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -35,7 +34,7 @@ std::string_view text_of(const boost::json::object& object, std::string_view key
   return value != nullptr && value->is_string() ? std::string_view(value->get_string()) : std::string_view{};
 }
 
-ledger::Error malformed(std::string detail, std::string field) {
+ledger::Error malformed(UserMessage detail, std::string field) {
   return error(Code::E_DRAFT, std::move(detail), std::move(field));
 }
 
@@ -102,7 +101,7 @@ Result<void> DraftFile::sign(const ledger::KeyHandle& key) {
   if (!std::binary_search(keys.begin(), keys.end(), key.public_key())) {
     std::string who;
     for (const PublicKey& wanted : keys) who += (who.empty() ? "" : ", ") + describe(wanted);
-    return error(Code::E_DRAFT, fmt::format("key {} is not a signer of this draft, which requires {}",
+    return error(Code::E_DRAFT, UserMessage("key {} is not a signer of this draft, which requires {}",
                                             crypto::to_hex(key.public_key().view()), who));
   }
   CIRCULA_TRY(const auto signature, key.sign(signing_bytes(key.scheme())));
@@ -115,7 +114,7 @@ Result<Bytes> DraftFile::seal() const {
   if (!absent.empty()) {
     std::string who;
     for (const PublicKey& key : absent) who += (who.empty() ? "" : ", ") + describe(key);
-    return error(Code::E_DRAFT, fmt::format("the draft is not signed by {}", who), "signatures");
+    return error(Code::E_DRAFT, UserMessage("the draft is not signed by {}", who), "signatures");
   }
   return ledger::encode_envelope(records, signatures);
 }
@@ -175,10 +174,10 @@ bool looks_like_draft(std::string_view text) {
 
 Result<DraftFile> read_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
-  if (!parsed) return malformed(fmt::format("not a draft: {}", parsed.error().detail), parsed.error().field);
+  if (!parsed) return malformed(UserMessage("not a draft: {}", parsed.error().detail), parsed.error().field);
   const auto* object = parsed->if_object();
   if (object == nullptr || !is_draft_format(text_of(*object, "format"))) {
-    return malformed(fmt::format("not a draft: \"format\" must be \"{}\"", kFormat), "format");
+    return malformed(UserMessage("not a draft: \"format\" must be \"{}\"", kFormat), "format");
   }
   DraftFile draft;
   auto chain = crypto::fixed_from_hex<Digest>(text_of(*object, "chain_id"), "chain id");
@@ -205,7 +204,7 @@ Result<DraftFile> read_draft(std::string_view text) {
   // An altered record may no longer be canonical; where it was signed, that is an altered signature first.
   if (auto good = check_signatures(draft); !good) {
     if (good.error().code == Code::E_CANONICAL && !draft.signatures.empty()) {
-      return error(Code::E_SIG, fmt::format("the signed bytes were altered: {}", good.error().detail),
+      return error(Code::E_SIG, UserMessage("the signed bytes were altered: {}", good.error().detail),
                    "records");
     }
     return good.error();
@@ -230,7 +229,7 @@ Result<void> check_signatures(const DraftFile& draft) {
     const std::string hex = crypto::to_hex(key.view());
     if (!std::binary_search(required.begin(), required.end(), key)) {
       return error(Code::E_SIG,
-                   fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
+                   UserMessage("unexpected signature by {}: no record lists this key as a signer", hex),
                    "signatures");
     }
     Bytes& bytes = statements[signature.scheme()];
@@ -239,7 +238,7 @@ Result<void> check_signatures(const DraftFile& draft) {
     if (!crypto::verify_batch({&job, 1})[0]) {
       return error(
           Code::E_SIG,
-          fmt::format(
+          UserMessage(
               "invalid signature by {}: the draft was altered after signing, or belongs to another chain",
               draft.describe(key)),
           "signatures");
@@ -260,7 +259,7 @@ bool has_edited_view(const DraftFile& draft, const std::string& text) {
 
 ledger::Error edited_view_error(const std::string& path) {
   return error(Code::E_DRAFT,
-               fmt::format("not signed: the readable \"view\" in {} was edited and differs from the bytes "
+               UserMessage("not signed: the readable \"view\" in {} was edited and differs from the bytes "
                            "to be signed; inspect the real contents with `circula draft show`, then run "
                            "`circula draft merge` on this file alone to regenerate the view",
                            path));

@@ -1,6 +1,5 @@
 #include "cli/drafts/rules_plan.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
@@ -19,7 +18,7 @@ namespace {
 
 constexpr std::string_view kPlanFormat = "circula-rules-1";
 
-Error no_plan(std::string detail, std::string field) {
+Error no_plan(UserMessage detail, std::string field) {
   return error(Code::E_DRAFT, std::move(detail), std::move(field));
 }
 
@@ -29,7 +28,7 @@ Result<void> check_plan_signatures(const RulesPlan& plan) {
     const crypto::VerifyJob job{key, text, signature};
     if (!crypto::verify_batch({&job, 1}).front())
       return error(Code::E_SIG,
-                   fmt::format("invalid signature by {}: the plan was altered after signing",
+                   UserMessage("invalid signature by {}: the plan was altered after signing",
                                crypto::to_hex(key.view())),
                    "signatures");
   }

@@ -8,7 +8,7 @@
 namespace circula::cli {
 namespace {
 
-Error malformed_list(std::string detail) { return error(Code::E_DRAFT, std::move(detail), "signatures"); }
+Error malformed_list(UserMessage detail) { return error(Code::E_DRAFT, std::move(detail), "signatures"); }
 
 }  // namespace
 

@@ -1,7 +1,5 @@
 #include "cli/feed/change_proof.h"
 
-#include <fmt/core.h>
-
 #include <boost/json.hpp>
 #include <span>
 
@@ -105,7 +103,7 @@ Result<bool> verify_entry_effects(std::uint64_t index, const CommittedEffects& c
                                   EntryChanges changes, const boost::json::array& effects) {
   const auto mismatch = [index] {
     return error(Code::E_PROOF,
-                 fmt::format("the node's changes for entry {} do not match the entry's effects root", index));
+                 UserMessage("the node's changes for entry {} do not match the entry's effects root", index));
   };
   std::vector<crypto::Digest> leaves;
   bool is_proven = true;
@@ -136,7 +134,7 @@ Result<bool> verify_entry_changes(FeedPage& page, std::size_t position, EntryCha
   const CommittedEffects committed = committed_effects(entry.entry);
   if (changes.size() > committed.changes() ||
       (page.reads_everything() && changes.size() < committed.changes()))
-    return error(Code::E_PROOF, fmt::format("entry {} has {} changes, but the node sent {}",
+    return error(Code::E_PROOF, UserMessage("entry {} has {} changes, but the node sent {}",
                                             page.first + position, committed.changes(), changes.size()));
   for (const boost::json::value& change : changes) {
     CIRCULA_TRY(check_change_labels(object_in(change), committed, entry.time_ms));
@@ -149,7 +147,7 @@ Result<bool> verify_entry_changes(FeedPage& page, std::size_t position, EntryCha
   };
   if (page.reads_everything() || std::ranges::none_of(effects, has_withheld_text))
     return verify_entry_effects(page.first + position, committed, changes, effects);
-  page.warnings.push_back(fmt::format(
+  page.warnings.push_back(UserMessage(
       "the node withholds a text in entry {}, so that entry's changes have no proof", page.first + position));
   return true;
 }
@@ -197,7 +195,7 @@ bool is_same_unless_withheld(const boost::json::value& one, const boost::json::v
 
 Error false_change(const boost::json::object& change, std::string_view part) {
   return error(Code::E_PROOF,
-               fmt::format("the node sent a false \"{}\" for {} in entry {}", part,
+               UserMessage("the node sent a false \"{}\" for {} in entry {}", part,
                            ledger::shown_text(text_at(change, "subject")), number_at(change, "index")));
 }
 

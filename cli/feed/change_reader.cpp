@@ -41,10 +41,10 @@ Result<boost::json::value> fetch_changes_signed_in(NodeClient& client, const std
 Result<void> check_same_feed(const FeedCursor& before, const FeedCursor& now) {
   if (before.chain_id.empty()) return {};
   if (before.chain_id != now.chain_id)
-    return error(Code::E_CHAIN, fmt::format("this feed follows chain {}, but the node is on chain {}",
+    return error(Code::E_CHAIN, UserMessage("this feed follows chain {}, but the node is on chain {}",
                                             before.chain_id, now.chain_id));
   if (before.reader == now.reader && before.scope == now.scope) return {};
-  return error(Code::E_STATE, fmt::format("this feed was read by {} with scope \"{}\", but the reader is now "
+  return error(Code::E_STATE, UserMessage("this feed was read by {} with scope \"{}\", but the reader is now "
                                           "{} with scope \"{}\"; restore that access, or start a new feed",
                                           before.reader, before.scope, now.reader, now.scope));
 }
@@ -68,7 +68,7 @@ Result<crypto::CompactRange> log_before_page(const boost::json::object& proof, c
   auto log = crypto::CompactRange::parse(bytes);
   if (!log) return malformed_feed_page();
   if (!cursor.root.empty() && cursor.root != crypto::to_hex(log->root().view()))
-    return error(Code::E_PROOF, fmt::format("the node's first {} entries differ from those that this feed "
+    return error(Code::E_PROOF, UserMessage("the node's first {} entries differ from those that this feed "
                                             "has read; keep the feed's checkpoint as evidence",
                                             cursor.log_size));
   return std::move(*log);
@@ -101,7 +101,7 @@ Result<void> verify_feed_times(const FeedPage& page, const crypto::Checkpoint& c
     if (const auto* block = std::get_if<ledger::BlockEntry>(&entry.entry)) time_ms = block->time_ms;
     if (time_ms && entry.time_ms != *time_ms)
       return error(Code::E_PROOF,
-                   fmt::format("the node sent a false time for entry {}", page.first + position));
+                   UserMessage("the node sent a false time for entry {}", page.first + position));
   }
   return {};
 }
@@ -122,13 +122,13 @@ Result<void> verify_feed_entries(FeedPage& page, const boost::json::object& proo
   const auto accepted = policy.accept(page.cursor.checkpoint);
   if (!accepted)
     return error(Code::E_TRUST,
-                 fmt::format("the node's checkpoint is not trusted: {}", accepted.error().detail));
+                 UserMessage("the node's checkpoint is not trusted: {}", accepted.error().detail));
   CIRCULA_TRY(const auto path, proof_hashes(proof, "consistency"));
   const crypto::Checkpoint& checkpoint = accepted->checkpoint;
   if (!crypto::verify_consistency(log.size(), log.root(), checkpoint.size, checkpoint.root, path))
     return error(
         Code::E_PROOF,
-        fmt::format("the entries from {} onwards are not those of the node's checkpoint", page.first));
+        UserMessage("the entries from {} onwards are not those of the node's checkpoint", page.first));
   page.cursor.log_size = log.size();
   page.cursor.root = crypto::to_hex(log.root().view());
   return verify_feed_times(page, checkpoint);
@@ -171,7 +171,7 @@ Result<boost::json::value> fetch_feed_page(NodeClient& client, std::uint64_t fir
 
 Error lagging_node(std::uint64_t log_size, std::uint64_t required) {
   return error(Code::E_UNAVAILABLE,
-               fmt::format("the node has only {} final entries, but the feed is at {}", log_size, required));
+               UserMessage("the node has only {} final entries, but the feed is at {}", log_size, required));
 }
 
 Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy, const FeedCursor& cursor,

@@ -34,7 +34,7 @@ struct FeedPage {
   std::uint64_t first = 0;  // log index
   FeedCursor cursor = {};   // after the page
   std::vector<FeedEntry> entries = {};
-  std::vector<std::string> warnings = {};  // in English
+  std::vector<UserMessage> warnings = {};
 
   [[nodiscard]] bool is_empty() const { return first == cursor.log_size; }
   [[nodiscard]] bool has_more() const { return flag_at(object_in(response), "more"); }

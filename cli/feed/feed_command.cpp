@@ -70,8 +70,8 @@ class FeedRun {
   }
 
   Result<void> write(const FeedPage& page, ValueChecker& values) {
-    for (const std::string& warning : page.warnings) {
-      if (warned_.insert(warning).second) terminal_.complain(tr("warning: {}\n", translated(warning)));
+    for (const UserMessage& warning : page.warnings) {
+      if (warned_.insert(warning.text()).second) terminal_.complain(tr("warning: {}\n", translated(warning)));
     }
     if (!page.is_empty()) {
       CIRCULA_TRY(const auto stored, sink_.begin(values.missing_subjects(page)));

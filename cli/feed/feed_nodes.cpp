@@ -1,7 +1,5 @@
 #include "cli/feed/feed_nodes.h"
 
-#include <fmt/core.h>
-
 #include <boost/json.hpp>
 #include <sstream>
 
@@ -59,10 +57,10 @@ Result<void> check_agreement(const FeedPage& page, const SecondOpinion& opinion,
   const bool may_pass =
       !page.reads_everything() && opinion.log_size != number_at(object_in(page.response), "log_size");
   return error(may_pass ? Code::E_UNAVAILABLE : Code::E_PROOF,
-               fmt::format("{} and {} report different changes for entry {}", first_url, second_url, index));
+               UserMessage("{} and {} report different changes for entry {}", first_url, second_url, index));
 }
 
-std::string single_node_warning(const FeedPage& page, bool is_proven) {
+UserMessage single_node_warning(const FeedPage& page, bool is_proven) {
   if (!is_proven)
     return "only one node is available, and it sent no usable proofs of its changes, so amounts are "
            "unverified. "
@@ -132,13 +130,13 @@ Result<bool> FeedNodes::compare(FeedPage& page) {
   using Clock = std::chrono::steady_clock;
   const auto began = Clock::now();
   if (began < next_comparison_) return false;
-  std::vector<std::string> failures;
+  std::vector<UserMessage> failures;
   for (std::size_t n = 1; n < nodes_.size(); ++n) {
     Node& second = nodes_[(current_ + n) % nodes_.size()];
     const auto signed_in = second.sign_in();
     const auto opinion = signed_in ? second_opinion(second.client, page) : signed_in.error();
     if (!opinion) {
-      failures.push_back(fmt::format("cannot compare with {}: {}", second.url, opinion.error().detail));
+      failures.push_back(UserMessage("cannot compare with {}: {}", second.url, opinion.error().detail));
       continue;
     }
     CIRCULA_TRY(check_agreement(page, *opinion, nodes_[current_].url, second.url));

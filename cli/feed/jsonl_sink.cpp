@@ -1,4 +1,3 @@
-#include <fmt/core.h>
 
 #include <boost/json.hpp>
 
@@ -22,7 +21,7 @@ class JsonlSink final : public FeedSink {
     cursor_ = FeedCursor::from_json(stored);
     if (cursor_.to_json() != stored)
       return error(Code::E_FILE,
-                   fmt::format("{} is not the cursor of a feed; specify another file", cursor_path_));
+                   UserMessage("{} is not the cursor of a feed; specify another file", cursor_path_));
     return cursor_;
   }
 

@@ -48,7 +48,8 @@ Error postgres_error(PGconn* connection, const PGresult* result = nullptr) {
                             });
   const char* primary = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
   return error(is_transient ? Code::E_CONNECT : Code::E_CONFIG,
-               postgres_message(primary != nullptr ? primary : PQerrorMessage(connection)), "database");
+               UserMessage(postgres_message(primary != nullptr ? primary : PQerrorMessage(connection))),
+               "database");
 }
 
 // Null for a malformed URL. libpq's own message would quote it.

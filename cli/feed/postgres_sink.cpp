@@ -100,7 +100,7 @@ class PostgresSink final : public FeedSink {
     CIRCULA_TRY(const auto encoding, database_->query("SHOW server_encoding"));
     if (encoding != "UTF8")
       return error(Code::E_CONFIG,
-                   fmt::format("the database's encoding is {}; create one with ENCODING 'UTF8'", encoding),
+                   UserMessage("the database's encoding is {}; create one with ENCODING 'UTF8'", encoding),
                    "database");
     CIRCULA_TRY(database_->query(kBeginFeedTransaction));
     CIRCULA_TRY(database_->query("SELECT pg_advisory_xact_lock(hashtext('circula.feed'))"));
@@ -141,7 +141,7 @@ class PostgresSink final : public FeedSink {
     if (const auto size = crypto::u64_from_decimal(stored); size && *size < log_size_)
       return error(
           Code::E_CONNECT,
-          fmt::format("the database lost its latest transactions, and went from {} entries back to {}",
+          UserMessage("the database lost its latest transactions, and went from {} entries back to {}",
                       log_size_, *size),
           "database");
     return error(Code::E_CONFIG, "another feed is writing to this database; run only one", "database");

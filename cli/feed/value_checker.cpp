@@ -119,7 +119,7 @@ Result<void> ValueChecker::check_change(const FeedPage& page, const boost::json:
   const bool is_next = version == known.version + 1;
   if (!is_next && !is_new && is_always_readable(page, subject))
     return error(Code::E_PROOF,
-                 fmt::format("the node sent version {} of {}, but the feed expected version {}", version,
+                 UserMessage("the node sent version {} of {}, but the feed expected version {}", version,
                              ledger::shown_text(subject), known.version + 1));
 
   const auto type = static_cast<std::uint16_t>(number_at(object_at(change, "effect"), "type"));

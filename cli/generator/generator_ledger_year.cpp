@@ -41,12 +41,13 @@ ledger::Result<void> require_kinds(const GeneratedWorld& world) {
        {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_REGISTRAR, proto::ORG_KIND_BANK, proto::ORG_KIND_PROVIDER,
         proto::ORG_KIND_BUYER, proto::ORG_KIND_TAX_AUTHORITY, proto::ORG_KIND_ARBITRATOR}) {
     if (all_of_kind(world, kind).empty())
-      return ledger::error(Code::E_NOT_FOUND, "genesis has no " + proto::OrgKind_Name(kind));
+      return ledger::error(Code::E_NOT_FOUND, UserMessage("genesis has no {}", proto::OrgKind_Name(kind)));
   }
   for (const std::string name :
        {"provider", "vendor-b", "merchant", "buyer", "broker", "assessor", "arbitrator", "bank", "regulator",
         "department", "exchange-a", "exchange-b", "exchange-c"}) {
-    if (find_named(world, name) == nullptr) return ledger::error(Code::E_NOT_FOUND, "genesis has no " + name);
+    if (find_named(world, name) == nullptr)
+      return ledger::error(Code::E_NOT_FOUND, UserMessage("genesis has no {}", name));
   }
   return {};
 }

@@ -118,7 +118,7 @@ Result<GeneratorTruth> truth_from_json(const boost::json::value& document) {
   GeneratorTruth truth;
   for (const char* list : {"records", "holders", "income", "accounts", "banks"}) {
     if (!all_objects(array_at(*whole, list)))
-      return error(Code::E_FORMAT, std::string("the rows of ") + list + " are objects");
+      return error(Code::E_FORMAT, UserMessage("the rows of {} are objects", list));
   }
   truth.seed = number_at(*whole, "seed");
   truth.settled_minor = signed_at(*whole, "settled_minor");

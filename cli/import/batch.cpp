@@ -8,6 +8,7 @@
 #include "crypto/merkle.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -43,7 +44,8 @@ class BatchDrafter {
     for (std::size_t at = 0; at < rows.size(); ++at) {
       const std::string code = text_at(outcomes[at], "code");
       if (code != "E_OK" && !registered_.contains(rows[at]))
-        plan_.rows[rows[at]].problems.push_back({"", "refused", code, text_at(outcomes[at], "detail")});
+        plan_.rows[rows[at]].problems.push_back(
+            node::imports::refused_problem("", code, node::detail_at(outcomes[at])));
     }
     std::erase_if(rows, [&](std::size_t row) {
       return registered_.contains(row) || !plan_.rows[row].problems.empty();

@@ -7,6 +7,7 @@
 #include "cli/submit/submission.h"
 #include "cli/summaries/shown_draft.h"
 #include "crypto/try.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -22,10 +23,11 @@ Result<Refusals> deliver(Importer& importer, const OutboxEntry& entry) {
     const boost::json::object& record = object_in(records[at]);
     const std::string code = text_at(record, "code");
     // After E_REPLAY, the next plan shows the result of the first submission.
-    if (code != "E_OK" && code != "E_REPLAY") refusals[at] = {"", "refused", code, text_at(record, "detail")};
+    if (code != "E_OK" && code != "E_REPLAY")
+      refusals[at] = node::imports::refused_problem("", code, node::detail_at(record));
     if (const std::string why = text_at(record, "not_verified"); !why.empty())
-      terminal.complain(
-          tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why));
+      terminal.complain(tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(),
+                           translated_report(why)));
   }
   return refusals;
 }

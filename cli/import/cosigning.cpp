@@ -1,5 +1,4 @@
 // `circula import sign`: signs another party's drafts after one review, and submits those that are complete.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/key_directory.h"
@@ -11,6 +10,7 @@
 #include "cli/summaries/shown_draft.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -20,8 +20,8 @@ struct ReceivedDraft {
   DraftFile draft;
 };
 
-Error outdated_draft(const std::string& path, Code code, const std::string& why) {
-  return error(code, fmt::format("{} is out of date: {}; delete it, and ask its author to repeat the import",
+Error outdated_draft(const std::string& path, Code code, const UserMessage& why) {
+  return error(code, UserMessage("{} is out of date: {}; delete it, and ask its author to repeat the import",
                                  path, why));
 }
 
@@ -50,7 +50,7 @@ Result<void> check_titles_are_new(Importer& importer, const ReceivedDraft& recei
     for (const imports::RowPlan& row : plan.rows) {
       if (!row.subject.empty())
         return outdated_draft(received.path, Code::E_DUPLICATE,
-                              fmt::format("{} already has one of its titles", row.subject));
+                              UserMessage("{} already has one of its titles", row.subject));
     }
   }
   return {};
@@ -62,7 +62,7 @@ Result<void> check_is_signer(const Home& home, const ReceivedDraft& received) {
   if (std::ranges::find_first_of(required, own, {}, {}, &StoredKey::key) != required.end()) return {};
   return error(
       Code::E_DRAFT,
-      fmt::format("{} requires no key of this home; select a signer's context with --ctx", received.path));
+      UserMessage("{} requires no key of this home; select a signer's context with --ctx", received.path));
 }
 
 // Empty if the draft has already been submitted.
@@ -78,7 +78,7 @@ Result<std::optional<ReceivedDraft>> open_received(Importer& importer, const std
     return std::optional<ReceivedDraft>();
   for (const boost::json::object& outcome : outcomes) {
     const Code code = ledger::code_from_name(text_at(outcome, "code")).value_or(Code::E_UNAVAILABLE);
-    if (code != Code::E_OK) return outdated_draft(path, code, text_at(outcome, "detail"));
+    if (code != Code::E_OK) return outdated_draft(path, code, node::detail_at(outcome));
   }
   CIRCULA_TRY(check_titles_are_new(importer, received));
   return std::optional(std::move(received));
@@ -91,7 +91,7 @@ Result<void> submit_received(Importer& importer, const ReceivedDraft& received) 
   const imports::Problem& first = refusals.begin()->second;
   return error(
       ledger::code_from_name(first.value).value_or(Code::E_UNAVAILABLE),
-      fmt::format("the ledger refused {} of the records in {}: {}; ask its author to repeat the import",
+      UserMessage("the ledger refused {} of the records in {}: {}; ask its author to repeat the import",
                   refusals.size(), received.path, first.detail));
 }
 

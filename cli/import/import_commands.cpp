@@ -44,7 +44,7 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
   Assignments all;
   std::string* previous = nullptr;
   for (const std::string& text : arguments.list(option)) {
-    if (!crypto::is_utf8(text)) return error(Code::E_USAGE, fmt::format("--{} must be valid UTF-8", option));
+    if (!crypto::is_utf8(text)) return error(Code::E_USAGE, UserMessage("--{} must be valid UTF-8", option));
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos && previous != nullptr) {
       *previous += "," + text;  // the command line splits lists at commas
@@ -52,7 +52,7 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
     }
     if (equals == std::string::npos)
       return error(Code::E_USAGE,
-                   fmt::format("--{} requires NAME=VALUE, not {}", option, tables::excerpt(text)));
+                   UserMessage("--{} requires NAME=VALUE, not {}", option, tables::excerpt(text)));
     if (const std::string role = text.substr(0, equals);
         option == "column" && kind.name == "deposits" && std::ranges::count(kBookingRoles, role) > 0) {
       previous = &(all[role] = text.substr(equals + 1));
@@ -62,9 +62,9 @@ Result<Assignments> assignments(const imports::Kind& kind, const Arguments& argu
     if (column == nullptr) {
       std::vector<std::string> names;
       for (const imports::Column& one : kind.columns) names.push_back(one.name);
-      return error(Code::E_USAGE,
-                   fmt::format("unknown column {} in --{}; the names are {}",
-                               tables::excerpt(text.substr(0, equals)), option, fmt::join(names, ", ")));
+      return error(Code::E_USAGE, UserMessage("unknown column {} in --{}; the names are {}",
+                                              tables::excerpt(text.substr(0, equals)), option,
+                                              fmt::to_string(fmt::join(names, ", "))));
     }
     previous = &(all[column->name] = text.substr(equals + 1));
   }
@@ -81,8 +81,8 @@ Result<RunOptions> run_options(const Arguments& arguments) {
     return error(Code::E_USAGE, "--text-language must be zh or en");
   for (const std::string& fix : options.plan.fixes) {
     if (std::ranges::count(imports::definition().fixes, fix) == 0)
-      return error(Code::E_USAGE, fmt::format("unknown fix \"{}\"; --fix accepts {}", fix,
-                                              fmt::join(imports::definition().fixes, ", ")));
+      return error(Code::E_USAGE, UserMessage("unknown fix \"{}\"; --fix accepts {}", fix,
+                                              fmt::to_string(fmt::join(imports::definition().fixes, ", "))));
   }
   return options;
 }

@@ -18,7 +18,7 @@ namespace {
 Result<void> add_to_total(Totals& totals, const std::string& currency, std::uint64_t minor) {
   std::int64_t& total = totals[currency];
   if (!__builtin_add_overflow(total, minor, &total)) return {};
-  return error(Code::E_AMOUNT, fmt::format("the total in {} is too large; check the amounts", currency));
+  return error(Code::E_AMOUNT, UserMessage("the total in {} is too large; check the amounts", currency));
 }
 
 // A new price has its listing's currency.
@@ -36,7 +36,7 @@ Result<void> add_new_prices(Importer& importer, const std::map<std::string, std:
     for (const std::string& id : ids) {
       if (!currencies.contains(id))
         return error(Code::E_UNAVAILABLE,
-                     fmt::format("the node did not return the listing {}; try again", id));
+                     UserMessage("the node did not return the listing {}; try again", id));
       CIRCULA_TRY(add_to_total(totals, currencies.at(id), prices.at(id)));
     }
   }

@@ -66,21 +66,21 @@ Result<void> check_source(const SourceTable& source, const ColumnMatches& matche
                           const SheetOptions& options) {
   if (source.rows.empty()) return error(Code::E_FORMAT, "the file has no rows to import");
   if (const std::size_t most = imports::definition().rows; source.rows.size() > most)
-    return error(Code::E_LIMIT, fmt::format("the file has more than {} rows; split it", most));
+    return error(Code::E_LIMIT, UserMessage("the file has more than {} rows; split it", most));
   for (const auto& [column, heading] : options.headings) {
     if (!heading.empty() && !matches.contains(column))
-      return error(Code::E_USAGE, fmt::format("the file has no heading {}; choose one of {}",
+      return error(Code::E_USAGE, UserMessage("the file has no heading {}; choose one of {}",
                                               tables::excerpt(heading), tables::excerpts(source.headings)));
   }
   if (matches.empty())
-    return error(Code::E_FORMAT, fmt::format("none of the headings {} is known; assign them with --column "
+    return error(Code::E_FORMAT, UserMessage("none of the headings {} is known; assign them with --column "
                                              "NAME=HEADING, or start from --template",
                                              tables::excerpts(source.headings)));
   for (const auto& [column, positions] : matches) {
     if (positions.size() > 1)
       return error(
           Code::E_FORMAT,
-          fmt::format("columns #{} and #{} have the same heading; choose one with --column {}=#NUMBER",
+          UserMessage("columns #{} and #{} have the same heading; choose one with --column {}=#NUMBER",
                       positions[0] + 1, positions[1] + 1, column));
   }
   return {};

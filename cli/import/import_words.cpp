@@ -56,7 +56,7 @@ std::string finding_message(const InputSheet& sheet, const imports::Problem& pro
       fmt::runtime(text), fmt::arg("column", problem.column),
       fmt::arg("name_heading", heading_argument(heading_of(sheet, "name"))),
       fmt::arg("value", is_quoted ? tables::excerpt(problem.value) : ledger::shown_text(problem.value)),
-      fmt::arg("detail", ledger::shown_text(is_refusal ? translated(problem.detail) : problem.detail)));
+      fmt::arg("detail", ledger::shown_text(is_refusal ? translated(problem.refusal) : problem.detail)));
 }
 
 }  // namespace
@@ -104,7 +104,7 @@ boost::json::array findings_json(const InputSheet& sheet, const imports::RowPlan
                                       {"problem", one.problem},
                                       {"cause", one.cause},
                                       {"value", one.value},
-                                      {"detail", one.detail},
+                                      {"detail", one.refusal.empty() ? one.detail : one.refusal.text()},
                                       {"fix", one.fix},
                                       {"message", finding_message(sheet, one, list)}});
   }

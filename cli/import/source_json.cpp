@@ -1,5 +1,4 @@
 // JSON Lines, JSON arrays, DCAT catalogues and responses of CKAN's API. Values stay JSON, because the planner interprets them.
-#include <fmt/core.h>
 
 #include <boost/json.hpp>
 #include <deque>
@@ -26,7 +25,7 @@ class JsonRows {
   // The members of a nested object also get headings, such as "publisher.name".
   Result<void> add(std::size_t number, const boost::json::value& record) {
     if (!record.is_object())
-      return error(Code::E_FORMAT, fmt::format("row {} must be a JSON object", number));
+      return error(Code::E_FORMAT, UserMessage("row {} must be a JSON object", number));
     SourceRow row{number, {}};
     for (const auto& [key, value] : record.get_object()) {
       row.cells[position(local_name(key))] = value;
@@ -163,7 +162,7 @@ Result<SourceTable> read_json_source(std::string_view text) {
     if (line.find_first_not_of(" \t") == std::string_view::npos) continue;
     auto record = ledger::parse_json(line);
     if (!record && lines.empty()) return document.error();  // not JSON Lines either
-    if (!record) return error(Code::E_FORMAT, fmt::format("line {}: {}", number, record.error().detail));
+    if (!record) return error(Code::E_FORMAT, UserMessage("line {}: {}", number, record.error().detail));
     if (is_ckan_response(lines.emplace_back(std::move(*record)))) {
       CIRCULA_TRY(add_ckan_datasets(lines.back(), records));
     } else {

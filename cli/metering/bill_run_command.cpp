@@ -1,5 +1,4 @@
 // `circula bill-run`: an exchange settles all accepted bills of a month's metered contracts.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <filesystem>
 
@@ -25,7 +24,7 @@ struct Invoices {
     if (common) return *common;
     if (by_contract.count(contract) == 1) return plain_digest(by_contract.find(contract)->second);
     return error(Code::E_FILE,
-                 fmt::format("--invoices must contain exactly one file named like {}.pdf", contract));
+                 UserMessage("--invoices must contain exactly one file named like {}.pdf", contract));
   }
 };
 

@@ -25,16 +25,16 @@ class CallCounter {
     const FileTally& file = files_.back();
     if (counts_.logs.back().requests == 0 && !file.fault.empty())
       return error(Code::E_FORMAT,
-                   fmt::format("{} contains no readable request, and a whole file is never skipped; {}", path,
+                   UserMessage("{} contains no readable request, and a whole file is never skipped; {}", path,
                                file.fault));
     if (counts_.logs.back().requests == 0 && file.has_diagnostics && rules_.is_final)
       return error(Code::E_FORMAT,
-                   fmt::format("{} contains only diagnostic messages; pass access logs only", path));
+                   UserMessage("{} contains only diagnostic messages; pass access logs only", path));
     if (!file.calls_are_json.has_value() || rules_.allows_overlaps) return {};
     const auto [same, is_new] = by_checksum_.emplace(file.checksum, path);
     if (is_new) return {};
     return error(Code::E_USAGE,
-                 fmt::format("{} and {} contain the same calls; leave one of them out", same->second, path));
+                 UserMessage("{} and {} contain the same calls; leave one of them out", same->second, path));
   }
 
   Result<CallCounts> finish(std::span<const std::string> paths) {
@@ -42,13 +42,13 @@ class CallCounter {
     for (std::size_t at = 0; at < files_.size(); ++at) {
       if (lacks_key_source(files_[at]))
         return error(Code::E_FORMAT,
-                     fmt::format("--contract-key finds no key in {}, whose format differs from that of the "
+                     UserMessage("--contract-key finds no key in {}, whose format differs from that of the "
                                  "other logs; choose a source that all of them contain",
                                  paths[at]));
       for (std::size_t other = 0; other < at; ++other) {
         if (is_same_traffic(other, at))
           counts_.overlaps.push_back(
-              fmt::format("{} and {} seem to log the same requests in two formats", paths[other], paths[at]));
+              UserMessage("{} and {} seem to log the same requests in two formats", paths[other], paths[at]));
       }
     }
     return std::move(counts_);
@@ -57,7 +57,7 @@ class CallCounter {
  private:
   struct FileTally {
     std::size_t checksum = 0;
-    std::string fault;  // of its first unreadable line
+    UserMessage fault;  // of its first unreadable line
     bool has_diagnostics = false;
     std::optional<bool> calls_are_json;   // empty without a counted call
     std::array<bool, 2> lacks_keys = {};  // in billable text lines, and in JSON lines
@@ -92,7 +92,7 @@ class CallCounter {
       return note(counts_.unreadable, line);
     if (fault.field == "time-zone") return fault;
     return error(Code::E_FORMAT,
-                 fmt::format("{}; {}", fault.detail, "--skip-unreadable leaves such lines out"));
+                 UserMessage("{}; {}", fault.detail, "--skip-unreadable leaves such lines out"));
   }
 
   Result<void> add_line(const LogLine& line) {
@@ -181,7 +181,7 @@ Result<HttpStatuses> parse_statuses(std::span<const std::string> patterns) {
       matched[code] = pattern == std::to_string(code) || pattern == std::to_string(code / 100) + "xx";
     if (matched.none())
       return error(Code::E_USAGE,
-                   fmt::format("--status takes HTTP status codes such as 2xx or 304, not \"{}\"", pattern));
+                   UserMessage("--status takes HTTP status codes such as 2xx or 304, not \"{}\"", pattern));
     statuses |= matched;
   }
   return statuses;
@@ -193,7 +193,7 @@ Result<std::vector<std::string>> parse_methods(std::vector<std::string> methods)
   for (std::string& method : methods) {
     boost::to_upper(method, std::locale::classic());
     if (std::ranges::count(kMethods, method) == 0)
-      return error(Code::E_USAGE, fmt::format("--method takes HTTP methods such as GET or POST, not {}",
+      return error(Code::E_USAGE, UserMessage("--method takes HTTP methods such as GET or POST, not {}",
                                               quoted_text(method)));
   }
   return methods;

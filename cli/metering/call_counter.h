@@ -54,7 +54,7 @@ struct CallCounts {
       holes;
   NotedLines other_case;  // counted, unlike the above
   std::vector<LogTimes> logs;
-  std::vector<std::string> overlaps;
+  std::vector<UserMessage> overlaps;
 };
 
 // E_FILE; E_FORMAT, also if the options would leave out a whole file; E_USAGE if two files have the same lines.

@@ -11,6 +11,7 @@
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/metering/usage.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -77,7 +78,7 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
         return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
       const boost::json::object& outcome = object_in(outcomes[at]);
       const Code code = ledger::code_from_name(text_at(outcome, "code")).value_or(Code::E_UNAVAILABLE);
-      if (code != Code::E_OK && !step->refusal) step->refusal = error(code, text_at(outcome, "detail"));
+      if (code != Code::E_OK && !step->refusal) step->refusal = error(code, node::detail_at(outcome));
     }
   }
   return {};
@@ -138,7 +139,7 @@ boost::json::object step_json(const ContractStep& step, bool is_dry_run) {
   if (step.refusal) {
     row["status"] = "refused";
     row["code"] = ledger::name(step.refusal->code);
-    row["detail"] = step.refusal->detail;
+    node::put_detail(row, step.refusal->detail);
   }
   return row;
 }

@@ -1,6 +1,5 @@
 #include "cli/metering/key_table.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/tables/sheet.h"
@@ -25,17 +24,17 @@ Result<ContractsByKey> key_table_rows(std::span<const tables::Row> rows, std::si
   for (const tables::Row& row : rows) {
     const std::string key = tables::padded_text(row.at(key_column)), &contract = row.at(contract_column).text;
     if (row.at(key_column).is_number && tables::may_have_lost_digits(row.at(key_column)))
-      return error(Code::E_FORMAT, fmt::format("the key in row {} of --contracts is a number that may have "
+      return error(Code::E_FORMAT, UserMessage("the key in row {} of --contracts is a number that may have "
                                                "been rounded; format the column as text, and enter it again",
                                                row.number));
     if (key.empty() || !ledger::parse_object_id(ledger::ObjectKind::kContract, contract))
       return error(
           Code::E_FORMAT,
-          fmt::format("row {} of --contracts needs a key and a full contract id (ct-…)", row.number));
+          UserMessage("row {} of --contracts needs a key and a full contract id (ct-…)", row.number));
     if (contracts.emplace(key, contract).first->second != contract)
       return error(
           Code::E_FORMAT,
-          fmt::format(
+          UserMessage(
               "row {} of --contracts assigns a key to a second contract; keep only the one for this month",
               row.number));
   }

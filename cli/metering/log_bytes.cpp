@@ -1,7 +1,6 @@
 #include "cli/metering/log_bytes.h"
 
 #include <bzlib.h>
-#include <fmt/core.h>
 #include <lzma.h>
 #include <zlib.h>
 #include <zstd.h>
@@ -34,7 +33,7 @@ struct LogInput {
     std::memmove(buffer.data(), unread.data(), kept);
     unread = {buffer.data(), kept + std::fread(buffer.data() + kept, 1, buffer.size() - kept, file)};
     if (std::ferror(file) == 0) return {};
-    return error(Code::E_FILE, fmt::format("cannot read {}: {}", path, std::strerror(errno)));
+    return error(Code::E_FILE, UserMessage("cannot read {}: {}", path, std::strerror(errno)));
   }
 };
 
@@ -61,7 +60,7 @@ Result<void> decompress_log(LogInput& input, const LogChunkSink& sink, Stream& s
     const bool is_stuck = written == 0 && stream.avail_in == input.unread.size();
     if (status == Decoding::kFailed || (status == Decoding::kContinues && is_stuck))
       return error(Code::E_FILE,
-                   fmt::format("the compressed log {} is truncated or damaged; copy it again", input.path));
+                   UserMessage("the compressed log {} is truncated or damaged; copy it again", input.path));
     input.unread = input.unread.last(stream.avail_in);
     if (written != 0) {
       CIRCULA_TRY(sink({output.data(), written}));
@@ -198,7 +197,7 @@ Result<void> read_log_bytes(const std::string& path, const LogChunkSink& sink) {
   const auto close = [](std::FILE* file) { std::fclose(file); };
   const std::unique_ptr<std::FILE, decltype(close)> file(
       std::fopen(path == "-" ? "/dev/stdin" : path.c_str(), "rbe"), close);
-  if (!file) return error(Code::E_FILE, fmt::format("cannot open {}: {}", path, std::strerror(errno)));
+  if (!file) return error(Code::E_FILE, UserMessage("cannot open {}: {}", path, std::strerror(errno)));
   LogInput input{path, file.get()};
   bool is_first = true;
   std::optional<std::size_t> high_byte;
@@ -207,7 +206,7 @@ Result<void> read_log_bytes(const std::string& path, const LogChunkSink& sink) {
     if (std::exchange(is_first, false)) {
       if (const PackedLogFormat* format = packed_log_format(chunk))
         return error(Code::E_FORMAT,
-                     fmt::format("{} is an archive or a compressed file ({}); unpack it, and pass each log",
+                     UserMessage("{} is an archive or a compressed file ({}); unpack it, and pass each log",
                                  path, format->name));
       high_byte = utf16_high_byte(chunk);
     }
@@ -218,7 +217,7 @@ Result<void> read_log_bytes(const std::string& path, const LogChunkSink& sink) {
 Result<void> check_no_embedded_file(std::string_view line) {
   const PackedLogFormat* format = packed_log_format(line);
   if (format == nullptr && !utf16_high_byte(line)) return {};
-  return error(Code::E_FORMAT, fmt::format("{} data follows the text; pass each log as a separate file",
+  return error(Code::E_FORMAT, UserMessage("{} data follows the text; pass each log as a separate file",
                                            format == nullptr ? "UTF-16" : format->name));
 }
 

@@ -1,6 +1,5 @@
 #include "cli/metering/log_file.h"
 
-#include <fmt/core.h>
 #include <array>
 #include <boost/json.hpp>
 
@@ -68,7 +67,7 @@ class LogLineSplitter {
       CIRCULA_TRY(pass(text, text, false));
     }
     if (has_lines_ || !follows_hole_) return {};
-    return error(Code::E_FILE, fmt::format("{} contains only NUL bytes; copy it again", path_));
+    return error(Code::E_FILE, UserMessage("{} contains only NUL bytes; copy it again", path_));
   }
 
  private:
@@ -83,7 +82,7 @@ class LogLineSplitter {
 
   Result<void> append(std::string& line, std::string_view text) const {
     if (line.append(text).size() <= kLogLineBytesMax) return {};
-    return error(Code::E_FORMAT, fmt::format("line {} of {} exceeds 1 MiB; a log must have one call per line",
+    return error(Code::E_FORMAT, UserMessage("line {} of {} exceeds 1 MiB; a log must have one call per line",
                                              number_, path_));
   }
 
@@ -115,7 +114,7 @@ class LogLineSplitter {
     const Result<void> visited =
         visit_({text, bare_log_line(evidence), number_, is_terminated, std::exchange(follows_hole_, false)});
     if (visited) return {};
-    return error(visited.error().code, fmt::format("{}:{}: {}", path_, number_, visited.error().detail));
+    return error(visited.error().code, UserMessage("{}:{}: {}", path_, number_, visited.error().detail));
   }
 
   const std::string& path_;

@@ -57,7 +57,7 @@ Result<LogFormat> LogFormat::parse(std::string_view text) {
   parsed.pattern_ = std::make_shared<RE2>(pattern + RE2::QuoteMeta(rest), RE2::Latin1);
   if (!parsed.names_.empty() && parsed.pattern_->ok()) return parsed;
   return error(Code::E_USAGE,
-               fmt::format("--log-format must contain nginx variables such as $status, not {}; use single "
+               UserMessage("--log-format must contain nginx variables such as $status, not {}; use single "
                            "quotes, so that the shell does not replace them",
                            quoted_text(text)));
 }

@@ -47,7 +47,7 @@ std::map<std::string, LogSeries> rotation_series(std::span<const LogTimes> logs)
 struct LogEvidence {
   std::vector<ledger::Period> continuous;  // within a file, or between consecutive rotations
   std::vector<ledger::Period> missing;     // the periods of missing rotations
-  std::vector<std::string> messages;
+  std::vector<UserMessage> messages;
 };
 
 LogEvidence rotation_evidence(const LogSeries& series, ledger::Period period) {
@@ -64,7 +64,7 @@ LogEvidence rotation_evidence(const LogSeries& series, ledger::Period period) {
     if (missing && std::max(between.from, period.from) < std::min(between.to, period.to)) {
       evidence.missing.push_back(between);
       evidence.messages.push_back(
-          fmt::format("{} is missing, between {} and {}", fmt::format("{}.{}", series.live_path, *missing),
+          UserMessage("{} is missing, between {} and {}", fmt::format("{}.{}", series.live_path, *missing),
                       ledger::format_time(between.from), ledger::format_time(between.to)));
     }
     if (!missing && newer_start && is_next) evidence.continuous.push_back(between);
@@ -166,7 +166,7 @@ void LogTimes::add(ledger::Seconds time, ledger::Period month) {
   ++(is_latest ? by_minute.rbegin()->second : by_minute[minute]);
 }
 
-std::vector<std::string> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period) {
+std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period) {
   const auto all_series = rotation_series(logs);
   LogEvidence all;
   std::vector<const LogTimes*> files;
@@ -179,7 +179,7 @@ std::vector<std::string> find_log_gaps(std::span<const LogTimes> logs, ledger::P
   }
   const std::vector<ledger::Period> shared = LogTraffic(files, period).gaps(all);
   for (const ledger::Period gap : shared)
-    all.messages.push_back(fmt::format("the logs contain no request from {} to {}",
+    all.messages.push_back(UserMessage("the logs contain no request from {} to {}",
                                        ledger::format_time(gap.from), ledger::format_time(gap.to)));
 
   // One gateway's traffic hides another's gap. A single file may be that of a short-lived container.
@@ -196,7 +196,7 @@ std::vector<std::string> find_log_gaps(std::span<const LogTimes> logs, ledger::P
       if (std::ranges::none_of(shared, [&](ledger::Period known) {
             return lies_within_any(known, {&gap, 1});
           }))
-        all.messages.push_back(fmt::format("{} and its rotated files contain no request from {} to {}",
+        all.messages.push_back(UserMessage("{} and its rotated files contain no request from {} to {}",
                                            series.live_path, ledger::format_time(gap.from),
                                            ledger::format_time(gap.to)));
     }

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "crypto/user_message.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -24,6 +25,6 @@ struct LogTimes {
 };
 
 // One message for each gap within the period.
-[[nodiscard]] std::vector<std::string> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period);
+[[nodiscard]] std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period);
 
 }  // namespace circula::cli

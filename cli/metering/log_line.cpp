@@ -77,7 +77,7 @@ Result<unsigned> logged_status(std::string_view text) {
   if (text == "-") return 0U;
   if (const auto code = logged_number(text); code && text.size() <= 3) return static_cast<unsigned>(*code);
   return error(Code::E_FORMAT,
-               fmt::format("{} is not an HTTP status; specify the field with --status-field or --log-format",
+               UserMessage("{} is not an HTTP status; specify the field with --status-field or --log-format",
                            quoted_text(text.substr(0, kQuotedMax))));
 }
 
@@ -136,7 +136,7 @@ std::string key_in_fields(const LogFields& fields, const ContractKey& key) {
 Result<void> check_one_status(const LogFields& fields, unsigned status) {
   for (const std::string_view name : kLogStatusNames) {
     if (const auto other = logged_number(fields(name).value_or("")); other && *other != status)
-      return error(Code::E_FORMAT, fmt::format("the line has the status {}, but its field {} is {}; choose "
+      return error(Code::E_FORMAT, UserMessage("the line has the status {}, but its field {} is {}; choose "
                                                "the HTTP status with --status-field",
                                                status, name, *other));
   }
@@ -147,7 +147,7 @@ Result<void> check_one_call(const LogFields& fields) {
   for (const std::string_view name : kLogCountNames) {
     if (const auto count = logged_number(fields(name).value_or("")); count && *count != 1)
       return error(Code::E_FORMAT,
-                   fmt::format("the field {} is {}, so the line may not be a single call; use a log with one "
+                   UserMessage("the field {} is {}, so the line may not be a single call; use a log with one "
                                "line per call, and add a request_id or remove this field",
                                name, *count));
   }
@@ -273,7 +273,7 @@ Result<ContractKey> parse_contract_key(std::string_view text) {
   if (position >= 1 && position <= kPositionMax && (source == "path" || source == "extra"))
     return ContractKey{source == "path" ? KeySource::kPath : KeySource::kExtra, {}, position};
   return error(Code::E_USAGE,
-               fmt::format("--contract-key must be user, query:NAME, path:N, extra:N, json:NAME "
+               UserMessage("--contract-key must be user, query:NAME, path:N, extra:N, json:NAME "
                            "or var:NAME, with N from 1 to 64, not \"{}\"",
                            text));
 }

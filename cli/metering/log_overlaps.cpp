@@ -54,18 +54,18 @@ void OverlapFinder::thin_samples() {
   erase_if(samples_, [&](const auto& sample) { return (sample.first & mask_) != 0; });
 }
 
-std::vector<std::string> OverlapFinder::finish(std::span<const std::string> paths) {
+std::vector<UserMessage> OverlapFinder::finish(std::span<const std::string> paths) {
   end_run();
   const auto place = [&](const Position& at) { return fmt::format("{}:{}", paths[at.file], at.line_number); };
-  std::vector<std::string> overlaps;
+  std::vector<UserMessage> overlaps;
   for (const auto& [files, ids] : repeated_ids_)
-    overlaps.push_back(fmt::format("{} repeats the request id of {} (repeated ids: at least {})",
+    overlaps.push_back(UserMessage("{} repeats the request id of {} (repeated ids: at least {})",
                                    place(ids.copy), place(ids.original), ids.calls));
   // The longest run that arises by chance grows with the logarithm of the number of coincidences.
   const std::uint64_t weight_min = 3 + 2 * static_cast<std::uint64_t>(std::bit_width(coincidences_ / 2));
   for (const auto& [files, run] : longest_runs_) {
     if (run.weight() >= weight_min)
-      overlaps.push_back(fmt::format("a run of at least {} calls at {} repeats the run at {}", run.calls,
+      overlaps.push_back(UserMessage("a run of at least {} calls at {} repeats the run at {}", run.calls,
                                      place(run.copy), place(run.original)));
   }
   return overlaps;

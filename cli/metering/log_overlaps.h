@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "cli/metering/log_line.h"
+#include "crypto/user_message.h"
 
 namespace circula::cli {
 
@@ -25,7 +26,7 @@ class OverlapFinder {
   void add(std::uint32_t file, std::uint64_t line_number, std::size_t line_hash, const LoggedCall& call);
 
   // One message for each pair of files that overlap, or file that repeats itself.
-  [[nodiscard]] std::vector<std::string> finish(std::span<const std::string> paths);
+  [[nodiscard]] std::vector<UserMessage> finish(std::span<const std::string> paths);
 
  private:
   struct Position {

@@ -27,10 +27,10 @@ constexpr SkippedLogLines kSkippedLogLines[] = {
     {"holes", "block of NUL bytes", &CallCounts::holes},
 };
 
-std::vector<std::string> abridged_log_faults(std::vector<std::string> faults) {
+std::vector<UserMessage> abridged_log_faults(std::vector<UserMessage> faults) {
   constexpr std::size_t kListedMax = 10;
   if (faults.size() <= kListedMax) return faults;
-  faults[kListedMax] = fmt::format("further findings: {}", faults.size() - kListedMax);
+  faults[kListedMax] = UserMessage("further findings: {}", faults.size() - kListedMax);
   faults.resize(kListedMax + 1);
   return faults;
 }
@@ -57,7 +57,7 @@ LogReview::LogReview(const CallCounts& counts, const CountingRules& rules, ledge
   gaps_ = find_log_gaps(counts.logs, period);
 }
 
-std::optional<std::string> missing_calls(const std::string& contract, const ContractCalls& counted,
+std::optional<UserMessage> missing_calls(const std::string& contract, const ContractCalls& counted,
                                          ledger::Period month, std::uint64_t total,
                                          ledger::Seconds submitted_at) {
   constexpr ledger::Seconds kClockSkewMax = 300;
@@ -67,7 +67,7 @@ std::optional<std::string> missing_calls(const std::string& contract, const Cont
   const std::uint64_t by_then =
       std::accumulate(counted.by_day.begin(), counted.by_day.begin() + days, std::uint64_t{0});
   if (by_then >= total) return std::nullopt;
-  return fmt::format("the running total of {} was {} on {}, but the logs contain {} calls up to that day",
+  return UserMessage("the running total of {} was {} on {}, but the logs contain {} calls up to that day",
                      short_id(contract), total, ledger::day_key(submitted_at), by_then);
 }
 
@@ -81,11 +81,11 @@ Result<void> LogReview::check_attributed(bool skips_unknown) const {
   const NotedLines &unknown = counts_.unknown_key, &keyless = counts_.without_key;
   const std::uint64_t left_out = unknown.count + keyless.count;
   if (left_out != 0 && !skips_unknown && (rules_.is_final || counts_.by_contract.empty())) {
-    const std::string example = unknown.count != 0 ? fmt::format("{} has the key {}", unknown.first,
+    const UserMessage example = unknown.count != 0 ? UserMessage("{} has the key {}", unknown.first,
                                                                  quoted_log_key(unknown.first_key))
-                                                   : fmt::format("{} has no key", keyless.first);
+                                                   : UserMessage("{} has no key", keyless.first);
     return error(Code::E_FORMAT,
-                 fmt::format("billable calls without a contract: {}; {}; check --contract-key and "
+                 UserMessage("billable calls without a contract: {}; {}; check --contract-key and "
                              "--contracts, or leave them out with --skip-unknown",
                              left_out, example));
   }
@@ -94,27 +94,27 @@ Result<void> LogReview::check_attributed(bool skips_unknown) const {
       counts_.other_months.count + counts_.unreadable.count == 0)
     return {};
   return error(Code::E_FORMAT,
-               fmt::format("the logs contain no billable call for {}, and cover {} to {}; pass that month's "
+               UserMessage("the logs contain no billable call for {}, and cover {} to {}; pass that month's "
                            "logs, or an empty file if there were no calls",
                            ledger::month_key(rules_.month.from), ledger::format_time(all_.first),
                            ledger::format_time(all_.last)));
 }
 
 Result<void> LogReview::check_complete(bool allows_gaps) const {
-  std::string text;
-  const auto add = [&](const std::vector<std::string>& faults, std::string_view remedy) {
+  UserMessage text;
+  const auto add = [&](const std::vector<UserMessage>& faults, std::string_view remedy) {
     if (faults.empty()) return;
-    for (const std::string& fault : abridged_log_faults(faults)) text += fmt::format("; {}", fault);
-    text += fmt::format("; {}", remedy);
+    for (const UserMessage& fault : abridged_log_faults(faults)) text = text.followed_by(fault);
+    text = text.followed_by(remedy);
   };
   if (!allows_gaps)
     add(gaps_, "add the missing logs, or confirm with --allow-gaps that there were no calls to bill");
   if (!rules_.allows_overlaps)
     add(counts_.overlaps, "remove the copy, or confirm with --allow-overlaps that these are separate calls");
   if (text.empty()) return {};
-  return error(Code::E_USAGE, fmt::format("no final count was submitted; the logs cover {} to {}",
+  return error(Code::E_USAGE, UserMessage("no final count was submitted; the logs cover {} to {}",
                                           ledger::format_time(all_.first), ledger::format_time(all_.last))
-                                  .append(text));
+                                  .followed_by(text));
 }
 
 std::string LogReview::text() const {
@@ -122,9 +122,9 @@ std::string LogReview::text() const {
                                         : tr("The logs cover {} to {}. Files: {}; requests: {}\n",
                                              ledger::format_time(all_.first), ledger::format_time(all_.last),
                                              counts_.logs.size(), all_.requests);
-  for (const std::string& gap : abridged_log_faults(gaps_))
+  for (const UserMessage& gap : abridged_log_faults(gaps_))
     text += tr("Gap: {}\n", shown_sentence(translated(gap)));
-  for (const std::string& overlap : abridged_log_faults(counts_.overlaps))
+  for (const UserMessage& overlap : abridged_log_faults(counts_.overlaps))
     text += tr("Overlap: {}\n", shown_sentence(translated(overlap)));
   for (const SkippedLogLines& skipped : kSkippedLogLines) {
     if (const NotedLines& lines = counts_.*skipped.lines; lines.count != 0)
@@ -145,8 +145,13 @@ void LogReview::add_facts(boost::json::object& facts) const {
   facts["other_case"] = counts_.other_case.count;
   facts["period"] = log_times_json(all_);
   facts["files"] = std::move(files);
-  facts["gaps"] = boost::json::value_from(gaps_);
-  facts["overlaps"] = boost::json::value_from(counts_.overlaps);
+  const auto texts = [](const std::vector<UserMessage>& faults) {
+    boost::json::array list;
+    for (const UserMessage& fault : faults) list.emplace_back(fault.text());
+    return list;
+  };
+  facts["gaps"] = texts(gaps_);
+  facts["overlaps"] = texts(counts_.overlaps);
 }
 
 }  // namespace circula::cli

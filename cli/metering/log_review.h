@@ -8,7 +8,7 @@
 namespace circula::cli {
 
 // Describes the gap if the logs lack calls that a running total on the ledger included.
-[[nodiscard]] std::optional<std::string> missing_calls(const std::string& contract,
+[[nodiscard]] std::optional<UserMessage> missing_calls(const std::string& contract,
                                                        const ContractCalls& counted, ledger::Period month,
                                                        std::uint64_t total, ledger::Seconds submitted_at);
 
@@ -33,7 +33,7 @@ class LogReview {
   const CallCounts& counts_;
   const CountingRules& rules_;
   LogTimes all_;
-  std::vector<std::string> gaps_;
+  std::vector<UserMessage> gaps_;
 };
 
 }  // namespace circula::cli

@@ -58,7 +58,7 @@ bool is_compact_hour(std::string_view digits, ledger::Seconds as_unix_time) {
 Result<ledger::Seconds> parse_time_zone(std::string_view text) {
   if (const auto offset = logged_offset(text); offset && !text.empty()) return *offset;
   return error(Code::E_USAGE,
-               fmt::format("--time-zone must be UTC or an offset such as +08:00, not {}", quoted_text(text)));
+               UserMessage("--time-zone must be UTC or an offset such as +08:00, not {}", quoted_text(text)));
 }
 
 Result<ledger::Seconds> parse_log_time(std::string_view text, std::optional<ledger::Seconds> zone) {
@@ -69,7 +69,7 @@ Result<ledger::Seconds> parse_log_time(std::string_view text, std::optional<ledg
     if (!is_compact_hour(whole, time)) return time;
     return error(
         Code::E_FORMAT,
-        fmt::format(
+        UserMessage(
             "{} is a date and an hour, not a Unix time; choose a field with the full time with --time-field",
             quoted_text(whole)));
   }
@@ -81,12 +81,12 @@ Result<ledger::Seconds> parse_log_time(std::string_view text, std::optional<ledg
   const bool is_local = suffix.empty() || (suffix.size() >= 3 && suffix.ends_with('T'));
   if (!clock || !(written || is_local))
     return error(Code::E_FORMAT,
-                 fmt::format("{} is not a date and time; specify the field with --time-field or --log-format",
+                 UserMessage("{} is not a date and time; specify the field with --time-field or --log-format",
                              quoted_text(text.substr(0, kQuotedMax))));
 
   if (const auto offset = written ? written : zone) return *clock - *offset;
   return error(Code::E_FORMAT,
-               fmt::format("the time {} has no UTC offset; specify the gateway's, as in --time-zone +08:00",
+               UserMessage("the time {} has no UTC offset; specify the gateway's, as in --time-zone +08:00",
                            quoted_text(text.substr(0, kQuotedMax))),
                "time-zone");
 }

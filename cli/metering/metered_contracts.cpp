@@ -29,7 +29,7 @@ Result<ledger::Period> billing_month(Names& names, const std::string& text) {
   const auto period = ledger::parse_period(text);
   if (period && *period == ledger::month_around(period->from)) return *period;
   return error(Code::E_USAGE,
-               fmt::format("--month must be this, last or a month such as 2026-03, not \"{}\"", text));
+               UserMessage("--month must be this, last or a month such as 2026-03, not \"{}\"", text));
 }
 
 std::optional<MeteredContract> metered_in(const boost::json::object& subject, ledger::Period month) {

@@ -1,5 +1,4 @@
 // `circula usage`: counts the calls in gateway logs, and submits each contract's total.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstdio>
@@ -60,7 +59,7 @@ Result<void> select_contract(Names& names, const Arguments& arguments, CountingR
   std::erase_if(contracts, [&](const MeteredContract& contract) { return contract.id != id; });
   if (contracts.empty())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("{} is not one of your metered contracts for {}; check --month", id,
+                 UserMessage("{} is not one of your metered contracts for {}; check --month", id,
                              ledger::month_key(rules.month.from)));
   rules.selected_contract = id;
   if (!owns_log) return {};
@@ -74,12 +73,12 @@ Result<CallCounts> count_and_extract(const Arguments& arguments, CountingRules r
   const std::string path = arguments.text("extract");
   if (rules.selected_contract.empty()) return error(Code::E_USAGE, "--extract requires --only or --contract");
   if (exists(path))
-    return error(Code::E_FILE, fmt::format("{} already exists; give --extract a new file name", path));
+    return error(Code::E_FILE, UserMessage("{} already exists; give --extract a new file name", path));
   std::ofstream file(path, std::ios::binary);
   rules.extract = &file;
   auto counts = count_calls(arguments.list("LOG"), rules);
   if (counts && !file.flush())
-    counts = error(Code::E_FILE, fmt::format("cannot write the extract to {}", path));
+    counts = error(Code::E_FILE, UserMessage("cannot write the extract to {}", path));
   if (!counts) std::remove(path.c_str());  // a partial extract is no evidence
   return counts;
 }
@@ -103,7 +102,7 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
   if (counted.calls < before && !was_final && !arguments.has("allow-lower"))
     step.refusal = error(
         Code::E_AMOUNT,
-        fmt::format("your previous total was {}; include the rotated logs, or correct it with --allow-lower",
+        UserMessage("your previous total was {}; include the rotated logs, or correct it with --allow-lower",
                     before));
   if (!step.refusal && !was_final && !arguments.has("allow-lower"))
     review.compare_total(contract.id, counted, before, signed_at(previous, "counted_at_s"));
@@ -149,7 +148,7 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto contracts, own_metered_contracts(client, home.settings.oid, rules.month));
   if (contracts.empty())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("you have no metered contract for {}; check --month and --home",
+                 UserMessage("you have no metered contract for {}; check --month and --home",
                              ledger::month_key(rules.month.from)));
   CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));

@@ -1,6 +1,5 @@
 #include "cli/portal/application_form.h"
 
-#include <fmt/core.h>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/json.hpp>
 
@@ -101,7 +100,7 @@ Result<void> parse_licence(const boost::json::object& body, ApplicationForm& for
                  "licence.data");
   if (data->size() > kLicenceBytesMax)
     return error(Code::E_SIZE,
-                 fmt::format("a business licence can have at most {} MiB; scan it at a lower resolution",
+                 UserMessage("a business licence can have at most {} MiB; scan it at a lower resolution",
                              kLicenceBytesMax >> 20),
                  "licence.data");
   form.licence = std::move(*data);
@@ -119,7 +118,7 @@ Result<ApplicationForm> parse_application(const boost::json::object& body, const
                                         {"licence", form.kind != "key"},
                                         {"replaces", form.kind == "key"}}) {
     if (!belongs && member_of(body, member) != nullptr)
-      return error(Code::E_REQUEST, fmt::format("an application of the kind {} has no {}", form.kind, member),
+      return error(Code::E_REQUEST, UserMessage("an application of the kind {} has no {}", form.kind, member),
                    member);
   }
   CIRCULA_TRY(form.details["keys"], parse_keys(body, form, key, chain_id));

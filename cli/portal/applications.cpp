@@ -77,16 +77,16 @@ Result<void> check_applicant(const Call& call, const ApplicationForm& form) {
   if (form.kind == "join" && organisation)
     return error(
         Code::E_ORG_EXISTS,
-        fmt::format("{} is already a member; ask its officer for a key, or request key recovery", form.oid),
+        UserMessage("{} is already a member; ask its officer for a key, or request key recovery", form.oid),
         "oid");
   if (form.kind != "join" && (!organisation || text_at(*organisation, "status") == "exited"))
     return error(Code::E_NOT_FOUND,
-                 fmt::format("{} is not a member; check the code, or apply to join", form.oid), "oid");
+                 UserMessage("{} is not a member; check the code, or apply to join", form.oid), "oid");
   if (!form.details.contains("replaces")) return {};
   const auto lost = call.fields_of("key/" + text_at(form.details, "replaces"));
   if (!lost && lost.error().code != Code::E_NOT_PARTY) return lost.error();
   if (lost && text_at(*lost, "oid") == form.oid) return {};
-  return error(Code::E_NOT_FOUND, fmt::format("the key to replace is not a key of {}", form.oid), "replaces");
+  return error(Code::E_NOT_FOUND, UserMessage("the key to replace is not a key of {}", form.oid), "replaces");
 }
 
 Result<void> check_queue(const Site& site, Sql& sql, const ApplicationForm& form, const std::string& id,
@@ -170,7 +170,7 @@ Answer refuse_application(const Call& call) {
   CIRCULA_TRY(const auto body, call.body({"reason"}));
   CIRCULA_TRY(application.reason, text_of(body, "reason", 500, Text::kLines));
   if (application.reason.empty())
-    return error(Code::E_REQUEST, fmt::format("{} is required", "reason"), "reason");
+    return error(Code::E_REQUEST, UserMessage("{} is required", "reason"), "reason");
   return call.site.store.write([&](Sql& sql) -> Answer {
     if (sql.run(
             "UPDATE applications SET status = 'refused', reason = ? WHERE id = ? AND status != 'approved'",

@@ -1,6 +1,5 @@
 #include "cli/portal/backup.h"
 
-#include <fmt/core.h>
 #include <sys/stat.h>
 #include <filesystem>
 
@@ -45,7 +44,7 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
       if (is_needed)
         return error(
             Code::E_DIGEST,
-            fmt::format("{} is missing or has changed; replace it with a good copy, and repeat the command",
+            UserMessage("{} is missing or has changed; replace it with a good copy, and repeat the command",
                         path));
       sql.run("DELETE FROM uploads WHERE sha256 = ?", name);
     }
@@ -64,10 +63,10 @@ Result<CopiedStore> copy_store(Source source, const std::string& from, const std
   namespace fs = std::filesystem;
   std::error_code failed;
   if (!exists(Store::database_in(from)))
-    return error(Code::E_FILE, fmt::format("{} is not a portal's store or a complete backup", from));
+    return error(Code::E_FILE, UserMessage("{} is not a portal's store or a complete backup", from));
   if (exists(to) && !(fs::is_directory(to, failed) && fs::is_empty(to, failed)))
     return error(Code::E_FILE,
-                 fmt::format("{} is not an empty directory; move it aside, or choose another", to));
+                 UserMessage("{} is not an empty directory; move it aside, or choose another", to));
   CIRCULA_TRY(service::check_own_store(to));
   std::unique_ptr<Store> live;
   if (source == Source::kStore || exists(Store::database_in(from) + "-wal")) {

@@ -29,7 +29,7 @@ std::set<std::string> oids_at(const boost::json::object& object, std::string_vie
   return oids;
 }
 
-Error bad_field(std::string detail, std::string_view field) {
+Error bad_field(UserMessage detail, std::string_view field) {
   return error(Code::E_REQUEST, std::move(detail), std::string(field));
 }
 
@@ -101,7 +101,7 @@ Result<boost::json::object> Call::fields_of(const std::string& subject) const {
 Result<boost::json::object> Call::body(std::initializer_list<std::string_view> members,
                                        std::size_t bytes_max) const {
   if (request.body.size() > bytes_max)
-    return error(Code::E_SIZE, fmt::format("the body of this request can have at most {} bytes", bytes_max));
+    return error(Code::E_SIZE, UserMessage("the body of this request can have at most {} bytes", bytes_max));
   const auto parsed = ledger::parse_json(crypto::as_text(request.body));
   if (!parsed) return bad_field(parsed.error().detail, parsed.error().field);
   return object_with(&*parsed, members, "body");
@@ -144,12 +144,13 @@ Result<boost::json::object> object_with(const boost::json::value* value,
                                         std::initializer_list<std::string_view> members,
                                         const std::string& field) {
   if (value == nullptr || !value->is_object())
-    return bad_field(fmt::format("{} must be a JSON object", field), field);
+    return bad_field(UserMessage("{} must be a JSON object", field), field);
   for (const auto& member : value->get_object()) {
     if (std::ranges::count(members, std::string_view(member.key())) == 0)
-      return bad_field(fmt::format("{} has the unknown member {}; expected {}", field,
-                                   quoted_text(member.key().substr(0, 40)), fmt::join(members, ", ")),
-                       field);
+      return bad_field(
+          UserMessage("{} has the unknown member {}; expected {}", field,
+                      quoted_text(member.key().substr(0, 40)), fmt::to_string(fmt::join(members, ", "))),
+          field);
   }
   return value->get_object();
 }
@@ -158,9 +159,9 @@ Result<std::string> text_of(const boost::json::object& object, std::string_view 
                             Text kind) {
   const boost::json::value* value = member_of(object, name);
   if (value != nullptr && !value->is_string())
-    return bad_field(fmt::format("{} must be a string", name), name);
+    return bad_field(UserMessage("{} must be a string", name), name);
   std::string text = boost::trim_copy(value == nullptr ? std::string() : std::string(value->get_string()));
-  if (text.empty() && kind == Text::kRequired) return bad_field(fmt::format("{} is required", name), name);
+  if (text.empty() && kind == Text::kRequired) return bad_field(UserMessage("{} is required", name), name);
   boost::replace_all(text, "\r\n", "\n");
   std::string line = text;
   if (kind == Text::kLines) std::ranges::replace_if(line, boost::is_any_of("\n\t"), ' ');
@@ -173,7 +174,7 @@ Result<std::string> choice_of(const boost::json::object& object, std::string_vie
                               const std::vector<std::string>& choices) {
   std::string text = text_at(object, name);
   if (std::ranges::count(choices, text) != 0) return text;
-  return bad_field(fmt::format("{} must be one of {}", name, fmt::join(choices, ", ")), name);
+  return bad_field(UserMessage("{} must be one of {}", name, fmt::to_string(fmt::join(choices, ", "))), name);
 }
 
 Result<std::optional<std::int64_t>> integer_of(const boost::json::object& object, std::string_view name,
@@ -187,13 +188,13 @@ Result<std::optional<std::int64_t>> integer_of(const boost::json::object& object
       number = static_cast<std::int64_t>(*parsed);
   }
   if (number && *number >= min && *number <= max) return number;
-  return bad_field(fmt::format("{} must be a whole number from {} to {}", name, min, max), name);
+  return bad_field(UserMessage("{} must be a whole number from {} to {}", name, min, max), name);
 }
 
 Result<void> check_hex(std::string_view text, std::size_t bytes, std::string_view field) {
   if (text.size() == 2 * bytes && text.find_first_not_of("0123456789abcdef") == std::string_view::npos)
     return {};
-  return bad_field(fmt::format("{} must be {} lower-case hexadecimal characters", field, 2 * bytes), field);
+  return bad_field(UserMessage("{} must be {} lower-case hexadecimal characters", field, 2 * bytes), field);
 }
 
 }  // namespace circula::cli::portal

@@ -1,6 +1,5 @@
 #include "cli/portal/documents.h"
 
-#include <fmt/core.h>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/json.hpp>
 
@@ -36,7 +35,7 @@ Result<std::vector<std::string>> listed_in(const Call& call, const std::string& 
   if (const std::string list = call.request.query_value(name).value_or(""); !list.empty())
     boost::split(items, list, [](char c) { return c == ','; });
   if (items.size() <= kListedMax) return items;
-  return error(Code::E_REQUEST, fmt::format("{} can list at most {} items", name, kListedMax), name);
+  return error(Code::E_REQUEST, UserMessage("{} can list at most {} items", name, kListedMax), name);
 }
 
 Result<References> attachments_of(const Call& call, const std::string& id) {
@@ -101,7 +100,7 @@ Answer upload_document(const Call& call) {
     CIRCULA_TRY(check_hex(salt, 32, "salt"));
   }
   if (restricted != "0" && restricted != "1")
-    return error(Code::E_REQUEST, fmt::format("{} must be one of {}", "restricted", "0, 1"), "restricted");
+    return error(Code::E_REQUEST, UserMessage("{} must be one of {}", "restricted", "0, 1"), "restricted");
   CIRCULA_TRY(const auto readers, listed_in(call, "for"));
   for (const std::string& oid : readers) {
     CIRCULA_TRY(ledger::check_oid(oid, "for"));
@@ -116,7 +115,7 @@ Answer upload_document(const Call& call) {
     if (sql.number("SELECT count(*) FROM upload_readers WHERE digest = ? AND owner = ?", upload.digest,
                    upload.owner) > kUploadReadersMax)
       return error(Code::E_LIMIT,
-                   fmt::format("an upload can be made for at most {} organisations", kUploadReadersMax),
+                   UserMessage("an upload can be made for at most {} organisations", kUploadReadersMax),
                    "for");
     return json_response(document_view(upload), 201);
   });
@@ -155,7 +154,7 @@ Answer list_documents(const Call& call) {
 Answer send_upload(Site& site, const Upload& upload) {
   auto opened = site.store.files().open(upload.file);
   if (!opened) {
-    node::log_event(node::LogLevel::kError, "damaged_document", {{"reason", opened.error().detail}});
+    node::log_event(node::LogLevel::kError, "damaged_document", {{"reason", opened.error().detail.text()}});
     return error(Code::E_UNAVAILABLE,
                  "the portal's copy of the file is missing or damaged; uploading it again repairs it");
   }

@@ -25,7 +25,7 @@ Result<std::string> logo_url(const std::string& path) {
                                 : image.find("<svg") != std::string::npos ? "svg+xml"
                                                                           : "";
   if (type.empty())
-    return error(Code::E_CONFIG, fmt::format("{} is not a PNG, JPEG or SVG image", path), "identity.logo");
+    return error(Code::E_CONFIG, UserMessage("{} is not a PNG, JPEG or SVG image", path), "identity.logo");
   return fmt::format("data:image/{};base64,{}", type, crypto::to_base64(crypto::as_bytes(image)));
 }
 

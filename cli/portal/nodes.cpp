@@ -56,7 +56,7 @@ Result<boost::json::object> Nodes::get_or_recent(const std::string& target) {
     return not_party();
   }
   if (auto last = recent(target)) return std::move(*last);
-  node::log_event(node::LogLevel::kWarn, "ledger_unavailable", {{"reason", answer.error().detail}});
+  node::log_event(node::LogLevel::kWarn, "ledger_unavailable", {{"reason", answer.error().detail.text()}});
   return error(Code::E_UNAVAILABLE, "the portal cannot reach the ledger");
 }
 

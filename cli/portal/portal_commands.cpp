@@ -1,5 +1,4 @@
 // `circula portal`: the operator's commands.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/portal/backup.h"
@@ -41,7 +40,7 @@ Result<void> fill_defaults(Config& config, const Home& home, Shell& shell) {
   }
   if (!config.origin.empty() && config.public_node.starts_with("http:"))
     return error(Code::E_CONFIG,
-                 fmt::format("members cannot reach the node at {}; set its public URL", config.public_node),
+                 UserMessage("members cannot reach the node at {}; set its public URL", config.public_node),
                  "public_node");
   if (config.name.empty()) config.name = home.settings.name.empty() ? home.settings.oid : home.settings.name;
   if (config.name_en.empty()) config.name_en = config.name;
@@ -104,7 +103,7 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
   if (!exists(Store::database_in(installed.config.store)))
     return error(Code::E_FILE,
-                 fmt::format("{} is not a portal's store or a complete backup", installed.config.store));
+                 UserMessage("{} is not a portal's store or a complete backup", installed.config.store));
   CIRCULA_TRY(const auto store, Store::open(installed.config.store, installed.owner()));
   CIRCULA_TRY(
       const bool is_confirmed,
@@ -114,7 +113,7 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
   // Also after an interrupted erasure, which left nothing to delete.
   CIRCULA_TRY(store->purge(Store::Waits::kYes));
   if (rows == 0)
-    return error(Code::E_NOT_FOUND, fmt::format("the portal has nothing to erase for {}", quoted_text(id)));
+    return error(Code::E_NOT_FOUND, UserMessage("the portal has nothing to erase for {}", quoted_text(id)));
   shell.answer("portal_erasure", {{"erased", rows}},
                tr("{} Erased from the portal. Items: {}\nEarlier backups still contain them.\n",
                   shell.terminal().good(), rows));

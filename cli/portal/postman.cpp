@@ -117,7 +117,7 @@ Result<void> Postman::record(const Letter& letter, const std::optional<SendFailu
       const std::int64_t wait_ms = std::min(kChannelGapMs << std::min<std::int64_t>(letter.failures, 10),
                                             failure->is_servers ? kServerRetryMsMax : kChannelRetryMsMax);
       sql.run("UPDATE channels SET failures = failures + 1, error = ?, due_ms = ? WHERE id = ?",
-              failure->reason, now_ms() + wait_ms, letter.channel);
+              failure->reason.text(), now_ms() + wait_ms, letter.channel);
       if (!failure->may_have_arrived)
         sql.run("UPDATE notices SET maybe_sent = maybe_sent - 1 WHERE channel = ? AND id <= ?",
                 letter.channel, letter.last_notice);
@@ -139,12 +139,12 @@ void Postman::drain(Lane& lane) {
     const auto failure = letter ? send(lane, **letter) : std::nullopt;
     const auto recorded = letter ? record(**letter, failure) : letter.error();
     if (!recorded)
-      node::log_event(node::LogLevel::kError, "store_failed", {{"reason", recorded.error().detail}});
+      node::log_event(node::LogLevel::kError, "store_failed", {{"reason", recorded.error().detail.text()}});
     if (failure)
       node::log_event(node::LogLevel::kWarn, "notice_not_sent",
                       {{"kind", lane.kind},
                        {"channel", (*letter)->channel},
-                       {"reason", failure->reason},
+                       {"reason", failure->reason.text()},
                        {"detail", failure->detail}});
     if (letter && !failure) ++sent_;
     if (!recorded || (failure && failure->is_servers)) lane.paused_until_ms = node::mono_ms() + kLanePauseMs;

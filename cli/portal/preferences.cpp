@@ -6,6 +6,8 @@
 #include "cli/portal/application_form.h"
 #include "cli/portal/notices.h"
 #include "cli/portal/robots.h"
+#include "node/messages/message_json.h"
+#include "node/messages/stored_text.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli::portal {
@@ -20,7 +22,7 @@ struct WantedChannel {
 
 Result<void> check_enabled(const Config& config, const std::string& kind) {
   if (std::ranges::count(config.channel_kinds(), kind) != 0) return {};
-  return error(Code::E_SCOPE, fmt::format("the portal's operator has not enabled {}", kind), "channels");
+  return error(Code::E_SCOPE, UserMessage("the portal's operator has not enabled {}", kind), "channels");
 }
 
 Result<WantedChannel> parse_channel(const Config& config, const boost::json::value& item) {
@@ -36,7 +38,7 @@ Result<WantedChannel> parse_channel(const Config& config, const boost::json::val
   CIRCULA_TRY(channel.secret, text_of(given, "secret", 200, Text::kOptional));
   CIRCULA_TRY(check_enabled(config, channel.kind));
   if (!channel.secret.empty() && (channel.kind == kMail || channel.kind == "wecom"))
-    return error(Code::E_REQUEST, fmt::format("a {} channel has no secret", channel.kind), "secret");
+    return error(Code::E_REQUEST, UserMessage("a {} channel has no secret", channel.kind), "secret");
   if (channel.kind != kMail) {
     CIRCULA_TRY(check_webhook(config, channel.kind, channel.address));
   } else if (!is_mail_address(channel.address)) {
@@ -63,8 +65,13 @@ boost::json::object preferences_view(const Config& config, Sql& sql, const std::
     boost::json::object channel{{"id", number_in(row, "id")},
                                 {"kind", kind},
                                 {"address", kind == kMail ? address : shortened_webhook(address)}};
-    if (const std::string failure = text_in(row, "error"); !failure.empty()) channel["error"] = failure;
-    if (const auto enabled = check_enabled(config, kind); !enabled) channel["error"] = enabled.error().detail;
+    const auto enabled = check_enabled(config, kind);
+    const UserMessage failure =
+        enabled ? node::identify_stored(text_in(row, "error")) : enabled.error().detail;
+    if (!failure.empty()) {
+      channel["error"] = failure.text();
+      channel["message"] = node::message_json(failure);
+    }
     channels.push_back(std::move(channel));
   }
   view["channels"] = std::move(channels);
@@ -113,7 +120,7 @@ Answer post_preferences(const Call& call) {
   if (!is_immediate && !summary_hour)
     return error(Code::E_REQUEST, "choose immediate notices, a daily summary or both", "summary_hour");
   if (!body["channels"].is_array() || array_at(body, "channels").size() > kChannelsMax)
-    return error(Code::E_REQUEST, fmt::format("channels must be a list of at most {}", kChannelsMax),
+    return error(Code::E_REQUEST, UserMessage("channels must be a list of at most {}", kChannelsMax),
                  "channels");
   std::vector<WantedChannel> channels;
   for (const boost::json::value& item : array_at(body, "channels")) {

@@ -2,7 +2,7 @@
 
 namespace circula::cli::portal {
 
-Error exceeded(std::string detail, std::uint64_t wait_ms) {
+Error exceeded(UserMessage detail, std::uint64_t wait_ms) {
   Error refusal = error(Code::E_QUOTA, std::move(detail));
   refusal.retry_after_s = static_cast<unsigned>((wait_ms + 999) / 1000);
   return refusal;

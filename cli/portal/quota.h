@@ -9,11 +9,11 @@
 
 namespace circula::cli::portal {
 
-[[nodiscard]] Error exceeded(std::string detail, std::uint64_t wait_ms);
+[[nodiscard]] Error exceeded(UserMessage detail, std::uint64_t wait_ms);
 
 class Quota {
  public:
-  Quota(std::uint64_t limit, std::chrono::milliseconds window, std::string refusal)
+  Quota(std::uint64_t limit, std::chrono::milliseconds window, UserMessage refusal)
       : limit_(limit), window_ms_(static_cast<std::uint64_t>(window.count())), refusal_(std::move(refusal)) {}
 
   // E_QUOTA.
@@ -25,7 +25,7 @@ class Quota {
   };
 
   const std::uint64_t limit_, window_ms_;
-  const std::string refusal_;
+  const UserMessage refusal_;
   node::Mutex mutex_;
   std::unordered_map<std::string, Window> windows_ CIRCULA_GUARDED_BY(mutex_);
 };

@@ -23,11 +23,12 @@ std::string robot_signature(std::string_view key, std::string_view text) {
 Result<void> check_webhook(const Config& config, std::string_view kind, const std::string& url) {
   const auto listed = config.robot_origins.find(kind);
   if (listed == config.robot_origins.end())
-    return error(Code::E_SCOPE, fmt::format("the portal's operator has not enabled {}", kind), "address");
+    return error(Code::E_SCOPE, UserMessage("the portal's operator has not enabled {}", kind), "address");
   if (std::ranges::none_of(listed->second,
                            [&](const std::string& origin) { return url.starts_with(origin + "/"); }))
     return error(Code::E_SCOPE,
-                 fmt::format("a {} webhook must start with {}/", kind, fmt::join(listed->second, "/, ")),
+                 UserMessage("a {} webhook must start with {}/", kind,
+                             fmt::to_string(fmt::join(listed->second, "/, "))),
                  "address");
   if (const auto parsed = boost::urls::parse_uri(url); parsed && !parsed->has_fragment()) return {};
   return error(Code::E_REQUEST, "the webhook is not a valid URL; copy it again from the robot's settings",
@@ -70,9 +71,9 @@ std::optional<SendFailure> robot_failure(std::string_view kind, const HttpAnswer
   if (code != nullptr && *code == 0 && answer.status == 200) return std::nullopt;
   if (code != nullptr && code->is_int64() && *code != 0)
     return SendFailure{
-        fmt::format("the robot refused the message with the code {}: {}", code->get_int64(),
+        UserMessage("the robot refused the message with the code {}: {}", code->get_int64(),
                     ledger::shown_text(text_at(reply, is_feishu ? "msg" : "errmsg").substr(0, 200)))};
-  return SendFailure{fmt::format("the robot's server returned HTTP {} without a result", answer.status),
+  return SendFailure{UserMessage("the robot's server returned HTTP {} without a result", answer.status),
                      answer.status < 300 || answer.status >= 500};
 }
 

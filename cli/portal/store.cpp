@@ -48,7 +48,7 @@ Result<void> Store::guarded(const std::function<Result<void>(SQLite::Database&)>
     done = work(*database_);
   } catch (const SQLite::Exception& failure) {
     done =
-        error(code_of_failure(failure), fmt::format("cannot use the portal's database: {}", failure.what()));
+        error(code_of_failure(failure), UserMessage("cannot use the portal's database: {}", failure.what()));
   }
   if (database_ && sqlite3_get_autocommit(database_->getHandle()) == 0) database_->tryExec("ROLLBACK");
   return done;
@@ -70,7 +70,7 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& directory, const S
     const auto migrations = schema_migrations();
     const auto version = static_cast<std::size_t>(sql.number("PRAGMA user_version"));
     if (version > migrations.size())
-      return error(Code::E_FORMAT_VERSION, fmt::format("{} has schema version {}, but this binary knows only "
+      return error(Code::E_FORMAT_VERSION, UserMessage("{} has schema version {}, but this binary knows only "
                                                        "{}; use the newer binary, or restore a backup",
                                                        path, version, migrations.size()));
     for (std::size_t next = version; next < migrations.size(); ++next)
@@ -79,7 +79,7 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& directory, const S
     if (sql.number("SELECT chain_id = ? AND operator = ? FROM portal", owner.chain_id, owner.oid) == 0)
       return error(
           Code::E_CHAIN,
-          fmt::format("{} belongs to another chain or operator; use its home, or another store", path));
+          UserMessage("{} belongs to another chain or operator; use its home, or another store", path));
     database.exec("COMMIT");
     return {};
   }));

@@ -160,7 +160,7 @@ Result<void> check_message_limits(Sql& sql, const Thread& thread, bool is_first)
   if (sql.number("SELECT count(*) FROM messages WHERE thread = ? AND sender = ?", thread.id, thread.writer) <
       most)
     return {};
-  return error(Code::E_LIMIT, fmt::format("a sender can write at most {} messages in this thread", most));
+  return error(Code::E_LIMIT, UserMessage("a sender can write at most {} messages in this thread", most));
 }
 
 Result<void> check_acceptable(Sql& sql, const Thread& thread, std::int64_t seq, const std::string& buyer) {
@@ -250,7 +250,7 @@ Answer mark_read(const Call& call) {
   }
   CIRCULA_TRY(const auto body, call.body({"seq"}));
   CIRCULA_TRY(const auto seq, integer_of(body, "seq", 0, INT32_MAX));
-  if (!seq) return error(Code::E_REQUEST, fmt::format("{} is required", "seq"), "seq");
+  if (!seq) return error(Code::E_REQUEST, UserMessage("{} is required", "seq"), "seq");
   return call.site.store.write([&](Sql& sql) -> Answer {
     sql.run(
         "UPDATE listed_threads SET read_seq = min(?1, (SELECT max(seq) FROM messages WHERE thread = ?3)), "

@@ -1,7 +1,5 @@
 #include "cli/portal/token.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 
 namespace circula::cli::portal {
@@ -24,10 +22,10 @@ Result<crypto::PublicKey> signer_of_token(std::string_view text) {
 
 Result<crypto::PublicKey> verify_token(std::string_view text, const std::string& origin, Seconds now_s) {
   CIRCULA_TRY(const auto jwt, service::verify_jwt(kPortalTokenType, text));
-  if (!jwt.is_for(origin)) return error(Code::E_SESSION, fmt::format("the token's aud must be {}", origin));
+  if (!jwt.is_for(origin)) return error(Code::E_SESSION, UserMessage("the token's aud must be {}", origin));
   if (jwt.expires_s - jwt.issued_s > kTokenLifetimeMax)
     return error(Code::E_SESSION,
-                 fmt::format("a portal token can last at most {} seconds", kTokenLifetimeMax));
+                 UserMessage("a portal token can last at most {} seconds", kTokenLifetimeMax));
   CIRCULA_TRY(service::check_period(jwt.issued_s, jwt.expires_s, now_s));
   return jwt.key;
 }

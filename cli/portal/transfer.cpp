@@ -1,7 +1,6 @@
 #include "cli/portal/transfer.h"
 
 #include <curl/curl.h>
-#include <fmt/core.h>
 
 namespace circula::cli::portal {
 namespace {
@@ -94,7 +93,7 @@ std::optional<SendFailure> Transfer::send_mail(const MailConfig& config, const s
   const long reply = number_about(curl, CURLINFO_RESPONSE_CODE);
   // libcurl reports a refused recipient as a send error, and a refused message as a weird reply.
   if (reply >= 400 && (code == CURLE_SEND_ERROR || unread.empty()))
-    return SendFailure{fmt::format("the mail server refused the message with the code {}", reply), false,
+    return SendFailure{UserMessage("the mail server refused the message with the code {}", reply), false,
                        false, detail};
   return SendFailure{"the portal cannot use its mail server", unread.empty(), true, detail};
 }

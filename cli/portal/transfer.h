@@ -10,7 +10,7 @@
 namespace circula::cli::portal {
 
 struct SendFailure {
-  std::string reason;  // shown to the member, so it names no internal host
+  UserMessage reason;  // shown to the member, so it names no internal host
   bool may_have_arrived = false;
   bool is_servers = false;  // every other message to that server would fail too
   std::string detail = {};  // for the operator's log

@@ -1,7 +1,5 @@
 #include "cli/portal/uploads.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/values/organisation_code.h"
@@ -43,7 +41,7 @@ Result<Upload> add_upload(Site& site, Sql& sql, const Upload& upload, crypto::By
                  kChargedBytesMin, upload.owner, upload.digest));
   if (used + std::max(content.size(), kChargedBytesMin) > site.config.organisation_bytes)
     return error(Code::E_LIMIT,
-                 fmt::format("an organisation can store at most {} MiB; ask the portal's operator for more",
+                 UserMessage("an organisation can store at most {} MiB; ask the portal's operator for more",
                              site.config.organisation_bytes >> 20));
   // Skipping the write for another owner's copy would reveal that copy by the response time.
   if (!find_upload(sql, upload.digest, upload.owner) || !site.store.files().open(upload.file)) {

@@ -79,7 +79,8 @@ void Watcher::tick() {
   if (polls) next_poll_ms_ = node::mono_ms() + kPollMs;
   if (done) done = sweep();
   is_failing_ = !done;
-  if (!done) node::log_event(node::LogLevel::kWarn, "ledger_not_followed", {{"reason", done.error().detail}});
+  if (!done)
+    node::log_event(node::LogLevel::kWarn, "ledger_not_followed", {{"reason", done.error().detail.text()}});
 }
 
 }  // namespace circula::cli::portal

@@ -1,6 +1,5 @@
 #include "cli/proofs/asset_report.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -43,7 +42,7 @@ Message last_effect_as(std::span<const ledger::HistoryRow> rows) {
 
 Error missing_asset_proof(const SubjectKey& key) {
   return error(Code::E_PROOF,
-               fmt::format("the asset report lacks a proof of {}; ask for the original file", key));
+               UserMessage("the asset report lacks a proof of {}; ask for the original file", key));
 }
 
 class AssetReportBuilder {

@@ -1,7 +1,5 @@
 #include "cli/proofs/operation_report.h"
 
-#include <fmt/core.h>
-
 #include "cli/display/subject_words.h"
 #include "crypto/try.h"
 #include "ledger/operations/operation.h"
@@ -107,7 +105,7 @@ Result<OperationReport> compute_operation_report(const ledger::ShortId& id, cons
   OperationProofs proofs{report, prove};
   CIRCULA_TRY(proofs.read(ledger::operation_year_key(id, ledger::year_key(year.from)), report.totals));
   CIRCULA_TRY(const bool exists, proofs.read(ledger::operation_key(id), report.operation));
-  if (!exists) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", report.id));
+  if (!exists) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", report.id));
   CIRCULA_TRY(proofs.facts(ledger::org_key(report.operation.department())));
   CIRCULA_TRY(proofs.facts(ledger::org_key(report.operation.operator_())));
   CIRCULA_TRY(proofs.add_titles());

@@ -1,5 +1,4 @@
 // policy renew, policy witness: updating the voters and the outside witnesses of a trust policy.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <sstream>
@@ -70,14 +69,14 @@ Result<void> replace_policy(const std::string& path, const ledger::Genesis& gene
   auto there = read_text(path, crypto::Policy::kMaxBytes);
   if (!there) return there.error();
   const auto policy = crypto::Policy::parse(*there);
-  if (!policy) return error(Code::E_FILE, path + ": " + policy.error().detail);
+  if (!policy) return error(Code::E_FILE, UserMessage("{}: {}", path, policy.error().detail));
   const std::string rules = policy->format();
   const RequiredWitnesses witnesses = required_witnesses(*policy);
   const bool leads_here = std::ranges::any_of(
       proven.voters, [&](const auto& voters) { return rules_of(genesis, voters, witnesses) == rules; });
   if (!leads_here || log_size_of(*there) > proven.log_size)
     return error(Code::E_PROOF,
-                 fmt::format("{} does not match the voter history that the node proves: the node is behind, "
+                 UserMessage("{} does not match the voter history that the node proves: the node is behind, "
                              "or the policy was edited. Try another node, or write to another file with -o",
                              path));
   if (rules != rules_of(genesis, proven.voters.back(), witnesses)) {
@@ -140,7 +139,7 @@ Result<RequiredWitnesses> witnesses_in(const Arguments& arguments) {
   if (threshold == 0 || threshold > most)
     return error(
         Code::E_USAGE,
-        fmt::format("a quorum of {} is impossible; set --quorum to a number from 1 to {}", threshold, most));
+        UserMessage("a quorum of {} is impossible; set --quorum to a number from 1 to {}", threshold, most));
   witnesses.threshold = threshold;
   return witnesses;
 }
@@ -152,7 +151,7 @@ Result<int> require_witnesses(Shell& shell, const Arguments& arguments) {
   const std::string text = policy_header(original) + with_witnesses(chosen.policy, witnesses).format();
   if (const auto checked = crypto::Policy::parse(text); !checked)
     return error(Code::E_USAGE,
-                 fmt::format("each witness must differ from the others and from the voters: {}",
+                 UserMessage("each witness must differ from the others and from the voters: {}",
                              checked.error().detail));
   const std::string path = arguments.text("output");
   CIRCULA_TRY(write_text(path, text));

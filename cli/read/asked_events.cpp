@@ -1,6 +1,5 @@
 #include "cli/read/asked_events.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <optional>
@@ -18,7 +17,7 @@ namespace {
 
 struct Proven {
   std::vector<ledger::HistoryRow> rows;  // those that were asked for
-  std::string by;
+  UserMessage by;
 };
 
 // What stood before the point, or with `and_at` after it as well; nothing when that is all.
@@ -67,7 +66,7 @@ Result<Proven> prove(NodeClient& client, const ledger::SubjectKey& subject, cons
   if (!whole) return whole.error();
   if (!whole->facts.value)
     return error(Code::E_NOT_FOUND,
-                 fmt::format("the subject does not exist, as proven against the {}", whole->by));
+                 UserMessage("the subject does not exist, as proven against the {}", whole->by));
   std::uint64_t begin = 0, end = whole->facts.value->count;
   for (const auto& [option, bound] :
        {std::pair("as-of", &end), std::pair("from", &begin), std::pair("to", &end)}) {
@@ -112,7 +111,7 @@ Result<boost::json::array> fetch(NodeClient& client, const std::string& path, co
   };
   if (std::ranges::equal(*shown, proven.rows, same)) return std::move(*list);
   return error(Code::E_PROOF,
-               fmt::format("the node's history does not match its proof (events returned: {}, proven: {})",
+               UserMessage("the node's history does not match its proof (events returned: {}, proven: {})",
                            shown->size(), proven.rows.size()));
 }
 
@@ -139,7 +138,7 @@ Result<AskedEvents> asked_events(NodeClient& client, Names& names, const std::st
   if (!list) return list.error();
   if (!proven)
     return AskedEvents{std::move(*list), {}, tr("Not proven: {}\n", proven.error().detail), proven.error()};
-  return AskedEvents{std::move(*list), proven->by, proof_text(proven->by), {}};
+  return AskedEvents{std::move(*list), proven->by.text(), proof_text(proven->by), {}};
 }
 
 }  // namespace circula::cli

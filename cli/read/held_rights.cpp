@@ -1,6 +1,5 @@
 #include "cli/read/held_rights.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
@@ -67,7 +66,7 @@ Result<std::optional<Certificate>> certificate_of(NodeClient& client, Names& nam
     if (!answer) return answer.error();
     if (!answer->facts.value || !certificate.state.ParseFromString(answer->facts.value->fields))
       return error(Code::E_PROOF,
-                   fmt::format("the node reports certificate {}, but its proof does not contain it",
+                   UserMessage("the node reports certificate {}, but its proof does not contain it",
                                certificate.number));
     certificate.at = static_cast<ledger::Seconds>(answer->as_of_ms / 1000);
   } else {
@@ -114,7 +113,7 @@ Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
   // A node that named another one, or none, would hide that this one is revoked.
   if (!lines->empty() && (!certificate || certificate->number != lines->front().certificate))
     return error(Code::E_PROOF,
-                 fmt::format("the right was registered under certificate {}, but the node reports {}",
+                 UserMessage("the right was registered under certificate {}, but the node reports {}",
                              lines->front().certificate, certificate ? certificate->number : "(none)"));
   boost::json::array entries;
   std::map<std::uint64_t, std::string> times;

@@ -13,6 +13,7 @@
 #include "cli/shell/shell.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -33,7 +34,7 @@ std::string duty_rows(const boost::json::object& duty) {
   std::string text = "    " + action + "\n      " + duty_status_text(duty) + "\n";
   if (const boost::json::object& blocked = object_at(duty, "blocked"); !blocked.empty())
     text += "      " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
-                          quoted_text(translated(text_at(blocked, "detail"))));
+                          quoted_text(translated(node::detail_at(blocked))));
   return text;
 }
 

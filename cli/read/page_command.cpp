@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -86,7 +85,8 @@ Result<std::string> name_to_register(NodeClient& client, const Home& home,
 
 // Unwraps a key error, such as a wrong PIN, from the problem document that run_command() quotes.
 Error key_error_within(const Error& failure) {
-  const Error quoted = error_of_problem(400, failure.detail.substr(failure.detail.find('\n') + 1));
+  const Error quoted =
+      error_of_problem(400, failure.detail.text().substr(failure.detail.text().find('\n') + 1));
   return quoted.code == Code::E_KEY_FILE ? quoted : failure;
 }
 
@@ -118,7 +118,7 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
   if (registered) return {};
   const Error cause = key_error_within(registered.error());
   return error(cause.code,
-               fmt::format("the key \"{}\" was created but not registered (register it with `{}`): {}", name,
+               UserMessage("the key \"{}\" was created but not registered (register it with `{}`): {}", name,
                            shell.next_command({"submit", "key", "add", name}), cause.detail),
                cause.field);
 }
@@ -148,7 +148,7 @@ Result<std::string> sign_in_link(Shell& shell) {
   if (!keys) return keys.error();
   const auto key = std::ranges::find(*keys, *name, &StoredKey::name);
   if (key == keys->end())
-    return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", *name, home->path("keys")));
+    return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", *name, home->path("keys")));
   return link_of(shell, *client, address->origin(), *key);
 }
 

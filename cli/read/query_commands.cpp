@@ -30,6 +30,7 @@
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/proof/receipt.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -108,7 +109,8 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (!object) return object.error();
   CIRCULA_TRY(const auto confidentiality, resolve_confidential_terms(reading.client, *object));
   boost::json::object shown = *object;
-  for (const char* raw : {"value", "bytes", "entry", "confidential"}) shown.erase(raw);
+  for (const char* raw : {"value", "bytes", "entry", "confidential", "message"}) shown.erase(raw);
+  if (shown.contains("detail")) shown["detail"] = translated(node::detail_at(*object));
   std::string text =
       fields_text(shown, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
   if (certificate) {
@@ -151,7 +153,7 @@ Result<void> check_receipt(const std::string& receipt, const crypto::Policy& pol
       crypto::sha256(ledger::envelope_signing_bytes(verdict.receipt->chain_id, std::vector{record}));
   if (crypto::to_hex(record.view()).starts_with(id) || crypto::to_hex(envelope.view()).starts_with(id))
     return {};
-  return error(Code::E_PROOF, fmt::format("the node returned the receipt of a different record, {}",
+  return error(Code::E_PROOF, UserMessage("the node returned the receipt of a different record, {}",
                                           crypto::to_hex(record.view())));
 }
 

@@ -15,6 +15,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/organisation_code.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -57,7 +58,7 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
     text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
   if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
     text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
-                        quoted_text(translated(text_at(blocked, "detail"))));
+                        quoted_text(translated(node::detail_at(blocked))));
   return text + attest_command_row(names.client().shell(), task);
 }
 

@@ -1,5 +1,4 @@
 // title: who holds data, what came before, and what stops it or waits, in sentences.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -271,7 +270,7 @@ Result<std::string> whole_id(Names& names, const std::string& typed) {
     const std::string id = text_at(voucher, "subject");
     const auto title = names.fields("title/" + id);
     if (title && text_at(*title, "national_no") == typed) return id;
-    return error(Code::E_NOT_FOUND, fmt::format("the number {} is no longer assigned to a title", typed));
+    return error(Code::E_NOT_FOUND, UserMessage("the number {} is no longer assigned to a title", typed));
   }
   return names.object(typed);
 }

@@ -6,6 +6,7 @@
 #include "cli/display/subject_words.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 
@@ -26,7 +27,7 @@ Result<std::string> add_restriction(NodeClient& client, Names& names, const std:
   const boost::json::object& freeze = object_at(restriction, "freeze");
   if (freeze.empty())
     return tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(restriction, "code")),
-              quoted_text(translated(text_at(restriction, "detail")))) +
+              quoted_text(translated(node::detail_at(restriction)))) +
            ending;
   if (flag_at(freeze, "recall")) ending += tr("The order is a recall: licensees must erase the data.\n");
   const NameOf name_of = names_for_people(names);

@@ -1,6 +1,5 @@
 #include "cli/reconcile/books.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -26,7 +25,7 @@ Result<void> add_bank_details(NodeClient& client, const std::string& subject, Da
     const auto row = by_entry.find(posting.entry);
     const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
     if (!day)
-      return error(Code::E_PROOF, fmt::format("the node returned no value date for entry {}", posting.entry));
+      return error(Code::E_PROOF, UserMessage("the node returned no value date for entry {}", posting.entry));
     posting.day = *day;
     posting.reference = text_at(*row->second, "bank_reference");
     posting.is_correction = text_at(*row->second, "kind") == "correction";

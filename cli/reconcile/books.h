@@ -21,7 +21,7 @@ struct Books {
 
 struct ProvenAccount {
   LedgerAccount account;
-  std::string proven_by;  // covers the postings and their amounts; empty without a trust policy
+  UserMessage proven_by;  // covers the postings and their amounts; empty without a trust policy
 };
 
 // The account as compare() needs it for this period.

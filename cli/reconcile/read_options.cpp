@@ -1,6 +1,5 @@
 #include "cli/reconcile/read_options.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -40,8 +39,8 @@ Result<ReadOptions> validated(ReadOptions options) {
   for (const auto& [role, heading] : options.columns) {
     if (std::ranges::count(roles, role) > 0) continue;
     Error unknown =
-        tables::invalid_option("column", fmt::format("one of the names {}", tables::excerpts(roles)), role);
-    unknown.detail += ledger::nearest_name_hint(role, roles);
+        tables::invalid_option("column", UserMessage("one of the names {}", tables::excerpts(roles)), role);
+    unknown.detail = unknown.detail.followed_by(ledger::nearest_name_hint(role, roles));
     return unknown;
   }
   return options;
@@ -51,7 +50,7 @@ Result<ReadOptions> load_profile(const std::string& path) {
   const auto file = read_json(path);
   if (!file) return file.error();
   auto options = parse_profile(*file);
-  return options ? options : error(options.error().code, path + ": " + options.error().detail);
+  return options ? options : error(options.error().code, UserMessage("{}: {}", path, options.error().detail));
 }
 
 }  // namespace
@@ -64,7 +63,7 @@ Result<ReadOptions> parse_profile(const boost::json::value& profile) {
     const std::string_view key = entry.key();
     const Error invalid = error(
         Code::E_USAGE,
-        fmt::format("the setting {} is unknown or has the wrong type; create the profile with --save-profile",
+        UserMessage("the setting {} is unknown or has the wrong type; create the profile with --save-profile",
                     tables::excerpt(key)));
     const auto* text = std::ranges::find(kTextSettings, key, &Setting<std::string>::key);
     if (text != std::end(kTextSettings) && entry.value().is_string()) {

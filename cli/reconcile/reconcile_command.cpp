@@ -1,5 +1,4 @@
 // circula reconcile: compares a bank statement, or a list of members' balances, with the ledger.
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -48,14 +47,14 @@ Result<void> check_covers(const Books& books, const Statement& statement, const 
       return {};
     return error(
         Code::E_USAGE,
-        fmt::format(
+        UserMessage(
             "the statement covers only {} to {}; choose a period within these dates, or omit the option",
             ledger::format_date(stated->first), ledger::format_date(stated->last)));
   }
   if (statement.lines.empty() ||
       std::ranges::any_of(statement.lines, [&](const Line& line) { return period.contains(line.day); }))
     return {};
-  return error(Code::E_USAGE, fmt::format("no line of the file is in the requested period (its first line is "
+  return error(Code::E_USAGE, UserMessage("no line of the file is in the requested period (its first line is "
                                           "dated {}); check the file and the period",
                                           ledger::format_date(statement.lines.front().day)));
 }
@@ -87,12 +86,12 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
                             : tr("  Current available balances\n"));
   std::set<std::string> listed;
   for (const MemberBalance& one : statement.members) {
-    const std::string row = fmt::format("row {}", one.row);
+    const UserMessage row = UserMessage("row {}", one.row);
     const auto exported = tables::captures("exported_member", one.member);
     const auto oid = books.names.organisation(exported.empty() ? one.member : exported[0] + exported[1]);
-    if (!oid) return error(oid.error().code, row + ": " + oid.error().detail);
+    if (!oid) return error(oid.error().code, UserMessage("{}: {}", row, oid.error().detail));
     if (!listed.insert(*oid).second)
-      return error(Code::E_FORMAT, fmt::format("{}: {} is listed twice; merge the rows, or use --skip-row {}",
+      return error(Code::E_FORMAT, UserMessage("{}: {} is listed twice; merge the rows, or use --skip-row {}",
                                                row, tables::excerpt(one.member), one.row));
     report.add_member(one.row, *oid, one.balance_minor, (*balances)[*oid]);
   }
@@ -109,7 +108,7 @@ Result<void> save_profile(const std::string& path, const ReadOptions& options) {
     if (const auto old = read_json(path); !old || !parse_profile(*old))
       return error(
           Code::E_FILE,
-          fmt::format("{} exists and is not a profile; choose another name for --save-profile", path));
+          UserMessage("{} exists and is not a profile; choose another name for --save-profile", path));
   }
   return write_text(path, pretty(profile_json(options)));
 }
@@ -121,7 +120,7 @@ Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
   const auto bytes = read_text(path, tables::limit("file_bytes"));
   if (!bytes) return bytes.error();
   const auto statement = read_statement(*bytes, *options);
-  if (!statement) return error(statement.error().code, path + ": " + statement.error().detail);
+  if (!statement) return error(statement.error().code, UserMessage("{}: {}", path, statement.error().detail));
   if (arguments.has("save-profile")) {
     if (auto saved = save_profile(arguments.text("save-profile"), *options); !saved) return saved.error();
   }
@@ -137,7 +136,7 @@ Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
     if (bank.error().code != Code::E_NOT_FOUND) return bank.error();
     return error(
         Code::E_USAGE,
-        fmt::format("{} is not an exchange with a settlement bank for {}; choose one with --exchange",
+        UserMessage("{} is not an exchange with a settlement bank for {}; choose one with --exchange",
                     names.described(*exchange), options->currency));
   }
   const auto requested = requested_period(arguments, *client);

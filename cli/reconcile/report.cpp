@@ -1,6 +1,5 @@
 #include "cli/reconcile/report.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 
@@ -205,7 +204,7 @@ Result<int> Report::finish() {
   for (auto& field : fields_) json[field.key()] = std::move(field.value());
   books_.shell.answer("reconciliation", json, summary + text_);
   if (failures_ == 0) return 0;
-  return error(Code::E_FINDINGS, fmt::format("unreconciled items: {}", failures_));
+  return error(Code::E_FINDINGS, UserMessage("unreconciled items: {}", failures_));
 }
 
 }  // namespace circula::cli::bank

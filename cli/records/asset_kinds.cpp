@@ -1,5 +1,4 @@
 // Records 6 ASSET_REGISTER, 8 CERTIFY and 11 RIGHTS.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -112,7 +111,7 @@ Result<void> open_tables(Making& making) {
     if (shares.empty()) {
       return error(
           Code::E_USAGE,
-          fmt::format("the {} right has no holders; use --{} @org=1000000, or --holders for all three rights",
+          UserMessage("the {} right has no holders; use --{} @org=1000000, or --holders for all three rights",
                       right, right));
     }
     making.body[right] = std::move(shares);
@@ -134,7 +133,7 @@ Result<void> move_shares(Making& making) {
   std::uint64_t sum = 0;
   for (const boost::json::value& share : to) sum += number_at(object_in(share), "ppm");
   if (ppm != 0 && ppm != sum)
-    return error(Code::E_USAGE, fmt::format("--ppm is {}, but the shares in --to total {}", ppm, sum));
+    return error(Code::E_USAGE, UserMessage("--ppm is {}, but the shares in --to total {}", ppm, sum));
   making.body["to"] = std::move(to);
   making.body["ppm"] = sum;
   if (making.body.contains("price_minor")) making.body["currency"] = arguments.text("currency", "CNY");

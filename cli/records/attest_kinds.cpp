@@ -1,5 +1,4 @@
 // Record 10 ATTEST: credentials, assessments, and the revocation of any kind.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -51,7 +50,7 @@ Result<void> complete_quality(Making& making) {
   auto scores = read_quality_scores(bytes);
   if (!scores)
     return error(Code::E_FORMAT,
-                 fmt::format("cannot read the scores in {}: {}", path, scores.error().detail));
+                 UserMessage("cannot read the scores in {}: {}", path, scores.error().detail));
   making.body = *std::move(scores);
   return default_attested_version(making);
 }

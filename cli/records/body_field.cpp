@@ -2,7 +2,6 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -36,7 +35,7 @@ Result<std::string> right_name(const std::string& text) {
   if (text == "U" || text == "u" || text == "use") return std::string("use");
   if (text == "O" || text == "o" || text == "operation") return std::string("operation");
   return error(Code::E_USAGE,
-               fmt::format("the right must be H (holding), U (use) or O (operation), not \"{}\"", text));
+               UserMessage("the right must be H (holding), U (use) or O (operation), not \"{}\"", text));
 }
 
 std::vector<std::string> names_of(const EnumDescriptor& type) {
@@ -50,8 +49,8 @@ std::vector<std::string> names_of(const EnumDescriptor& type) {
 Result<std::string> enum_name(const EnumDescriptor& type, std::string_view option, const std::string& text) {
   const std::vector<std::string> known = names_of(type);
   if (std::ranges::find(known, text) != known.end()) return text;
-  return error(Code::E_USAGE, fmt::format("unknown value \"{}\" for --{}", text, option) +
-                                  ledger::nearest_name_hint(text, known));
+  return error(Code::E_USAGE, UserMessage("unknown value \"{}\" for --{}", text, option)
+                                  .followed_by(ledger::nearest_name_hint(text, known)));
 }
 
 Result<Value> share_value(Names& names, std::string_view option, const std::string& text) {
@@ -60,7 +59,7 @@ Result<Value> share_value(Names& names, std::string_view option, const std::stri
       equals == std::string::npos ? std::string_view{} : std::string_view(text).substr(equals + 1));
   if (!ppm) {
     return error(Code::E_USAGE,
-                 fmt::format("--{} must have the form @org=PPM (1000000 is 100%), not \"{}\"", option, text));
+                 UserMessage("--{} must have the form @org=PPM (1000000 is 100%), not \"{}\"", option, text));
   }
   CIRCULA_TRY(const auto oid, names.oid(text.substr(0, equals)));
   return Value{{"oid", oid}, {"ppm", *ppm}};

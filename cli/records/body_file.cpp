@@ -19,7 +19,7 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 
 Error two_spellings(const std::string& prefix, std::string_view one, std::string_view other) {
-  return error(Code::E_FORMAT, fmt::format("use either {} or {}, not both", one, other),
+  return error(Code::E_FORMAT, UserMessage("use either {} or {}, not both", one, other),
                prefix + std::string(one));
 }
 
@@ -39,7 +39,7 @@ Result<void> convert_json_amount(boost::json::object& object, const std::string&
   if (object.contains(minor_key)) return two_spellings(prefix, key, minor_key);
   if (currency.empty())
     return error(Code::E_FORMAT,
-                 fmt::format("the amount has no currency; add \"currency\" if the record has one, or use {}",
+                 UserMessage("the amount has no currency; add \"currency\" if the record has one, or use {}",
                              minor_key),
                  prefix + key);
   const auto text = json_amount_text(object.at(key));
@@ -63,7 +63,7 @@ Result<void> convert_json_end(boost::json::object& object, const std::string& en
   const auto end = end_after(text_at(object, key));
   if (!end)
     return error(Code::E_FORMAT,
-                 fmt::format("expected a day such as \"2023-05-31\", found {}",
+                 UserMessage("expected a day such as \"2023-05-31\", found {}",
                              boost::json::serialize(object.at(key))),
                  prefix + key);
   object.erase(key);
@@ -104,7 +104,7 @@ Result<void> convert_json_value(boost::json::value& value, const Descriptor& mes
 Result<boost::json::object> body_from_file(const std::string& path, Names& names) {
   CIRCULA_TRY(auto value, read_json(path));
   if (!value.is_object())
-    return error(Code::E_FORMAT, fmt::format("{}: the record body must be a JSON object", path));
+    return error(Code::E_FORMAT, UserMessage("{}: the record body must be a JSON object", path));
   CIRCULA_TRY(names.resolve_aliases(value));
   return std::move(value.get_object());
 }

@@ -1,6 +1,5 @@
 #include "cli/records/deal_amount.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <utility>
 
@@ -42,7 +41,7 @@ Result<void> verify_deal_currency(Names& names, const std::string& deal, const s
   const SubjectState state = NameProofs(policy, &names.client()).state(subject);
   if (!state.unverified && text_at(state.fields, "currency") == currency) return {};
   return error(Code::E_USAGE,
-               fmt::format("the node did not prove that {} is in {}; if it is, write the amount as \"{} {}\"",
+               UserMessage("the node did not prove that {} is in {}; if it is, write the amount as \"{} {}\"",
                            short_id(deal), currency, text, currency));
 }
 
@@ -54,7 +53,7 @@ Result<std::uint64_t> amount_in_currency(Names& names, const std::string& curren
   CIRCULA_TRY(const auto minor, parse_amount(text, currency, allows_zero, added_decimals));
   if (minor != 0 && added_decimals > 0U && text.find('.') == std::string::npos)
     return error(Code::E_USAGE,
-                 fmt::format("releases up to 0.3.0 read \"{}\" as minor units of {}; add a decimal point and "
+                 UserMessage("releases up to 0.3.0 read \"{}\" as minor units of {}; add a decimal point and "
                              "{} decimal places",
                              text, currency, *added_decimals));
   return static_cast<std::uint64_t>(minor);

@@ -16,7 +16,8 @@ Result<void> put_invited(Making& making, ledger::proto::MemberRole role) {
   const std::string path = making.arguments.text("INVITE");
   CIRCULA_TRY(const auto text, read_text(path));
   auto file = node::read_invite(text);
-  if (!file) return error(file.error().code, path + ": " + file.error().detail, file.error().field);
+  if (!file)
+    return error(file.error().code, UserMessage("{}: {}", path, file.error().detail), file.error().field);
   ledger::proto::Member member = file->invite.guest();
   member.set_role(role);
   making.body["add"] = boost::json::array{ledger::json_view(member)};

@@ -59,7 +59,7 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
     if (!weight || *weight > kWholePpm)
       return error(
           Code::E_USAGE,
-          fmt::format("--input must have the form AS:WEIGHT with a weight of at most 1000000, not \"{}\"",
+          UserMessage("--input must have the form AS:WEIGHT with a weight of at most 1000000, not \"{}\"",
                       text));
     row["weight_ppm"] = *weight;
   }
@@ -72,7 +72,7 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
   if (kind != "product" || version == 0)
     return error(
         Code::E_USAGE,
-        fmt::format("--input must be an asset (as-…) or a product with its version (pd-…@1), not \"{}\"",
+        UserMessage("--input must be an asset (as-…) or a product with its version (pd-…@1), not \"{}\"",
                     text));
   row["version"] = version;
   CIRCULA_TRY(const auto product, names.fields("product/" + id));
@@ -122,7 +122,7 @@ Result<void> describe_product(Making& making) {
   const Arguments& arguments = making.arguments;
   for (const char* needed : {"title", "kind", "input", "process"}) {
     if (!arguments.has(needed))
-      return error(Code::E_USAGE, fmt::format("a product requires --{}, or FILE with all fields", needed));
+      return error(Code::E_USAGE, UserMessage("a product requires --{}, or FILE with all fields", needed));
   }
   CIRCULA_TRY(const auto home, making.shell.home());
   CIRCULA_TRY(auto inputs, inputs_of(making.names, home.settings.oid, arguments.list("input")));

@@ -1,5 +1,4 @@
 // Records 1 ORG and 2 KEY.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
@@ -40,7 +39,7 @@ Result<std::string> put_new_key(Making& making) {
     return stored.usage;
   }
   return error(Code::E_KEY_FILE,
-               fmt::format("no key \"{}\" in this home; create it with `circula key new {}`", name, name));
+               UserMessage("no key \"{}\" in this home; create it with `circula key new {}`", name, name));
 }
 
 Result<void> add_key(Making& making) {

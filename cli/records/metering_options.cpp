@@ -29,7 +29,7 @@ Result<void> add_months(Names& names, const std::string& deal, const std::string
   if (!first || !last || last->from < first->from)
     return error(
         Code::E_USAGE,
-        fmt::format("--monthly must have the form 2026-03, 2026-03..2026-05 or 1500.00@2026-03, not \"{}\"",
+        UserMessage("--monthly must have the form 2026-03, 2026-03..2026-05 or 1500.00@2026-03, not \"{}\"",
                     text));
   std::uint64_t minor = 0;
   if (!amount.empty()) {
@@ -38,7 +38,7 @@ Result<void> add_months(Names& names, const std::string& deal, const std::string
   for (ledger::Seconds start = first->from; start < last->to; start = months.back().due_s + 1) {
     if (std::ssize(months) == ledger::kMilestonesMax)
       return error(Code::E_USAGE,
-                   fmt::format("--monthly can name at most {} months", ledger::kMilestonesMax));
+                   UserMessage("--monthly can name at most {} months", ledger::kMilestonesMax));
     months.push_back({ledger::month_around(start).to - 1, minor});
   }
   return {};
@@ -67,14 +67,14 @@ Result<boost::json::object> tariff_option(Making& making, const boost::json::obj
   const auto tolerance = crypto::u64_from_decimal(typed);
   if (!tolerance)
     return error(Code::E_USAGE,
-                 fmt::format("--tolerance-ppm must be a number such as 10000 (1%), not \"{}\"", typed));
+                 UserMessage("--tolerance-ppm must be a number such as 10000 (1%), not \"{}\"", typed));
   CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
   CIRCULA_TRY(const auto product, making.names.fields(fmt::format("product/{}/{}", text_at(offer, "product"),
                                                                   number_at(offer, "product_version"))));
   const auto file =
       read_tariff(bytes, text_at(offer, "currency"), text_at(object_at(product, "description"), "unit"),
                   arguments.text("encoding"));
-  if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
+  if (!file) return error(Code::E_FORMAT, UserMessage("{}: {}", path, file.error().detail));
   making.record.report = report_tariff(making.shell, *file);
   boost::json::array tiers;
   for (const ledger::proto::TariffTier& tier : file->tariff.tiers())

@@ -1,5 +1,4 @@
 // Records 18 FUNDS_IN, 19 HOLD and 29 PAYOUT. Settling is in income_kinds.cpp.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/digests/typed_reference.h"
@@ -21,7 +20,7 @@ Result<void> hold_all(Making& making) {
   const std::uint64_t milestone = number_at(making.body, "milestone");
   const auto& milestones = array_at(state, "milestones");
   if (milestone < 1 || milestone > milestones.size())
-    return error(Code::E_NOT_FOUND, fmt::format("{} has no milestone {}", contract, milestone));
+    return error(Code::E_NOT_FOUND, UserMessage("{} has no milestone {}", contract, milestone));
   making.body["amount_minor"] = number_at(object_in(milestones[milestone - 1]), "amount_minor");
   return {};
 }

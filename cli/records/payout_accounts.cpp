@@ -1,6 +1,5 @@
 #include "cli/records/payout_accounts.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -65,7 +64,7 @@ std::vector<PayoutAccount> accounts_named(const std::vector<PayoutAccount>& acco
 }
 
 Error several_named(const std::string& words, const std::vector<PayoutAccount>& found) {
-  return error(Code::E_USAGE, fmt::format("{} matches several accounts; choose one of {}", quoted_text(words),
+  return error(Code::E_USAGE, UserMessage("{} matches several accounts; choose one of {}", quoted_text(words),
                                           account_list(found)));
 }
 
@@ -76,11 +75,11 @@ Result<PayoutAccount> only_account_named(Making& making, const std::string& word
   if (found.size() == 1) return found.front();
   if (found.size() > 1) return several_named(words, found);
   const std::string payee = making.names.described(text_at(making.body, "payee"));
-  return error(Code::E_USAGE,
-               fmt::format("{} has no registered account {}", payee, quoted_text(words)) +
-                   (accounts.registered.empty()
-                        ? ""
-                        : "; " + fmt::format("registered accounts: {}", account_list(accounts.registered))));
+  return error(Code::E_USAGE, UserMessage("{} has no registered account {}", payee, quoted_text(words))
+                                  .followed_by(accounts.registered.empty()
+                                                   ? ""
+                                                   : UserMessage("registered accounts: {}",
+                                                                 account_list(accounts.registered))));
 }
 
 struct AccountDetails {
@@ -95,14 +94,14 @@ Result<AccountDetails> read_account_details(const std::string& path) {
   if (!exists(details.salt_path)) {
     return error(
         Code::E_FILE,
-        fmt::format("{} is missing; ask the payee for this file, which `payout-account register` created",
+        UserMessage("{} is missing; ask the payee for this file, which `payout-account register` created",
                     details.salt_path));
   }
   CIRCULA_TRY(auto text, read_text(details.salt_path));
   while (!text.empty() && std::string_view("\r\n ").find(text.back()) != std::string_view::npos)
     text.pop_back();
   auto salt = crypto::fixed_from_hex<crypto::Digest>(text, "salt");
-  if (!salt) return error(Code::E_FORMAT, details.salt_path + ": " + salt.error().detail);
+  if (!salt) return error(Code::E_FORMAT, UserMessage("{}: {}", details.salt_path, salt.error().detail));
   const crypto::Digest digest = crypto::hmac_sha256(salt->view(), crypto::as_bytes(form));
   details.digest = {{"suite", 1}, {"salted", true}, {"digest", crypto::to_hex(digest.view())}};
   return details;
@@ -112,7 +111,7 @@ Result<AccountDetails> read_account_details(const std::string& path) {
 Result<void> check_last_four(const AccountDetails& details, const std::string& last_four,
                              const std::string& path) {
   if (details.form.find(one_form(last_four)) != std::string::npos) return {};
-  return error(Code::E_USAGE, fmt::format("{} does not contain {}; check that it describes the right account",
+  return error(Code::E_USAGE, UserMessage("{} does not contain {}; check that it describes the right account",
                                           path, quoted_text(last_four)));
 }
 
@@ -154,7 +153,7 @@ Result<void> confirm_account(Making& making) {
   CIRCULA_TRY(const auto details, read_account_details(path));
   const std::string payee = making.names.described(text_at(making.body, "payee"));
   if (text_at(object_at(account, "account"), "digest") != text_at(details.digest, "digest")) {
-    return error(Code::E_USAGE, fmt::format("the details in {} differ from those that {} registered as {}; "
+    return error(Code::E_USAGE, UserMessage("the details in {} differ from those that {} registered as {}; "
                                             "contact the payee through a trusted channel before confirming",
                                             path, payee, quoted_text(account_name(account))));
   }
@@ -184,7 +183,7 @@ Result<void> choose_payout_account(Making& making) {
   }
   // As a text of its own it could reach the account that nothing is to be paid to.
   if (!accounts_named(accounts.withdrawn, words).empty()) {
-    return error(Code::E_USAGE, fmt::format("{} has been withdrawn; choose another account, or register it "
+    return error(Code::E_USAGE, UserMessage("{} has been withdrawn; choose another account, or register it "
                                             "again with `circula submit payout-account register`",
                                             quoted_text(words)));
   }

@@ -1,6 +1,5 @@
 #include "cli/records/policy_rules.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/json.hpp>
@@ -22,8 +21,8 @@ Result<std::uint32_t> policy_record_type(const std::string& typed) {
       if (known.back() == boost::to_lower_copy(typed)) return type.number;
     }
   }
-  return error(Code::E_USAGE, fmt::format("unknown record type \"{}\" in --rule", typed) +
-                                  ledger::nearest_name_hint(typed, known));
+  return error(Code::E_USAGE, UserMessage("unknown record type \"{}\" in --rule", typed)
+                                  .followed_by(ledger::nearest_name_hint(typed, known)));
 }
 
 Result<boost::json::object> parse_policy_rule(const std::string& text,
@@ -31,7 +30,7 @@ Result<boost::json::object> parse_policy_rule(const std::string& text,
   static const RE2 form(R"(([\w-]+)(?::(\d[^:]*))?(?::grade([1-5]))?:((?:(?:officer|cdo|finance)(?:,|$))+))");
   std::string type, amount, grade, usages;
   if (!RE2::FullMatch(text, form, &type, &amount, &grade, &usages))
-    return error(Code::E_USAGE, fmt::format("--rule must have the form TYPE[:AMOUNT][:gradeN]:KEYS, where "
+    return error(Code::E_USAGE, UserMessage("--rule must have the form TYPE[:AMOUNT][:gradeN]:KEYS, where "
                                             "the keys are officer, cdo or finance, not \"{}\"",
                                             text));
   boost::json::object rule;

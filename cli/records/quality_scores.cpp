@@ -1,6 +1,5 @@
 #include "cli/records/quality_scores.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <charconv>
@@ -71,7 +70,7 @@ Result<void> check_score_columns(const tables::Row& row, std::size_t columns) {
     if (!row.at(column).text.empty())
       return error(
           Code::E_FORMAT,
-          fmt::format(
+          UserMessage(
               "row {} has a value without a heading, {}; use decimal points, and label the scores \"score\"",
               row.number, tables::excerpt(row.at(column).text)));
   }
@@ -83,7 +82,7 @@ Result<ScoreCells> scores_by_column(std::span<const tables::Row> rows) {
   const tables::Row& headings = rows.front();
   if (rows.size() != 2)
     return error(Code::E_FORMAT,
-                 fmt::format("row {} must be followed by exactly one row of scores", headings.number));
+                 UserMessage("row {} must be followed by exactly one row of scores", headings.number));
   CIRCULA_TRY(check_score_columns(rows[1], headings.cells.size()));
   ScoreCells scores;
   for (std::size_t column = 0; column < headings.cells.size(); ++column) {
@@ -136,7 +135,7 @@ Result<ScoreCells> find_scores(const std::vector<tables::Sheet>& sheets) {
     if (const auto count = std::ranges::count(all, one.name, &ScoreCell::dimension); count != 1)
       return error(
           Code::E_FORMAT,
-          fmt::format(
+          UserMessage(
               "expected 1 score for {}, found {}; write one row per dimension, such as \"accuracy,98.5%\"",
               one.name, count));
   }
@@ -187,7 +186,7 @@ Result<boost::json::object> read_quality_scores(std::string_view bytes) {
     if (is_ambiguous || ppm < 0 || ppm > kPpmPerWhole)
       return error(
           Code::E_FORMAT,
-          fmt::format("row {} has an invalid or ambiguous score, {}; write a percentage from 0% to 100%",
+          UserMessage("row {} has an invalid or ambiguous score, {}; write a percentage from 0% to 100%",
                       cell.row, tables::excerpt(cell.text)));
     scores[std::string(cell.dimension) + "_ppm"] = std::lround(ppm);
   }

@@ -1,5 +1,4 @@
 // Commands for recalls, seizures and erasures.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/attest_fields.h"
@@ -27,14 +26,14 @@ Result<void> complete_erasure(Making& making) {
     scope["licence"] = "lc" + licence.substr(licence.find('-'));  // a contract's licence has the same id
   } else {
     return error(Code::E_USAGE,
-                 fmt::format("{} is not a licence, contract or sharing request (lc-…, gr-…, ct-…, sh-…)",
+                 UserMessage("{} is not a licence, contract or sharing request (lc-…, gr-…, ct-…, sh-…)",
                              short_id(licence)));
   }
   if (making.arguments.has("after")) {
     CIRCULA_TRY(const auto cause, making.names.object(making.arguments.text("after")));
     CIRCULA_TRY(const auto field, subject_kind(cause));
     if (field != "reg_order" && field != "asset")
-      return error(Code::E_USAGE, fmt::format("--after requires a recall (ro-…) or an asset (as-…), not {}",
+      return error(Code::E_USAGE, UserMessage("--after requires a recall (ro-…) or an asset (as-…), not {}",
                                               short_id(cause)));
     scope[field] = cause;
   }

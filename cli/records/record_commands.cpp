@@ -60,7 +60,7 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
   options.wait = arguments.text("wait", "final");
   if (options.wait != "final" && options.wait != "ordered" && options.wait != "pending") {
     return error(Code::E_USAGE,
-                 fmt::format("--wait must be final, ordered or pending, not \"{}\"", options.wait));
+                 UserMessage("--wait must be final, ordered or pending, not \"{}\"", options.wait));
   }
   CIRCULA_TRY(const auto seconds, arguments.number("timeout", 30));
   constexpr std::uint64_t kSecondsMax = 86'400;
@@ -154,7 +154,8 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
   const auto fails = [&](const std::string& what, const Error& problem) {
     text += shell.terminal().bad() + " " + what + std::string(ledger::name(problem.code)) + " " +
             translated(problem.detail) + "\n";
-    failed.push_back(boost::json::object{{"code", ledger::name(problem.code)}, {"detail", problem.detail}});
+    failed.push_back(
+        boost::json::object{{"code", ledger::name(problem.code)}, {"detail", problem.detail.text()}});
     result = problem;
   };
   // One damaged file does not keep the others from being sent.
@@ -194,8 +195,8 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
     for (const KindGroup& group : record_kinds()) {
       for (const RecordKind& kind : group.kinds) kinds.emplace_back(kind.path.substr(0, kind.path.find(' ')));
     }
-    return error(Code::E_USAGE, fmt::format("\"{}\" is neither a draft file nor a kind of record", path) +
-                                    ledger::nearest_name_hint(path, kinds));
+    return error(Code::E_USAGE, UserMessage("\"{}\" is neither a draft file nor a kind of record", path)
+                                    .followed_by(ledger::nearest_name_hint(path, kinds)));
   }
   CIRCULA_TRY(const auto text, read_text(path));
   if (looks_like_rules_plan(text)) {
@@ -203,7 +204,8 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
     return plan ? submit_rules_plan(shell, *plan) : plan.error();
   }
   auto draft = read_draft(text);
-  if (!draft) return error(draft.error().code, path + ": " + draft.error().detail, draft.error().field);
+  if (!draft)
+    return error(draft.error().code, UserMessage("{}: {}", path, draft.error().detail), draft.error().field);
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto options, submit_options(arguments));
   CIRCULA_TRY(const auto home, shell.home());
@@ -236,18 +238,23 @@ const Command kSubmit{
     "it is sent. After a failure, `circula submit --resume` completes the submission without creating a "
     "duplicate. The receipt is saved under receipts/ in the home."};
 
-std::string kind_details(const KindGroup& group, const RecordKind& kind) {
-  std::string details(kind.details);
-  const auto add = [&details](const std::string& line) { details += (details.empty() ? "" : "\n") + line; };
+UserMessage kind_details(const KindGroup& group, const RecordKind& kind) {
+  const std::size_t example = kind.details.find("\n{");  // JSON, which is not translated
+  UserMessage details = kind.details.substr(0, example);
+  const auto add = [&details](const UserMessage& line) {
+    details = details.empty() ? line : UserMessage("{}\n{}", details, line);
+  };
+  if (example != std::string_view::npos) add(kind.details.substr(example + 1));
   if (std::ranges::any_of(options_of(kind), [](const Option& one) { return one.value == "AMOUNT"; }))
     add("An AMOUNT is in yuan, or the major unit of another currency: 6000 means 6,000.00 CNY.");
-  if (group.feature) add(fmt::format("Requires rules {}.", first_rules(*group.feature)));
+  if (group.feature) add(UserMessage("Requires rules {}.", first_rules(*group.feature)));
   return details;
 }
 
 // Rows whose texts and options live as long as the program.
 struct MadeCommands {
   std::deque<std::string> texts;
+  std::deque<UserMessage> messages;
   std::deque<std::vector<Option>> options;
   std::vector<Command> rows;
 
@@ -257,8 +264,11 @@ struct MadeCommands {
     std::vector<Option>& all = options.emplace_back(options_of(kind));
     for (const Field& field : kind.fields) {
       const auto preferred = std::ranges::find(all, preferred_spelling(field), &Option::name);
-      if (preferred != all.end() && field.otherwise == kNeeded)
-        preferred->help = keep(fmt::format("{} (this option or the next is required)", field.help));
+      if (preferred != all.end() && field.otherwise == kNeeded) {
+        preferred->help_message =
+            &messages.emplace_back(UserMessage("{} (this option or the next is required)", field.help));
+        preferred->help = preferred->help_message->text();
+      }
     }
     all.insert(all.end(), std::begin(kDraftingOptions), std::end(kDraftingOptions));
     all.insert(all.end(), more.begin(), more.end());
@@ -266,15 +276,15 @@ struct MadeCommands {
   }
   void add(const KindGroup& group, const RecordKind& kind) {
     const std::string path(kind.path);
-    const std::string_view details = keep(kind_details(group, kind));
+    const UserMessage& details = messages.emplace_back(kind_details(group, kind));
     rows.push_back(
         {keep("submit " + path), kind.summary, keep(kind, kWaitOptions),
          [&kind](Shell& shell, const Arguments& arguments) { return submit_kind(shell, kind, arguments); },
-         kind.example, details, group.heading});
+         kind.example, details.text(), group.heading, &details});
     rows.push_back(
         {keep("draft " + path), kind.summary, keep(kind, kOutputOption),
          [&kind](Shell& shell, const Arguments& arguments) { return begin_draft(shell, kind, arguments); },
-         kind.example, details, group.heading});
+         kind.example, details.text(), group.heading, &details});
   }
 };
 

@@ -2,7 +2,6 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <boost/json.hpp>
@@ -133,7 +132,7 @@ Result<void> check_choice(const RecordKind& kind, const Field& field, const Enum
     if (name == text) return {};
     if (type.value(at)->number() != 0) choices += (choices.empty() ? "" : ", ") + name;
   }
-  return error(Code::E_FORMAT, fmt::format("{} must be one of {}, not \"{}\"", field.name, choices, text),
+  return error(Code::E_FORMAT, UserMessage("{} must be one of {}, not \"{}\"", field.name, choices, text),
                body_path(kind, field.fills));
 }
 
@@ -195,7 +194,7 @@ Result<void> check_spellings(const RecordKind& kind, const Arguments& arguments)
     CIRCULA_TRY(at_most_one(arguments, {preferred, field.name}));
     if (field.otherwise == kNeeded && !arguments.has(argument_name(field)) &&
         !arguments.has(preferred.substr(2)))
-      return error(Code::E_USAGE, fmt::format("{} is required", preferred));
+      return error(Code::E_USAGE, UserMessage("{} is required", preferred));
   }
   return {};
 }

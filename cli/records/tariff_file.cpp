@@ -1,6 +1,5 @@
 #include "cli/records/tariff_file.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
 
@@ -85,14 +84,14 @@ class TariffReader {
       if (sheet_.sheet.empty() && !row->at(sheet_.headings.cells.size()).text.empty())
         return error(
             Code::E_FORMAT,
-            fmt::format("row {} has more cells than the heading row; remove the commas from its numbers",
+            UserMessage("row {} has more cells than the heading row; remove the commas from its numbers",
                         row->number));
       if (row == rows.back() && RE2::FullMatch(row->at(price_).text, on_request)) {
         sheet_.reading.skipped["unpriced"].insert(row->number);
         break;
       }
       if (auto added = add_tier(*row, prices, bounds, units); !added)
-        return error(Code::E_FORMAT, fmt::format("tariff row {}: {}", row->number, added.error().detail));
+        return error(Code::E_FORMAT, UserMessage("tariff row {}: {}", row->number, added.error().detail));
     }
     CIRCULA_TRY(check_other_terms(rows));
     CIRCULA_TRY(ledger::check_tariff(tariff_, "tariff"));
@@ -108,7 +107,7 @@ class TariffReader {
       if (!std::ranges::all_of(columns, is_hidden)) std::erase_if(columns, is_hidden);
       if (columns.size() > 1)
         return error(Code::E_FORMAT,
-                     fmt::format("the tariff has both the columns {} and {}; remove one",
+                     UserMessage("the tariff has both the columns {} and {}; remove one",
                                  tables::excerpt(columns[0].heading), tables::excerpt(columns[1].heading)));
       tables::check_visible(sheet_, columns[0].index, role, role != "currency", false);
       layout_.columns[role] = columns[0];
@@ -141,7 +140,7 @@ class TariffReader {
 
   static Error other_term(const std::string& text) {
     return error(Code::E_FORMAT,
-                 fmt::format("a tariff has only tiers, so {} cannot be applied; include it in the tiers' "
+                 UserMessage("a tariff has only tiers, so {} cannot be applied; include it in the tiers' "
                              "prices, and remove it",
                              tables::excerpt(text)));
   }
@@ -166,7 +165,7 @@ class TariffReader {
       names.erase("");
       if (names.size() > 1 && RE2::FullMatch(tables::word_key(sheet_.heading(at)), products))
         return error(Code::E_FORMAT,
-                     fmt::format("the column {} names several products or packages; keep the tiers of one "
+                     UserMessage("the column {} names several products or packages; keep the tiers of one "
                                  "product, each with the price of a single call",
                                  tables::excerpt(sheet_.heading(at))));
     }
@@ -208,7 +207,7 @@ class TariffReader {
       return {};
     return error(
         Code::E_FORMAT,
-        fmt::format("the tariff specifies {}, but the product's unit is {}; convert the figures, and "
+        UserMessage("the tariff specifies {}, but the product's unit is {}; convert the figures, and "
                     "correct the unit",
                     tables::excerpt(figure.measure_text), unit_));
   }
@@ -234,7 +233,7 @@ class TariffReader {
     }
     return error(
         Code::E_FORMAT,
-        fmt::format("expected a unit price in {} with at most {} decimal places, such as 0.0007, found {}",
+        UserMessage("expected a unit price in {} with at most {} decimal places, such as 0.0007, found {}",
                     currency_, ledger::currency_decimals(currency_).value() + kMicroDigits,
                     tables::excerpt(row.at(price_).text)));
   }
@@ -254,7 +253,7 @@ class TariffReader {
 
   static Error not_a_count(const std::string& written) {
     return error(Code::E_FORMAT,
-                 fmt::format("expected a number of calls such as 50000, found {}", tables::excerpt(written)));
+                 UserMessage("expected a number of calls such as 50000, found {}", tables::excerpt(written)));
   }
 
   [[nodiscard]] std::uint64_t previous_end() const {
@@ -266,7 +265,7 @@ class TariffReader {
     CIRCULA_TRY(const std::uint64_t start, units_in(figure, written));
     if (figure.number.text.empty() || start == previous_end() || start == previous_end() + 1) return {};
     return error(Code::E_FORMAT,
-                 fmt::format("the tier {} starts at {}, but must start at {}; correct its bounds",
+                 UserMessage("the tier {} starts at {}, but must start at {}; correct its bounds",
                              tables::excerpt(written), start, previous_end() + 1));
   }
 
@@ -277,7 +276,7 @@ class TariffReader {
     const auto range = tier_range(cell.text);
     if (!range && layout_.has("range"))
       return error(Code::E_FORMAT,
-                   fmt::format("expected a range such as 1-50000, found {}; if it is the tier's last call, "
+                   UserMessage("expected a range such as 1-50000, found {}; if it is the tier's last call, "
                                "rename the column to up_to",
                                tables::excerpt(cell.text)));
     const auto part = [&](const std::string& text) {
@@ -299,7 +298,7 @@ class TariffReader {
     // 价格 is also the price of a whole package.
     if (price.measure.empty() && tables::split_heading(sheet_.heading(price_)).name == "价格")
       return error(Code::E_FORMAT,
-                   fmt::format("the column {} has no pricing unit; if it is the price of one call, rename it "
+                   UserMessage("the column {} has no pricing unit; if it is the price of one call, rename it "
                                "to price",
                                tables::excerpt(sheet_.heading(price_))));
     for (const tables::StatedUnit& one : units) {
@@ -309,7 +308,7 @@ class TariffReader {
       if (unit.exponent.value_or(0) != 0 && !is_price_clear)
         return error(
             Code::E_FORMAT,
-            fmt::format("{} may apply to the prices or to the tiers; state each unit in its heading, such "
+            UserMessage("{} may apply to the prices or to the tiers; state each unit in its heading, such "
                         "as \"price (CNY per 1,000 calls)\"",
                         tables::excerpt(one.text)));
     }
@@ -357,7 +356,7 @@ Result<TariffFile> tariff_in(std::vector<tables::Sheet> sheets, const std::strin
                  "a tariff requires a heading row with the columns up_to and price, or size and price");
   if (names.size() > 1)
     return error(Code::E_FORMAT,
-                 fmt::format("the sheets {} each contain a tariff; hide or delete all but one",
+                 UserMessage("the sheets {} each contain a tariff; hide or delete all but one",
                              tables::excerpts(names)));
   tables::Sheet& sheet = *chosen->first;
   tables::take_headings(sheet, std::move(chosen->second));
@@ -371,7 +370,7 @@ Result<TariffFile> read_tariff(std::string_view bytes, const std::string& curren
                                std::string_view encoding) {
   if (!ledger::currency_decimals(currency))
     return error(Code::E_CURRENCY,
-                 fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
+                 UserMessage("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
   CIRCULA_TRY(auto tables, tables::read_tables(bytes, encoding));
   try {
     return tariff_in(tables::visible_sheets(std::move(tables), {}), currency, unit);

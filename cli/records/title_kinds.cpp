@@ -1,5 +1,4 @@
 // What rules 2 bring to titles: records 6 and 8 of version 2, 7 ASSET_UPDATE, 9 OBJECTION and 33 REG_ORDER.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/asset_description.h"
@@ -62,8 +61,8 @@ Result<void> check_fits(const Arguments& arguments, bool is_title) {
     const bool fits = is_title == (option == "all-titles" || option == "with-products");
     if (arguments.has(option) && !fits)
       return error(Code::E_USAGE, is_title
-                                      ? fmt::format("--{} applies only to an organisation's money", option)
-                                      : fmt::format("--{} applies only to titles (as-… or pd-…)", option));
+                                      ? UserMessage("--{} applies only to an organisation's money", option)
+                                      : UserMessage("--{} applies only to titles (as-… or pd-…)", option));
   }
   if (!arguments.has("currency") || arguments.has("exchange")) return {};
   return error(Code::E_USAGE, "--currency requires --exchange to identify the account");

@@ -1,5 +1,4 @@
 // Records 17 CONTRACT, 20 DELIVERY and 22 ACCEPTANCE.
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/connector/deal.h"
@@ -25,7 +24,7 @@ struct TypedMilestone {
 
 Error no_milestone(std::string_view option, const std::string& text) {
   return error(Code::E_USAGE,
-               fmt::format("--{} must have the form AMOUNT@DAY, such as 6000.00@2023-05-31, not "
+               UserMessage("--{} must have the form AMOUNT@DAY, such as 6000.00@2023-05-31, not "
                            "\"{}\"; a comma separates milestones, so omit it from amounts",
                            option, text));
 }

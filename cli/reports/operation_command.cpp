@@ -1,8 +1,6 @@
 // report operation: fetches the proofs of an operation's yearly report, and writes it as text, JSON, CSV or a document.
 #include "cli/client/names.h"
 
-#include <fmt/core.h>
-
 #include "cli/reports/report_proofs.h"
 #include "crypto/try.h"
 
@@ -21,7 +19,7 @@ Result<int> report_operation(Shell& shell, const Arguments& arguments) {
   ReportProofs proofs(client, policy);
   CIRCULA_TRY(const auto report, compute_operation_report(id, year, std::ref(proofs)));
   if (year.to <= report.operation.from_s())
-    return error(Code::E_USAGE, fmt::format("--year must not be before the operation's first year, {}",
+    return error(Code::E_USAGE, UserMessage("--year must not be before the operation's first year, {}",
                                             ledger::year_key(report.operation.from_s())));
   if (format == "html") return proofs.print_document(shell, arguments, kOperationReportVersion);
   print_yearly_report(shell,

@@ -1,7 +1,5 @@
 #include "cli/reports/report_proofs.h"
 
-#include <fmt/core.h>
-
 #include "cli/client/proven_answer.h"
 #include "cli/display/document_text.h"
 #include "cli/shell/language.h"
@@ -23,7 +21,7 @@ Result<std::string> report_format(Shell& shell, const Arguments& arguments) {
   if (format == "text" || format == "csv" || format == "html") return format;
   return error(
       Code::E_USAGE,
-      fmt::format("the report's format must be text, csv or html, not \"{}\"; for JSON, use --json", format));
+      UserMessage("the report's format must be text, csv or html, not \"{}\"; for JSON, use --json", format));
 }
 
 Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& arguments) {
@@ -32,7 +30,7 @@ Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& argum
   if (!year) return error(Code::E_USAGE, "a year is required, such as --year last or --year 2026");
   CIRCULA_TRY(const auto now, ask_now());
   if (year->from > 0 && year->from <= now) return *year;
-  return error(Code::E_USAGE, fmt::format("--year must be from 1971 to the ledger's current year, {}",
+  return error(Code::E_USAGE, UserMessage("--year must be from 1971 to the ledger's current year, {}",
                                           ledger::year_key(now)));
 }
 
@@ -55,7 +53,7 @@ Result<int> ReportProofs::print_document(Shell& shell, const Arguments& argument
   CIRCULA_TRY(const auto page, document_page(parts, verified));
   if (parts.proofs.size() > kAssetReportProofsMax || page.size() > kDocumentBytesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("the report exceeds a document's limit of {} proofs or {} MiB; use --format csv",
+                 UserMessage("the report exceeds a document's limit of {} proofs or {} MiB; use --format csv",
                              kAssetReportProofsMax, kDocumentBytesMax >> 20U));
   shell.terminal().print(page);
   if (arguments.has("output"))

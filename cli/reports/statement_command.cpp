@@ -1,6 +1,5 @@
 #include "cli/reports/statement_command.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -58,8 +57,8 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
   if (arguments.has("format")) {
     const std::string word = arguments.text("format");
     return error(Code::E_USAGE,
-                 fmt::format("--format must be text, csv, camt053, hledger or html, not \"{}\"", word) +
-                     ledger::nearest_name_hint(word, words));
+                 UserMessage("--format must be text, csv, camt053, hledger or html, not \"{}\"", word)
+                     .followed_by(ledger::nearest_name_hint(word, words)));
   }
   const std::string file = arguments.text("output");
   for (const FormatWord& row : kFormatWords) {
@@ -70,11 +69,11 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
   const std::string stem = file.substr(0, file.rfind('.'));
   if (std::ranges::any_of(kSpreadsheets, ends_with))
     return error(Code::E_USAGE,
-                 fmt::format("the format of {} is not supported; for a spreadsheet, use {}.csv", file, stem));
+                 UserMessage("the format of {} is not supported; for a spreadsheet, use {}.csv", file, stem));
   if (std::ranges::any_of(kPapers, ends_with))
     return error(
         Code::E_USAGE,
-        fmt::format("the format of {} is not supported; for a printable document, use {}.html", file, stem));
+        UserMessage("the format of {} is not supported; for a printable document, use {}.html", file, stem));
   return StatementFormat::kText;
 }
 

@@ -77,10 +77,10 @@ Result<LedgerObject> listing_named(SaleRun& run, const std::string& typed) {
   if (live.empty())
     return error(
         Code::E_NOT_FOUND,
-        fmt::format(
+        UserMessage(
             "no listed product has the title or id {}; search with `circula find`, and pass the listing's id",
             quoted_text(typed)));
-  return error(Code::E_USAGE, fmt::format("{} matches several listings; pass one of {}", quoted_text(typed),
+  return error(Code::E_USAGE, UserMessage("{} matches several listings; pass one of {}", quoted_text(typed),
                                           comma_list(ids)));
 }
 
@@ -161,7 +161,7 @@ class Buying {
     if (order_.text("status") == "rejected") return rejection();
     return error(
         Code::E_STATE,
-        fmt::format("your earlier purchase {} expired or was cancelled; use --again to place a new order",
+        UserMessage("your earlier purchase {} expired or was cancelled; use --again to place a new order",
                     contract_.exists() ? contract_.id : order_.id));
   }
 
@@ -173,7 +173,7 @@ class Buying {
         rows.empty() ? "" : text_at(object_at(object_in(rows.front()), "fields"), "reason");
     return error(
         Code::E_STATE,
-        fmt::format("the seller rejected your order {}, with the reason {}; use --again to place a new order",
+        UserMessage("the seller rejected your order {}, with the reason {}; use --again to place a new order",
                     order_.id, quoted_text(reason)));
   }
 
@@ -186,7 +186,7 @@ class Buying {
     if (!differs || is_finished(contract_.text("status"))) return {};
     return error(
         Code::E_DUPLICATE,
-        fmt::format("your order {} is in progress, for {} and the purpose {}; continue with these terms, or "
+        UserMessage("your order {} is in progress, for {} and the purpose {}; continue with these terms, or "
                     "place another with `circula submit order place`",
                     order_.id, money(order_.number("total_minor")), quoted_text(order_.text("purpose"))));
   }
@@ -196,7 +196,7 @@ class Buying {
     const std::string purpose = arguments_.text("purpose", purposes.size() == 1 ? purposes.front() : "");
     if (!purposes.empty() && std::ranges::count(purposes, purpose) == 0)
       return error(Code::E_USAGE,
-                   fmt::format("--purpose must be one of the listing's purposes: {}", comma_list(purposes)));
+                   UserMessage("--purpose must be one of the listing's purposes: {}", comma_list(purposes)));
     if (purpose.empty())
       return error(Code::E_USAGE,
                    "the purpose is missing; state how you will use the data, as in --purpose research");
@@ -245,14 +245,14 @@ class Buying {
           Code::E_NOT_FOUND,
           "a contract requires an arbitrator, but the chain has none; ask the consortium to admit one");
     return error(Code::E_USAGE,
-                 fmt::format("the chain has several arbitrators; use --forum to select one of {}",
+                 UserMessage("the chain has several arbitrators; use --forum to select one of {}",
                              run_.described(arbitrators)));
   }
 
   Result<void> prepare_contract() {
     if (is_metered() && !arguments_.has("monthly"))
       return error(Code::E_USAGE,
-                   fmt::format("the listing charges per call; specify the months, such as --monthly {}",
+                   UserMessage("the listing charges per call; specify the months, such as --monthly {}",
                                ledger::month_key(run_.now())));
     if (!is_metered() && arguments_.has("monthly"))
       return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");

@@ -2,7 +2,6 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstdlib>
@@ -41,7 +40,7 @@ Result<const RecordKind*> kind_at(std::string_view path) {
     const auto found = std::ranges::find(group.kinds, path, &RecordKind::path);
     if (found != group.kinds.end()) return &*found;
   }
-  return error(Code::E_TYPE, std::string(path));
+  return error(Code::E_TYPE, path);
 }
 
 }  // namespace
@@ -72,7 +71,7 @@ Result<std::vector<std::unique_ptr<Party>>> open_parties(Shell& shell, const Arg
     if (name.empty() || name.starts_with('@'))
       return error(
           Code::E_USAGE,
-          fmt::format("--with requires the names of contexts, not {}; `circula context list` prints them",
+          UserMessage("--with requires the names of contexts, not {}; `circula context list` prints them",
                       quoted_text(name)));
     const auto context = std::make_shared<ContextShell>(shell.terminal(), arguments);
     context->globals.set("home", {shell.base_directory()});
@@ -82,7 +81,7 @@ Result<std::vector<std::unique_ptr<Party>>> open_parties(Shell& shell, const Arg
     if (home.settings.chain_id != parties.front()->home.settings.chain_id)
       return error(
           Code::E_CHAIN,
-          fmt::format("the context {} belongs to another chain; remove it from --with", quoted_text(name)));
+          UserMessage("the context {} belongs to another chain; remove it from --with", quoted_text(name)));
     CIRCULA_TRY(auto party, open_party(context->shell));
     party->context = context;
     parties.push_back(std::move(party));

@@ -1,6 +1,5 @@
 #include "cli/sale/purchase_dates.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
 
@@ -31,15 +30,15 @@ Result<Seconds> end_of_months(const std::string& text, Seconds now) {
   if (!first || !last || last->from < first->from)
     return error(
         Code::E_USAGE,
-        fmt::format("--monthly must have the form 2026-03 or 2026-03..2026-05, not {}", quoted_text(text)));
+        UserMessage("--monthly must have the form 2026-03 or 2026-03..2026-05, not {}", quoted_text(text)));
   if (first->to <= now)
-    return error(Code::E_USAGE, fmt::format("--monthly starts in {}, which has ended; start in {} or later",
+    return error(Code::E_USAGE, UserMessage("--monthly starts in {}, which has ended; start in {} or later",
                                             from, ledger::month_key(now)));
   const ledger::CivilDate start = ledger::civil_date(ledger::day_of(first->from)),
                           end = ledger::civil_date(ledger::day_of(last->to));
   if ((end.year - start.year) * 12 + static_cast<int>(end.month) - static_cast<int>(start.month) >
       ledger::kMilestonesMax)
-    return error(Code::E_USAGE, fmt::format("--monthly can name at most {} months", ledger::kMilestonesMax));
+    return error(Code::E_USAGE, UserMessage("--monthly can name at most {} months", ledger::kMilestonesMax));
   return last->to;
 }
 
@@ -58,7 +57,7 @@ Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_e
     const auto typed = end_after(arguments.text("through"));
     if (!typed || *typed < earliest_end)
       return error(Code::E_USAGE,
-                   fmt::format("--through must be a day no earlier than {}, not {}",
+                   UserMessage("--through must be a day no earlier than {}, not {}",
                                last_valid_text(earliest_end), quoted_text(arguments.text("through"))));
     end = *typed;
   }

@@ -1,6 +1,5 @@
 #include "cli/sale/revenue_split.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -42,7 +41,7 @@ Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::s
                                         const std::string& exchange, const OidResolver& resolve) {
   const auto fee = percentage_ppm(arguments.text("commission", "0%"));
   if (!fee)
-    return error(Code::E_USAGE, fmt::format("--commission must be a percentage such as 2% or 0.5%, not {}",
+    return error(Code::E_USAGE, UserMessage("--commission must be a percentage such as 2% or 0.5%, not {}",
                                             quoted_text(arguments.text("commission"))));
   RevenueSplit split{exchange, *fee, {}};
   std::uint32_t remainder = kAllPpm;
@@ -52,18 +51,18 @@ Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::s
     if (!ppm || *ppm == 0)
       return error(
           Code::E_USAGE,
-          fmt::format("--share must have the form @org=30%, with a percentage from 0.0001% to 100%, not {}",
+          UserMessage("--share must have the form @org=30%, with a percentage from 0.0001% to 100%, not {}",
                       quoted_text(text)));
     CIRCULA_TRY(auto oid, resolve(text.substr(0, equals)));
     if (oid == seller)
       return error(
           Code::E_USAGE,
-          fmt::format("--share {} names the seller, who receives the remainder; omit it", quoted_text(text)));
+          UserMessage("--share {} names the seller, who receives the remainder; omit it", quoted_text(text)));
     if (std::ranges::count(split.payees, oid, &RevenueSplit::Payee::oid) != 0)
       return error(Code::E_USAGE,
-                   fmt::format("--share {} repeats a payee; name each payee once", quoted_text(text)));
+                   UserMessage("--share {} repeats a payee; name each payee once", quoted_text(text)));
     if (*ppm > remainder)
-      return error(Code::E_USAGE, fmt::format("--share {} takes the total above 100%; reduce the shares",
+      return error(Code::E_USAGE, UserMessage("--share {} takes the total above 100%; reduce the shares",
                                               quoted_text(text)));
     remainder -= *ppm;
     split.payees.push_back({std::move(oid), *ppm});
@@ -71,7 +70,7 @@ Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::s
   std::ranges::sort(split.payees, {}, &RevenueSplit::Payee::oid);
   if (remainder != 0) split.payees.insert(split.payees.begin(), {seller, remainder});
   if (split.payees.size() > kSplitPayeesMax)
-    return error(Code::E_USAGE, fmt::format("--share results in {} payees, but a split can have at most {}",
+    return error(Code::E_USAGE, UserMessage("--share results in {} payees, but a split can have at most {}",
                                             split.payees.size(), kSplitPayeesMax));
   return split;
 }

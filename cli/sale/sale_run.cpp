@@ -85,7 +85,7 @@ Result<void> SaleRun::check_kind(const std::string& oid, std::string_view kind,
                                  std::string_view option) const {
   CIRCULA_TRY(const auto organisation, names().fields("org/" + oid));
   if (std::ranges::count(array_at(organisation, "kinds"), boost::json::value(kind)) != 0) return {};
-  return error(Code::E_ROLE, fmt::format("{} is not an organisation of the kind {}; name one with {}",
+  return error(Code::E_ROLE, UserMessage("{} is not an organisation of the kind {}; name one with {}",
                                          names().described(oid), kind, option));
 }
 
@@ -150,14 +150,14 @@ Result<std::string> SaleRun::submit(Party& author, const SaleStep& step) {
   if (const auto refusal = predicted_refusal(drafted.dry_run)) {
     const Error named = with_names(*refusal, telling_of(names()));
     return error(named.code,
-                 fmt::format("the ledger would refuse the next record: {}",
+                 UserMessage("the ledger would refuse the next record: {}",
                              named.detail.empty() ? ledger::name(named.code) : named.detail),
                  named.field);
   }
   const bool is_declined =
       earlier && earlier->inbox.state.status() == ledger::proto::APPROVAL_STATUS_DECLINED;
   if (is_declined && !again_)
-    return error(Code::E_STATE, fmt::format("{} declined the draft {}, with the reason {}; change the terms, "
+    return error(Code::E_STATE, UserMessage("{} declined the draft {}, with the reason {}; change the terms, "
                                             "or use --again to propose the same ones",
                                             names().described(earlier->inbox.state.declined_by()),
                                             short_id(approval_text(earlier->inbox.draft)),
@@ -224,8 +224,8 @@ void SaleRun::report(const Party& party, std::string_view action, const std::str
   if (!self().shell.json()) {
     terminal.note(fmt::format("{} {} ({})", terminal.good(), label, names().described(party.oid())));
     if (!unverified.empty())
-      terminal.complain(
-          tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), unverified));
+      terminal.complain(tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(),
+                           translated_report(unverified)));
   }
   boost::json::object row{{"action", action}, {"by", party.oid()}};
   for (const char* key : {"record", "id", "receipt", "verified"}) {

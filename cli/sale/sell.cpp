@@ -108,7 +108,7 @@ class Selling {
       if (!has_ended(title)) return title;
     }
     if (candidates.empty() || arguments_.has("again")) return LedgerObject();
-    return error(Code::E_STATE, fmt::format("the earlier registration {} was refused or has ended; read its "
+    return error(Code::E_STATE, UserMessage("the earlier registration {} was refused or has ended; read its "
                                             "history with `circula history`, or use --again to apply again",
                                             candidates.front().id));
   }
@@ -126,7 +126,7 @@ class Selling {
                                             {{"title", title_}, {is_url_ ? "endpoint" : "content", data}})));
     const boost::json::object& applied = object_at(application_.body, "description");
     if (!is_url_ && number_at(applied, "size_bytes") == 0)
-      return error(Code::E_FILE, fmt::format("{} is empty; choose the file that contains the data", data));
+      return error(Code::E_FILE, UserMessage("{} is empty; choose the file that contains the data", data));
     const std::string digest = text_at(object_at(applied, "content"), "digest");
     CIRCULA_TRY(const auto assets, run_.related("asset", "org/" + seller_.oid()));
     std::vector<LedgerObject> candidates;
@@ -138,10 +138,10 @@ class Selling {
       if (is_same_data && is_same_title) candidates.push_back(asset);
       if (is_same_data == is_same_title || has_ended(asset)) continue;
       return error(Code::E_DUPLICATE,
-                   is_same_data ? fmt::format("you have already registered this data as {}; use that title, "
+                   is_same_data ? UserMessage("you have already registered this data as {}; use that title, "
                                               "or pass the id {} to make another product from it",
                                               quoted_text(text_at(description, "title")), asset.id)
-                                : fmt::format("you have already registered other data as {}; choose another "
+                                : UserMessage("you have already registered other data as {}; choose another "
                                               "title, or pass the id {} to sell that data",
                                               quoted_text(title_), asset.id));
     }
@@ -154,14 +154,14 @@ class Selling {
     CIRCULA_TRY(const auto title, run_.read(id));
     if (has_ended(title))
       return error(Code::E_STATE,
-                   fmt::format("{} was refused or has ended; read its history with `circula history`", id));
+                   UserMessage("{} was refused or has ended; read its history with `circula history`", id));
     if (id.starts_with("as-")) {
       asset_ = title;
       if (title_.empty()) title_ = text_at(object_at(title.fields, "description"), "title");
       return {};
     }
     if (!title_.empty() && title_ != title.text("title"))
-      return error(Code::E_USAGE, fmt::format("{} already has the title {}; omit --title", id,
+      return error(Code::E_USAGE, UserMessage("{} already has the title {}; omit --title", id,
                                               quoted_text(title.text("title"))));
     product_ = title;
     title_ = title.text("title");
@@ -194,7 +194,7 @@ class Selling {
     const std::string path = arguments_.text("tariff");
     CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
     const auto file = read_tariff(bytes, std::string(kSaleCurrency), unit);
-    if (!file) return error(Code::E_FORMAT, path + ": " + file.error().detail);
+    if (!file) return error(Code::E_FORMAT, UserMessage("{}: {}", path, file.error().detail));
     tariff_report_ = report_tariff(seller_.shell, *file);
     tariff_ = file->tariff;
     tariff_.set_tolerance_ppm(kDefaultTolerancePpm);
@@ -216,7 +216,7 @@ class Selling {
     }
     if (is_same_terms(object_at(state, "terms"), split_.terms())) return {};
     return error(Code::E_DUPLICATE,
-                 fmt::format("the product already has the revenue agreement {}, with other shares; omit "
+                 UserMessage("the product already has the revenue agreement {}, with other shares; omit "
                              "--share and --commission, or change it with `circula draft agreement`",
                              agreement_));
   }
@@ -230,7 +230,7 @@ class Selling {
     listing_ = found->id;
     if (found->text("status") == "suspended")
       return error(Code::E_STATE,
-                   fmt::format("the listing {} is suspended; resume it with `circula draft listing resume`",
+                   UserMessage("the listing {} is suspended; resume it with `circula draft listing resume`",
                                listing_));
     ledger::proto::Tariff listed;
     if (found->text("model") == "tiered") {
@@ -241,7 +241,7 @@ class Selling {
         ledger::serialise_canonical(listed) == ledger::serialise_canonical(tariff_))
       return {};
     return error(Code::E_DUPLICATE,
-                 fmt::format("the product is already listed as {}, at another price; change it with `circula "
+                 UserMessage("the product is already listed as {}, at another price; change it with `circula "
                              "draft listing price` or `circula draft listing tariff`",
                              listing_));
   }
@@ -421,7 +421,7 @@ class Selling {
         continue;
       return error(
           Code::E_USAGE,
-          fmt::format(
+          UserMessage(
               "{} holds a share of the right to operate, but would receive no income; add it with --share",
               run_.described({holder})));
     }

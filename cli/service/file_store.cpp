@@ -31,7 +31,7 @@ Result<void> check_file_name(std::string_view name) {
       ledger::check_plain_text(name, kFileNameBytesMax, {}))
     return {};
   return error(Code::E_FORMAT,
-               fmt::format("{} cannot be the name of a file; use 1 to {} bytes of UTF-8 without a "
+               UserMessage("{} cannot be the name of a file; use 1 to {} bytes of UTF-8 without a "
                            "slash, a backslash, a control character or a leading dot",
                            quoted_text(name), kFileNameBytesMax));
 }
@@ -48,7 +48,7 @@ Result<void> check_own_store(const std::string& directory) {
     return {};
   return error(
       Code::E_FILE,
-      fmt::format("the store {} belongs to another user; run this command as that user, with `sudo -u`",
+      UserMessage("the store {} belongs to another user; run this command as that user, with `sudo -u`",
                   directory));
 }
 
@@ -94,18 +94,18 @@ Result<StoredFile> FileStore::add(crypto::ByteView content) {
 
 Result<StoredFile> FileStore::copy_in(const std::string& path) {
   std::ifstream source(path, std::ios::binary);
-  if (!source) return error(Code::E_FILE, fmt::format("cannot open {}", path));
+  if (!source) return error(Code::E_FILE, UserMessage("cannot open {}", path));
   std::string part(std::size_t{1} << 20, '\0');
   return add_parts([&]() -> Result<crypto::ByteView> {
     source.read(part.data(), std::ssize(part));
-    if (source.bad()) return error(Code::E_FILE, fmt::format("I/O error while reading {}", path));
+    if (source.bad()) return error(Code::E_FILE, UserMessage("I/O error while reading {}", path));
     return crypto::as_bytes(std::string_view(part.data(), static_cast<std::size_t>(source.gcount())));
   });
 }
 
 Result<ledger::Descriptor> FileStore::open(const StoredFile& file) {
   const std::string path = path_of(file.sha256);
-  const Error damaged = error(Code::E_DIGEST, fmt::format("{} is missing or has changed", path));
+  const Error damaged = error(Code::E_DIGEST, UserMessage("{} is missing or has changed", path));
   ledger::Descriptor opened(system_disk(), system_disk().open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK));
   if (!opened.is_open())
     return errno == ENOENT || errno == ELOOP ? damaged : disk_error("cannot open {}", path);

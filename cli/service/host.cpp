@@ -39,7 +39,7 @@ Result<void> prepare_system_key(Shell& shell, const Home& home, const std::strin
   const auto key = key_for(home, usages);
   if (!key)
     return error(Code::E_KEY_FILE,
-                 fmt::format("{} has no system key; create one with `circula key new {} --usage "
+                 UserMessage("{} has no system key; create one with `circula key new {} --usage "
                              "system`, and register it with `circula submit key add {}`",
                              home.directory, name, name));
   CIRCULA_TRY(open_key(shell, key->path));

@@ -1,6 +1,5 @@
 #include "cli/service/jwt.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -54,7 +53,7 @@ Result<Seconds> Jwt::time(std::string_view claim) const {
       value->get_int64() <= ledger::kTimeMax)
     return value->get_int64();
   return error(Code::E_SESSION,
-               fmt::format("the token's {} must be a whole number of seconds since 1970", claim));
+               UserMessage("the token's {} must be a whole number of seconds since 1970", claim));
 }
 
 Result<std::string> sign_jwt(std::string_view type, const boost::json::object& claims,
@@ -69,7 +68,7 @@ Result<std::string> sign_jwt(std::string_view type, const boost::json::object& c
 
 Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   if (text.size() > kTokenBytesMax)
-    return error(Code::E_SESSION, fmt::format("the token is longer than {} bytes", kTokenBytesMax));
+    return error(Code::E_SESSION, UserMessage("the token is longer than {} bytes", kTokenBytesMax));
   if (std::ranges::count(text, '.') != 2) return malformed_token();
   const std::size_t first = text.find('.'), second = text.rfind('.');
   CIRCULA_TRY(const auto header, decoded_part(text.substr(0, first)));
@@ -78,7 +77,7 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   const std::string_view algorithm = jwt_algorithm(signature->scheme());
   if (text_at(header, "alg") != algorithm || text_at(header, "typ") != type || header.contains("crit"))
     return error(Code::E_SESSION,
-                 fmt::format("the token must have the alg {}, the typ {} and no crit", algorithm, type));
+                 UserMessage("the token must have the alg {}, the typ {} and no crit", algorithm, type));
   const auto key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(header, "kid"));
   if (!key) return error(Code::E_SESSION, "the token's kid must be a public key in lower-case hexadecimal");
   CIRCULA_TRY(auto claims, decoded_part(text.substr(first + 1, second - first - 1)));
@@ -95,7 +94,7 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
 
 Result<void> check_period(Seconds issued_s, Seconds expires_s, Seconds now_s) {
   if (now_s >= expires_s)
-    return error(Code::E_SESSION, fmt::format("the token expired at {}", ledger::format_time(expires_s)));
+    return error(Code::E_SESSION, UserMessage("the token expired at {}", ledger::format_time(expires_s)));
   if (issued_s > now_s + kClockSkewSeconds)
     return error(Code::E_SESSION,
                  "the token is dated in the future; correct the clock of the computer that made it");

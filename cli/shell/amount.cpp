@@ -45,21 +45,21 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   const auto known_decimals = added_decimals ? added_decimals : ledger::currency_decimals(currency);
   if (!known_decimals)
     return error(Code::E_CURRENCY,
-                 fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
+                 UserMessage("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
   const unsigned decimals = *known_decimals;
-  const auto refuse = [&](const std::string& why) {
+  const auto refuse = [&](const UserMessage& why) {
     const std::string zeros = decimals == 0 ? "" : "." + std::string(decimals, '0');
-    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}; write it like 12500 or {}", text, why,
+    return error(Code::E_USAGE, UserMessage("invalid amount \"{}\": {}; write it like 12500 or {}", text, why,
                                             fmt::format("12,500{} {}", zeros, currency)));
   };
-  const auto refuse_size = [&](std::string_view why) {
-    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}", text, why));
+  const auto refuse_size = [&](const UserMessage& why) {
+    return error(Code::E_USAGE, UserMessage("invalid amount \"{}\": {}", text, why));
   };
   std::string_view number = text;
   if (const auto space = number.find(' '); space != std::string_view::npos) {
     const std::string_view code = number.substr(space + 1);
     if (code.find_first_of("0123456789") != std::string_view::npos) return refuse("not a number");
-    if (code != currency) return refuse(fmt::format("the currency must be {}", currency));
+    if (code != currency) return refuse(UserMessage("the currency must be {}", currency));
     number = number.substr(0, space);
   }
   const auto point = number.find('.');
@@ -70,7 +70,7 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   std::string digits = has_commas ? without_commas(whole) : std::string(whole);
   if (!is_digits(digits) || (point != std::string_view::npos && !is_digits(part)))
     return refuse("not a number");
-  if (part.size() > decimals) return refuse(fmt::format("{} has {} decimal places", currency, decimals));
+  if (part.size() > decimals) return refuse(UserMessage("{} has {} decimal places", currency, decimals));
   if (decimals >= kGroup && point == std::string_view::npos && std::ranges::count(whole, ',') == 1)
     return refuse("the comma could be a decimal point");
   digits += std::string(part) + std::string(decimals - part.size(), '0');

@@ -1,7 +1,5 @@
 #include "cli/shell/command.h"
 
-#include <fmt/core.h>
-
 #include "cli/shell/command_line.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
@@ -46,7 +44,7 @@ Result<std::uint64_t> Arguments::number(std::string_view name, std::uint64_t oth
   if (!has(name)) return otherwise;
   auto value = crypto::u64_from_decimal(text(name));
   if (!value) {
-    return error(Code::E_USAGE, fmt::format("--{} must be a whole number, not \"{}\"", name, text(name)));
+    return error(Code::E_USAGE, UserMessage("--{} must be a whole number, not \"{}\"", name, text(name)));
   }
   return *value;
 }
@@ -56,7 +54,7 @@ Result<void> at_most_one(const Arguments& arguments, std::initializer_list<std::
   for (const std::string_view name : names) {
     if (!arguments.has(name.starts_with("--") ? name.substr(2) : name)) continue;
     if (!first.empty())
-      return error(Code::E_USAGE, fmt::format("use either {} or {}, not both", first, name));
+      return error(Code::E_USAGE, UserMessage("use either {} or {}, not both", first, name));
     first = name;
   }
   return {};

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "crypto/user_message.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
@@ -35,6 +36,7 @@ struct Option {
   std::string_view help;
   Take take = Take::kValue;
   bool required = false;
+  const UserMessage* help_message = nullptr;  // for translation, if `help` is put together at run time
 };
 
 // What the user gave, by the option's long name without dashes or the positional's name.
@@ -69,9 +71,10 @@ struct Command {
   std::span<const Option> options;
   // The exit code, or the error to report; the error's code gives the exit code then.
   std::function<Result<int>(Shell&, const Arguments&)> run;
-  std::string_view example;       // for --help: what may stand after the path
-  std::string_view details = {};  // for --help: files, exit codes
-  std::string_view heading = {};  // in the help of a large group
+  std::string_view example;                      // for --help: what may stand after the path
+  std::string_view details = {};                 // for --help: files, exit codes
+  std::string_view heading = {};                 // in the help of a large group
+  const UserMessage* details_message = nullptr;  // for translation, if `details` is put together at run time
 };
 
 // One function a group, in the file of its name.

@@ -102,7 +102,7 @@ std::string option_label(const Option& option) {
 }
 
 std::string option_help(const Option& option) {
-  const std::string help = translated(option.help);
+  const std::string help = translated(option.help_message != nullptr ? *option.help_message : option.help);
   return option.required && !is_positional(option) ? tr("{} (required)", help) : help;
 }
 

@@ -1,6 +1,5 @@
 #include "cli/shell/command_line.h"
 
-#include <fmt/core.h>
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -96,14 +95,15 @@ std::vector<std::string> commands_meant(const std::string& word) {
 }
 
 Error unknown_command(const std::string& group, const std::string& word) {
-  const std::string fault =
-      fmt::format("unknown command \"circula {}\"", group.empty() ? word : group + " " + word);
+  const UserMessage fault =
+      UserMessage("unknown command \"circula {}\"", group.empty() ? word : group + " " + word);
   const auto meant = group.empty() ? commands_meant(word) : std::vector<std::string>();
-  if (meant.empty()) return error(Code::E_USAGE, fault + ledger::nearest_name_hint(word, names_below(group)));
+  if (meant.empty())
+    return error(Code::E_USAGE, fault.followed_by(ledger::nearest_name_hint(word, names_below(group))));
   std::string commands;
   for (const std::string& path : meant)
     commands += (commands.empty() ? "`circula " : ", `circula ") + path + "`";
-  return error(Code::E_USAGE, fault + "; " + fmt::format("related commands: {}", commands));
+  return error(Code::E_USAGE, UserMessage("{}; {}", fault, UserMessage("related commands: {}", commands)));
 }
 
 struct Split {
@@ -147,8 +147,8 @@ Error unknown_option(const Command& command, const std::string& word) {
       if (!is_positional(option)) names.emplace_back(long_name(option));
     }
   }
-  return error(Code::E_USAGE, fmt::format("circula {} has no option \"{}\"", command.path, word) +
-                                  ledger::nearest_name_hint(word, names));
+  return error(Code::E_USAGE, UserMessage("circula {} has no option \"{}\"", command.path, word)
+                                  .followed_by(ledger::nearest_name_hint(word, names)));
 }
 
 // The place of one option's values while CLI11 parses; a deque keeps them where they are.
@@ -203,7 +203,7 @@ Result<Arguments> parse_options(const Command& command, std::vector<std::string>
     const Option* option = find_option(command.options, name);
     if (option == nullptr) option = find_option(global_options(), name);
     if (option != nullptr && option->take == Take::kFlag && name != word)
-      return error(Code::E_USAGE, fmt::format("{} takes no value", name));
+      return error(Code::E_USAGE, UserMessage("{} takes no value", name));
   }
   std::reverse(words.begin(), words.end());  // CLI11 takes them from the back
   try {
@@ -211,27 +211,28 @@ Result<Arguments> parse_options(const Command& command, std::vector<std::string>
   } catch (const CLI::ArgumentMismatch& refused) {
     const std::string_view message = refused.what();  // starts with the option's name
     return error(Code::E_USAGE,
-                 fmt::format("{} requires exactly one value", message.substr(0, message.find(':'))));
+                 UserMessage("{} requires exactly one value", message.substr(0, message.find(':'))));
   } catch (const CLI::ParseError& refused) {
-    return error(Code::E_USAGE, std::string("circula ") + std::string(command.path) + ": " + refused.what());
+    return error(Code::E_USAGE,
+                 UserMessage("{}: {}", std::string("circula ") + std::string(command.path), refused.what()));
   }
   for (const std::string& word : app.remaining()) {
     if (word == "--") continue;
     if (is_option(word)) return unknown_option(command, word);
-    return error(Code::E_USAGE, fmt::format("unexpected argument \"{}\"", word));
+    return error(Code::E_USAGE, UserMessage("unexpected argument \"{}\"", word));
   }
   Arguments arguments;
   for (Slot& slot : slots) {
     std::string_view name = long_name(*slot.option);
     if (slot.parsed->count() == 0) {
-      if (slot.option->required) return error(Code::E_USAGE, fmt::format("{} is required", name));
+      if (slot.option->required) return error(Code::E_USAGE, UserMessage("{} is required", name));
       continue;
     }
     if (!is_positional(*slot.option)) name.remove_prefix(2);
     if (slot.option->take == Take::kValue) {
       // A shell's variable that is not set, and the default would take its place.
       if (slot.value.empty() && names_a_place(*slot.option))
-        return error(Code::E_USAGE, fmt::format("{} is empty", long_name(*slot.option)));
+        return error(Code::E_USAGE, UserMessage("{} is empty", long_name(*slot.option)));
       slot.values = {slot.value};
     }
     arguments.set(std::string(name), std::move(slot.values));
@@ -320,7 +321,7 @@ Result<Invocation> parse_command_line(const std::vector<std::string>& given) {
       invocation.help = true;
       return invocation;
     }
-    return error(Code::E_USAGE, fmt::format("a command is missing after \"circula{}\"",
+    return error(Code::E_USAGE, UserMessage("a command is missing after \"circula{}\"",
                                             (split->path.empty() ? "" : " " + split->path)));
   }
   auto arguments = parse_options(*invocation.command, std::move(split->rest));

@@ -1,5 +1,4 @@
 // context list|use|show|add|set: whose keys act and which node is asked (cli/shell/home.h).
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
@@ -81,7 +80,7 @@ Result<int> add(Shell& shell, const Arguments& arguments) {
   for (const ContextEntry& known : contexts->entries) {
     if (known.display() == entry.name) {
       return error(Code::E_USAGE,
-                   fmt::format("the context {} already exists, with the home {}", entry.name, known.home));
+                   UserMessage("the context {} already exists, with the home {}", entry.name, known.home));
     }
   }
   contexts->entries.push_back(entry);

@@ -1,6 +1,5 @@
 #include "cli/shell/currency_option.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <map>
 #include <vector>
@@ -26,10 +25,11 @@ Result<std::string> currency_option(const Arguments& arguments) {
   if (ledger::currency_decimals(code)) return code;
   const auto spoken = kSpokenCurrencies.find(code);
   const std::vector<std::string> usual{"CNY", "HKD", "USD", "EUR", "JPY"};
-  const std::string hint = spoken != kSpokenCurrencies.end()
-                               ? "; " + fmt::format("use --currency {}", spoken->second)
+  const UserMessage hint = spoken != kSpokenCurrencies.end()
+                               ? UserMessage("use --currency {}", spoken->second)
                                : ledger::nearest_name_hint(code, usual);
-  return error(Code::E_USAGE, fmt::format("--currency must be a code such as CNY, not \"{}\"", typed) + hint);
+  return error(Code::E_USAGE,
+               UserMessage("--currency must be a code such as CNY, not \"{}\"", typed).followed_by(hint));
 }
 
 }  // namespace circula::cli

@@ -1,7 +1,5 @@
 #include "cli/shell/duration.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::cli {
@@ -17,7 +15,7 @@ Result<std::uint64_t> parse_duration_ms(std::string_view text) {
   auto number = crypto::u64_from_decimal(text.substr(0, text.size() - 1));
   constexpr std::uint64_t kNumberMax = 1'000'000;
   if (unit_ms == 0 || !number || *number > kNumberMax) {
-    return error(Code::E_USAGE, fmt::format("expected a duration such as 90m, 12h or 30d, not \"{}\"", text));
+    return error(Code::E_USAGE, UserMessage("expected a duration such as 90m, 12h or 30d, not \"{}\"", text));
   }
   return *number * unit_ms;
 }

@@ -1,7 +1,5 @@
 #include "cli/shell/end_option.h"
 
-#include <fmt/core.h>
-
 #include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "crypto/try.h"
@@ -29,7 +27,7 @@ Result<Arguments> with_exclusive_end(Arguments arguments, std::string_view exclu
   const std::string last = arguments.text(kThrough.substr(2));
   const auto end = end_after(last);
   if (!end)
-    return error(Code::E_USAGE, fmt::format("invalid --through \"{}\"; expected a day (2023-05-31), a month "
+    return error(Code::E_USAGE, UserMessage("invalid --through \"{}\"; expected a day (2023-05-31), a month "
                                             "(2023-05) or a time (2023-05-31T18:00:00+08:00)",
                                             last));
   arguments.set(std::string(exclusive.substr(2)), {ledger::format_time(*end)});

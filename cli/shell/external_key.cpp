@@ -4,7 +4,6 @@
 #include <openssl/err.h>
 #include <openssl/evp.h>
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <boost/algorithm/hex.hpp>
 #include <boost/json.hpp>
@@ -32,23 +31,23 @@ constexpr std::string_view kProbeMessage = "circula/signer-test\n";
 
 std::string signer_program(const ExternalKey& key) { return "circula-signer-" + key.signer; }
 
-Error signer_error(std::string detail) {
+Error signer_error(UserMessage detail) {
   return error(Code::E_KEY_FILE, std::move(detail), std::string(kExternalSignerField));
 }
 
 Result<void> check_external_key(const ExternalKey& key) {
   if (!RE2::FullMatch(key.signer, "[A-Za-z0-9_-]{1,64}")) {
-    return error(Code::E_USAGE, fmt::format("invalid signer name {}; give the NAME of a program "
+    return error(Code::E_USAGE, UserMessage("invalid signer name {}; give the NAME of a program "
                                             "circula-signer-NAME, in 1 to 64 letters, digits, '-' and '_'",
                                             quoted_text(key.signer)));
   }
   if (!RE2::FullMatch(key.id, "[A-Za-z0-9][A-Za-z0-9_.:-]{0,127}")) {
-    return error(Code::E_USAGE, fmt::format("invalid key id {}; use 1 to 128 letters, digits, '-', '_', '.' "
+    return error(Code::E_USAGE, UserMessage("invalid key id {}; use 1 to 128 letters, digits, '-', '_', '.' "
                                             "and ':', starting with a letter or digit",
                                             quoted_text(key.id)));
   }
   if (key.timeout_s == 0 || key.timeout_s > kSignerTimeoutSecondsMax) {
-    return error(Code::E_USAGE, fmt::format("the signer's timeout must be 1 to {} seconds, not {}",
+    return error(Code::E_USAGE, UserMessage("the signer's timeout must be 1 to {} seconds, not {}",
                                             kSignerTimeoutSecondsMax, key.timeout_s));
   }
   return {};
@@ -68,7 +67,7 @@ std::string quoted_diagnostics(std::string_view text) {
 Result<std::string> run_signer(const ExternalKey& key, const std::string& operation, crypto::ByteView input) {
   const auto path = find_executable(signer_program(key));
   if (!path) {
-    return signer_error(fmt::format(
+    return signer_error(UserMessage(
         "{} was not found; install it as an executable file in a directory whose absolute path is in PATH",
         signer_program(key)));
   }
@@ -76,11 +75,11 @@ Result<std::string> run_signer(const ExternalKey& key, const std::string& operat
   if (!run) return signer_error(run.error().detail);
   if (run->exit_status == 0) return std::move(run->output);
   const std::string command = *path + " " + operation + " " + key.id;
-  const std::string failure =
+  const UserMessage failure =
       run->exit_status
-          ? fmt::format("`{}` failed with exit status {}", command, *run->exit_status)
-          : fmt::format("`{}` did not finish within {} s and was stopped", command, key.timeout_s);
-  return signer_error(failure + quoted_diagnostics(run->diagnostics));
+          ? UserMessage("`{}` failed with exit status {}", command, *run->exit_status)
+          : UserMessage("`{}` did not finish within {} s and was stopped", command, key.timeout_s);
+  return signer_error(UserMessage("{}{}", failure, quoted_diagnostics(run->diagnostics)));
 }
 
 Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto::ByteView message) {
@@ -90,7 +89,7 @@ Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto
             crypto::import_sm2_signature(key.public_key, message, crypto::as_bytes(output)))
       return crypto::MemberSignature(*signature);
     return signer_error(
-        fmt::format("{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
+        UserMessage("{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
                     "identifier {}, and write only DER or the 64 bytes of r and s to stdout",
                     signer_program(key), key.id, crypto::kSm2Identifier));
   }
@@ -98,13 +97,13 @@ Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto
     const std::string size =
         std::to_string(output.size()) + (output.size() == kSubprocessOutputBytesMax ? "+" : "");
     return signer_error(
-        fmt::format("{} returned {} bytes; it must write only the raw 64-byte signature to stdout",
+        UserMessage("{} returned {} bytes; it must write only the raw 64-byte signature to stdout",
                     signer_program(key), size));
   }
   const crypto::VerifyJob job{key.public_key, message, crypto::Signature::from(crypto::as_bytes(output))};
   if (crypto::verify_batch({&job, 1}).front()) return job.signature;
   return signer_error(
-      fmt::format("the signature from {} does not match the public key {}; check that the id {} selects this "
+      UserMessage("the signature from {} does not match the public key {}; check that the id {} selects this "
                   "key on the connected device",
                   signer_program(key), crypto::to_hex(key.public_key.view()), key.id));
 }
@@ -146,7 +145,7 @@ Result<ExternalKey> parse_external_key(std::string_view text) {
   const bool is_sm2 = object != nullptr && (*object)["format"] == kExternalSm2KeyFormat;
   if (object == nullptr || (!is_sm2 && (*object)["format"] != kExternalKeyFormat))
     return error(Code::E_FORMAT,
-                 fmt::format("expected the format {}; link the key again", kExternalKeyFormat));
+                 UserMessage("expected the format {}; link the key again", kExternalKeyFormat));
   const auto string_field = [&](std::string_view name) {
     const boost::json::string* field = (*object)[name].if_string();
     return field == nullptr ? std::string() : std::string(*field);
@@ -169,7 +168,7 @@ Result<ExternalKey> probe_external_key(ExternalKey key) {
   auto public_key = decode_public_key(crypto::as_bytes(output));
   if (!public_key) public_key = decode_ec_point(output);
   if (!public_key) {
-    return signer_error(fmt::format(
+    return signer_error(UserMessage(
         "{} did not return an Ed25519 or SM2 public key for the id {}; check the id and the key's type. "
         "The key must be in PEM or DER, or be a raw point or its hexadecimal",
         signer_program(key), key.id));
@@ -193,7 +192,8 @@ Result<ExternalKey> read_external_key(const std::string& path) {
   const auto text = read_text(path, kExternalKeyBytesMax);
   if (!text) return error(Code::E_KEY_FILE, text.error().detail);
   auto key = parse_external_key(*text);
-  if (!key) return error(Code::E_KEY_FILE, path + ": " + key.error().detail, key.error().field);
+  if (!key)
+    return error(Code::E_KEY_FILE, UserMessage("{}: {}", path, key.error().detail), key.error().field);
   return key;
 }
 

@@ -1,7 +1,6 @@
 #include "cli/shell/free_port.h"
 
 #include <arpa/inet.h>
-#include <fmt/core.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -52,7 +51,7 @@ ledger::Result<std::uint16_t> take_free_ports(std::uint16_t count, std::set<std:
   }
   return ledger::error(
       ledger::Code::E_FILE,
-      fmt::format("cannot find {} consecutive free ports between 20000 and 31999 on 127.0.0.1", count));
+      UserMessage("cannot find {} consecutive free ports between 20000 and 31999 on 127.0.0.1", count));
 }
 
 }  // namespace circula::cli

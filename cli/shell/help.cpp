@@ -79,8 +79,8 @@ std::string group_help(std::string_view group) {
 
 std::string command_help(const Command& command) {
   std::string text = translated(command.summary) + tr("\n\nUsage: {}\n", command_usage(command));
-  if (!command.details.empty())
-    text += "\n" + wrapped(translated(command.details), 0, Streams::kColumns) + "\n";
+  const UserMessage details = command.details_message != nullptr ? *command.details_message : command.details;
+  if (!details.empty()) text += "\n" + wrapped(translated(details), 0, Streams::kColumns) + "\n";
   if (!command.options.empty()) text += tr("\nArguments and options\n") + option_rows(command.options);
   text += subcommand_rows(command.path);
   text += tr("\nExample\n  circula {} {}\n", command.path, command.example);

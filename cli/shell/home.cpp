@@ -1,6 +1,5 @@
 #include "cli/shell/home.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/local_file.h"
@@ -37,7 +36,7 @@ Result<std::size_t> Contexts::find(std::string_view wanted) const {
     return entry.display() == wanted || (entry.name == wanted && entry.cluster == cluster);
   };
   if (std::ranges::count_if(entries, is_meant) > 1)
-    return error(Code::E_USAGE, fmt::format("several contexts are named \"{}\"; use --home DIR", wanted));
+    return error(Code::E_USAGE, UserMessage("several contexts are named \"{}\"; use --home DIR", wanted));
   std::vector<std::string> names;
   for (std::size_t at = 0; at < entries.size(); ++at) {
     const ContextEntry& entry = entries[at];
@@ -47,9 +46,10 @@ Result<std::size_t> Contexts::find(std::string_view wanted) const {
     names.push_back(entry.display());
   }
   if (by_name) return *by_name;
-  return error(Code::E_NOT_FOUND,
-               fmt::format("unknown context \"{}\"", wanted) + ledger::nearest_name_hint(wanted, names),
-               "context");
+  return error(
+      Code::E_NOT_FOUND,
+      UserMessage("unknown context \"{}\"", wanted).followed_by(ledger::nearest_name_hint(wanted, names)),
+      "context");
 }
 
 Result<Contexts> read_contexts(const std::string& directory) {
@@ -60,10 +60,10 @@ Result<Contexts> read_contexts(const std::string& directory) {
   if (!object) return object.error();
   const boost::json::value* list = object->if_contains("contexts");
   if (list == nullptr || !list->is_array())
-    return error(Code::E_FILE, fmt::format("{}: \"contexts\" must be an array", path), "contexts");
+    return error(Code::E_FILE, UserMessage("{}: \"contexts\" must be an array", path), "contexts");
   for (const boost::json::value& item : list->get_array()) {
     if (!item.is_object())
-      return error(Code::E_FILE, fmt::format("{}: each context must be an object", path), "contexts");
+      return error(Code::E_FILE, UserMessage("{}: each context must be an object", path), "contexts");
     const auto& entry = item.get_object();
     contexts.entries.push_back({text_of(entry, "cluster"), text_of(entry, "name"), text_of(entry, "home")});
   }
@@ -99,7 +99,7 @@ Result<Home> open_home(const std::string& directory, std::string_view context) {
   std::optional<std::size_t> chosen = contexts->current;
   if (!context.empty() && contexts->entries.empty())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("unknown context \"{}\": {} has no contexts; change to the directory where you "
+                 UserMessage("unknown context \"{}\": {} has no contexts; change to the directory where you "
                              "ran `circula up` or `circula context add`, or use --home DIR",
                              context, directory),
                  "context");

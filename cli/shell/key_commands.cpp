@@ -1,5 +1,4 @@
 // key new|link|list|move|show: the keys of the home in use.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -24,7 +23,7 @@ Result<std::string> usage_option(const Arguments& arguments) {
   std::string usage = arguments.text("usage", "officer");
   if (is_record_usage(usage)) return usage;
   return error(Code::E_USAGE,
-               fmt::format("--usage must be officer, cdo, finance, system or audit, not \"{}\"", usage));
+               UserMessage("--usage must be officer, cdo, finance, system or audit, not \"{}\"", usage));
 }
 
 Result<int> make(Shell& shell, const Arguments& arguments) {
@@ -111,7 +110,7 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
     shell.answer("key", object, text);
     return 0;
   }
-  return error(Code::E_NOT_FOUND, fmt::format("no key \"{}\" in {}", name, home->path("keys")));
+  return error(Code::E_NOT_FOUND, UserMessage("no key \"{}\" in {}", name, home->path("keys")));
 }
 
 // What a member's home knows of its chain, for another person who signs there.
@@ -142,7 +141,7 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
   if (!other) return other.error();
   if (other->has_settings && other->settings.oid != home->settings.oid)
     return error(Code::E_USAGE,
-                 fmt::format("{} is the home of another organisation, {}", directory, other->settings.name));
+                 UserMessage("{} is the home of another organisation, {}", directory, other->settings.name));
   auto keys = list_keys(*home);
   if (!keys) return keys.error();
   const bool is_there = std::ranges::any_of(

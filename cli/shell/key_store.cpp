@@ -1,6 +1,5 @@
 #include "cli/shell/key_store.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
@@ -41,13 +40,13 @@ Result<void> check_key_absent(const Home& home, const std::string& name) {
   const std::string path = key_path(home.path("keys/" + name));
   if (!exists(path)) return {};
   return error(Code::E_KEY_FILE,
-               fmt::format("{} already exists, and keys are never overwritten; choose another name", path));
+               UserMessage("{} already exists, and keys are never overwritten; choose another name", path));
 }
 
 Result<void> check_new_key_name(const Home& home, const std::string& name) {
   if (is_key_name(name)) return check_key_absent(home, name);
   return error(Code::E_USAGE,
-               fmt::format("invalid key name \"{}\"; use only letters, digits, '-', '_' and '.'", name));
+               UserMessage("invalid key name \"{}\"; use only letters, digits, '-', '_' and '.'", name));
 }
 
 Result<void> make_keys_directory(const Home& home) {
@@ -64,7 +63,7 @@ Result<StoredKey> read_public(const std::string& directory, const std::string& n
   auto key = crypto::fixed_from_hex<crypto::PublicKey>(text->substr(0, space), "public key");
   if (!key || space == std::string::npos) {
     return error(Code::E_KEY_FILE,
-                 fmt::format("{}.pub must contain 64 hex digits, a space and the key's usage", path));
+                 UserMessage("{}.pub must contain 64 hex digits, a space and the key's usage", path));
   }
   std::string usage = text->substr(space + 1);
   while (!usage.empty() && usage.back() == '\n') usage.pop_back();
@@ -94,7 +93,7 @@ bool is_external_key(std::string_view path) { return path.ends_with(kExternalKey
 
 Result<void> require_private_key(const std::string& path) {
   if (!is_external_key(path)) return {};
-  return error(Code::E_KEY_FILE, fmt::format("{} refers to a key in an external signer, but this command "
+  return error(Code::E_KEY_FILE, UserMessage("{} refers to a key in an external signer, but this command "
                                              "needs the private key; use a .pem key file",
                                              path));
 }
@@ -103,7 +102,7 @@ Result<crypto::Scheme> scheme_option(const Arguments& arguments) {
   const std::string name = arguments.text("scheme", "ed25519");
   if (name == "ed25519") return crypto::Scheme::kEd25519;
   if (name == "sm2") return crypto::Scheme::kSm2;
-  return error(Code::E_USAGE, fmt::format("--scheme must be ed25519 or sm2, not \"{}\"", name));
+  return error(Code::E_USAGE, UserMessage("--scheme must be ed25519 or sm2, not \"{}\"", name));
 }
 
 Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::string& name,
@@ -134,12 +133,12 @@ Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const st
     if (!is_encrypted) return key_error(is_encrypted.error());
     if (!*is_encrypted)
       return error(Code::E_KEY_FILE,
-                   fmt::format("{} already exists without a passphrase; use a new home", path));
+                   UserMessage("{} already exists without a passphrase; use a new home", path));
   }
   CIRCULA_TRY(auto key, open_key(shell, path));
   if (key.scheme() != scheme && !is_external_key(path))
     return error(Code::E_KEY_FILE,
-                 fmt::format("{} already exists and is an {} key; use that scheme or a new home", path,
+                 UserMessage("{} already exists and is an {} key; use that scheme or a new home", path,
                              crypto::to_string(key.scheme())));
   CIRCULA_TRY(write_public(home, name, key.public_key(), usage));
   return key;
@@ -153,7 +152,7 @@ Result<StoredKey> link_key(const Home& home, const std::string& name, std::strin
   for (const StoredKey& other : keys) {
     if (other.key != key.public_key || other.name == name) continue;
     return error(Code::E_KEY_FILE,
-                 fmt::format("this home already has that key as \"{}\"; choose another --id", other.name));
+                 UserMessage("this home already has that key as \"{}\"; choose another --id", other.name));
   }
   CIRCULA_TRY(make_keys_directory(home));
   const std::string path = home.path("keys/" + name + kExternalKeySuffix);
@@ -187,8 +186,8 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   for (const StoredKey& key : *keys) names.push_back(key.name);
   const auto key = std::ranges::find(*keys, name, &StoredKey::name);
   if (key == keys->end() || !is_record_usage(key->usage))
-    return error(Code::E_KEY_FILE, fmt::format("no personal key \"{}\" in {}", name, home.path("keys")) +
-                                       ledger::nearest_name_hint(name, names));
+    return error(Code::E_KEY_FILE, UserMessage("no personal key \"{}\" in {}", name, home.path("keys"))
+                                       .followed_by(ledger::nearest_name_hint(name, names)));
   auto content = crypto::read_private_file(key->path, kKeyFileBytesMax);
   if (!content) return key_error(content.error());
   auto line = read_text(home.path("keys/" + name + ".pub"), kPublicFileBytesMax);
@@ -206,7 +205,7 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   for (const char* suffix : {".pub", key_suffix}) {
     const std::string path = home.path("keys/" + name + suffix);
     if (!std::filesystem::remove(path, failed) || failed)
-      return error(Code::E_FILE, fmt::format("the key was copied to {}, but you must delete {} yourself: {}",
+      return error(Code::E_FILE, UserMessage("the key was copied to {}, but you must delete {} yourself: {}",
                                              moved.path, path, failed.message()));
   }
   return moved;
@@ -255,8 +254,8 @@ Result<ledger::KeyHandle> find_key(Shell& shell, const Home& home, const std::st
     names.push_back(key.name);
   }
   if (exists(wanted)) return open_key(shell, wanted);
-  return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", wanted, home.path("keys")) +
-                                     ledger::nearest_name_hint(wanted, names));
+  return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", wanted, home.path("keys"))
+                                     .followed_by(ledger::nearest_name_hint(wanted, names)));
 }
 
 Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::string> usages) {
@@ -272,7 +271,7 @@ Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::s
   if (!found.empty()) return found;
   return error(
       Code::E_KEY_FILE,
-      fmt::format("no {} key in {}; create one with `circula key new`, or select a context that has one",
+      UserMessage("no {} key in {}; create one with `circula key new`, or select a context that has one",
                   wanted, home.path("keys")));
 }
 

@@ -1,7 +1,7 @@
 // The language of terminal output.
 //
-// Use tr() for text that is only printed. Errors, help tables, JSON and files are built in English, with
-// fmt::format(), and pass through translated() if they are printed.
+// Use tr() for text that is only printed. Errors and other messages that also reach JSON or files are a
+// UserMessage, and pass through translated() if they are printed.
 #pragma once
 
 #include <fmt/core.h>
@@ -10,9 +10,9 @@
 #include <string>
 #include <string_view>
 
-namespace circula::cli {
+#include "crypto/user_message.h"
 
-class Catalogue;
+namespace circula::cli {
 
 enum class Language : std::uint8_t { kEnglish, kChinese };
 
@@ -31,19 +31,21 @@ class LanguageScope {
 // English with --json, so that JSON output does not depend on the locale.
 [[nodiscard]] Language output_language();
 
-// The files of cli/locale/zh, parsed on first use.
-[[nodiscard]] const Catalogue& chinese_catalogue();
+// A message in the output language.
+[[nodiscard]] std::string translated(const UserMessage& message);
 
-// A finished English message in the output language.
-[[nodiscard]] std::string translated(std::string_view english);
-
-// The implementation of tr().
-[[nodiscard]] std::string format_translated(fmt::string_view key, fmt::format_args values);
+// The same for a sentence of a report or of a node's status, which are kept only as English text.
+[[nodiscard]] std::string translated_report(std::string_view sentence);
 
 // Formats a message in the output language: tr("Saved {} records", count).
 template <class... Values>
 [[nodiscard]] std::string tr(fmt::format_string<const Values&...> key, const Values&... values) {
-  return format_translated(key, fmt::make_format_args(values...));
+  if constexpr (sizeof...(values) == 0) {
+    const fmt::string_view phrase = key;
+    return translated(std::string_view(phrase.data(), phrase.size()));
+  } else {
+    return translated(UserMessage(key, values...));
+  }
 }
 
 }  // namespace circula::cli

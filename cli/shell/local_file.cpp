@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <cerrno>
 #include <filesystem>
@@ -30,7 +29,7 @@ bool is_stream(const std::string& path) {
 ledger::Result<void> write_stream(const std::string& path, std::string_view text) {
   std::ofstream out(path, std::ios::binary);
   out << text << std::flush;
-  if (!out) return error(Code::E_FILE, fmt::format("cannot write to {}", path));
+  if (!out) return error(Code::E_FILE, UserMessage("cannot write to {}", path));
   return {};
 }
 
@@ -74,7 +73,7 @@ bool exists(const std::string& path) { return ledger::file_exists(system_disk(),
 ledger::Result<std::uint64_t> file_bytes(const std::string& path) {
   std::error_code failed;
   const auto size_bytes = fs::file_size(path, failed);
-  if (failed) return error(Code::E_FILE, fmt::format("cannot access {}: {}", path, failed.message()));
+  if (failed) return error(Code::E_FILE, UserMessage("cannot access {}: {}", path, failed.message()));
   return size_bytes;
 }
 
@@ -84,7 +83,7 @@ ledger::Result<std::string> read_stream(std::istream& in, const std::string& nam
   while (in.read(part, sizeof part) || in.gcount() > 0) {
     text.append(part, static_cast<std::size_t>(in.gcount()));
     if (text.size() > bytes_max)
-      return error(Code::E_FILE, fmt::format("{} exceeds the limit of {} bytes", name, bytes_max));
+      return error(Code::E_FILE, UserMessage("{} exceeds the limit of {} bytes", name, bytes_max));
   }
   return text;
 }
@@ -92,7 +91,7 @@ ledger::Result<std::string> read_stream(std::istream& in, const std::string& nam
 ledger::Result<std::string> read_text(const std::string& path, std::size_t bytes_max) {
   if (is_stream(path)) {
     std::ifstream in(path, std::ios::binary);
-    if (!in) return error(Code::E_FILE, fmt::format("cannot open {}", path));
+    if (!in) return error(Code::E_FILE, UserMessage("cannot open {}", path));
     return read_stream(in, path, bytes_max);
   }
   auto content = ledger::read_file(system_disk(), path, bytes_max);
@@ -115,14 +114,14 @@ ledger::Result<void> write_text(const std::string& path, std::string_view text) 
 ledger::Result<void> check_writable(const std::string& path) {
   const auto refused = [&path](int number) {
     return error(Code::E_FILE,
-                 fmt::format("cannot write to {}: {}", path, std::generic_category().message(number)));
+                 UserMessage("cannot write to {}: {}", path, std::generic_category().message(number)));
   };
   // Whoever reads a pipe would take its opening and closing for the end.
   if (is_stream(path)) return ::access(path.c_str(), W_OK) == 0 ? ledger::Result<void>{} : refused(errno);
   if (fs::is_directory(path)) return refused(EISDIR);
   const std::string place = linked_place(path);
   if (auto made = ledger::create_directory(system_disk(), ledger::parent_directory(place)); !made)
-    return error(Code::E_FILE, fmt::format("cannot write to {}: {}", path, made.error().detail));
+    return error(Code::E_FILE, UserMessage("cannot write to {}: {}", path, made.error().detail));
   const std::string trial = place + ".trial";
   ledger::Descriptor file(system_disk(), system_disk().open(trial, O_WRONLY | O_CREAT | O_TRUNC));
   if (!file.is_open()) return refused(errno);
@@ -135,7 +134,7 @@ ledger::Result<void> write_text_once(const std::string& path, std::string_view t
   auto there = read_text(path);
   if (!there) return there.error();
   if (*there == text) return {};
-  return error(Code::E_FILE, fmt::format("{} already exists with different content", path));
+  return error(Code::E_FILE, UserMessage("{} already exists with different content", path));
 }
 
 bool is_signed_draft(const std::string& path) {
@@ -151,21 +150,22 @@ ledger::Result<std::string> place_for_draft(const std::string& given, std::strin
   if (!given.empty()) return given;
   if (!is_signed_draft(usual)) return usual;
   return error(Code::E_FILE,
-               fmt::format("{} already exists and contains signatures; choose another file with -o", usual));
+               UserMessage("{} already exists and contains signatures; choose another file with -o", usual));
 }
 
 ledger::Result<boost::json::value> read_json(const std::string& path) {
   auto text = read_text(path);
   if (!text) return text.error();
   auto value = ledger::parse_json(*text);
-  if (!value) return error(Code::E_FORMAT, path + ": " + value.error().detail, value.error().field);
+  if (!value)
+    return error(Code::E_FORMAT, UserMessage("{}: {}", path, value.error().detail), value.error().field);
   return value;
 }
 
 ledger::Result<boost::json::object> read_own_json(const std::string& path) {
   auto value = read_json(path);
   if (!value) return error(Code::E_FILE, value.error().detail, value.error().field);
-  if (!value->is_object()) return error(Code::E_FILE, fmt::format("{} must contain a JSON object", path));
+  if (!value->is_object()) return error(Code::E_FILE, UserMessage("{} must contain a JSON object", path));
   return std::move(value->get_object());
 }
 
@@ -175,7 +175,7 @@ ledger::Result<void> check_unchanged(const std::string& path, std::string_view t
   if (*now == text) return {};
   return error(
       Code::E_DRAFT,
-      fmt::format(
+      UserMessage(
           "{} changed while you were reviewing it, possibly because another party signed; sign it again",
           path));
 }
@@ -183,7 +183,7 @@ ledger::Result<void> check_unchanged(const std::string& path, std::string_view t
 ledger::Result<std::string> absolute_path(const std::string& path) {
   std::error_code failed;
   const fs::path absolute = fs::absolute(path, failed);
-  if (failed) return error(Code::E_FILE, path + ": " + failed.message());
+  if (failed) return error(Code::E_FILE, UserMessage("{}: {}", path, failed.message()));
   std::string text = absolute.lexically_normal().string();
   while (text.size() > 1 && text.back() == '/') text.pop_back();
   return text;

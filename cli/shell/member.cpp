@@ -1,6 +1,5 @@
 #include "cli/shell/member.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/fingerprint.h"
@@ -56,17 +55,19 @@ ledger::Result<MemberFile> read_member(const std::string& path) {
       (format->get_string() != kMemberFormat && format->get_string() != kSm2MemberFormat) ||
       organisation == nullptr || node == nullptr || !node->is_object()) {
     return error(Code::E_FORMAT,
-                 fmt::format("{} is not a member file; create one with `circula org init`", path));
+                 UserMessage("{} is not a member file; create one with `circula org init`", path));
   }
   MemberFile member;
   if (auto read = ledger::message_from_json(*organisation, member.organisation); !read) {
-    return error(read.error().code, path + ": " + read.error().detail, "organisation." + read.error().field);
+    return error(read.error().code, UserMessage("{}: {}", path, read.error().detail),
+                 "organisation." + read.error().field);
   }
   const boost::json::object& keys = node->get_object();
   const auto* descriptor = ledger::proto::Member::descriptor();
   for (const char* name : {"node_key", "cosign_key", "log_key", "transport_key"}) {
     auto key = key_of(keys, name);
-    if (!key) return error(key.error().code, path + ": " + key.error().detail, key.error().field);
+    if (!key)
+      return error(key.error().code, UserMessage("{}: {}", path, key.error().detail), key.error().field);
     member.node.GetReflection()->SetString(&member.node, descriptor->FindFieldByName(name), *key);
   }
   if (const auto* address = keys.if_contains("address"); address != nullptr && address->is_string()) {

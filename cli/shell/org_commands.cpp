@@ -1,5 +1,4 @@
 // org init: an organisation begins. Its keys stay in its home; member.json is for the others.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
@@ -38,8 +37,8 @@ Result<proto::OrgKind> kind_from_text(const std::string& text) {
   }
   std::string all;
   for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-  return error(Code::E_USAGE, fmt::format("the kind must be one of {}, not \"{}\"", all, text) +
-                                  ledger::nearest_name_hint(text, names));
+  return error(Code::E_USAGE, UserMessage("the kind must be one of {}, not \"{}\"", all, text)
+                                  .followed_by(ledger::nearest_name_hint(text, names)));
 }
 
 Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments) {
@@ -108,7 +107,7 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
   if (home->has_settings) {
-    return error(Code::E_USAGE, fmt::format("{} is already the home of {}; choose another with --home DIR, "
+    return error(Code::E_USAGE, UserMessage("{} is already the home of {}; choose another with --home DIR, "
                                             "or edit its member.json to correct the address",
                                             home->directory, home->settings.name));
   }

@@ -1,6 +1,5 @@
 #include "cli/shell/problem.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <sstream>
 
@@ -8,6 +7,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/remedy.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 namespace {
@@ -25,7 +25,7 @@ bool is_from_database(const ledger::Error& error) {
          error.field == "database";
 }
 
-std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, std::string_view command) {
+UserMessage remedy(const ledger::OutcomeRow& row, const ledger::Error& error, std::string_view command) {
   if (is_declined(error)) return "Run the command again to confirm.";
   if (is_from_database(error))
     return "Check --to, the database server, and the user's password and privileges.";
@@ -38,9 +38,9 @@ std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")
     return "Correct the file, or get a new copy from its source.";
   if (row.code == ledger::Code::E_TRUST)
-    return fmt::format("If the voters have changed, run `circula policy renew`. {}", row.remedy);
+    return UserMessage("If the voters have changed, run `circula policy renew`. {}", row.remedy);
   if (row.code != ledger::Code::E_USAGE || command.empty()) return fitting_remedy(error, command);
-  return fmt::format("See `circula {} --help`.", command);
+  return UserMessage("See `circula {} --help`.", command);
 }
 
 // A sentence may repeat what somebody wrote.
@@ -73,8 +73,8 @@ std::string outcome_title(const ledger::OutcomeRow& row, Language language) {
   return std::string(language == Language::kChinese ? row.chinese : row.english);
 }
 
-ledger::Error declined(std::string_view what) {
-  return ledger::error(ledger::Code::E_DRAFT, fmt::format("cancelled: {}", what), std::string(kAnswer));
+ledger::Error declined(const UserMessage& what) {
+  return ledger::error(ledger::Code::E_DRAFT, UserMessage("cancelled: {}", what), std::string(kAnswer));
 }
 
 std::string problem_text(const ledger::Error& error, std::string_view command, const Terminal& terminal) {
@@ -90,7 +90,7 @@ std::string problem_text(const ledger::Error& error, std::string_view command, c
   } else if (!error.field.empty()) {
     text += tr("  Field: {}\n", error.field);
   }
-  if (const std::string advice = remedy(row, error, command); !advice.empty())
+  if (const UserMessage advice = remedy(row, error, command); !advice.empty())
     text += problem_row(translated(advice), terminal);
   text += tr("  Details: {}\n", terminal.command({"explain", std::string(row.name)}));
   return text;
@@ -102,9 +102,9 @@ boost::json::object problem_json(const ledger::Error& error, std::string_view co
   out["type"] = "/errors/" + std::string(row.name);
   out["title"] = outcome_title(row, language);
   out["status"] = row.http_status;
-  out["detail"] = error.detail;
-  const std::string advice = remedy(row, error, command);
-  out["remedy"] = advice.empty() ? fix_in_detail(error.detail) : advice;
+  node::put_detail(out, error.detail);
+  const UserMessage advice = remedy(row, error, command);
+  out["remedy"] = advice.empty() ? fix_in_detail(error.detail.text()) : advice.text();
   out["code"] = std::string(row.name);
   out["retryable"] = row.retryable;
   boost::json::array fields;

@@ -19,7 +19,7 @@ namespace circula::cli {
 [[nodiscard]] std::string outcome_title(const ledger::OutcomeRow& row, Language language);
 
 // A question that was answered with no: nothing is wrong, and `what` did not happen ("nothing was sent").
-[[nodiscard]] ledger::Error declined(std::string_view what);
+[[nodiscard]] ledger::Error declined(const UserMessage& what);
 
 // error[E_NAME]: what / why / next / explain. `command` is the path of the command that was meant, as far as
 // it was understood: its help is what to read after wrong usage.

@@ -10,7 +10,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
@@ -60,8 +59,8 @@ std::optional<ProcessState> process_state(pid_t pid) {
   return state;
 }
 
-ledger::Error system_failure(const std::string& action) {
-  return error(Code::E_FILE, action + ": " + std::generic_category().message(errno));
+ledger::Error system_failure(const UserMessage& action) {
+  return error(Code::E_FILE, UserMessage("{}: {}", action, std::generic_category().message(errno)));
 }
 
 // Runs in the child: never returns.
@@ -158,7 +157,7 @@ Result<OfflineRun> run_offline(const std::vector<std::string>& words) {
 Result<ProcessName> start_self(const std::vector<std::string>& words, const std::string& log,
                                Outlives outlives) {
   const int file = open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-  if (file < 0) return system_failure(fmt::format("cannot open {}", log));
+  if (file < 0) return system_failure(UserMessage("cannot open {}", log));
   const pid_t parent = getpid();
   const pid_t child = fork();
   if (child < 0) {

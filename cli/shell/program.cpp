@@ -31,7 +31,7 @@ Result<TerminalStyle> style_of(const Arguments& globals, const Streams& streams,
   TerminalStyle style;
   const std::string when = globals.text("color", "auto");
   if (when != "auto" && when != "always" && when != "never") {
-    return error(Code::E_USAGE, fmt::format("--color must be auto, always or never, not \"{}\"", when));
+    return error(Code::E_USAGE, UserMessage("--color must be auto, always or never, not \"{}\"", when));
   }
   const bool plain =
       !environment("NO_COLOR").value_or("").empty() || environment("TERM").value_or("") == "dumb";
@@ -92,7 +92,8 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
     terminal.complain(
         fmt::format("warning: --lang must be en or zh, not {}; using English\n", quoted_text(lang)));
   const auto redacted = [&words](Error problem) {
-    problem.detail = without_passwords(std::move(problem.detail), words);
+    problem.detail = problem.detail.filtered(
+        [&words](std::string_view text) { return without_passwords(std::string(text), words); });
     return problem;
   };
   auto invocation = parse_command_line(words);
@@ -132,7 +133,7 @@ Result<std::string> run_command(const std::vector<std::string>& words, const std
   if (run_program(words, Streams{in, out, err}, language) == 0) return out.str();
   std::string command = "circula";
   for (const std::string& word : words) command += " " + word;
-  return error(Code::E_FILE, fmt::format("{} failed:\n{}", command, err.str()));
+  return error(Code::E_FILE, UserMessage("{} failed:\n{}", command, err.str()));
 }
 
 }  // namespace circula::cli

@@ -118,12 +118,23 @@ std::string joined(const std::vector<Glyph>& glyphs) {
   return text;
 }
 
+// Chinese has no spaces. It must not break inside a number or a Latin word, or before closing punctuation.
+bool may_break_between(const Glyph& before, const Glyph& after) {
+  constexpr std::string_view kClosing = "，。：；、）”？！";
+  return (before.text.size() > 1 || after.text.size() > 1) && before.text != "（" && before.text != "“" &&
+         kClosing.find(after.text) == std::string_view::npos;
+}
+
 // The end of the row that begins at `first`: behind its last blank when not all fits.
 std::size_t end_of_row(const std::vector<Glyph>& glyphs, std::size_t first, std::size_t columns) {
-  std::size_t used = 0, behind_blank = first;
+  std::size_t used = 0, behind_blank = first, other_break = first;
   for (std::size_t at = first; at < glyphs.size(); ++at) {
     used += glyphs[at].columns;
-    if (used > columns && at > first) return behind_blank > first ? behind_blank : at;
+    if (at > first && may_break_between(glyphs[at - 1], glyphs[at])) other_break = at;
+    if (used > columns && at > first) {
+      if (behind_blank > first) return behind_blank;
+      return other_break > first ? other_break : at;
+    }
     if (glyphs[at].is_blank) behind_blank = at + 1;
   }
   return glyphs.size();

@@ -1,6 +1,5 @@
 #include "cli/shell/remedy.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
 #include <cctype>
@@ -43,7 +42,7 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
   static const RE2 signing_command("^(submit|draft|sign|approval)");
   static const RE2 missing("must (also )?sign|as (a signer|signers)|missing a signature|the signers hold");
   return ledger::outcome_row(error.code).stage == ledger::Stage::kExecution && error.field != "approvals" &&
-         RE2::PartialMatch(command, signing_command) && RE2::PartialMatch(error.detail, missing);
+         RE2::PartialMatch(command, signing_command) && RE2::PartialMatch(error.detail.text(), missing);
 }
 
 // Its options and files are the user's own work, so there is no other copy to get.
@@ -78,23 +77,24 @@ std::string fix_in_detail(std::string_view detail) {
   return {};
 }
 
-std::string fitting_remedy(const ledger::Error& error, std::string_view command) {
+UserMessage fitting_remedy(const ledger::Error& error, std::string_view command) {
   if (lacks_signer(error, command))
     return "Run `circula draft`, name any signer that it omits with --signer @ORG, and collect the "
            "signatures.";
-  if (std::ranges::count(kAlwaysAdvised, error.code) == 0 && !fix_in_detail(error.detail).empty()) return {};
+  if (std::ranges::count(kAlwaysAdvised, error.code) == 0 && !fix_in_detail(error.detail.text()).empty())
+    return {};
   if (error.code == Code::E_FORMAT && takes_typed_input(command))
-    return fmt::format("Correct the reported value. See `circula {} --help`.", command);
+    return UserMessage("Correct the reported value. See `circula {} --help`.", command);
   if (error.code == Code::E_CONFIG && command.starts_with("portal"))
     return "Correct the setting in the portal's configuration. See docs/reference/settings.md.";
   if (error.code == Code::E_CONFIG && command.starts_with("connector"))
     return "Correct the setting in the connector's configuration. See docs/reference/settings.md.";
   if (error.code == Code::E_NOT_FOUND && works_without_chain(command)) return "Check the spelling.";
   const auto* borrowed = std::ranges::find_if(kBorrowedRemedies, [&](const BorrowedRemedy& row) {
-    return row.code == error.code && error.detail.find(row.in_detail) != std::string::npos;
+    return row.code == error.code && error.detail.text().find(row.in_detail) != std::string::npos;
   });
   const Code code = borrowed == std::end(kBorrowedRemedies) ? error.code : borrowed->remedy_of;
-  return std::string(ledger::outcome_row(code).remedy);
+  return ledger::outcome_row(code).remedy;
 }
 
 }  // namespace circula::cli

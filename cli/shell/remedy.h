@@ -12,6 +12,6 @@ namespace circula::cli {
 [[nodiscard]] std::string fix_in_detail(std::string_view detail);
 
 // The English advice for an error of the command at this path. Empty if the detail already contains the fix.
-[[nodiscard]] std::string fitting_remedy(const ledger::Error& error, std::string_view command);
+[[nodiscard]] UserMessage fitting_remedy(const ledger::Error& error, std::string_view command);
 
 }  // namespace circula::cli

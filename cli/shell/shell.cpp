@@ -1,6 +1,5 @@
 #include "cli/shell/shell.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/language.h"
@@ -44,10 +43,10 @@ bool Shell::tell(std::string_view schema, const boost::json::object& object, std
   answer(schema, object, text);
   const auto written = terminal_.finish();
   if (written && !terminal_.reader_is_gone()) return true;
-  const std::string why = written ? "standard output was closed" : written.error().detail;
-  const std::string warning = fmt::format("{}. The command took effect; its output follows", why);
+  const UserMessage why = written ? "standard output was closed" : written.error().detail;
+  const UserMessage warning = UserMessage("{}. The command took effect; its output follows", why);
   if (json_) {
-    boost::json::object out{{"warning", warning}};
+    boost::json::object out{{"warning", warning.text()}};
     out.insert(object.begin(), object.end());
     terminal_.complain(json_line(schema, out));
   } else {
@@ -87,13 +86,13 @@ Result<std::string> Shell::url() {
   if (!opened->settings.url.empty()) return without_credentials(opened->settings.url);
   if (!opened->settings.oid.empty()) {
     return error(Code::E_USAGE,
-                 fmt::format("this home has no node; a founder runs `{}`, and other members run `{}`",
+                 UserMessage("this home has no node; a founder runs `{}`, and other members run `{}`",
                              next_command({"node", "join", "genesis.json"}),
                              next_command({"context", "set", "--node", "URL", "--chain", "CHAIN-ID",
                                            "--trust", "policy.txt"})));
   }
   return error(Code::E_USAGE,
-               fmt::format("no node to connect to, because no context is selected in {}; change to the "
+               UserMessage("no node to connect to, because no context is selected in {}; change to the "
                            "directory where you ran `circula up`, or use --home DIR or --url URL",
                            base_directory()));
 }
@@ -129,7 +128,8 @@ Result<crypto::Policy> Shell::trust_policy() {
   auto text = read_text(*path, crypto::Policy::kMaxBytes);
   if (!text) return text.error();
   auto policy = ledger::read_policy(*text);
-  if (!policy) return error(policy.error().code, *path + ": " + policy.error().detail, "policy");
+  if (!policy)
+    return error(policy.error().code, UserMessage("{}: {}", *path, policy.error().detail), "policy");
   return policy;
 }
 

@@ -6,7 +6,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -28,7 +27,7 @@ constexpr int kPipeBytes = 64 * 1024;
 
 ledger::Error start_error(const std::string& program, int number) {
   return ledger::error(ledger::Code::E_FILE,
-                       fmt::format("cannot run {}: {}", program, std::generic_category().message(number)));
+                       UserMessage("cannot run {}: {}", program, std::generic_category().message(number)));
 }
 
 struct OutputPipe {

@@ -4,7 +4,6 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <cerrno>
 
@@ -131,7 +130,7 @@ ledger::Result<bool> Terminal::confirm(std::string_view shown, std::string_view 
   note(shown);
   if (style_.yes) return true;
   return error(Code::E_USAGE,
-               fmt::format("cannot ask \"{}\" without a terminal; use --yes to confirm", question));
+               UserMessage("cannot ask \"{}\" without a terminal; use --yes to confirm", question));
 }
 
 std::optional<bool> Terminal::ask(std::string_view shown, std::string_view question, bool by_default) {

@@ -1,14 +1,12 @@
 #include "cli/shell/time_option.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::cli {
 namespace {
 
 Error usage(std::string_view option, std::string_view expected, const std::string& found) {
-  return error(Code::E_USAGE, fmt::format("invalid --{} \"{}\"; expected {}", option, found, expected));
+  return error(Code::E_USAGE, UserMessage("invalid --{} \"{}\"; expected {}", option, found, expected));
 }
 
 constexpr std::string_view kTime = "a date (2023-05-01) or a time (2023-05-01T08:00:00+08:00)";
@@ -37,11 +35,11 @@ Result<DayRange> parse_days(const std::string& text) {
   const auto first = ledger::parse_date(text.substr(0, slash));
   const auto last = slash == std::string::npos ? first : ledger::parse_date(text.substr(slash + 1));
   if (!first || !last) {
-    return error(Code::E_USAGE, fmt::format("invalid date \"{}\"; use dates (2027-10-01) or ranges "
+    return error(Code::E_USAGE, UserMessage("invalid date \"{}\"; use dates (2027-10-01) or ranges "
                                             "(2027-10-01/2027-10-07), separated by commas",
                                             text));
   }
-  if (*last < *first) return error(Code::E_USAGE, fmt::format("{} ends before it begins", text));
+  if (*last < *first) return error(Code::E_USAGE, UserMessage("{} ends before it begins", text));
   return DayRange{*first, *last};
 }
 
@@ -51,7 +49,7 @@ Result<std::string> point_option(const Arguments& arguments, std::string_view op
   std::string text = arguments.text(option);
   if (const auto number = crypto::u64_from_decimal(text); number && *number >= 1970 && *number < 2100)
     return error(Code::E_USAGE,
-                 fmt::format("--{} {} could be a year or a block height; write {}-12 or height:{}", option,
+                 UserMessage("--{} {} could be a year or a block height; write {}-12 or height:{}", option,
                              text, text, text));
   if (crypto::u64_from_decimal(text)) return std::string(kHeight) + text;
   if (text.starts_with(kHeight) && crypto::u64_from_decimal(std::string_view(text).substr(kHeight.size())))

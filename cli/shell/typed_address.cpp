@@ -1,6 +1,5 @@
 #include "cli/shell/typed_address.h"
 
-#include <fmt/core.h>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
@@ -26,7 +25,7 @@ Result<std::string> typed_address(Shell& shell, const Arguments& arguments, std:
     if (literal.is_unspecified() || literal.is_multicast())
       return error(
           Code::E_USAGE,
-          fmt::format(
+          UserMessage(
               "other nodes cannot connect to {}; specify the address at which they reach this machine",
               address->host),
           name);

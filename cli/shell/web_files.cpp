@@ -19,14 +19,6 @@ std::optional<std::string_view> web_file(std::string_view path) {
   return std::nullopt;
 }
 
-std::vector<std::string_view> web_files_in(std::string_view directory) {
-  std::vector<std::string_view> contents;
-  for (const EmbeddedFile* file = circula_web_files; file->path != nullptr; ++file) {
-    if (std::string_view(file->path).starts_with(directory)) contents.emplace_back(file->begin, file->end);
-  }
-  return contents;
-}
-
 node::PageFiles pages() {
   if (const char* directory = std::getenv("CIRCULA_PAGES")) return node::pages_in(directory);
   return [](const std::string& path) -> std::optional<std::string> {

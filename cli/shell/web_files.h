@@ -7,7 +7,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "node/pages/pages.h"
 
@@ -15,8 +14,6 @@ namespace circula::cli {
 
 // "pages/index.html", "verify.html"; nothing when the program was built without it.
 [[nodiscard]] std::optional<std::string_view> web_file(std::string_view path);
-// The contents of all files whose path starts with `directory`.
-[[nodiscard]] std::vector<std::string_view> web_files_in(std::string_view directory);
 
 // What a node serves. Who writes pages names their directory in CIRCULA_PAGES, and need not build the program again.
 [[nodiscard]] node::PageFiles pages();

@@ -1,6 +1,5 @@
 #include "cli/shell/write_web_file.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/web_files.h"
@@ -13,7 +12,7 @@ Result<int> write_web_file(Shell& shell, const Arguments& arguments, const std::
                            std::string_view kind) {
   const auto page = web_file(name);
   if (!page)
-    return error(Code::E_FILE, fmt::format("this binary was built without {}; rebuild it with npm installed "
+    return error(Code::E_FILE, UserMessage("this binary was built without {}; rebuild it with npm installed "
                                            "(`scripts/setup build`), or use the file from the Debian package",
                                            name));
   const std::string path = arguments.text("output", shell.json() ? "" : name);

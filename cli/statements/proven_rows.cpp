@@ -1,6 +1,5 @@
 #include "cli/statements/proven_rows.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <limits>
@@ -74,7 +73,7 @@ Result<void> compare(const ledger::BundleFacts& facts, const ProvenRows& shown) 
     if (at < proven.size() && at < inside.size() && same_leaf(proven[at], inside[at])) continue;
     return error(
         Code::E_PROOF,
-        fmt::format("the node's lines do not match its proof, starting at entry {} of the period", at + 1));
+        UserMessage("the node's lines do not match its proof, starting at entry {} of the period", at + 1));
   }
   return {};
 }

@@ -23,7 +23,7 @@ struct ProvenRows {
   std::vector<ledger::StatementRow> rows;  // those of the period, behind the one before it when there is one
   std::size_t inside = 0;                  // how many of the last ones lie in the period
   bool is_there = false;                   // the subject: nothing was ever written in one that is not there
-  std::string by;                          // the newest checkpoint that proves them; empty: not proven
+  UserMessage by;                          // the newest checkpoint that proves them; empty: not proven
   std::uint64_t as_of_ms = 0;              // ledger time of the newest block that the proofs show
   std::vector<std::string> bundles;        // verbatim, one for each part of the period
 

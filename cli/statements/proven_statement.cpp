@@ -1,6 +1,5 @@
 #include "cli/statements/proven_statement.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/proven_answer.h"
@@ -29,8 +28,8 @@ bool ProvenStatement::is_over() const {
   return !proven.by.empty() && (!sheet.period || ledger::ledger_ms(sheet.period->to) <= proven.as_of_ms);
 }
 
-std::string ProvenStatement::proven_by() const {
-  return proven.by.empty() || is_over() ? proven.by : fmt::format("{}, before the period is over", proven.by);
+UserMessage ProvenStatement::proven_by() const {
+  return proven.by.empty() || is_over() ? proven.by : UserMessage("{}, before the period is over", proven.by);
 }
 
 Result<ProvenStatement> proven_statement(NodeClient& client, const ledger::SubjectKey& subject,
@@ -66,7 +65,7 @@ Result<boost::json::object> statement_json(const ProvenStatement& statement,
   out["lines_minor"] = std::to_string(sheet.change_minor());
   out["closing_minor"] = std::to_string(sheet.closing_minor);
   out["totals"] = totals_json(sheet);
-  out["proven_by"] = statement.proven_by();
+  out["proven_by"] = statement.proven_by().text();
   if (!statement.proven.by.empty() && period) out["period_is_over"] = statement.is_over();
   out["first_seq"] = std::to_string(inside.empty() ? 0 : inside.front().seq);
   out["end_seq"] = std::to_string(inside.empty() ? 0 : inside.back().seq + 1);

@@ -19,7 +19,7 @@ struct ProvenStatement {
   // As proven: no later line can belong to the period.
   [[nodiscard]] bool is_over() const;
   // "checkpoint of size …"; empty: not proven.
-  [[nodiscard]] std::string proven_by() const;
+  [[nodiscard]] UserMessage proven_by() const;
 };
 
 // Of the subject income/… or account/…; one that is not there has no lines. E_PROOF when the rows do not

@@ -1,7 +1,5 @@
 #include "cli/statements/recomputed_income.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/subject.h"
@@ -18,7 +16,7 @@ Result<Fields> fields_of(NodeClient& client, const std::string& target) {
   auto answer = client.get("/v1/subjects/" + target);
   if (!answer) return answer.error();
   auto bytes = crypto::from_base64url(text_at(*answer, "value"));
-  if (!bytes) return error(Code::E_PROOF, fmt::format("the node returned no valid value for {}", target));
+  if (!bytes) return error(Code::E_PROOF, UserMessage("the node returned no valid value for {}", target));
   auto value = ledger::decode_state_value(*bytes);
   if (!value) return value.error();
   return ledger::parse_canonical<Fields>(crypto::as_bytes(value->fields));
@@ -31,11 +29,11 @@ Result<std::vector<ledger::SubjectEffect>> effects_of(NodeClient& client, const 
   std::vector<ledger::SubjectEffect> effects;
   for (const boost::json::value& item : array_at(*answer, "effects")) {
     if (!item.is_object())
-      return error(Code::E_PROOF, fmt::format("the effects of {} are malformed", record));
+      return error(Code::E_PROOF, UserMessage("the effects of {} are malformed", record));
     const boost::json::object& row = object_in(item);
     if (flag_at(row, "withheld")) continue;
     auto bytes = crypto::from_base64url(text_at(row, "bytes"));
-    if (!bytes) return error(Code::E_PROOF, fmt::format("an effect of {} is not valid base64url", record));
+    if (!bytes) return error(Code::E_PROOF, UserMessage("an effect of {} is not valid base64url", record));
     effects.push_back({text_at(row, "subject"), std::move(*bytes)});
   }
   return effects;
@@ -81,12 +79,12 @@ Result<void> check_event(NodeClient& client, const std::string& oid, std::uint64
   const std::string id = crypto::to_hex(crypto::as_bytes(booked.event()));
   auto rows = client.get_all("/v1/history/event/" + id + "?limit=1000", "rows");
   if (!rows) return rows.error();
-  if (rows->empty()) return error(Code::E_PROOF, fmt::format("event {} has no sale", id));
+  if (rows->empty()) return error(Code::E_PROOF, UserMessage("event {} has no sale", id));
   const boost::json::object& sale = object_in(rows->front());
   auto event = event_of(client, text_at(sale, "record"), gathered);
   if (!event) return event.error();
   if (event->event.text() != booked.event())
-    return error(Code::E_PROOF, fmt::format("the sale returned for event {} belongs to another event", id));
+    return error(Code::E_PROOF, UserMessage("the sale returned for event {} belongs to another event", id));
   if (number_at(sale, "index") == index) {
     auto distribution = ledger::recompute(*event, gathered);
     if (!distribution) return distribution.error();
@@ -96,14 +94,14 @@ Result<void> check_event(NodeClient& client, const std::string& oid, std::uint64
   for (std::size_t at = 1; at < rows->size(); ++at) {
     const boost::json::object& row = object_in(rows->at(at));
     auto bytes = crypto::from_base64url(text_at(row, "bytes"));
-    if (!bytes) return error(Code::E_PROOF, fmt::format("a refund of event {} is not valid base64url", id));
+    if (!bytes) return error(Code::E_PROOF, UserMessage("a refund of event {} is not valid base64url", id));
     auto refund = fields_of_effect<proto::EventRefunded>(*bytes);
     if (!refund) return refund.error();
     amounts_minor.push_back(refund->amount_minor());
     if (number_at(row, "index") == index)
       return ledger::check_refund(*event, gathered, amounts_minor, oid, booked);
   }
-  return error(Code::E_PROOF, fmt::format("the history of event {} does not contain entry {}", id, index));
+  return error(Code::E_PROOF, UserMessage("the history of event {} does not contain entry {}", id, index));
 }
 
 Result<void> check_close(NodeClient& client, const std::string& oid, const proto::IncomeBooked& booked,

@@ -31,7 +31,7 @@ Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, c
   CIRCULA_TRY(const auto event, ledger::parse_object_id(ledger::ObjectKind::kEvent, line.reference, {}));
   CIRCULA_TRY(const auto contract, ledger::parse_object_id(ledger::ObjectKind::kContract, line.contract, {}));
   CIRCULA_TRY(const auto history, proven_rows(client, ledger::event_key(event), {}, policy));
-  if (history.rows.empty()) return error(Code::E_PROOF, fmt::format("event {} has no sale", line.reference));
+  if (history.rows.empty()) return error(Code::E_PROOF, UserMessage("event {} has no sale", line.reference));
   CIRCULA_TRY(const auto sale,
               effect_in_row<ledger::proto::EventSettled>(history.rows.front(), ledger::kEffectEventSettled));
   CIRCULA_TRY(const auto bills,
@@ -43,12 +43,12 @@ Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, c
   if (!income.bill.has_metered()) return income;
   const ledger::proto::BilledUsage& usage = income.bill.metered();
   if (usage.listing().size() != ledger::ShortId::kSize)
-    return error(Code::E_PROOF, fmt::format("{} has no tariff", income.bill_key));
+    return error(Code::E_PROOF, UserMessage("{} has no tariff", income.bill_key));
   CIRCULA_TRY(
       const auto tariffs,
       proven_rows(client, ledger::tariff_key(ledger::short_id(usage.listing()), usage.price_version()), {},
                   policy));
-  if (tariffs.rows.empty()) return error(Code::E_PROOF, fmt::format("{} has no tariff", income.bill_key));
+  if (tariffs.rows.empty()) return error(Code::E_PROOF, UserMessage("{} has no tariff", income.bill_key));
   CIRCULA_TRY(const auto state,
               effect_in_row<ledger::proto::TariffState>(tariffs.rows.back(), ledger::kEffectTariffSet));
   CIRCULA_TRY(ledger::check_tariff(state.tariff(), {}));

@@ -79,7 +79,7 @@ std::string csv_text(std::span<const StatementSheet> sheets, const NameOf& name_
                    money(line.amount_minor), money(line.balance_minor), sheet.currency, line.kind, line.where,
                    name_and_id(name_of, line.product), name_and_id(name_of, line.party), day_cell(line.sold),
                    name_and_id(name_of, line.exchange), reference_cell(line.reference), line.contract,
-                   line.agreement, line.place, std::to_string(line.entry)});
+                   line.agreement, line.place.text(), std::to_string(line.entry)});
     }
     bound(sheet.period ? day_cell(std::min(sheet.period->to - 1, made)) : "", "closing", sheet.closing_minor);
   }

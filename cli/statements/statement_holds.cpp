@@ -1,6 +1,5 @@
 #include "cli/statements/statement_holds.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 #include <map>
@@ -27,7 +26,7 @@ Result<PlacedHolds> holds_placed_in(std::span<const ledger::StatementRow> rows) 
     if (entry.booked.cause() != ledger::proto::MONEY_CAUSE_HOLD) continue;
     if (entry.booked.reference().size() != ledger::ObjectId::kSize)
       return error(Code::E_FORMAT,
-                   fmt::format("the hold in log entry {} has no contract id", entry.log_index));
+                   UserMessage("the hold in log entry {} has no contract id", entry.log_index));
     const std::string contract =
         ledger::object_text(ledger::ObjectKind::kContract, ledger::short_id(entry.booked.reference()));
     for (const auto& line : entry.booked.lines()) holds[line.counter()] = {contract, -line.amount_minor()};

@@ -1,6 +1,5 @@
 #include "cli/statements/statement_period.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/display/statement_sheet.h"
@@ -11,7 +10,7 @@ namespace {
 using ledger::Period;
 
 Error misread(std::string_view option, std::string_view expected, const std::string& found) {
-  return error(Code::E_USAGE, fmt::format("--{} must be {}, not \"{}\"", option, expected, found));
+  return error(Code::E_USAGE, UserMessage("--{} must be {}, not \"{}\"", option, expected, found));
 }
 
 // "Last-Month" of --month as "last".
@@ -114,7 +113,7 @@ Result<std::optional<Period>> statement_period(const Arguments& arguments, const
   period->from = std::max<ledger::Seconds>(period->from, 0);  // no ledger is older than 1970
   if (period->to <= period->from)
     return error(Code::E_USAGE,
-                 fmt::format("the period must end after its start, {}", ledger::format_time(period->from)));
+                 UserMessage("the period must end after its start, {}", ledger::format_time(period->from)));
   return std::optional(*period);
 }
 

@@ -1,6 +1,5 @@
 #include "cli/statements/statement_subjects.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -28,15 +27,15 @@ Result<void> check_statement_words(const Arguments& arguments) {
     return error(Code::E_USAGE, "--recompute applies only to --income");
   for (const char* option : {"exchange", "kind"}) {
     if (!of_account && arguments.has(option))
-      return error(Code::E_USAGE, fmt::format("--{} requires --account", option));
+      return error(Code::E_USAGE, UserMessage("--{} requires --account", option));
   }
   const std::vector<std::string> kinds{"avail", "susp", "claw", "due", "bank", "fund"};
   const std::string kind = arguments.text("kind", "avail");
   if (std::ranges::find(kinds, kind) == kinds.end()) {
-    return error(Code::E_USAGE, fmt::format("--kind must be avail (available), susp (suspense), claw "
+    return error(Code::E_USAGE, UserMessage("--kind must be avail (available), susp (suspense), claw "
                                             "(payables), due (receivables), bank or fund, not \"{}\"",
-                                            kind) +
-                                    ledger::nearest_name_hint(kind, kinds));
+                                            kind)
+                                    .followed_by(ledger::nearest_name_hint(kind, kinds)));
   }
   if (auto currency = currency_option(arguments); !currency) return currency.error();
   return {};

@@ -2,7 +2,6 @@
 //
 // The last signature is stored on the ledger before the draft is submitted. After a crash between the two steps, any
 // signer can therefore finish with `approval give`.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -86,7 +85,7 @@ Result<void> check_lists_all_signers(InboxSession& session, const DraftFile& dra
   for (const boost::json::value& item : array_at(*dry, "requirements")) {
     if (flag_at(object_in(item), "met")) continue;
     return error(Code::E_DRAFT,
-                 fmt::format("the draft omits a required signer from {}; create a new draft, or use --anyway",
+                 UserMessage("the draft omits a required signer from {}; create a new draft, or use --anyway",
                              code_text(text_at(object_in(item), "oid"))));
   }
   return {};
@@ -99,7 +98,7 @@ Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile&
   if (keys.empty())
     return error(
         Code::E_DRAFT,
-        fmt::format(
+        UserMessage(
             "no key in {} is a required signer; select a signer's context with --ctx, or a key with --key",
             session.home.path("keys")));
   CIRCULA_TRY(check_before_sending(session.client, draft, session.options));
@@ -137,11 +136,12 @@ Result<int> run_approval_ask(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("DRAFT");
   CIRCULA_TRY(const auto text, read_text(path));
   auto draft = read_draft(text);
-  if (!draft) return error(draft.error().code, path + ": " + draft.error().detail, draft.error().field);
+  if (!draft)
+    return error(draft.error().code, UserMessage("{}: {}", path, draft.error().detail), draft.error().field);
   if (draft->records.size() != 1)
     return error(
         Code::E_DRAFT,
-        fmt::format("the draft has {} records, but the inbox accepts one; exchange it as a file instead",
+        UserMessage("the draft has {} records, but the inbox accepts one; exchange it as a file instead",
                     draft->records.size()));
   if (has_edited_view(*draft, text)) return edited_view_error(path);
   CIRCULA_TRY(auto session, open_inbox(shell, arguments));

@@ -1,6 +1,5 @@
 #include "cli/submit/approver.h"
 
-#include <fmt/core.h>
 #include <re2/re2.h>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -10,6 +9,8 @@
 #include "crypto/try.h"
 #include "ledger/format/reviewed_state.h"
 #include "ledger/values/organisation_code.h"
+#include "node/messages/message_json.h"
+#include "node/messages/stored_text.h"
 
 namespace circula::cli {
 namespace {
@@ -51,13 +52,13 @@ Result<std::vector<std::string>> active_with_role(NodeClient& client, std::strin
 std::optional<Error> predicted_refusal(const boost::json::object& dry_run) {
   const auto code = ledger::code_from_number(static_cast<std::uint16_t>(number_at(dry_run, "outcome")));
   if (code != Code::E_OK)
-    return error(code.value_or(Code::E_TYPE), text_at(dry_run, "detail"), text_at(dry_run, "field"));
+    return error(code.value_or(Code::E_TYPE), node::detail_at(dry_run), text_at(dry_run, "field"));
   for (const boost::json::value& item : array_at(dry_run, "requirements")) {
     if (flag_at(object_in(item), "met")) continue;
     const std::string signer = text_at(object_in(item), "oid");
     // Only the approval of important data is required by role.
     return error(ledger::check_oid(signer) ? Code::E_POLICY : Code::E_GRADE_APPROVAL,
-                 fmt::format("missing a signature from {}", signer), "signers");
+                 UserMessage("missing a signature from {}", node::identify_stored(signer)), "signers");
   }
   if (dry_run.contains("missing_expectation")) return ledger::unreviewed_error();
   return std::nullopt;

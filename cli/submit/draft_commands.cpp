@@ -40,7 +40,8 @@ template <class Content>
 Result<Content> content_of(const TextFile& file, Result<Content> (*read)(std::string_view)) {
   auto content = read(file.text);
   if (!content)
-    return error(content.error().code, file.path + ": " + content.error().detail, content.error().field);
+    return error(content.error().code, UserMessage("{}: {}", file.path, content.error().detail),
+                 content.error().field);
   return content;
 }
 
@@ -129,7 +130,7 @@ Result<Content> merge_all(const std::vector<TextFile>& files, Result<Content> (*
     auto other = content_of(file, read);
     if (!other) return other;
     auto both = merge(*merged, *other);
-    if (!both) return error(both.error().code, file.path + ": " + both.error().detail);
+    if (!both) return error(both.error().code, UserMessage("{}: {}", file.path, both.error().detail));
     merged = std::move(both);
   }
   return merged;

@@ -1,6 +1,5 @@
 #include "cli/submit/drafting.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -43,7 +42,7 @@ std::string bytes_text(const PublicKey& key) { return std::string(key.text()); }
 Result<Bytes> encode_body(const RecordInput& input) {
   const ledger::RecordType* type = ledger::rule_book().find_record_type(input.type, input.version);
   if (type == nullptr) {
-    return error(Code::E_TYPE, fmt::format("this binary does not support record type {} version {}",
+    return error(Code::E_TYPE, UserMessage("this binary does not support record type {} version {}",
                                            input.type, input.version));
   }
   const auto message = ledger::new_message(*type->body());
@@ -82,7 +81,7 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
         return key.key;
       }
     }
-    return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", options.author_key, home.path("keys")));
+    return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", options.author_key, home.path("keys")));
   }
   CIRCULA_TRY(auto found, key_for(home, input.author_usages));
   return found.key;
@@ -128,7 +127,7 @@ Result<void> set_expectations(const std::vector<std::string>& texts, Names& name
         equals == std::string::npos ? std::string_view{} : std::string_view(text).substr(equals + 1));
     if (!version)
       return error(Code::E_USAGE,
-                   fmt::format("--expect must have the form SUBJECT=VERSION, not \"{}\"", text));
+                   UserMessage("--expect must have the form SUBJECT=VERSION, not \"{}\"", text));
     CIRCULA_TRY(auto path, subject_path(names, text.substr(0, equals), ""));
     CIRCULA_TRY(auto subject, subject_key(names, path));
     ordered[subject] = *version;
@@ -191,7 +190,7 @@ Bytes record_with_signers(proto::Record record, const std::set<PublicKey>& signe
 }
 
 std::string refused_draft_advice(Shell& shell, const Error& refusal, const std::string& path) {
-  const std::string remedy = fitting_remedy(refusal, "draft");
+  const UserMessage remedy = fitting_remedy(refusal, "draft");
   return (remedy.empty() ? ""
                          : "  " + advice_rows(translated(remedy), {2, 4, shell.terminal().width()}) + "\n") +
          tr("  Next: create a corrected draft. If the cause is temporary, check this one again: {}\n",
@@ -224,7 +223,8 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
     const auto keys = candidates(home, directory, oid, usages);
     if (!keys) {
       shell.terminal().note(tr("A signature is required from {} ({}). Choose the signer with --signer.",
-                               names_of(home)(oid), keys.error().detail));
+                               ledger::check_oid(oid) ? names_of(home)(oid) : translated_report(oid),
+                               keys.error().detail));
       continue;
     }
     const auto signs = [&](const PublicKey& key) { return key == author || signers.contains(key); };
@@ -262,7 +262,7 @@ std::string forecast_text(const boost::json::object& dry_run, const Telling& tel
   const auto refusal = predicted_refusal(dry_run);
   if (!refusal) return tr("  Dry run: the record would succeed.\n");
   const std::string sentence = tr("Dry run: the record would be refused: {} {}", ledger::name(refusal->code),
-                                  with_names(refusal->detail, telling)) +
+                                  with_names(*refusal, telling).detail) +
                                (refusal->field.empty() ? "" : " (" + refusal->field + ")");
   return "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
 }

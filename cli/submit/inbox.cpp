@@ -1,6 +1,5 @@
 #include "cli/submit/inbox.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/try.h"
@@ -25,14 +24,14 @@ Result<InboxDraft> fetch_approval(NodeClient& client, const Digest& chain_id, co
   CIRCULA_TRY(const auto subject, client.get("/v1/subjects/approval/" + id));
   if (text_at(object_at(subject, "fields"), "draft") == node::kWithheldMark)
     return error(Code::E_WITHHELD,
-                 fmt::format("the draft in {} contains a withheld text; ask its author for a new draft", id));
+                 UserMessage("the draft in {} contains a withheld text; ask its author for a new draft", id));
   InboxDraft found;
   CIRCULA_TRY(ledger::message_from_json(object_at(subject, "fields"), found.state, {}, Code::E_PROOF));
   found.draft.chain_id = chain_id;
   found.draft.records.emplace_back(found.state.draft().begin(), found.state.draft().end());
   if (approval_text(found.draft) != id)
     return error(Code::E_PROOF,
-                 fmt::format("the node returned a draft that does not match {}; use another node", id));
+                 UserMessage("the node returned a draft that does not match {}; use another node", id));
   for (const ledger::proto::ApprovalSigner& signer : found.state.signers()) {
     const auto signature = crypto::MemberSignature::parse(crypto::as_bytes(signer.signature()));
     if (signer.public_key().size() != PublicKey::kSize || !signature) continue;

@@ -1,6 +1,5 @@
 #include "cli/submit/known_outcome.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <optional>
@@ -88,7 +87,7 @@ Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
     if (refusal->code == Code::E_POLICY && text_at(*dry, "code") == "E_OK") return {};
   }
   return error(refusal->code,
-               fmt::format("nothing was sent, because the ledger would refuse the record: {}; use --anyway "
+               UserMessage("nothing was sent, because the ledger would refuse the record: {}; use --anyway "
                            "to submit it regardless",
                            refusal->detail.empty() ? ledger::name(refusal->code) : refusal->detail),
                refusal->field);
@@ -107,14 +106,14 @@ Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
     const std::string own_id = crypto::to_hex(ids[at].view().first(ledger::ObjectId::kSize));
     const auto same = find_same_payout(client, order, own_id);
     if (!same && leaves_the_check_open(same.error())) {
-      return error(same.error().code, fmt::format("nothing was sent: the check for a duplicate payout failed "
+      return error(same.error().code, UserMessage("nothing was sent: the check for a duplicate payout failed "
                                                   "({}); retry, or skip the check with --again",
                                                   same.error().detail));
     }
     if (!same || !*same) continue;  // also without an account, or offline
     const boost::json::object& fields = object_at(**same, "fields");
     return error(Code::E_USAGE,
-                 fmt::format("nothing was sent: an identical payout was ordered at {} and is {} (`circula "
+                 UserMessage("nothing was sent: an identical payout was ordered at {} and is {} (`circula "
                              "show {}`); use --again to order another",
                              text_at(fields, "ordered_at"),
                              (text_at(fields, "status") == "paid" ? "already paid" : "awaiting payment"),

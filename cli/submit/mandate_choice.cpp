@@ -31,11 +31,11 @@ Result<std::string> only_mandate(Names& names, const std::string& agent,
   if (ids.size() == 1) return ids.front();
   const std::string principal = names.described(record.on_behalf());
   if (ids.empty())
-    return error(Code::E_DELEGATION, fmt::format("you have no mandate from {} for this record type; it can "
+    return error(Code::E_DELEGATION, UserMessage("you have no mandate from {} for this record type; it can "
                                                  "grant one with `circula draft delegate grant`",
                                                  principal));
-  return error(Code::E_USAGE, fmt::format("you have several mandates from {}; choose one with --mandate: {}",
-                                          principal, fmt::join(ids, ", ")));
+  return error(Code::E_USAGE, UserMessage("you have several mandates from {}; choose one with --mandate: {}",
+                                          principal, fmt::to_string(fmt::join(ids, ", "))));
 }
 
 }  // namespace

@@ -65,7 +65,8 @@ OutboxContent read_outbox(const Home& home, const Digest& chain_id) {
     if (envelope) {
       outbox.entries.push_back({path, std::move(*envelope)});
     } else {
-      outbox.damaged.push_back(error(envelope.error().code, path + ": " + envelope.error().detail));
+      outbox.damaged.push_back(
+          error(envelope.error().code, UserMessage("{}: {}", path, envelope.error().detail)));
     }
   }
   // As they were signed: one may stand on another.

@@ -29,7 +29,7 @@ std::string agreed_text(Names& names, const boost::json::object& agreed) {
   return rules_row(tr("agreed"), signed_for.empty()
                                      ? tr("rules {} from {}, decided by the members", number, from)
                                      : tr("rules {} from {}, signed by {}", number, from, signed_for)) +
-         rules_row(tr("waits for"), shown_sentence(translated(text_at(agreed, "waits_for"))));
+         rules_row(tr("waits for"), shown_sentence(translated_report(text_at(agreed, "waits_for"))));
 }
 
 // How the chain gets to the next rules, when the node's program has them and nobody has planned the step.

@@ -1,6 +1,5 @@
 // sign FILE: signs a draft of records or of a genesis, a recovery or a plan for new rules after showing what
 // it says, decoded from the bytes.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -36,7 +35,7 @@ Result<std::vector<ledger::KeyHandle>> keys_to_sign(Shell& shell, const Home& ho
     return keys;
   }
   if (!exists(home.directory))
-    return error(Code::E_NOT_FOUND, fmt::format("the home {} does not exist", home.directory), "home");
+    return error(Code::E_NOT_FOUND, UserMessage("the home {} does not exist", home.directory), "home");
   CIRCULA_TRY(auto stored, list_keys(home));
   for (const StoredKey& candidate : stored) {
     if (!is_record_usage(candidate.usage)) continue;
@@ -47,7 +46,7 @@ Result<std::vector<ledger::KeyHandle>> keys_to_sign(Shell& shell, const Home& ho
   if (keys.empty()) {
     return error(
         Code::E_DRAFT,
-        fmt::format(
+        UserMessage(
             "no key in {} is a required signer; select a signer's context with --ctx, or a key with --key",
             home.path("keys")));
   }
@@ -77,7 +76,7 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   auto file = ledger::read_genesis_file(text);
   if (!file) {
     return error(Code::E_DRAFT,
-                 fmt::format("{} is neither a record draft nor a genesis draft: {}", arguments.text("FILE"),
+                 UserMessage("{} is neither a record draft nor a genesis draft: {}", arguments.text("FILE"),
                              file.error().detail),
                  file.error().field);
   }
@@ -99,7 +98,7 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   boost::json::array signed_by;
   for (const ledger::KeyHandle& key : keys) {
     if (std::find(officers.begin(), officers.end(), key.public_key()) == officers.end()) {
-      return error(Code::E_DRAFT, fmt::format("key {} is not an officer key of a founder in this genesis",
+      return error(Code::E_DRAFT, UserMessage("key {} is not an officer key of a founder in this genesis",
                                               crypto::to_hex(key.public_key().view())));
     }
     CIRCULA_TRY(const auto signature, key.sign(ledger::genesis_statement(genesis.chain_id())));

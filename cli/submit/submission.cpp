@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <atomic>
 #include <boost/json.hpp>
@@ -11,7 +10,6 @@
 #include <thread>
 
 #include "cli/client/proven_answer.h"
-#include "cli/shell/catalogue.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
@@ -27,6 +25,9 @@
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/values/object_id.h"
+#include "node/messages/catalogue.h"
+#include "node/messages/message_json.h"
+#include "node/messages/stored_text.h"
 #include "node/personal_data_screen.h"
 #include "node/runtime/clock.h"
 
@@ -112,7 +113,7 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
     auto fetched = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
     if (!fetched && fetched.error().code == Code::E_WITHHELD) {
       row["verified"] = is_settled = false;
-      row["not_verified"] = fetched.error().detail;
+      row["not_verified"] = fetched.error().detail.text();
       row.erase("receipt");
       continue;
     }
@@ -122,12 +123,12 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
     // Others vote by now than the trust policy says, or the node makes it up.
     if (!proven && shell.policy_path()) is_settled = false;
     row["verified"] = proven.has_value();
-    if (!proven) row["not_verified"] = proven.error().detail;
+    if (!proven) row["not_verified"] = proven.error().detail.text();
     const std::string path = home.path("receipts/" + id.substr(0, 16) + ".receipt.json");
     if (auto written = write_text(path, receipt); written) {
       row["receipt"] = path;
     } else {  // it can be fetched again: what became of the record counts
-      row["not_kept"] = written.error().detail;
+      row["not_kept"] = written.error().detail.text();
       is_settled = false;
     }
     if (const std::string made = object_made(receipt, id); !made.empty()) row["id"] = made;
@@ -157,7 +158,7 @@ bool is_passing(const Error& problem) {
 
 // A removed node never answers differently. Only the text distinguishes it from one that is briefly unavailable.
 bool has_left_chain(const Error& problem) {
-  return problem.detail.find("has left the chain") != std::string::npos;
+  return problem.detail.text().find("has left the chain") != std::string::npos;
 }
 
 // Whether it tells of the address that was asked, not of the envelope.
@@ -193,7 +194,7 @@ void prepare_interruption_text() {
       "safely.\n";
   interruption_text = kEnglish;
   if (output_language() == Language::kEnglish) return;
-  static const std::string kChinese = chinese_catalogue().translate(kEnglish);
+  static const std::string kChinese = node::chinese_catalogue().translate(kEnglish);
   interruption_text = kChinese.c_str();
 }
 
@@ -252,14 +253,14 @@ Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Tell
   auto keys = list_keys(home);
   if (!missing) return missing.error();
   if (!keys) return keys.error();
-  std::string others;
+  UserMessage others;
   for (const PublicKey& wanted : *missing) {
     if (std::ranges::find(*keys, wanted, &StoredKey::key) == keys->end())
-      others += (others.empty() ? "" : "; ") + signer_text(draft, wanted, telling);
+      others = others.followed_by(signer_text(draft, wanted, telling));
   }
   if (others.empty()) return {};
   return error(Code::E_DRAFT,
-               fmt::format("other signatures are required: {}; use `circula draft` instead of `circula "
+               UserMessage("other signatures are required: {}; use `circula draft` instead of `circula "
                            "submit`, then have each party sign the file",
                            others),
                "signatures");
@@ -286,7 +287,7 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
             keep_receipts(shell, client, home, *entry.envelope, options.last_receipt_only, *answer);
         if (!settled) {
           last = settled.error();
-          last.detail = fmt::format(
+          last.detail = UserMessage(
               "the node reports the record as final but gave no valid proof: {}; retry with `circula submit "
               "--resume`",
               last.detail);
@@ -300,8 +301,8 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
         lift_first_record(*answer);
         return Sent{std::move(*answer)};
       }
-      last = error(Code::E_TIMEOUT, fmt::format("the record is \"{}\" and is waiting for {}", status,
-                                                text_at(*answer, "waits_for")));
+      last = error(Code::E_TIMEOUT, UserMessage("the record is \"{}\" and is waiting for {}", status,
+                                                node::identify_stored(text_at(*answer, "waits_for"))));
     } else if (is_passing(answer.error())) {
       last = answer.error();
       if (last.retry_after_s > 1 && std::chrono::seconds(last.retry_after_s) > left) break;
@@ -321,11 +322,9 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
     std::this_thread::sleep_for(last.retry_after_s > 1 ? std::chrono::seconds(last.retry_after_s)
                                                        : kAskAgainPause);
   }
-  last.detail +=
-      "; " +
-      fmt::format(
-          "the record may be in the ledger: run `circula submit --resume` to find out safely (saved in {})",
-          entry.path);
+  last.detail = last.detail.followed_by(UserMessage(
+      "the record may be in the ledger: run `circula submit --resume` to find out safely (saved in {})",
+      entry.path));
   return last;
 }
 
@@ -340,10 +339,10 @@ Result<void> outcome_of(const boost::json::object& answer) {
     const boost::json::object& row = object_in(item);
     const auto code = outcome_in(row);
     if (code == Code::E_OK) continue;
-    return error(code.value_or(Code::E_TYPE),
-                 fmt::format("record {}… was refused, and the refusal is in the log",
-                             text_at(row, "record").substr(0, 16)) +
-                     (text_at(row, "detail").empty() ? "" : ": " + text_at(row, "detail")),
+    const UserMessage fact("record {}… was refused, and the refusal is in the log",
+                           text_at(row, "record").substr(0, 16));
+    const UserMessage cause = node::detail_at(row);
+    return error(code.value_or(Code::E_TYPE), cause.empty() ? fact : UserMessage("{}: {}", fact, cause),
                  text_at(row, "field"));
   }
   return {};
@@ -365,7 +364,7 @@ Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draf
   if (!options.again) {
     if (const auto sent = find_in_outbox(home, envelope, draft.chain_id))
       return error(Code::E_USAGE,
-                   fmt::format("an identical record was signed before and may be in the ledger ({}); run "
+                   UserMessage("an identical record was signed before and may be in the ledger ({}); run "
                                "`circula submit --resume` to find out, or use --again to submit a second one",
                                *sent));
   }
@@ -434,12 +433,13 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
               tr("  Verify the receipt offline: {}\n", terminal.command(verify));
     }
     if (const std::string why = text_at(row, "not_verified"); !why.empty()) {
-      text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why);
+      text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(),
+                 translated_report(why));
       if (receipt.empty())
         remedy = tr("When a regulator or an auditor has confirmed the record, delete that file.");
     }
     if (const std::string why = text_at(row, "not_kept"); !why.empty()) {
-      text += tr("{} The receipt could not be written: {}\n", terminal.attention(), why);
+      text += tr("{} The receipt could not be written: {}\n", terminal.attention(), translated_report(why));
       remedy = tr("When the receipt can be written, run `circula submit --resume`.");
     }
   }
@@ -454,7 +454,7 @@ Result<void> check_own_chain(const Home& home, const Digest& chain_id) {
   if (chain.empty())
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   if (chain == crypto::to_hex(chain_id.view())) return {};
-  return error(Code::E_CHAIN, fmt::format("the draft is for chain {}, but this home uses chain {}",
+  return error(Code::E_CHAIN, UserMessage("the draft is for chain {}, but this home uses chain {}",
                                           crypto::to_hex(chain_id.view()), chain));
 }
 

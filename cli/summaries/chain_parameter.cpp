@@ -1,6 +1,5 @@
 #include "cli/summaries/chain_parameter.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/shell/amount.h"
@@ -65,14 +64,14 @@ constexpr ChainParameter kChainParameters[] = {
 ledger::Result<std::int64_t> parse_switch_value(const std::string& text) {
   if (text == "on" || text == "1") return 1;
   if (text == "off" || text == "0") return 0;
-  return error(ledger::Code::E_USAGE, fmt::format("expected on or off, not \"{}\"", text));
+  return error(ledger::Code::E_USAGE, UserMessage("expected on or off, not \"{}\"", text));
 }
 
 ledger::Result<std::int64_t> parse_count_value(const std::string& text) {
   const auto count = crypto::u64_from_decimal(text);
   if (count && *count <= INT64_MAX) return static_cast<std::int64_t>(*count);
   return error(ledger::Code::E_USAGE,
-               fmt::format("expected a whole number without separators or a unit, not \"{}\"", text));
+               UserMessage("expected a whole number without separators or a unit, not \"{}\"", text));
 }
 
 }  // namespace
@@ -87,10 +86,7 @@ bool is_in_terms(const ChainParameter& parameter) {
   return ledger::proto::Terms::descriptor()->FindFieldByName(std::string(parameter.field)) != nullptr;
 }
 
-std::string duration_text(std::uint64_t time_ms) {
-  const LanguageScope english(Language::kEnglish);
-  return summary_phrase("duration", time_ms);
-}
+std::string duration_text(std::uint64_t time_ms) { return summary_phrase("duration", time_ms); }
 
 ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, const std::string& text) {
   if (parameter.unit == Unit::kSwitch) return parse_switch_value(text);
@@ -109,7 +105,7 @@ ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, cons
     if (amount) return amount;
     return error(
         ledger::Code::E_USAGE,
-        fmt::format("{}; enter the limit in yuan (other currencies use the same number of minor units)",
+        UserMessage("{}; enter the limit in yuan (other currencies use the same number of minor units)",
                     amount.error().detail));
   }
   const auto days = crypto::u64_from_decimal(number);

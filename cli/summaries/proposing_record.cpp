@@ -1,6 +1,5 @@
 #include "cli/summaries/proposing_record.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/language.h"
@@ -70,7 +69,7 @@ Result<proto::Record> proposing_record(NodeClient& client, const std::string& id
   proto::Record record;
   if (!bytes || !crypto::to_hex(crypto::leaf_hash(*bytes).view()).starts_with(id) ||
       !record.ParseFromString(std::string(crypto::as_text(*bytes))) || !proposes(record)) {
-    return error(Code::E_PROOF, fmt::format("the node returned the wrong record for decision {}, so nothing "
+    return error(Code::E_PROOF, UserMessage("the node returned the wrong record for decision {}, so nothing "
                                             "was signed; use --url to query another node",
                                             id));
   }

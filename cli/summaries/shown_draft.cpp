@@ -1,6 +1,5 @@
 #include "cli/summaries/shown_draft.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -136,13 +135,13 @@ std::string Informant::signer(const DraftFile& draft, const PublicKey& key) cons
   return text + " (" + summary_phrase("term", state.fields.at("usage")) + ")";
 }
 
-std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling) {
+UserMessage signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling) {
   const LanguageScope english(Language::kEnglish);
   constexpr std::size_t kShown = 16;
   const std::string hex = crypto::to_hex(key.view());
   const auto hint = draft.oid_hints.find(key);
-  if (hint == draft.oid_hints.end() || !ledger::check_oid(hint->second)) return fmt::format("key {}", hex);
-  return fmt::format("{}, with the key {}…", telling.organisation(hint->second), hex.substr(0, kShown));
+  if (hint == draft.oid_hints.end() || !ledger::check_oid(hint->second)) return UserMessage("key {}", hex);
+  return UserMessage("{}, with the key {}…", telling.organisation(hint->second), hex.substr(0, kShown));
 }
 
 void note_words(Shell& shell, const Telling& telling, const DraftFile& draft) {

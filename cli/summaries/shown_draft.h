@@ -18,7 +18,7 @@ namespace circula::cli {
                                   std::size_t width);
 
 // Who has one of the keys that must sign: "@vendor-b, with the key 26e6554ca6133388…".
-[[nodiscard]] std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling);
+[[nodiscard]] UserMessage signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling);
 
 [[nodiscard]] std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer);
 

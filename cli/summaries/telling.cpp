@@ -49,7 +49,7 @@ std::string with_names(std::string_view text, const Telling& telling) {
 }
 
 ledger::Error with_names(ledger::Error refusal, const Telling& telling) {
-  refusal.detail = with_names(refusal.detail, telling);
+  refusal.detail = refusal.detail.filtered([&](std::string_view text) { return with_names(text, telling); });
   return refusal;
 }
 

@@ -1,7 +1,5 @@
 #include "cli/tables/options.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/tables/refusal.h"
@@ -46,8 +44,8 @@ bool Options::ignores(std::string_view text) const {
   });
 }
 
-Error invalid_option(std::string_view option, const std::string& expected, const std::string& found) {
-  return error(Code::E_USAGE, fmt::format("--{} requires {}, not {}", option, expected, excerpt(found)));
+Error invalid_option(std::string_view option, const UserMessage& expected, const std::string& found) {
+  return error(Code::E_USAGE, UserMessage("--{} requires {}, not {}", option, expected, excerpt(found)));
 }
 
 Result<void> check_choice(std::string option, const std::string& value) {
@@ -56,7 +54,7 @@ Result<void> check_choice(std::string option, const std::string& value) {
   const auto choices = choices_of(option);
   if (value.empty() || choices.empty() || std::ranges::count(choices, value) > 0) return {};
   std::ranges::replace(option, '_', '-');
-  return invalid_option(option, fmt::format("one of {}", excerpts(choices)), value);
+  return invalid_option(option, UserMessage("one of {}", excerpts(choices)), value);
 }
 
 Result<void> check_options(const Options& options) {

@@ -31,7 +31,7 @@ struct Options {
                                       std::map<std::string, std::string>& pairs);
 [[nodiscard]] Result<void> check_options(const Options& options);
 [[nodiscard]] Result<void> check_choice(std::string option, const std::string& value);
-[[nodiscard]] Error invalid_option(std::string_view option, const std::string& expected,
+[[nodiscard]] Error invalid_option(std::string_view option, const UserMessage& expected,
                                    const std::string& found);
 
 }  // namespace circula::cli::tables

@@ -1,6 +1,5 @@
 #include "cli/verify/given_file.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <fstream>
 #include <optional>
@@ -77,10 +76,10 @@ std::string_view format_named(std::string_view head) {
   return rest.substr(0, rest.find('"'));
 }
 
-ledger::Error other_file(const std::string& path, std::string_view name, std::string_view way_out) {
-  std::string way(way_out);
-  if (const auto at = way.find("{}"); at != std::string::npos) way.replace(at, 2, path);
-  return error(Code::E_PROOF, fmt::format("cannot verify {}, which is {}; {}", path, name, way));
+ledger::Error other_file(const std::string& path, const UserMessage& name, const UserMessage& way_out) {
+  const bool wants_path = way_out.arguments().empty() && way_out.id().find("{}") != std::string::npos;
+  const UserMessage way = wants_path ? UserMessage::of(way_out.id(), {path}) : way_out;
+  return error(Code::E_PROOF, UserMessage("cannot verify {}, which is {}; {}", path, name, way));
 }
 
 constexpr std::string_view kAskForProof =
@@ -114,9 +113,9 @@ ledger::Result<ProofRow> recognise(const std::string& path, std::string_view beg
   for (const OtherRow& row : kOtherBeginnings) {
     if (head.starts_with(row.mark)) return other_file(path, row.name, row.way_out);
   }
-  if (head.empty()) return error(Code::E_PROOF, fmt::format("{} is empty; ask for a new copy", path));
+  if (head.empty()) return error(Code::E_PROOF, UserMessage("{} is empty; ask for a new copy", path));
   if (!format.empty())
-    return other_file(path, fmt::format("in the unknown format {}", format),
+    return other_file(path, UserMessage("in the unknown format {}", format),
                       "try a newer version of circula");
   if (head.starts_with("{\"schema\":\"circula."))
     return other_file(path, "the --json output of a command", kAskForProof);
@@ -127,7 +126,7 @@ ledger::Error too_large(const std::string& path, const ProofRow& row) {
   constexpr std::size_t kMiB = std::size_t{1024} * 1024;
   const std::string limit = row.bytes_max < kMiB ? std::to_string(row.bytes_max / 1024) + " KiB"
                                                  : std::to_string(row.bytes_max / kMiB) + " MiB";
-  return error(Code::E_PROOF, fmt::format("{} is too large for {}; the limit is {}", path, row.name, limit));
+  return error(Code::E_PROOF, UserMessage("{} is too large for {}; the limit is {}", path, row.name, limit));
 }
 
 }  // namespace
@@ -140,13 +139,13 @@ ledger::Result<GivenFile> read_given_file(const std::string& path) {
   // A directory opens, and cannot be read.
   if (text.empty() && !in.eof()) {
     auto why = read_text(path, kHeadBytes);
-    return why ? error(Code::E_FILE, fmt::format("cannot read {}", path)) : why.error();
+    return why ? error(Code::E_FILE, UserMessage("cannot read {}", path)) : why.error();
   }
   auto row = recognise(path, text);
   if (!row) return row.error();
   if (const std::string proof = path.substr(0, path.rfind('.')); path == details_path(proof))
-    return other_file(path, fmt::format("the details file of {}", proof),
-                      fmt::format("`circula verify {}` reads both", proof));
+    return other_file(path, UserMessage("the details file of {}", proof),
+                      UserMessage("`circula verify {}` reads both", proof));
   if (const auto bytes = file_bytes(path); bytes && *bytes > row->bytes_max) return too_large(path, *row);
   if (in) {
     auto rest = read_stream(in, path, row->bytes_max);

@@ -3,8 +3,6 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
-#include <fmt/core.h>
-
 #include "cli/shell/command.h"
 #include "cli/shell/local_file.h"
 #include "crypto/key_file.h"
@@ -46,7 +44,7 @@ Result<X509List> read_certificates(const std::string& path) {
   const bool is_at_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
   ERR_clear_error();
   if (is_at_end && sk_X509_num(list.get()) > 0) return list;
-  return error(Code::E_FORMAT, fmt::format("{} must contain X.509 certificates in PEM, or one in DER", path));
+  return error(Code::E_FORMAT, UserMessage("{} must contain X.509 certificates in PEM, or one in DER", path));
 }
 
 std::string distinguished_name(const X509_NAME* name) {
@@ -71,10 +69,10 @@ Result<CertifiedSigner> certify_signer(const ledger::Receipt& receipt, std::uint
   });
   if (signer == receipt.signatures.end())
     return error(Code::E_TRUST,
-                 fmt::format("the key of the first certificate in {} did not sign this record", path));
+                 UserMessage("the key of the first certificate in {} did not sign this record", path));
   // Chinese CAs also issue an encryption certificate, whose private key is held in escrow.
   if ((X509_get_key_usage(leaf) & (KU_DIGITAL_SIGNATURE | KU_NON_REPUDIATION)) == 0)
-    return error(Code::E_TRUST, fmt::format("{} is not a signing certificate", path));
+    return error(Code::E_TRUST, UserMessage("{} is not a signing certificate", path));
 
   const crypto::Owned<X509_STORE_CTX, X509_STORE_CTX_free> context(crypto::created(X509_STORE_CTX_new()));
   crypto::require_success(X509_STORE_CTX_init(context.get(), nullptr, leaf, chain.get()) == 1);
@@ -83,7 +81,7 @@ Result<CertifiedSigner> certify_signer(const ledger::Receipt& receipt, std::uint
   X509_STORE_CTX_set_time(context.get(), 0, static_cast<time_t>(time_s));
   if (X509_verify_cert(context.get()) != 1)
     return error(Code::E_TRUST,
-                 fmt::format("{} was not valid under {} at {}: {}", path, ca_path,
+                 UserMessage("{} was not valid under {} at {}: {}", path, ca_path,
                              ledger::format_time(static_cast<ledger::Seconds>(time_s)),
                              X509_verify_cert_error_string(X509_STORE_CTX_get_error(context.get()))));
   return CertifiedSigner{signer->key, distinguished_name(X509_get_subject_name(leaf)),

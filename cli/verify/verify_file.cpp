@@ -13,7 +13,6 @@
 #include "cli/proofs/judged_file.h"
 #include "cli/proofs/known_genesis.h"
 #include "cli/proofs/proven_content.h"
-#include "cli/shell/catalogue.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -27,6 +26,7 @@
 #include "ledger/proof/trust_policy.h"
 #include "node/chain/evidence_file.h"
 #include "node/chain/voters_file.h"
+#include "node/messages/catalogue.h"
 
 namespace circula::cli {
 namespace {
@@ -34,7 +34,7 @@ namespace {
 // What verify answers about a file.
 struct Finding {
   std::string_view kind;
-  std::string shows = {};
+  UserMessage shows = {};
   std::string does_not_show = {};
   std::string policy = {};   // by which it was judged; empty: by genesis
   std::string differs = {};  // from what was signed, where that accuses nobody
@@ -45,23 +45,22 @@ struct Finding {
 boost::json::array steps_json(const ledger::Verdict& verdict) {
   boost::json::array steps;
   for (const ledger::VerifyStep& step : verdict.steps) {
-    steps.push_back(boost::json::object{{"step", step.name}, {"ok", step.ok}, {"text", step.text}});
+    steps.push_back(boost::json::object{{"step", step.name}, {"ok", step.ok}, {"text", step.text.text()}});
   }
   return steps;
 }
 
 // Proof files and JSON keep their released sentences. The terminal prints clearer ones.
-std::string proof_sentence(std::string_view released) {
+std::string proof_sentence(const UserMessage& released) {
   if (output_language() != Language::kEnglish) return translated_with_times(released);
-  static const Catalogue english = load_catalogue("en/");
-  return english.translate(released);
+  return node::english_catalogue().translate(released);
 }
 
 std::string steps_text(Terminal& terminal, const ledger::Verdict& verdict) {
   std::string text;
   for (const ledger::VerifyStep& step : verdict.steps) {
-    text += (step.ok ? terminal.good() : terminal.bad()) + " " + align_left(translated(step.name), 12) + " " +
-            proof_sentence(step.text) + "\n";
+    text += (step.ok ? terminal.good() : terminal.bad()) + " " +
+            align_left(translated(UserMessage(step.name)), 12) + " " + proof_sentence(step.text) + "\n";
   }
   return text;
 }
@@ -69,7 +68,7 @@ std::string steps_text(Terminal& terminal, const ledger::Verdict& verdict) {
 std::string step_names(const ledger::Verdict& verdict) {
   std::vector<std::string> names;
   names.reserve(verdict.steps.size());
-  for (const ledger::VerifyStep& step : verdict.steps) names.push_back(translated(step.name));
+  for (const ledger::VerifyStep& step : verdict.steps) names.push_back(translated(UserMessage(step.name)));
   return enumerated(names);
 }
 
@@ -79,7 +78,7 @@ std::string reason(const ledger::Verdict& verdict, const Finding& finding) {
   if (verdict.contradicts)
     return tr("this file was altered, or the node that produced it is dishonest. Keep it as evidence.");
   if (verdict.fault == ledger::Code::E_TRUST &&
-      verdict.steps.back().text.ends_with(fmt::format(": {}", kWitnessGroup)))
+      verdict.steps.back().text.text().ends_with(fmt::format(": {}", kWitnessGroup)))
     return tr(
         "the trust policy {} requires cosignatures of outside witnesses, which this file lacks.\nDownload "
         "the proof again with that policy.",
@@ -102,7 +101,7 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
                                  Colour::kGreen) +
            "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
            tr("\nProven: {}\n", proof_sentence(finding.shows)) +
-           tr("Not proven: {}\n", proof_sentence(finding.does_not_show));
+           tr("Not proven: {}\n", proof_sentence(UserMessage(finding.does_not_show)));
   } else {
     text = steps_text(terminal, verdict) +
            with_label(terminal.coloured_out(tr("NOT VERIFIED"), Colour::kRed), reason(verdict, finding)) +
@@ -111,7 +110,7 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
   boost::json::object answer{{"verified", verdict.good()},
                              {"kind", finding.kind},
                              {"steps", steps_json(verdict)},
-                             {"shows", finding.shows},
+                             {"shows", finding.shows.text()},
                              {"does_not_show", finding.does_not_show}};
   if (!finding.policy.empty()) answer["policy"] = finding.policy;
   if (verdict.good())
@@ -134,7 +133,7 @@ Result<int> verify_held_evidence(Shell& shell, const Arguments& arguments, const
   if (!recoveries) return recoveries.error();
   node::EvidenceVerdict verdict = node::verify_evidence(*genesis, text, *recoveries);
   if (verdict.unknown_recovery)
-    return error(Code::E_USAGE, fmt::format("the membership proof depends on a recovery at block {}; get the "
+    return error(Code::E_USAGE, UserMessage("the membership proof depends on a recovery at block {}; get the "
                                             "recovery file from a node operator and specify --recovery FILE",
                                             *verdict.unknown_recovery));
   verdict.contradicts = false;  // of another chain it convinces nobody either
@@ -170,7 +169,7 @@ Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::s
   }
   finding.content.json["voters"] = std::move(voters);
   finding.shows =
-      fmt::format("These vote, proven from genesis to a final log of {} entries.", proven->log_size);
+      UserMessage("These vote, proven from genesis to a final log of {} entries.", proven->log_size);
   finding.does_not_show = "It does not show whether they have changed since.";
   verdict.add("voters", "from genesis on each change was agreed by those before");
   return conclude(shell, verdict, std::move(finding));
@@ -262,7 +261,7 @@ Result<void> check_signer_certificate(const Arguments& arguments, ledger::Receip
     finding.differs = tr("the receipt is valid, but the certificate does not identify its signer.");
     return {};
   }
-  verdict.add("X.509", signer->subject);
+  verdict.add("X.509", UserMessage(signer->subject));
   const std::string key = crypto::to_hex(signer->key.view());
   finding.content.json["signer_certificate"] = {
       {"key", key}, {"subject", signer->subject}, {"issuer", signer->issuer}, {"revocation_checked", false}};
@@ -312,8 +311,8 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
   return conclude(shell, verdict, std::move(finding));
 }
 
-std::string log_shown(const crypto::Checkpoint& tree) {
-  return fmt::format("The log {} had {} entries with the root {}.", tree.origin, tree.size,
+UserMessage log_shown(const crypto::Checkpoint& tree) {
+  return UserMessage("The log {} had {} entries with the root {}.", tree.origin, tree.size,
                      crypto::to_base64(tree.root.view()));
 }
 
@@ -331,14 +330,14 @@ Result<void> add_document_content(Shell& shell, const DocumentParts& parts, cons
   if (parts.version == kOperationReportVersion) {
     CIRCULA_TRY(const auto report, operation_report_in(verified));
     finding.content = proven_content(report, language);
-    finding.shows = word(language, "operation_report", "proven");
+    finding.shows = UserMessage(word(language, "operation_report", "proven"));
     finding.does_not_show = word(language, "operation_report", "unproven");
     return {};
   }
   if (parts.version == kAssetReportVersion) {
     CIRCULA_TRY(const auto report, asset_report_in(verified));
     finding.content = proven_content(report);
-    finding.shows = word(language, "asset_notes", "proven");
+    finding.shows = UserMessage(word(language, "asset_notes", "proven"));
     finding.does_not_show = word(language, "asset_notes", "unproven");
     return {};
   }
@@ -384,7 +383,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
   if (*made != page) {
     const ChangedPassage changed = first_change(page, *made);
     verdict.add("document", error(ledger::Code::E_PROOF,
-                                  fmt::format("the document shows {}, but its proof gives {}",
+                                  UserMessage("the document shows {}, but its proof gives {}",
                                               quoted_text(changed.said), quoted_text(changed.shown))));
     verdict.contradicts = false;
     finding.differs =
@@ -426,12 +425,12 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
   if (failed > 0) {
     const auto first = std::ranges::find_if(all, [](const auto& one) { return !one.good(); });
     const ledger::VerifyStep& step = first->steps.back();
-    verdict.add("proofs", error(first->fault, fmt::format("{} of {} proofs failed, the first at step {}: {}",
+    verdict.add("proofs", error(first->fault, UserMessage("{} of {} proofs failed, the first at step {}: {}",
                                                           failed, count, step.name, step.text)));
     verdict.contradicts = first->contradicts;
     return conclude(shell, verdict, std::move(finding));
   }
-  verdict.add("proofs", fmt::format("all {} hold", count));
+  verdict.add("proofs", UserMessage("all {} hold", count));
   boost::json::array contents;
   for (const ledger::BundleVerdict& one : all) {
     const ledger::Bundle& bundle = *one.bundle;
@@ -443,7 +442,7 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
     contents.emplace_back(std::move(content.json));
   }
   finding.content.json = {{"bundles", std::move(contents)}};
-  finding.shows = fmt::format("What each of the {} proofs in this file says, by itself.", count);
+  finding.shows = UserMessage("What each of the {} proofs in this file says, by itself.", count);
   finding.does_not_show = all.front().bundle->does_not_show();
   return conclude(shell, verdict, std::move(finding));
 }
@@ -471,10 +470,10 @@ Result<int> verify_checkpoint(Shell& shell, const GivenFile& file) {
     return conclude(shell, verdict, std::move(finding));
   }
   const crypto::Checkpoint& tree = accepted->checkpoint;
-  verdict.add("checkpoint", fmt::format("final, of {} entries of {}", tree.size, tree.origin));
+  verdict.add("checkpoint", UserMessage("final, of {} entries of {}", tree.size, tree.origin));
   if (is_log_proof) {
     verdict.add("entry",
-                error(ledger::Code::E_STATE, fmt::format("the file contains an inclusion proof for entry {}, "
+                error(ledger::Code::E_STATE, UserMessage("the file contains an inclusion proof for entry {}, "
                                                          "but not the entry itself; ask for a receipt",
                                                          proof->index)));
   }

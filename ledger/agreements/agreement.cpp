@@ -1,6 +1,5 @@
 #include "ledger/agreements/agreement.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -68,7 +67,7 @@ Result<void> check_currency_of(const CodeBook& codes, const Candidate& candidate
   if (candidate.state.versions().empty()) return codes.check_current_currency(currency, "register.currency");
   if (candidate.state.currency() == currency) return {};
   return error(Code::E_CURRENCY,
-               fmt::format("the currency must remain {}, as in the agreement's earlier versions",
+               UserMessage("the currency must remain {}, as in the agreement's earlier versions",
                            candidate.state.currency()),
                "register.currency");
 }
@@ -133,7 +132,7 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   if (body.effective_to_s() != 0) next.effective_to_s = body.effective_to_s();
   if (next.effective_from_s < execution.time_s()) {
     return error(Code::E_RETROACTIVE,
-                 fmt::format("the time must not be before the current ledger time, {}",
+                 UserMessage("the time must not be before the current ledger time, {}",
                              format_time(execution.time_s())),
                  "register.effective_from_s");
   }
@@ -191,7 +190,7 @@ Result<void> check_new_claims(Execution& execution, const Candidate& candidate) 
     for (const std::string& counter : counters_of(must(agreements.version(id, version)))) {
       if (names.contains(counter))
         return error(Code::E_DUP_ID,
-                     fmt::format("counter \"{}\" has a different purpose in version {}; use a new id",
+                     UserMessage("counter \"{}\" has a different purpose in version {}; use a new id",
                                  counter, version),
                      "register.terms");
     }
@@ -204,9 +203,9 @@ Result<void> check_payees(Execution& execution, Candidate& candidate) {
   for (const std::string& oid : payees_of(candidate.terms)) {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
     if (!organisation)
-      return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "register.terms");
+      return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), "register.terms");
     if (organisation->status() == proto::ORG_STATUS_EXITED)
-      return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), "register.terms");
+      return error(Code::E_STATE, UserMessage("{} is no longer a member", oid), "register.terms");
   }
   candidate.signers.merge(fee_exchanges(execution, candidate.terms));
   return {};
@@ -223,7 +222,7 @@ Result<void> check_guarantees(Execution& execution, const RevenueAgreement& term
     return bank.error();
   if (const std::string now = exchange_in_charge(execution, terms.guaranteed_at); now != terms.guaranteed_at)
     return error(Code::E_STATE,
-                 fmt::format("exchange {} has left; use its successor, {}", terms.guaranteed_at, now), field);
+                 UserMessage("exchange {} has left; use its successor, {}", terms.guaranteed_at, now), field);
   for (const Guarantee& guarantee : terms.guarantees) {
     for (const std::string* oid : {&guarantee.party, &guarantee.guarantor}) {
       CIRCULA_TRY(require_trading_account(execution, *oid, {terms.guaranteed_at, currency}, field));
@@ -257,7 +256,7 @@ Result<void> check_circle(const RevenueAgreement& agreement, const AgreementLook
     open.pop_back();
     for (const std::string& product : royalty_products_of(next)) {
       if (product == agreement.product)
-        return error(Code::E_CYCLE, fmt::format("the royalties of {} would form a cycle", next.product),
+        return error(Code::E_CYCLE, UserMessage("the royalties of {} would form a cycle", next.product),
                      "register.terms");
       if (!seen.insert(product).second) continue;
       if (seen.size() > kProductsBelowMax)
@@ -458,7 +457,7 @@ Result<std::int64_t> end_of(Execution& execution, const proto::AgreementEnd& bod
   const std::int64_t to_s = body.effective_to_s() == 0 ? execution.time_s() : body.effective_to_s();
   if (to_s < execution.time_s())
     return error(Code::E_RETROACTIVE,
-                 fmt::format("the time must not be before the current ledger time, {}",
+                 UserMessage("the time must not be before the current ledger time, {}",
                              format_time(execution.time_s())),
                  "end.effective_to_s");
   if (to_s <= period.from_s() || to_s > (period.to_s() == 0 ? kTimeMax : period.to_s()))

@@ -1,6 +1,5 @@
 #include "ledger/agreements/agreement_terms.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <cassert>
 
@@ -74,7 +73,7 @@ class StepReader {
     counter(step.id(), path + ".id");
     TieredStep result{step.id(), step.payee(), base(step.base()), static_cast<TierPeriod>(step.period()), {}};
     if (step.tiers_size() > kTiersMax)
-      fail(error(Code::E_LIMIT, fmt::format("at most 16 tiers are allowed, not {}", step.tiers_size()),
+      fail(error(Code::E_LIMIT, UserMessage("at most 16 tiers are allowed, not {}", step.tiers_size()),
                  path + ".tiers"));
     for (const proto::Tier& tier : step.tiers()) {
       result.tiers.push_back({std::nullopt, tier.rate_ppm()});
@@ -187,7 +186,7 @@ Result<RevenueAgreement> read_terms(const proto::AgreementTerms& terms) {
   if (reader.fault()) return *reader.fault();
   if (terms.guarantees_size() > kGuaranteesMax) {
     return error(Code::E_LIMIT,
-                 fmt::format("at most 16 guarantees are allowed, not {}", terms.guarantees_size()),
+                 UserMessage("at most 16 guarantees are allowed, not {}", terms.guarantees_size()),
                  "guarantees");
   }
   for (const proto::Guarantee& guarantee : terms.guarantees()) {

@@ -1,7 +1,5 @@
 #include "ledger/agreements/asked_royalties.h"
 
-#include <fmt/core.h>
-
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"
@@ -34,7 +32,7 @@ Result<void> check_secured(Execution& execution, const RoyaltyRates& rates, cons
     const auto licensed = must(read_registered(execution, short_id(title)));
     return error(
         Code::E_ROYALTY_BELOW,
-        fmt::format(
+        UserMessage(
             "the licence for {} requires a royalty of {} ppm of the gross, which the agreement does not "
             "always pay; put that royalty directly after the taxes, which must leave enough for it",
             licensed.text(), ppm),
@@ -73,7 +71,7 @@ Result<void> check_asked_royalties(Execution& execution, const ShortId& product,
     const auto lent = read_registered(execution, short_id(licensed.input()));
     return error(
         Code::E_ROYALTY_BELOW,
-        fmt::format(
+        UserMessage(
             "the licence for {} requires a royalty of {} ppm of the gross, but the agreement pays {} ppm",
             (lent ? lent->key() : input), licensed.royalty_ppm(), paid_ppm),
         field);

@@ -1,6 +1,5 @@
 #include "ledger/agreements/cascade_agreements.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -36,7 +35,7 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
     const std::string& theirs = must(agreements.state(name)).currency();
     if (theirs != currency && !other_currency) {
       other_currency =
-          error(Code::E_CURRENCY, fmt::format("agreement {} uses a different currency, {}", name, theirs),
+          error(Code::E_CURRENCY, UserMessage("agreement {} uses a different currency, {}", name, theirs),
                 "royalty");
     }
     return agreements.in_force(product, time_s);
@@ -51,7 +50,7 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
 Result<void> require_resolved(const CascadeAgreements& cascade, std::string_view field) {
   if (cascade.unresolved.empty()) return {};
   return error(Code::E_NO_AGREEMENT,
-               fmt::format("no revenue agreement is in force for {}", cascade.unresolved.front()),
+               UserMessage("no revenue agreement is in force for {}", cascade.unresolved.front()),
                std::string(field));
 }
 

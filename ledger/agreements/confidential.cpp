@@ -1,6 +1,5 @@
 #include "ledger/agreements/confidential.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/values/organisation_code.h"
@@ -23,7 +22,8 @@ bool mentions_organisation(std::string_view text) {
 bool may_quote_terms(const Error& found) {
   // Execution::require() already withholds missing signers from outsiders.
   if (found.code == Code::E_POLICY) return false;
-  return found.code == Code::E_DUP_ID || found.code == Code::E_AMOUNT || mentions_organisation(found.detail);
+  return found.code == Code::E_DUP_ID || found.code == Code::E_AMOUNT ||
+         mentions_organisation(found.detail.text());
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ Result<void> check_expectations_conceal_terms(const Execution& execution, const 
     const auto kind = find_kind(expected.subject());
     if (!kind || std::ranges::count(kKindsKeyedByTerms, *kind) == 0) continue;
     return error(Code::E_REF,
-                 fmt::format("a record that uses a confidential agreement cannot expect a version of a "
+                 UserMessage("a record that uses a confidential agreement cannot expect a version of a "
                              "subject of kind {}; remove the expectation",
                              row_of(*kind).prefix),
                  "expects");

@@ -1,7 +1,5 @@
 #include "ledger/agreements/event_refund.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
@@ -63,7 +61,7 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   const ShortId event = ShortId::from(crypto::as_bytes(body.event()));
   const auto state = execution.read<proto::EventState>(event_key(event));
   if (!state)
-    return error(Code::E_UNKNOWN_EVENT, fmt::format("{} does not exist", event_key(event)), "event");
+    return error(Code::E_UNKNOWN_EVENT, UserMessage("{} does not exist", event_key(event)), "event");
   // Off the exchange both sides agree; on it the exchange, which moves the money, stands for the buyer.
   const bool posts = !state->exchange().empty();
   const std::string other =
@@ -102,7 +100,7 @@ Result<void> execute_refund(Execution& execution, const proto::Refund& body, Ref
   const auto reversed = refund(nodes, body.amount_minor(), agreements, book);
   if (!reversed && reversed.error().code == Code::E_REFUND_EXCEEDS)
     return error(Code::E_REFUND_EXCEEDS,
-                 fmt::format("only {} of the sale remains refundable",
+                 UserMessage("only {} of the sale remains refundable",
                              amount_text(left_of(nodes.at(0)), state.currency())),
                  "amount_minor");
   if (!reversed) return error(reversed.error().code, reversed.error().detail, "amount_minor");

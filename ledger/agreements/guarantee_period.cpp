@@ -1,6 +1,5 @@
 #include "ledger/agreements/guarantee_period.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/values/rule_fault.h"
@@ -99,7 +98,7 @@ std::optional<MeasuredGuarantees> guarantees_of_day(const LedgerAgreements& agre
 
 Error spans_ended_guarantee(Seconds end_s) {
   return error(Code::E_NO_AGREEMENT,
-               fmt::format("a guarantee ended on {}; close the period up to that date separately",
+               UserMessage("a guarantee ended on {}; close the period up to that date separately",
                            format_date(day_of(end_s) - 1)),
                "from_s");
 }
@@ -128,7 +127,7 @@ Result<std::optional<Period>> guaranteed_days(const LedgerAgreements& agreements
   const Period expected = clipped(first);
   return error(
       Code::E_TERMS,
-      fmt::format("guarantees are settled one whole period at a time; close from {} to {} (exclusive)",
+      UserMessage("guarantees are settled one whole period at a time; close from {} to {} (exclusive)",
                   format_date(day_of(expected.from)), format_date(day_of(expected.to))),
       covered.from == expected.from ? "to_s" : "from_s");
 }

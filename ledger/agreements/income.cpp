@@ -1,6 +1,5 @@
 #include "ledger/agreements/income.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 #include <set>
@@ -32,7 +31,7 @@ void write_counter(Execution& execution, const SubjectKey& key, std::int64_t bef
 }
 
 Error too_large(const SubjectKey& key) {
-  return error(Code::E_AMOUNT, fmt::format("the total of {} would overflow 64 bits", key), "amount_minor");
+  return error(Code::E_AMOUNT, UserMessage("the total of {} would overflow 64 bits", key), "amount_minor");
 }
 
 bool is_beyond_reports(std::int64_t before, std::int64_t after) {
@@ -235,7 +234,7 @@ Result<void> IncomeBooking::write(Execution& execution) const {
       if (bounded && is_beyond_reports(before, total))
         return error(
             Code::E_AMOUNT,
-            fmt::format(
+            UserMessage(
                 "the total of {} is near its limit; the remainder is reserved for settlements at an exchange",
                 key),
             "amount_minor");

@@ -1,6 +1,5 @@
 #include "ledger/agreements/later_holders.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -24,7 +23,7 @@ std::optional<Veto> newer_product_veto(Execution& execution, const ShortId& titl
   if (!execution.changed_since_draft(change)) return std::nullopt;
   return Veto{error(
       Code::E_CONFLICT,
-      fmt::format("the product gained a version or was retired at {}; review it, and create a new draft",
+      UserMessage("the product gained a version or was retired at {}; review it, and create a new draft",
                   format_time(change.changed_s)))};
 }
 
@@ -36,7 +35,7 @@ std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& ti
   const std::int64_t from_s = agreement.versions(agreement.versions_size() - 1).from_s();
   if (!execution.changed_since_draft({agreement_key(*id), std::to_string(agreement.versions_size()), from_s}))
     return std::nullopt;
-  return Veto{error(Code::E_CONFLICT, fmt::format("the revenue agreement has a version that starts at {}; "
+  return Veto{error(Code::E_CONFLICT, UserMessage("the revenue agreement has a version that starts at {}; "
                                                   "review it, and create a new draft after that time",
                                                   format_time(from_s)))};
 }

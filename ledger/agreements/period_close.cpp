@@ -1,6 +1,5 @@
 #include "ledger/agreements/period_close.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -36,7 +35,7 @@ Result<void> check_period(Execution& execution, const proto::PeriodClose& body) 
     return error(Code::E_LIMIT, "the period must not exceed 400 days", "to_s");
   if (body.to_s() > execution.time_s())
     return error(Code::E_PERIOD_OPEN,
-                 fmt::format("the period has not ended; ledger time is {}", format_time(execution.time_s())),
+                 UserMessage("the period has not ended; ledger time is {}", format_time(execution.time_s())),
                  "to_s");
   return {};
 }
@@ -48,7 +47,7 @@ Result<void> add_closed(proto::AgreementState& state, const proto::PeriodClose& 
   for (const Period& each : closed) {
     if (body.from_s() < each.to && each.from < body.to_s())
       return error(Code::E_CLOSED,
-                   fmt::format("the period from {} to {} (exclusive) is already closed",
+                   UserMessage("the period from {} to {} (exclusive) is already closed",
                                format_date(day_of(each.from)), format_date(day_of(each.to))),
                    "from_s");
   }

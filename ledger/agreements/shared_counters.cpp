@@ -1,6 +1,5 @@
 #include "ledger/agreements/shared_counters.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <functional>
 #include <map>
@@ -153,7 +152,7 @@ Result<void> add_exposed_payees(const RevenueAgreement& terms, const RevenueAgre
     if (exposure.payees.has_royalty)
       return error(
           Code::E_DUP_ID,
-          fmt::format("counter \"{}\" can reduce a royalty and is still in use; use a new id", exposure.id),
+          UserMessage("counter \"{}\" can reduce a royalty and is still in use; use a new id", exposure.id),
           "register.terms");
     payees.merge(exposure.payees.oids);
   }

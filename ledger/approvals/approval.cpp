@@ -1,6 +1,5 @@
 #include "ledger/approvals/approval.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -51,7 +50,7 @@ Result<proto::Record> parse_approval_draft(const Execution& execution, const std
   if (bytes.size() > kApprovalDraftBytesMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("the draft has {} bytes, but the inbox accepts {}; exchange it as a file instead",
+        UserMessage("the draft has {} bytes, but the inbox accepts {}; exchange it as a file instead",
                     bytes.size(), kApprovalDraftBytesMax),
         field);
   auto draft = parse_canonical<proto::Record>(crypto::as_bytes(bytes), Code::E_FORMAT);
@@ -59,13 +58,13 @@ Result<proto::Record> parse_approval_draft(const Execution& execution, const std
     return error(Code::E_FORMAT, form.error().detail, field);
   if (draft->signers().empty() || static_cast<std::size_t>(draft->signers_size()) >= kEnvelopeSignaturesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("the draft must require 2 to 32 signatures, not {}", draft->signers_size() + 1),
+                 UserMessage("the draft must require 2 to 32 signatures, not {}", draft->signers_size() + 1),
                  field);
   const RecordType* type = execution.rules().find_record_type(draft->type(), draft->version());
   if (type == nullptr || type->number == kRecordApproval)
     return error(
         Code::E_TYPE,
-        fmt::format("the inbox does not accept record type {} version {}", draft->type(), draft->version()),
+        UserMessage("the inbox does not accept record type {} version {}", draft->type(), draft->version()),
         field);
   if (const auto body = check_canonical(crypto::as_bytes(draft->body()), *type->body(),
                                         {.rules = execution.rules().number()}, Code::E_FORMAT);
@@ -83,7 +82,7 @@ Result<void> add_approval_signer(Execution& execution, const std::string& key,
               active_signer(execution, PublicKey::from(crypto::as_bytes(key)), "ask.draft"));
   if (owner.usage == proto::KEY_USAGE_AUDIT)
     return error(Code::E_POLICY,
-                 fmt::format("audit keys are read-only; sign with another key of {}", owner.oid),
+                 UserMessage("audit keys are read-only; sign with another key of {}", owner.oid),
                  "ask.draft");
   proto::ApprovalSigner& signer = *approval.add_signers();
   signer.set_public_key(key);
@@ -111,7 +110,7 @@ Result<void> check_draft_signature(Execution& execution, ByteView draft,
     const crypto::VerifyJob job{signer.key, signed_bytes, *signature};
     if (crypto::verify_batch({&job, 1})[0]) return {};
   }
-  return error(Code::E_COSIGN, fmt::format("the signature by {} is invalid", signer.oid), field);
+  return error(Code::E_COSIGN, UserMessage("the signature by {} is invalid", signer.oid), field);
 }
 
 Result<void> add_approval_signatures(
@@ -126,7 +125,7 @@ Result<void> add_approval_signatures(
     if (signer == signers.end())
       return error(Code::E_COSIGN, "a signature is by a key that the draft does not require", field);
     if (!signer->signature().empty())
-      return error(Code::E_DUPLICATE, fmt::format("{} has already signed with this key", signer->oid()),
+      return error(Code::E_DUPLICATE, UserMessage("{} has already signed with this key", signer->oid()),
                    field);
     CIRCULA_TRY(check_draft_signature(execution, crypto::as_bytes(approval.draft()), one, field));
     signer->set_signature(one.signature());
@@ -156,14 +155,14 @@ Result<void> charge_approval_quota(Execution& execution, const ShortId& id,
   if (quota.approvals_size() >= kRequestedApprovalsMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("you have {} open or declined approval requests; wait until one is submitted or expires",
+        UserMessage("you have {} open or declined approval requests; wait until one is submitted or expires",
                     kRequestedApprovalsMax),
         "ask");
   for (const std::string& oid : awaited_organisations(approval)) {
     if (oid != approval.requester() && unsigned_by[oid] >= kApprovalsPerRecipientMax)
       return error(
           Code::E_LIMIT,
-          fmt::format("{} has not signed {} of your approval requests; wait until one is signed or expires",
+          UserMessage("{} has not signed {} of your approval requests; wait until one is signed or expires",
                       oid, kApprovalsPerRecipientMax),
           "ask");
   }
@@ -191,7 +190,7 @@ Result<void> ask_approval(Execution& execution, const proto::ApprovalAsk& body) 
   if (execution.exists(approval_key(id)))
     return error(
         Code::E_DUPLICATE,
-        fmt::format("the draft is already in the inbox as {}", object_text(ObjectKind::kApproval, id)),
+        UserMessage("the draft is already in the inbox as {}", object_text(ObjectKind::kApproval, id)),
         "ask.draft");
   CIRCULA_TRY(charge_approval_quota(execution, id, approval));
   execution.change(approval_key(id), kEffectApprovalAsked, approval, approval);
@@ -296,12 +295,12 @@ Result<void> check_approval_open(const proto::ApprovalState& approval, std::uint
                                  const std::string& field) {
   if (approval.status() == proto::APPROVAL_STATUS_DECLINED)
     return error(Code::E_STATE,
-                 fmt::format("{} declined the draft; create a new one", approval.declined_by()), field);
+                 UserMessage("{} declined the draft; create a new one", approval.declined_by()), field);
   if (is_submitted(approval)) return error(Code::E_STATE, "the draft has already been submitted", field);
   if (approval.expires_at_ms() <= time_ms)
     return error(
         Code::E_LATE,
-        fmt::format("the draft expired at {}; create a new one", format_time_ms(approval.expires_at_ms())),
+        UserMessage("the draft expired at {}; create a new one", format_time_ms(approval.expires_at_ms())),
         field);
   return {};
 }

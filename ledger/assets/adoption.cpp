@@ -1,6 +1,5 @@
 #include "ledger/assets/adoption.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -39,7 +38,7 @@ SubjectKey objected_key(const std::string& digest) {
 
 Error requires_registrar(const SubjectKey& other) {
   return error(Code::E_DUP_CONTENT,
-               fmt::format("{} covers the same data; apply to a registrar with `circula submit title apply`",
+               UserMessage("{} covers the same data; apply to a registrar with `circula submit title apply`",
                            shown_key(other)),
                "adopt.description.content");
 }

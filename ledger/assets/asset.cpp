@@ -1,6 +1,5 @@
 #include "ledger/assets/asset.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -35,7 +34,7 @@ Result<void> check_codes(std::uint32_t rules, const proto::AssetDescription& des
   if (auto good = check_industry(rules, description.industry(), "description.industry"); !good) return good;
   if (description.standards_size() > kStandardsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("at most 64 standards are allowed, not {}", description.standards_size()),
+                 UserMessage("at most 64 standards are allowed, not {}", description.standards_size()),
                  "description.standards");
   for (int item = 0; item < description.standards_size(); ++item) {
     const std::string field = "description.standards[" + std::to_string(item) + "]";
@@ -65,7 +64,7 @@ Result<void> check_content(const proto::AssetDescription& description) {
 Result<void> check_lists(const proto::AssetDescription& description) {
   if (description.sources_size() > kSourcesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("at most 16 sources are allowed, not {}", description.sources_size()),
+                 UserMessage("at most 16 sources are allowed, not {}", description.sources_size()),
                  "description.sources");
   for (int item = 0; item < description.sources_size(); ++item) {
     const std::string field = "description.sources[" + std::to_string(item) + "]";
@@ -85,7 +84,7 @@ Result<void> check_lists(const proto::AssetDescription& description) {
                  "description.rights_claimed");
   if (description.evidence_size() > kEvidenceMax)
     return error(Code::E_LIMIT,
-                 fmt::format("at most 16 items of evidence are allowed, not {}", description.evidence_size()),
+                 UserMessage("at most 16 items of evidence are allowed, not {}", description.evidence_size()),
                  "description.evidence");
   for (int item = 0; item < description.evidence_size(); ++item) {
     const std::string field = "description.evidence[" + std::to_string(item) + "]";
@@ -118,7 +117,7 @@ Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDesc
     return good;
   if (auto good = check_codes(rules, description); !good) return good;
   if (description.grade() < 1 || description.grade() > kGradeCore)
-    return error(Code::E_FORMAT, fmt::format("the grade must be 1 to 6, not {}", description.grade()),
+    return error(Code::E_FORMAT, UserMessage("the grade must be 1 to 6, not {}", description.grade()),
                  "description.grade");
   if (description.personal_information() == proto::PERSONAL_INFORMATION_UNSPECIFIED)
     return error(Code::E_FORMAT, "specify whether the asset contains personal information",
@@ -164,12 +163,12 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
                    field);
     const proto::RightState use = right_table(execution, found->id(), proto::RIGHT_KIND_USE);
     if (held_ppm(use, applicant) == 0)
-      return error(Code::E_SOURCE, fmt::format("{} holds no share of right U in the source", applicant),
+      return error(Code::E_SOURCE, UserMessage("{} holds no share of right U in the source", applicant),
                    field);
     CIRCULA_TRY(execution.permit(Action::kDerive, Target::title(found->id()).by(applicant), field));
     if (description.grade() < found->grade())
       return error(Code::E_GRADE_LOWERED,
-                   fmt::format("the grade must be at least {}, the grade of a source", found->grade()),
+                   UserMessage("the grade must be at least {}, the grade of a source", found->grade()),
                    "description.grade");
     if (is_less_personal(description.personal_information(),
                          found->asset()->description().personal_information()))
@@ -209,7 +208,7 @@ Result<void> take_content(Execution& execution, const proto::AssetDescription& d
   if (taken && still_counts(execution, taken->subject())) {
     if (is_derived(description)) return {};
     return error(Code::E_DUP_CONTENT,
-                 fmt::format("the content is already registered as {}", taken->subject()),
+                 UserMessage("the content is already registered as {}", taken->subject()),
                  "description.content");
   }
   take_unique(execution, key, asset);
@@ -268,7 +267,7 @@ Result<void> apply_for(Execution& execution, const proto::AssetDescription& desc
   if (auto good = check_sources(execution, description, applicant); !good) return good;
   const SubjectKey key = asset_key(execution.new_id());
   if (read_registered(execution, execution.new_id()))
-    return error(Code::E_DUPLICATE, fmt::format("{} or a product with the same id already exists", key));
+    return error(Code::E_DUPLICATE, UserMessage("{} or a product with the same id already exists", key));
   CIRCULA_TRY(check_registrable(execution, description));
   auto taken = execution.rules().has(Feature::kTitles) ? list_title(execution, description, title)
                                                        : take_content(execution, description, key);

@@ -1,6 +1,5 @@
 #include "ledger/assets/certificate.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -80,7 +79,7 @@ Result<proto::OrgState> require_registrar(Execution& execution, const Registered
                              : execution.require(execution.author_oid(), kExecutive, "author");
   if (!signed_by) return signed_by.error();
   if (!in_charge.empty() && in_charge != execution.author_oid())
-    return error(Code::E_SCOPE, fmt::format("this application is handled by {}", in_charge), "author");
+    return error(Code::E_SCOPE, UserMessage("this application is handled by {}", in_charge), "author");
   return registrar;
 }
 
@@ -96,7 +95,7 @@ namespace {
 Result<void> check_applicant(Execution& execution, const Registered& subject, const std::string& field) {
   const auto applicant = execution.read<proto::OrgState>(org_key(subject.applicant()));
   if (!applicant || applicant->status() != proto::ORG_STATUS_EXITED) return {};
-  return error(Code::E_STATE, fmt::format("the applicant, {}, is no longer a member", subject.applicant()),
+  return error(Code::E_STATE, UserMessage("the applicant, {}, is no longer a member", subject.applicant()),
                field);
 }
 
@@ -191,7 +190,7 @@ Result<void> check_whole(const Table& table) {
   if (each && is_whole(table.holders)) return {};
   return error(
       Code::E_PPM,
-      fmt::format("the holders' shares must be at least 1 ppm each and total 1,000,000 ppm; they total {}",
+      UserMessage("the holders' shares must be at least 1 ppm each and total 1,000,000 ppm; they total {}",
                   sum_ppm(table.holders)),
       table.field);
 }
@@ -205,7 +204,7 @@ Result<void> check_notice_over(const Execution& execution, const Registered& sub
     return error(Code::E_STATE, "the application is no longer at this stage", "issue.subject");
   const Seconds ends_s = notice_deadline(execution, subject);
   if (execution.time_s() >= ends_s) return {};
-  return error(Code::E_NOTICE, fmt::format("the notice period does not end until {}", format_time(ends_s)),
+  return error(Code::E_NOTICE, UserMessage("the notice period does not end until {}", format_time(ends_s)),
                "issue.subject");
 }
 
@@ -217,7 +216,7 @@ Result<std::vector<Table>> tables_of_title(const proto::TitleState& title, const
       tables.push_back(table);
     } else if (!table.holders.empty()) {
       return error(Code::E_RIGHT_SOURCE,
-                   fmt::format("the title does not include right {}", right_letter(table.right)),
+                   UserMessage("the title does not include right {}", right_letter(table.right)),
                    table.field);
     }
   }
@@ -243,7 +242,7 @@ Result<void> check_title(Execution& execution, const Registered& subject, const 
   if (others == 0 || !issue.beside_because.empty()) return {};
   return error(
       Code::E_DUP_CONTENT,
-      fmt::format("a reason is required because the same data has other titles in force ({})", others),
+      UserMessage("a reason is required because the same data has other titles in force ({})", others),
       "issue.subject");
 }
 
@@ -618,7 +617,7 @@ Result<std::string> next_certificate_number(Execution& execution, const std::str
 
 Result<std::string> trade_code(Execution& execution, const std::string& exchange, const std::string& field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(exchange));
-  if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", exchange), field);
+  if (!organisation) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", exchange), field);
   constexpr std::size_t kNameAt = 8, kNameCharacters = 8;
   std::string code = organisation->registrar_code();
   if (code.empty() && !exchange.starts_with("lei:")) code = exchange.substr(kNameAt, kNameCharacters);

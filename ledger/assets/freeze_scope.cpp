@@ -1,6 +1,5 @@
 #include "ledger/assets/freeze_scope.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/cleared_titles.h"
@@ -30,7 +29,7 @@ std::optional<Veto> freeze_among(Execution& execution,
     if (inherited && !order.freeze().with_products()) continue;
     if (skip && skip({short_id(id), order.regulator()})) continue;
     return Veto{
-        frozen_error(target, id, order.regulator(), {}),
+        frozen_error(UserMessage(target), id, order.regulator(), {}),
         VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order.regulator(), target, inherited}};
   }
   return std::nullopt;
@@ -154,7 +153,7 @@ std::optional<Veto> frozen_account_guard(Execution& execution, const Target& tar
   if (!execution.rules().has(Feature::kFrozenReserves)) return std::nullopt;
   const auto frozen = frozen_by(execution, target.oid, {target.exchange, target.currency});
   if (!frozen) return std::nullopt;
-  return Veto{frozen_error(fmt::format("the account of {}", target.oid), frozen->reg_order(),
+  return Veto{frozen_error(UserMessage("the account of {}", target.oid), frozen->reg_order(),
                            frozen->regulator(), {})};
 }
 

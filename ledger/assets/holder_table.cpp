@@ -1,7 +1,5 @@
 #include "ledger/assets/holder_table.h"
 
-#include <fmt/core.h>
-
 #include "ledger/assets/rights.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/format/subject.h"
@@ -28,7 +26,7 @@ Result<void> HolderTable::move(const std::string& fields) {
   if (!move.ParseFromString(fields)) return proof_error("cannot parse a transfer or surrender");
   const auto from = ppm_by_oid_.find(move.from());
   if (from == ppm_by_oid_.end() || from->second < move.ppm()) {
-    return proof_error(fmt::format("{} transfers {} ppm, more than it holds", move.from(), move.ppm()));
+    return proof_error(UserMessage("{} transfers {} ppm, more than it holds", move.from(), move.ppm()));
   }
   from->second -= move.ppm();
   if (from->second == 0) ppm_by_oid_.erase(from);
@@ -38,7 +36,7 @@ Result<void> HolderTable::move(const std::string& fields) {
     taken += holder.ppm();
   }
   if (taken != move.ppm()) {
-    return proof_error(fmt::format("{} ppm are transferred, but {} ppm are received", move.ppm(), taken));
+    return proof_error(UserMessage("{} ppm are transferred, but {} ppm are received", move.ppm(), taken));
   }
   return {};
 }
@@ -58,7 +56,7 @@ Result<void> HolderTable::apply(ByteView effect) {
     case kEffectRightSurrendered:
       return move<proto::RightSurrendered>(decoded->fields);
     default:
-      return proof_error(fmt::format("unexpected effect type {} in the chain of title", decoded->type));
+      return proof_error(UserMessage("unexpected effect type {} in the chain of title", decoded->type));
   }
 }
 

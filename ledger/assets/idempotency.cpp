@@ -21,7 +21,7 @@ Result<void> register_once(Execution& execution, std::string_view identity, cons
   const SubjectKey key = registration_key(execution.author_oid(), identity);
   if (const auto taken = execution.read<proto::UniqueState>(key))
     return error(Code::E_DUPLICATE,
-                 fmt::format("this is already registered as {}; change that title instead", taken->subject()),
+                 UserMessage("this is already registered as {}; change that title instead", taken->subject()),
                  "nonce");
   take_unique(execution, key, created);
   return {};

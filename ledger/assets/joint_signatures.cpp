@@ -1,6 +1,5 @@
 #include "ledger/assets/joint_signatures.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -58,7 +57,7 @@ Result<void> require_holders(Execution& execution, const ShortId& subject, proto
     execution.set_shortfall(quorum_shortfall(execution, std::move(absent), quorum_ppm - held, keys));
   }
   return error(Code::E_NO_RIGHT,
-               fmt::format("the signers hold {} ppm of right {}, but {} ppm are required", held,
+               UserMessage("the signers hold {} ppm of right {}, but {} ppm are required", held,
                            right_letter(right), quorum_ppm),
                std::string(field));
 }

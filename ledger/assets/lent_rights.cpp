@@ -1,6 +1,5 @@
 #include "ledger/assets/lent_rights.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -170,7 +169,7 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
   if (was_barred && !lent.below().empty() && execution.rules().has(Feature::kLastingBars))
     return error(
         Code::E_LICENCE_INACTIVE,
-        fmt::format("a licence of {} was revoked, so only the title's holders can license it to derive again",
+        UserMessage("a licence of {} was revoked, so only the title's holders can license it to derive again",
                     lent.licensee()),
         field);
   const bool lifts_bar =
@@ -182,7 +181,7 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
   if (taken >= kLentMax || taken + title.barred_size() >= kBarredMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("no more licences can be granted under this title (current licences: {})", all.size()),
+        UserMessage("no more licences can be granted under this title (current licences: {})", all.size()),
         field);
   *all.Add() = lent;
   // What it has made stands by this one from now on.
@@ -226,7 +225,7 @@ Result<proto::LicensedInput> licensed_input(Execution& execution, const Register
                                             const std::string& maker, const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
     return error(Code::E_INPUT_BASIS,
-                 fmt::format("{} has no certificate in force", title_in_error(execution, input)),
+                 UserMessage("{} has no certificate in force", title_in_error(execution, input)),
                  field + ".subject");
   const proto::TitleState title = title_of(execution, input);
   std::optional<std::uint32_t> royalty_ppm;
@@ -236,7 +235,7 @@ Result<proto::LicensedInput> licensed_input(Execution& execution, const Register
     royalty_ppm = std::min(royalty_ppm.value_or(lent.royalty_ppm()), lent.royalty_ppm());
   }
   if (!royalty_ppm)
-    return error(Code::E_INPUT_BASIS, fmt::format("{} has no licence to derive from the input", maker),
+    return error(Code::E_INPUT_BASIS, UserMessage("{} has no licence to derive from the input", maker),
                  field + ".basis");
   proto::LicensedInput licensed;
   licensed.set_input(std::string(input.id().text()));
@@ -251,7 +250,7 @@ Result<proto::LicensedInput> use_purchased_input(Execution& execution, const Reg
   if (is_barred(title, maker))
     return error(
         Code::E_LICENCE_INACTIVE,
-        fmt::format("a licence of {} was revoked, so only the title's holders can license it to derive again",
+        UserMessage("a licence of {} was revoked, so only the title's holders can license it to derive again",
                     maker),
         field);
   const SubjectKey mark = purchase_use_mark(input.id(), maker);
@@ -329,7 +328,7 @@ Result<void> check_licences_stand(Execution& execution, const Registered& produc
       if (bar == BarOnInput::kOnUnsoldVersions) continue;
     }
     return error(Code::E_LICENCE_INACTIVE,
-                 fmt::format("the licence for {}, an input of {}, was revoked",
+                 UserMessage("the licence for {}, an input of {}, was revoked",
                              title_in_error(execution, *input), title_in_error(execution, product)),
                  field);
   }

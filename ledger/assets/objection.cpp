@@ -1,6 +1,5 @@
 #include "ledger/assets/objection.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -55,7 +54,7 @@ Result<void> check_not_heard(Execution& execution, const proto::TitleState& titl
   for (const std::string& other : title.objections()) {
     const auto state = execution.read<proto::ObjectionState>(objection_key(short_id(other)));
     if (state && state->objector() == objector)
-      return error(Code::E_DUPLICATE, fmt::format("{} already has an open objection to this title", objector),
+      return error(Code::E_DUPLICATE, UserMessage("{} already has an open objection to this title", objector),
                    "open.subject");
   }
   const bool heard = std::ranges::any_of(title.heard(), [&](const proto::HeardObjection& before) {
@@ -85,7 +84,7 @@ Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
   proto::TitleState title = title_of(execution, *subject);
   if (has_part(execution, title, subject->id(), objector))
     return error(Code::E_STANDING,
-                 fmt::format("{} is a party to the title and cannot object to it", objector), "author");
+                 UserMessage("{} is a party to the title and cannot object to it", objector), "author");
   if (title.objections_size() >= kObjectionsMax)
     return error(Code::E_LIMIT, "the title has reached the limit of 32 open objections", "open.subject");
   if (auto good = check_not_heard(execution, title, body); !good) return good;
@@ -99,7 +98,7 @@ Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
       working_days_later(execution, execution.time_s(), title_terms(execution).answer_working_days()));
   state.set_status(proto::OBJECTION_STATUS_OPEN);
   const SubjectKey key = objection_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   write(execution, execution.new_id(), state);
   title.add_objections(std::string(execution.new_id().text()));
   write_title(execution, subject->id(), kEffectTitleObjected, title);
@@ -198,7 +197,7 @@ Result<void> require_judge(Execution& execution, const Open& open, bool upholds)
   }
   if (!has_authority(execution, execution.author_oid(), {.in = supervised_place(execution, open.subject)}))
     return error(Code::E_LATE,
-                 fmt::format("the registrar's deadline passed at {}; a responsible regulator must now decide",
+                 UserMessage("the registrar's deadline passed at {}; a responsible regulator must now decide",
                              format_time(response_deadline(execution, open.state.decide_by_s()))),
                  "author");
   if (upholds && execution.rules().has(Feature::kRegulatorRanks)) {
@@ -268,7 +267,7 @@ std::optional<Veto> objection_guard(Execution& execution, const Target& target) 
   const auto title = execution.read<proto::TitleState>(title_key(target.id));
   if (!title || title->objections().empty()) return std::nullopt;
   return Veto{error(Code::E_OBJECTION_OPEN,
-                    fmt::format("the title has open objections ({})", title->objections_size()))};
+                    UserMessage("the title has open objections ({})", title->objections_size()))};
 }
 
 bool is_open_objection(const proto::ObjectionState& objection) {

@@ -1,6 +1,5 @@
 #include "ledger/assets/operated.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -40,7 +39,7 @@ Result<void> add_operated_product(Execution& execution, const std::string& id, c
   proto::OperationState operation = operation_of(execution, id);
   if (operation.products_size() >= kOperationProductsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("an operation can have at most {} products", kOperationProductsMax), field);
+                 UserMessage("an operation can have at most {} products", kOperationProductsMax), field);
   proto::OperationProductAdded added;
   added.set_product(std::string(product.text()));
   operation.add_products(added.product());
@@ -92,7 +91,7 @@ Result<void> assign_to_operation(Execution& execution, const ShortId& product, s
   const auto operated = operated_title(execution, product);
   if (!operation.empty() && (!operated || operated->operation_id() != operation))
     return error(Code::E_PUBLIC_ASSET,
-                 fmt::format("the product does not belong to {}; register a new product to use its resources",
+                 UserMessage("the product does not belong to {}; register a new product to use its resources",
                              object_text(ObjectKind::kOperation, short_id(operation))),
                  inputs);
   if (!operated || operated->unit() == description.unit()) return {};
@@ -105,7 +104,7 @@ Result<void> check_operation_currency(Execution& execution, const ShortId& produ
   const auto operated = operated_product(execution, product);
   if (!operated || operated->currency() == currency) return {};
   return error(Code::E_CURRENCY,
-               fmt::format("the currency must be {}, as in the operation", operated->currency()), field);
+               UserMessage("the currency must be {}, as in the operation", operated->currency()), field);
 }
 
 Result<void> check_reported_income(Execution& execution, const ShortId& product, std::int64_t amount_minor,

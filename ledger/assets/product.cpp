@@ -1,6 +1,5 @@
 #include "ledger/assets/product.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -48,7 +47,7 @@ Result<void> check_description(std::uint32_t rules, const proto::ProductDescript
     if (auto good = check_data_digest(description.schema(), field + ".schema"); !good) return good;
   }
   if (description.grade() < 1 || description.grade() > kGradeCore)
-    return error(Code::E_FORMAT, fmt::format("the grade must be 1 to 6, not {}", description.grade()),
+    return error(Code::E_FORMAT, UserMessage("the grade must be 1 to 6, not {}", description.grade()),
                  field + ".grade");
   if (description.personal_information() == proto::PERSONAL_INFORMATION_UNSPECIFIED)
     return error(Code::E_FORMAT, "specify whether the product contains personal information",
@@ -70,7 +69,7 @@ Result<void> check_grade(const Execution& execution, const proto::ProductDescrip
                  field + ".personal_information");
   if (description.grade() >= lineage.grade) return {};
   return error(Code::E_GRADE_LOWERED,
-               fmt::format("the grade must be at least {}, the grade of an input", lineage.grade),
+               UserMessage("the grade must be at least {}, the grade of an input", lineage.grade),
                field + ".grade");
 }
 
@@ -112,7 +111,7 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
   if (!lineage) return lineage.error();
   if (read_registered(execution, id))
     return error(Code::E_DUPLICATE,
-                 fmt::format("{} or an asset with the same id already exists", product_key(id)));
+                 UserMessage("{} or an asset with the same id already exists", product_key(id)));
   CIRCULA_TRY(check_grade(execution, description, *lineage, field));
   CIRCULA_TRY(protect_version(execution, id, 1, description, *lineage, field));
   CIRCULA_TRY(assign_to_operation(execution, id, 1, maker, description, field));
@@ -187,7 +186,7 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
   if (auto good = check_still_made(*state, "version.product"); !good) return good;
   if (body.version() != state->versions() + 1)
     return error(Code::E_VERSION,
-                 fmt::format("the next version must be {}, not {}", state->versions() + 1, body.version()),
+                 UserMessage("the next version must be {}, not {}", state->versions() + 1, body.version()),
                  "version.version");
   CIRCULA_TRY(check_grade(execution, description, *lineage, field));
   CIRCULA_TRY(protect_version(execution, id, body.version(), description, *lineage, field));
@@ -226,7 +225,7 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
   if (state->live_listings() > 0)
     return error(
         Code::E_IN_USE,
-        fmt::format("the product still has live listings ({}); delist it first", state->live_listings()),
+        UserMessage("the product still has live listings ({}); delist it first", state->live_listings()),
         "retire.product");
   state->set_retired(true);
   if (state->status() == proto::ASSET_STATUS_CERTIFIED)

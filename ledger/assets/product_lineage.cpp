@@ -1,6 +1,5 @@
 #include "ledger/assets/product_lineage.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -29,17 +28,17 @@ bool may_stand(proto::AssetStatus status) {
 Result<void> check_own(Execution& execution, const Registered& input, const std::string& maker,
                        const std::string& field) {
   if (input.product() == nullptr || input.applicant() != maker)
-    return error(Code::E_INPUT_BASIS, fmt::format("the input is not a product made by {}", maker),
+    return error(Code::E_INPUT_BASIS, UserMessage("the input is not a product made by {}", maker),
                  field + ".basis");
   if (!may_stand(input.status()))
     return error(
         Code::E_INPUT_BASIS,
-        fmt::format("the registration of {} was refused or has ended", title_in_error(execution, input)),
+        UserMessage("the registration of {} was refused or has ended", title_in_error(execution, input)),
         field + ".subject");
   if (input.status() != proto::ASSET_STATUS_CERTIFIED) return {};
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
-  return error(Code::E_INPUT_BASIS, fmt::format("{} no longer holds a share of right U in the input", maker),
+  return error(Code::E_INPUT_BASIS, UserMessage("{} no longer holds a share of right U in the input", maker),
                field + ".subject");
 }
 
@@ -47,11 +46,11 @@ Result<void> check_right(Execution& execution, const Registered& input, const st
                          const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
     return error(Code::E_INPUT_BASIS,
-                 fmt::format("{} has no certificate in force", title_in_error(execution, input)),
+                 UserMessage("{} has no certificate in force", title_in_error(execution, input)),
                  field + ".subject");
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
-  return error(Code::E_INPUT_BASIS, fmt::format("{} holds no share of right U in the input", maker),
+  return error(Code::E_INPUT_BASIS, UserMessage("{} holds no share of right U in the input", maker),
                field + ".subject");
 }
 
@@ -90,7 +89,7 @@ Result<void> check_basis(Execution& execution, const Registered& input, const pr
   const bool survives_retirement =
       named.basis() == proto::INPUT_BASIS_LICENCE && execution.rules().has(Feature::kPurchasedLicences);
   if (input.product() != nullptr && input.product()->retired() && !survives_retirement)
-    return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", title_in_error(execution, input)),
+    return error(Code::E_INPUT_BASIS, UserMessage("{} is retired", title_in_error(execution, input)),
                  field + ".subject");
   // Otherwise an earlier licence or share would cancel the operation's royalty.
   if (const auto licence = operator_licence(execution, input, maker)) {
@@ -123,7 +122,7 @@ Result<void> add_product(Execution& execution, const Registered& input, std::uin
   const auto state = execution.read<proto::ProductVersionState>(product_key(input.id(), version));
   if (!state)
     return error(Code::E_NOT_FOUND,
-                 fmt::format("{} has no version {}", title_in_error(execution, input), version),
+                 UserMessage("{} has no version {}", title_in_error(execution, input), version),
                  field + ".version");
   lineage.grade = std::max(lineage.grade, state->description().grade());
   lineage.depth = std::max(lineage.depth, state->depth() + 1);
@@ -157,7 +156,7 @@ Result<void> check_unrevoked(Execution& execution, const Target& target, const s
     if (!found) continue;
     if (found->status() == proto::ASSET_STATUS_REVOKED)
       return error(Code::E_NOT_CERTIFIED,
-                   fmt::format("the certificate of input {} was revoked", title_in_error(execution, *found)),
+                   UserMessage("the certificate of input {} was revoked", title_in_error(execution, *found)),
                    field);
     if (auto good = check_licences_stand(execution, *found, target, below, bars, field); !good) return good;
   }
@@ -191,7 +190,7 @@ Result<void> check_inputs(const proto::ProductDescription& description, const st
     return error(Code::E_FORMAT, "the product requires at least one input", field + ".inputs");
   if (description.inputs_size() > kProductInputsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("at most 16 inputs are allowed, not {}", description.inputs_size()),
+                 UserMessage("at most 16 inputs are allowed, not {}", description.inputs_size()),
                  field + ".inputs");
   std::int64_t weights = 0;
   for (int item = 0; item < description.inputs_size(); ++item) {
@@ -208,7 +207,7 @@ Result<void> check_inputs(const proto::ProductDescription& description, const st
     weights += input.weight_ppm();
   }
   if (weights <= kWholePpm) return {};
-  return error(Code::E_PPM, fmt::format("the weights must total at most 1,000,000 ppm, not {}", weights),
+  return error(Code::E_PPM, UserMessage("the weights must total at most 1,000,000 ppm, not {}", weights),
                field + ".inputs");
 }
 
@@ -231,7 +230,7 @@ Result<Lineage> trace_lineage(Execution& execution, const ShortId& product, cons
   if (lineage.ancestors.size() > kProductAncestorsMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("at most 256 upstream assets and products are allowed, not {}", lineage.ancestors.size()),
+        UserMessage("at most 256 upstream assets and products are allowed, not {}", lineage.ancestors.size()),
         field + ".inputs");
   CIRCULA_TRY(check_freezes_reach(execution, lineage.ancestors, field + ".inputs"));
   return lineage;

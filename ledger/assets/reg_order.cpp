@@ -1,6 +1,5 @@
 #include "ledger/assets/reg_order.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -29,7 +28,7 @@ using Ids = google::protobuf::RepeatedPtrField<std::string>;
 // --- Whom it lies with
 
 Result<void> require_ordering_regulator(Execution& execution, const Authority& authority,
-                                        std::string otherwise) {
+                                        UserMessage otherwise) {
   if (!is_regulator(execution, execution.author_oid()))
     return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");
   return require_authority(execution, execution.author_oid(), authority,
@@ -39,7 +38,7 @@ Result<void> require_ordering_regulator(Execution& execution, const Authority& a
 Result<RegionAndIndustry> place_of(Execution& execution, const proto::RegFreeze& body) {
   const auto of_organisation = [&](const std::string& oid) -> Result<RegionAndIndustry> {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-    if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "freeze");
+    if (!organisation) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), "freeze");
     return RegionAndIndustry{organisation->profile().region(), organisation->profile().industry()};
   };
   switch (body.target_case()) {
@@ -71,7 +70,7 @@ Result<void> check_reserved_orders(Execution& execution, int in_force, int local
     return {};
   return error(
       Code::E_LIMIT,
-      fmt::format("the target already has {} freezes; lift one, or ask a national regulator", in_force),
+      UserMessage("the target already has {} freezes; lift one, or ask a national regulator", in_force),
       "freeze");
 }
 
@@ -150,8 +149,8 @@ Result<void> require_lifter(Execution& execution, const proto::RegOrderState& or
   return require_ordering_regulator(
       execution, {.orders_of = order.regulator()},
       execution.rules().has(Feature::kRegulatorRanks)
-          ? fmt::format("only {} or a superior regulator can lift this freeze", order.regulator())
-          : fmt::format("only {} or a national regulator can lift this freeze", order.regulator()));
+          ? UserMessage("only {} or a superior regulator can lift this freeze", order.regulator())
+          : UserMessage("only {} or a national regulator can lift this freeze", order.regulator()));
 }
 
 void mark_reversed_freeze(Execution& execution, const proto::RegOrderState& order) {
@@ -232,7 +231,7 @@ Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
   }
   const ShortId id = execution.new_id();
   if (execution.exists(reg_order_key(id)))
-    return error(Code::E_DUPLICATE, fmt::format("{} already exists", reg_order_key(id)));
+    return error(Code::E_DUPLICATE, UserMessage("{} already exists", reg_order_key(id)));
   if (auto marked = mark(execution, body, id, false); !marked) return marked;
   proto::RegOrderState state;
   state.set_regulator(execution.author_oid());
@@ -245,7 +244,7 @@ Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
 Result<void> check_order_liftable(Execution& execution, const ShortId& order, const std::string& issuer) {
   if (can_lift_freeze(execution, execution.author_oid(), issuer)) return {};
   return error(Code::E_SCOPE,
-               fmt::format("regulatory order {} of {} freezes this property; only a regulator that can lift "
+               UserMessage("regulatory order {} of {} freezes this property; only a regulator that can lift "
                            "all its freezes can dispose of it",
                            object_text(ObjectKind::kRegOrder, order), issuer),
                "author");

@@ -1,7 +1,5 @@
 #include "ledger/assets/registered.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/identity.pb.h"
 #include "ledger/state/registry.h"
 
@@ -70,7 +68,7 @@ Result<Registered> find_registered(Execution& execution, const std::string& id, 
   auto registered = read_registered(execution, short_id(id));
   if (registered) return *std::move(registered);
   return error(Code::E_NOT_FOUND,
-               fmt::format("neither {} nor a product with this id exists", asset_key(short_id(id))), field);
+               UserMessage("neither {} nor a product with this id exists", asset_key(short_id(id))), field);
 }
 
 Result<Registered> find_certified(Execution& execution, const std::string& id, const std::string& field,
@@ -79,8 +77,8 @@ Result<Registered> find_certified(Execution& execution, const std::string& id, c
   if (!registered || registered->is_in_force(execution.time_s())) return registered;
   return error(not_in_force,
                registered->status() == proto::ASSET_STATUS_CERTIFIED
-                   ? fmt::format("certificate {} has expired", registered->certificate())
-                   : fmt::format("{} is not certified", title_in_error(execution, *registered)),
+                   ? UserMessage("certificate {} has expired", registered->certificate())
+                   : UserMessage("{} is not certified", title_in_error(execution, *registered)),
                field);
 }
 

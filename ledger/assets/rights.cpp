@@ -1,6 +1,5 @@
 #include "ledger/assets/rights.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -62,7 +61,7 @@ Result<void> require_parties(Execution& execution, const Move& move, const Regis
 Result<void> check_references(const Move& move) {
   for (int item = 0; item < move.to.size(); ++item) {
     if (move.to[item].oid() == move.from)
-      return error(Code::E_REF, fmt::format("{} cannot transfer a share to itself", move.from),
+      return error(Code::E_REF, UserMessage("{} cannot transfer a share to itself", move.from),
                    move.field + ".to[" + std::to_string(item) + "].oid");
   }
   return {};
@@ -78,20 +77,20 @@ Result<void> check_shares(const proto::RightState& table, const Move& move) {
   const std::uint32_t held = held_ppm(table, move.from);
   if (held == 0) {
     return error(Code::E_NO_RIGHT,
-                 fmt::format("{} holds no share of right {}", move.from, right_letter(move.right)),
+                 UserMessage("{} holds no share of right {}", move.from, right_letter(move.right)),
                  move.field + ".from");
   }
   const bool each = std::ranges::all_of(move.to, [](const proto::Holder& part) { return part.ppm() > 0; });
   if (!each || sum_ppm(move.to) != move.ppm) {
     return error(
         Code::E_PPM,
-        fmt::format("the recipients' shares must be at least 1 ppm each and total {} ppm; they total {}",
+        UserMessage("the recipients' shares must be at least 1 ppm each and total {} ppm; they total {}",
                     move.ppm, sum_ppm(move.to)),
         move.field + ".to");
   }
   if (move.ppm > held) {
     return error(Code::E_PPM,
-                 fmt::format("{} holds only {} ppm and cannot transfer {} ppm", move.from, held, move.ppm),
+                 UserMessage("{} holds only {} ppm and cannot transfer {} ppm", move.from, held, move.ppm),
                  move.field + ".ppm");
   }
   return {};
@@ -125,7 +124,7 @@ Result<void> move_shares(Execution& execution, const Move& move, std::uint16_t e
     share += part.ppm();
   }
   if (shares.size() > static_cast<std::size_t>(kHoldersMax)) {
-    return error(Code::E_LIMIT, fmt::format("a right can have at most 64 holders, not {}", shares.size()),
+    return error(Code::E_LIMIT, UserMessage("a right can have at most 64 holders, not {}", shares.size()),
                  move.field + ".to");
   }
 
@@ -156,7 +155,7 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
 Result<void> check_price(const CodeBook& codes, const proto::RightsTransfer& body) {
   if (body.price_minor() == 0 && body.currency().empty()) return {};
   if (body.price_minor() < 1 || body.price_minor() > kAmountMax)
-    return error(Code::E_AMOUNT, fmt::format("the price must be 1 to {} minor units", kAmountMax),
+    return error(Code::E_AMOUNT, UserMessage("the price must be 1 to {} minor units", kAmountMax),
                  "transfer.price_minor");
   return codes.check_current_currency(body.currency(), "transfer.currency");
 }
@@ -185,7 +184,7 @@ Result<void> check_unreserved(Execution& execution, const Registered& subject, c
   if (committed <= held) return permit_disposal(execution, move, committed, move.field + ".ppm");
   return error(
       Code::E_PPM,
-      fmt::format(
+      UserMessage(
           "{} cannot transfer {} ppm because pending transfers reserve its shares; withdraw them first",
           move.from, move.ppm),
       move.field + ".ppm");
@@ -222,7 +221,7 @@ Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {
   if (!body.contract().empty()) {
     const SubjectKey contract = contract_key(short_id(body.contract()));
     if (!execution.exists(contract))
-      return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", contract), "transfer.contract");
+      return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", contract), "transfer.contract");
   }
   if (auto good = check_in_force(execution, move); !good) return good;
   if (auto good = check_price(execution.codes(), body); !good) return good;
@@ -239,7 +238,7 @@ Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {
 Result<void> check_co_holders(const proto::RightState& table, const Move& move) {
   for (const proto::Holder& part : move.to) {
     if (held_ppm(table, part.oid()) == 0)
-      return error(Code::E_REF, fmt::format("{} is not a co-holder; use a transfer instead", part.oid()),
+      return error(Code::E_REF, UserMessage("{} is not a co-holder; use a transfer instead", part.oid()),
                    move.field + ".to");
   }
   return {};
@@ -340,10 +339,18 @@ Result<void> write_enforced_shares(Execution& execution, const ShortId& subject,
 Result<void> require_grade_approval(Execution& execution, const Registered& subject) {
   if (subject.grade() < kGradeImportant) return {};
   const RegionAndIndustry place = supervised_place(execution, subject);
-  const std::string anybody =
-      place.region.empty() ? "a national regulator" : fmt::format("a regulator of region {}", place.region);
-  return execution.require(signer_with(execution, {.in = place}, kExecutive).value_or(anybody), kExecutive,
-                           "signers", Code::E_GRADE_APPROVAL);
+  const UserMessage anybody =
+      place.region.empty() ? "a national regulator" : UserMessage("a regulator of region {}", place.region);
+  const auto approved =
+      execution.require(signer_with(execution, {.in = place}, kExecutive).value_or(anybody.text()),
+                        kExecutive, "signers", Code::E_GRADE_APPROVAL);
+  if (approved) return {};
+  // require() took the description for an organisation's code, which is not translated.
+  Error refusal = approved.error();
+  std::vector<UserMessage::Argument> arguments = refusal.detail.arguments();
+  std::ranges::replace(arguments, UserMessage::Argument(anybody.text()), UserMessage::Argument(anybody));
+  refusal.detail = UserMessage::of(refusal.detail.id(), std::move(arguments));
+  return refusal;
 }
 
 Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,
@@ -387,7 +394,7 @@ std::uint32_t held_ppm(const proto::RightState& table, std::string_view oid) {
 
 Result<void> check_holders(const Holders& holders, const std::string& field) {
   if (holders.size() > kHoldersMax)
-    return error(Code::E_LIMIT, fmt::format("a right can have at most 64 holders, not {}", holders.size()),
+    return error(Code::E_LIMIT, UserMessage("a right can have at most 64 holders, not {}", holders.size()),
                  field);
   for (int item = 0; item < holders.size(); ++item) {
     const bool ascending = item == 0 || holders[item - 1].oid() < holders[item].oid();

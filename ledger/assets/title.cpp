@@ -1,6 +1,5 @@
 #include "ledger/assets/title.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -222,7 +221,7 @@ Result<void> list_in_data(Execution& execution, const std::string& data, const S
   if (state.assets_size() >= kTitlesOfDataMax) drop_ended(execution, state);
   if (state.assets_size() >= kTitlesOfDataMax)
     return error(Code::E_LIMIT,
-                 fmt::format("this data has reached the limit of {} titles in force", kTitlesOfDataMax),
+                 UserMessage("this data has reached the limit of {} titles in force", kTitlesOfDataMax),
                  "description.content");
   state.add_assets(std::string(asset.text()));
   write_data(execution, data, state);
@@ -274,7 +273,7 @@ Result<void> check_title_end(Execution& execution, std::int64_t from_s, std::int
   const std::int64_t last_s = last_title_end(execution, from_s);
   if (to_s <= last_s) return {};
   return error(Code::E_TIME,
-               fmt::format("the title must expire by {}; it can be renewed later", format_time(last_s)),
+               UserMessage("the title must expire by {}; it can be renewed later", format_time(last_s)),
                field);
 }
 
@@ -300,7 +299,7 @@ Result<void> check_national_no(Execution& execution, const std::string& number, 
   const ObjectKind kind = other->asset() != nullptr ? ObjectKind::kAsset : ObjectKind::kProduct;
   return error(
       Code::E_DUPLICATE,
-      fmt::format("{} already has national registration number {}", object_text(kind, other->id()), number),
+      UserMessage("{} already has national registration number {}", object_text(kind, other->id()), number),
       field);
 }
 
@@ -316,7 +315,7 @@ void name_voucher(Execution& execution, const std::string& number, const ShortId
 Result<void> check_remarks(const google::protobuf::RepeatedPtrField<std::string>& remarks,
                            const std::string& field) {
   if (remarks.size() > kRemarksMax)
-    return error(Code::E_LIMIT, fmt::format("at most 16 remarks are allowed, not {}", remarks.size()), field);
+    return error(Code::E_LIMIT, UserMessage("at most 16 remarks are allowed, not {}", remarks.size()), field);
   for (int item = 0; item < remarks.size(); ++item) {
     const std::string at = field + "[" + std::to_string(item) + "]";
     if (remarks[item].empty()) return error(Code::E_FORMAT, "the remark must not be empty", at);

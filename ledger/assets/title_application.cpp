@@ -1,5 +1,4 @@
 // Record 6 ASSET_REGISTER, version 2: several apply together, and say what gives them their rights.
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/utf8.h"
@@ -28,7 +27,7 @@ std::size_t characters(std::string_view text) {
 Result<void> check_list(const google::protobuf::RepeatedPtrField<std::string>& oids,
                         const std::string& field) {
   if (oids.size() > kApplicantsMax)
-    return error(Code::E_LIMIT, fmt::format("at most 16 organisations are allowed, not {}", oids.size()),
+    return error(Code::E_LIMIT, UserMessage("at most 16 organisations are allowed, not {}", oids.size()),
                  field);
   if (std::ranges::adjacent_find(oids, std::greater_equal<>()) == oids.end()) return {};
   return error(Code::E_FORMAT, "organisations must be in ascending order, without duplicates", field);
@@ -78,7 +77,7 @@ Result<void> check_form(const Execution& execution, const proto::TitleApplicatio
     return error(Code::E_FORMAT, "partners are allowed only for fused data", "partners");
   for (const std::string& partner : body.partners()) {
     if (std::ranges::find(body.applicants(), partner) != body.applicants().end())
-      return error(Code::E_FORMAT, fmt::format("{} cannot be both an applicant and a partner", partner),
+      return error(Code::E_FORMAT, UserMessage("{} cannot be both an applicant and a partner", partner),
                    "partners");
   }
   return check_text(body.restrictions(), kRestrictionsBytesMax, "restrictions");
@@ -104,12 +103,12 @@ Result<void> check_form_texts(const proto::AssetDescription& before,
   if (description.title() != before.title() && characters(description.title()) > kTitleCharactersMax)
     return error(
         Code::E_FORMAT,
-        fmt::format("the name must be at most 40 characters, not {}", characters(description.title())),
+        UserMessage("the name must be at most 40 characters, not {}", characters(description.title())),
         "description.title");
   if (description.summary() != before.summary() && characters(description.summary()) > kSummaryCharactersMax)
     return error(
         Code::E_FORMAT,
-        fmt::format("the summary must be at most 400 characters, not {}", characters(description.summary())),
+        UserMessage("the summary must be at most 400 characters, not {}", characters(description.summary())),
         "description.summary");
   return {};
 }

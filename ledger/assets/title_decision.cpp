@@ -1,5 +1,4 @@
 // Record 8 CERTIFY, version 2: what a registrar does beside publishing, refusing and revoking.
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -59,7 +58,7 @@ Result<void> extend(Execution& execution, const proto::TitleExtension& body) {
     return error(Code::E_STATE, "the examination can be extended only once", "extend.subject");
   if (execution.time_s() >= response_deadline(execution, title.examine_by_s()))
     return error(Code::E_LATE,
-                 fmt::format("the examination deadline passed at {}", format_time(title.examine_by_s())),
+                 UserMessage("the examination deadline passed at {}", format_time(title.examine_by_s())),
                  "extend.subject");
   title.set_extended(true);
   title.set_examine_by_s(

@@ -1,6 +1,5 @@
 #include "ledger/assets/title_request.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -116,11 +115,11 @@ Result<void> check_renewal(Execution& execution, const proto::TitleState& title,
   if (title.ends_s() == 0)
     return error(Code::E_STATE, "a certificate issued under rules 1 cannot be renewed", field);
   if (execution.time_s() < from_s)
-    return error(Code::E_TOO_SOON, fmt::format("the title cannot be renewed before {}", format_time(from_s)),
+    return error(Code::E_TOO_SOON, UserMessage("the title cannot be renewed before {}", format_time(from_s)),
                  field);
   if (to_s <= title.ends_s() || to_s > kTimeMax)
     return error(Code::E_TIME,
-                 fmt::format("the new expiry must be later than {}", format_time(title.ends_s())), field);
+                 UserMessage("the new expiry must be later than {}", format_time(title.ends_s())), field);
   return check_title_end(execution, title.ends_s(), to_s, field);
 }
 
@@ -139,7 +138,7 @@ Result<void> ask_renewal(Execution& execution, const proto::TitleRenewal& body) 
                                         last_title_end(execution, title.ends_s()));
   if (!pledged.pledges().empty() && body.to_s() < least_s)
     return error(Code::E_TIME,
-                 fmt::format("a pledged title must be renewed until {} or later", format_time(least_s)),
+                 UserMessage("a pledged title must be renewed until {} or later", format_time(least_s)),
                  "renew.to_s");
   proto::TitleRequestState asked;
   *asked.mutable_renew() = body;
@@ -149,7 +148,7 @@ Result<void> ask_renewal(Execution& execution, const proto::TitleRenewal& body) 
 Result<void> check_unused(const Registered& subject, const std::string& field) {
   if (subject.product() == nullptr || subject.product()->live_listings() == 0) return {};
   return error(Code::E_IN_USE,
-               fmt::format("the product still has live listings ({}); delist it first",
+               UserMessage("the product still has live listings ({}); delist it first",
                            subject.product()->live_listings()),
                field);
 }
@@ -330,7 +329,7 @@ Result<void> ask_registrar(Execution& execution, const Registered& subject, prot
   proto::TitleState title = title_of(execution, subject);
   if (auto good = check_room(execution, title, asked); !good) return good;
   const SubjectKey key = title_request_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   asked.set_subject(std::string(subject.id().text()));
   asked.set_by(execution.author_oid());
   asked.set_registrar(registrar_in_charge(execution, subject));

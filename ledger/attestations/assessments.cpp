@@ -1,6 +1,5 @@
 #include "ledger/attestations/assessments.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -34,7 +33,7 @@ Result<void> check_conformity_claim(const proto::Attest& body) {
   if (body.conformity().level() <= kConformityLevelMax) return {};
   return error(
       Code::E_LIMIT,
-      fmt::format("the level must be at most {}, not {}", kConformityLevelMax, body.conformity().level()),
+      UserMessage("the level must be at most {}, not {}", kConformityLevelMax, body.conformity().level()),
       "conformity.level");
 }
 
@@ -44,7 +43,7 @@ Result<void> check_quality_claim(const proto::Attest& body) {
     const std::uint32_t ppm =
         proto::QualityClaim::GetReflection()->GetUInt32(body.quality(), scores.field(at));
     if (ppm > kQualityScoreMax)
-      return error(Code::E_LIMIT, fmt::format("a score must be at most 1,000,000 ppm, not {}", ppm),
+      return error(Code::E_LIMIT, UserMessage("a score must be at most 1,000,000 ppm, not {}", ppm),
                    "quality." + scores.field(at)->name());
   }
   return {};
@@ -74,7 +73,7 @@ Result<void> check_accreditable(Execution& execution, const proto::AttestationSt
   if (state.scope().activity() != proto::ACTIVITY_DEPARTMENT || is_government_body(execution, oid)) return {};
   if (is_national_regulator(execution, state.issuer())) return {};
   return error(Code::E_SCOPE,
-               fmt::format("{} is not registered as a government body; only a national regulator can "
+               UserMessage("{} is not registered as a government body; only a national regulator can "
                            "accredit it as a department",
                            oid),
                "scope.organisation");
@@ -103,7 +102,7 @@ Result<void> assess_quality(Execution& execution, const proto::AttestationState*
     return {};
   return error(
       Code::E_STATE,
-      fmt::format("{} has assessed the quality; another assessor can replace its report from {}, or once "
+      UserMessage("{} has assessed the quality; another assessor can replace its report from {}, or once "
                   "it is revoked",
                   previous->issuer(), format_time(previous->to_s() - kAttestationRenewalSeconds)),
       "scope.subject");

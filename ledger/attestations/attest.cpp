@@ -1,6 +1,5 @@
 #include "ledger/attestations/attest.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -36,10 +35,10 @@ Result<void> set_validity(Execution& execution, const AttestationRule& rule, pro
   const char* field = state.to_s() == 0 ? "from_s" : "to_s";
   if (state.to_s() == 0) state.set_to_s(latest_s);
   if (state.to_s() > latest_s)
-    return error(Code::E_TIME, fmt::format("the attestation must end by {}", format_time(latest_s)), field);
+    return error(Code::E_TIME, UserMessage("the attestation must end by {}", format_time(latest_s)), field);
   if (state.to_s() <= execution.time_s())
     return error(Code::E_TIME,
-                 fmt::format("the attestation would already have expired at {}", format_time(state.to_s())),
+                 UserMessage("the attestation would already have expired at {}", format_time(state.to_s())),
                  field);
   return {};
 }
@@ -56,7 +55,7 @@ Result<void> check_issuer_role(Execution& execution, const AttestationRule& rule
   }
   if (rule.issuer != Issuer::kAssessor && std::ranges::count(state.clients(), state.issuer()) != 0) return {};
   if (rule.issuer == Issuer::kClient)
-    return error(Code::E_ROLE, fmt::format("this attestation must be issued by {}", state.clients(0)),
+    return error(Code::E_ROLE, UserMessage("this attestation must be issued by {}", state.clients(0)),
                  "author");
   CIRCULA_TRY(require_attestation(execution, proto::ATTESTATION_KIND_CREDENTIAL,
                                   credential_scope(state.issuer(), rule.credential), "author"));
@@ -125,14 +124,14 @@ Result<void> require_reinstatement(Execution& execution, const proto::Attestatio
     return {};
   return error(
       Code::E_POLICY,
-      fmt::format("{} revoked the previous attestation; that regulator or a superior one must also sign",
+      UserMessage("{} revoked the previous attestation; that regulator or a superior one must also sign",
                   revoked.revoked_by()),
       "signers");
 }
 
 Error issued_by_another_regulator(const proto::AttestationState& credential) {
   return error(Code::E_SCOPE,
-               fmt::format("{} issued this credential; only that regulator or a superior one can change it",
+               UserMessage("{} issued this credential; only that regulator or a superior one can change it",
                            credential.issuer()),
                "author");
 }

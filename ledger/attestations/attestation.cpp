@@ -37,39 +37,39 @@ Error missing_attestation(proto::AttestationKind kind, const proto::AttestationS
                           const std::string& about) {
   switch (kind) {
     case proto::ATTESTATION_KIND_CREDENTIAL:
-      return error(Code::E_CRED, fmt::format("{} has no valid credential for {}; its regulator can issue one",
+      return error(Code::E_CRED, UserMessage("{} has no valid credential for {}; its regulator can issue one",
                                              about, activity_name(scope.activity())));
     case proto::ATTESTATION_KIND_COMPLIANCE:
       return error(
           Code::E_ASSESS_MISSING,
-          fmt::format("{} has no valid compliance assessment; an accredited assessor can issue one", about));
+          UserMessage("{} has no valid compliance assessment; an accredited assessor can issue one", about));
     case proto::ATTESTATION_KIND_VALUATION:
       return error(Code::E_ASSESS_MISSING,
-                   fmt::format("{} has no valid valuation of {}; an accredited assessor can issue one",
+                   UserMessage("{} has no valid valuation of {}; an accredited assessor can issue one",
                                scope.client(), about));
     case proto::ATTESTATION_KIND_DEIDENTIFICATION:
       return error(Code::E_GRADE_LOWERED,
-                   fmt::format("{} is classified below one of its inputs and has no valid de-identification "
+                   UserMessage("{} is classified below one of its inputs and has no valid de-identification "
                                "assessment; an accredited assessor can issue one",
                                about));
     case proto::ATTESTATION_KIND_BASIS:
       return error(
           Code::E_NO_BASIS,
-          fmt::format("{} contains personal information and has no valid lawful basis; its applicants "
+          UserMessage("{} contains personal information and has no valid lawful basis; its applicants "
                       "or holders can file one",
                       about));
     case proto::ATTESTATION_KIND_RISK:
       return error(Code::E_ASSESS_MISSING,
-                   fmt::format("{} has no valid risk assessment for providing {} to {}; the provider or an "
+                   UserMessage("{} has no valid risk assessment for providing {} to {}; the provider or an "
                                "accredited assessor can file one",
                                scope.client(), about, scope.recipient()));
     case proto::ATTESTATION_KIND_EXPORT:
       return error(Code::E_EXPORT,
-                   fmt::format("{} has no valid filing for exporting {} to {}; the exporter can file one",
+                   UserMessage("{} has no valid filing for exporting {} to {}; the exporter can file one",
                                scope.client(), about, scope.recipient()));
     default:
       return error(Code::E_ASSESS_MISSING,
-                   fmt::format("{} has no valid attestation of kind {}", about, attestation_name(kind)));
+                   UserMessage("{} has no valid attestation of kind {}", about, attestation_name(kind)));
   }
 }
 

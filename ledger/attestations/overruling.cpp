@@ -1,7 +1,5 @@
 #include "ledger/attestations/overruling.h"
 
-#include <fmt/core.h>
-
 #include "ledger/attestations/parties.h"
 #include "ledger/members/identity.h"
 
@@ -26,7 +24,7 @@ Result<void> require_overruling(Execution& execution, const std::string& regulat
   if (qualifies(regulator) && execution.require(regulator, kExecutive, "signers")) return {};
   return error(
       Code::E_POLICY,
-      fmt::format("{} stopped an earlier use of this data; that regulator or a superior one must also sign",
+      UserMessage("{} stopped an earlier use of this data; that regulator or a superior one must also sign",
                   regulator),
       "signers");
 }

@@ -1,6 +1,5 @@
 #include "ledger/attestations/parties.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -97,7 +96,7 @@ Result<std::set<std::string>> find_clients(Execution& execution, const proto::At
       return std::set{client};
     return error(
         Code::E_NO_RIGHT,
-        fmt::format("{} is not a holder or licensee of the title, or an applicant awaiting certification",
+        UserMessage("{} is not a holder or licensee of the title, or an applicant awaiting certification",
                     client),
         "scope.client");
   }

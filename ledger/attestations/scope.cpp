@@ -1,6 +1,5 @@
 #include "ledger/attestations/scope.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <bit>
 
@@ -35,8 +34,8 @@ Result<ScopeFields> match_scope_fields(const AttestationRule& rule, const proto:
   const std::string kind = attestation_name(rule.kind);
   return error(Code::E_FORMAT,
                reflection.HasField(scope, &field)
-                   ? fmt::format("this attestation of kind {} must omit the field {}", kind, field.name())
-                   : fmt::format("an attestation of kind {} requires the field {}", kind, field.name()),
+                   ? UserMessage("this attestation of kind {} must omit the field {}", kind, field.name())
+                   : UserMessage("an attestation of kind {} requires the field {}", kind, field.name()),
                "scope." + field.name());
 }
 
@@ -47,14 +46,14 @@ Result<void> check_assessed_version(const Registered& title, std::uint32_t versi
   }
   if (version >= 1 && version <= title.product()->versions()) return {};
   return error(Code::E_REF,
-               fmt::format("specify the assessed version of the product; the latest is {}",
+               UserMessage("specify the assessed version of the product; the latest is {}",
                            title.product()->versions()),
                "scope.version");
 }
 
 Result<void> check_scoped_organisation(Execution& execution, const std::string& oid, const char* field) {
   if (oid.empty() || execution.exists(org_key(oid))) return {};
-  return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
+  return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), field);
 }
 
 }  // namespace

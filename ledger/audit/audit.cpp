@@ -38,7 +38,7 @@ class ChainAudit {
       const Error cause = store->failure();
       return error(
           cause.code,
-          fmt::format("the audit's temporary files failed; set TMPDIR to a working disk with free space: {}",
+          UserMessage("the audit's temporary files failed; set TMPDIR to a working disk with free space: {}",
                       cause.detail));
     }
     return report;
@@ -123,7 +123,7 @@ class ChainAudit {
                    "the earlier audit was run by a different version; audit again from genesis");
     if (chain_id != report_.chain_id)
       return error(Code::E_CHAIN,
-                   fmt::format("the earlier audit was of chain {}, but this is chain {}",
+                   UserMessage("the earlier audit was of chain {}, but this is chain {}",
                                crypto::to_hex(chain_id.view()), crypto::to_hex(report_.chain_id.view())));
     proto::IndexedBlock last, first;
     remember(memory, last);
@@ -202,7 +202,7 @@ class ChainAudit {
             check_block(*decoded, {parent.height, parent.term, parent.block_hash, parent.time_ms},
                         ledger_->genesis().message().clock(), {configuration_, configuration_before_});
         !good) {
-      find("I01", good.error().field + ": " + good.error().detail);
+      find("I01", good.error().field + ": " + good.error().detail.text());
       return false;
     }
     const std::size_t found = report_.findings.kept().size();

@@ -30,7 +30,7 @@ CheckpointAudit::CheckpointAudit(const std::string& final_note,
 Result<void> CheckpointAudit::begin_at(const Position& here) {
   if (known_ && known_->size < here.log.size())
     return error(Code::E_USAGE,
-                 fmt::format("the checkpoint is older than the earlier audit, which ended with {} entries",
+                 UserMessage("the checkpoint is older than the earlier audit, which ended with {} entries",
                              here.log.size()));
   compare_known(here);
   if (!final_ || final_->size > here.log.size()) return {};

@@ -40,7 +40,7 @@ Result<std::string> read_final_note(const std::string& directory, std::uint64_t*
   if (!base) return base.error();
   if (*base) {
     return error(Code::E_UNAVAILABLE,
-                 fmt::format("the node in {} started from a snapshot and has not finished its backfill; run "
+                 UserMessage("the node in {} started from a snapshot and has not finished its backfill; run "
                              "it until it logs history_complete",
                              directory));
   }
@@ -66,7 +66,7 @@ bool holds_a_chain(const std::string& directory) { return is_filled(directory + 
 Result<AuditReport> audit_directory(const std::string& directory, const GenesisFile& genesis,
                                     const AuditOptions& options) {
   if (!holds_a_chain(directory))
-    return error(Code::E_NOTHING, fmt::format("nothing to audit in {}", directory));
+    return error(Code::E_NOTHING, UserMessage("nothing to audit in {}", directory));
   std::uint64_t torn_tails = 0;
   auto chain = open_instance(directory, "chain", Instance::kChain, &torn_tails);
   if (!chain && !is_broken(chain)) return chain.error();
@@ -117,7 +117,7 @@ Result<AuditReport> audit_file(const std::string& path, const AuditOptions& opti
 Result<std::uint64_t> export_directory(const std::string& directory, const GenesisFile& genesis,
                                        const std::string& path) {
   if (!holds_a_chain(directory))
-    return error(Code::E_NOTHING, fmt::format("nothing to export in {}", directory));
+    return error(Code::E_NOTHING, UserMessage("nothing to export in {}", directory));
   auto chain = open_instance(directory, "chain", Instance::kChain);
   if (!chain) return chain.error();
   auto note = read_final_note(directory);

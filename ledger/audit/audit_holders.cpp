@@ -18,7 +18,7 @@ class HoldersRule final : public AuditRule {
       if (!effect.subject.starts_with("right/")) continue;
       HolderTable& table = tables_[effect.subject];
       if (auto applied = table.apply(effect.bytes); !applied) {
-        findings.add("I19", entry.height, effect.subject + ": " + applied.error().detail, entry.index);
+        findings.add("I19", entry.height, effect.subject + ": " + applied.error().detail.text(), entry.index);
       }
       if (table.sum_ppm() != kWholePpm) {
         findings.add("I18", entry.height, fmt::format("{} sums to {} ppm", effect.subject, table.sum_ppm()),

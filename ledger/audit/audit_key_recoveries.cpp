@@ -20,9 +20,9 @@ class KeyRecoveries final : public AuditRule {
     for (auto one = started_.rbegin(); one != started_.rend(); ++one) {
       const auto recovery = institution_key_recovery(one->record, read);
       if (!recovery) {
-        findings.add("I38", one->height, recovery.error().detail, one->index);
+        findings.add("I38", one->height, recovery.error().detail.text(), one->index);
       } else if (*recovery) {
-        findings.observe(kKeyRecoveryPattern, one->height, (*recovery)->describe(ledger.time_ms()),
+        findings.observe(kKeyRecoveryPattern, one->height, (*recovery)->describe(ledger.time_ms()).text(),
                          one->index);
       }
     }

@@ -1,7 +1,6 @@
 #include "ledger/audit/audit_point.h"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 
 #include <boost/interprocess/file_mapping.hpp>
 #include <boost/interprocess/mapped_region.hpp>
@@ -26,7 +25,7 @@ Result<void> check_audit_point_head(const std::string& path) {
     return error(Code::E_FILE, disk_error("cannot read {}", path).detail);
   if (head == kHead) return {};
   return error(Code::E_FILE,
-               fmt::format("{} was not written by `circula audit --continue`; specify another file", path));
+               UserMessage("{} was not written by `circula audit --continue`; specify another file", path));
 }
 
 }  // namespace
@@ -39,10 +38,10 @@ Result<void> map_audit_point(const std::string& path, const PointReader& read) t
   const ByteView all(static_cast<const std::uint8_t*>(region.get_address()), region.get_size());
   if (all.size() < kPointOffset ||
       crypto::sha256(all.subspan(kPointOffset)) != Digest::from(all.subspan(kHead.size(), Digest::kSize)))
-    return error(Code::E_FILE, fmt::format("{} is damaged; remove it to audit from genesis", path));
+    return error(Code::E_FILE, UserMessage("{} is damaged; remove it to audit from genesis", path));
   return read(all.subspan(kPointOffset));
 } catch (const boost::interprocess::interprocess_exception& failure) {
-  return error(Code::E_FILE, fmt::format("cannot read {}", path) + ": " + failure.what());
+  return error(Code::E_FILE, UserMessage("{}: {}", UserMessage("cannot read {}", path), failure.what()));
 }
 
 Result<void> stream_audit_point(const std::string& path, const PointWriter& write) {

@@ -1,6 +1,5 @@
 #include "ledger/clearing/clearing.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -27,7 +26,7 @@ Result<void> set_participant_status(Execution& execution, const Venue& venue,
       std::ranges::count(all, proto::PARTICIPANT_STATUS_LEFT, &proto::ClearingParticipant::status);
   if (all.size() - former > kClearingParticipantsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("at most {} exchanges can clear one currency", kClearingParticipantsMax),
+                 UserMessage("at most {} exchanges can clear one currency", kClearingParticipantsMax),
                  "join.currency");
   execution.change(clearing_key(venue.currency), kEffectParticipants, clearing, clearing);
   return {};
@@ -35,7 +34,7 @@ Result<void> set_participant_status(Execution& execution, const Venue& venue,
 
 Result<void> join_clearing(Execution& execution, const proto::ClearingJoin& body) {
   if (body.limit_minor() < 0 || body.limit_minor() > kAmountMax)
-    return error(Code::E_AMOUNT, fmt::format("the limit must be 0 to {} minor units", kAmountMax),
+    return error(Code::E_AMOUNT, UserMessage("the limit must be 0 to {} minor units", kAmountMax),
                  "join.limit_minor");
   const Venue venue{execution.author_oid(), body.currency()};
   CIRCULA_TRY(const auto bank, settlement_bank(execution, venue.exchange, venue.currency, "join.currency"));

@@ -1,6 +1,5 @@
 #include "ledger/clearing/cycle.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -27,7 +26,7 @@ Result<void> check_cut_interval(Execution& execution, const proto::ClearingState
       work_calendar(execution.parameters()).deadline(clearing.cut_at_s(), 1) - kSecondsPerDay;
   if (execution.time_s() >= next_s) return {};
   return error(Code::E_TOO_SOON,
-               fmt::format("only one cycle can be cut per working day; retry on {}", day_key(next_s)),
+               UserMessage("only one cycle can be cut per working day; retry on {}", day_key(next_s)),
                "cut.currency");
 }
 
@@ -101,7 +100,7 @@ Result<ReportedPayment> report_payment(Execution& execution, const proto::Cleari
     return error(Code::E_STATE, "the bank has already recorded this payment", operation);
   if (body.amount_minor() != 0 && body.amount_minor() != payment->amount_minor())
     return error(Code::E_AMOUNT,
-                 fmt::format("the payment must be made in full: {}",
+                 UserMessage("the payment must be made in full: {}",
                              amount_text(payment->amount_minor(), cycle.currency())),
                  operation + ".amount_minor");
   CIRCULA_TRY(check_bank_reference(execution, body.bank_reference(), venue, operation + ".bank_reference"));
@@ -202,7 +201,7 @@ Result<void> cut_cycle(Execution& execution, const proto::ClearingCut& body) {
   CIRCULA_TRY(execution.require(author, kBusiness, "author"));
   CIRCULA_TRY(check_cut_interval(execution, clearing));
   const SubjectKey key = cycle_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
 
   std::map<std::string, std::int64_t> positions;
   for (proto::ClearingParticipant& participant : *clearing.mutable_participants()) {

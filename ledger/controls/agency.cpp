@@ -1,6 +1,5 @@
 #include "ledger/controls/agency.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -17,9 +16,9 @@ namespace circula::ledger {
 namespace {
 
 // The counterparty can read these errors, so they never quote a limit.
-Error beyond_mandate(const proto::MandateTerms& terms, std::string_view reason) {
+Error beyond_mandate(const proto::MandateTerms& terms, const UserMessage& reason) {
   return error(Code::E_DELEGATION,
-               fmt::format("{}; {} must sign for itself or grant another mandate", reason, terms.principal()),
+               UserMessage("{}; {} must sign for itself or grant another mandate", reason, terms.principal()),
                "delegation");
 }
 
@@ -89,7 +88,7 @@ Result<void> check_mandate_limits(const proto::MandateState& mandate, const Mand
   if (deal.total_minor > terms.deal_limit_minor())
     return beyond_mandate(terms, "the total exceeds the mandate's limit per deal");
   if (deal.charge_minor > terms.total_limit_minor() - mandate.used_minor())
-    return beyond_mandate(terms, fmt::format("{} exceeds the mandate's remaining limit",
+    return beyond_mandate(terms, UserMessage("{} exceeds the mandate's remaining limit",
                                              amount_text(deal.charge_minor, deal.currency)));
   return {};
 }
@@ -104,11 +103,11 @@ Result<MandatedDeal> deal_within_mandate(Execution& execution, const proto::Reco
   if (others.empty())
     return error(
         Code::E_DELEGATION,
-        fmt::format("the record refers to no open deal in which {} buys or sells", terms.principal()),
+        UserMessage("the record refers to no open deal in which {} buys or sells", terms.principal()),
         "delegation");
   if (product->grade() >= kGradeImportant)
     return error(Code::E_DELEGATION,
-                 fmt::format("no mandate covers important data; {} must sign for itself", terms.principal()),
+                 UserMessage("no mandate covers important data; {} must sign for itself", terms.principal()),
                  "delegation");
   CIRCULA_TRY(check_mandate_limits(mandate, deal));
   CIRCULA_TRY(check_no_conflict(execution, deal, terms, others));

@@ -1,6 +1,5 @@
 #include "ledger/controls/mandate.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -22,7 +21,7 @@ Result<void> check_mandate_terms(const Execution& execution, const proto::Mandat
                  "grant.record_types");
   if (terms.products_size() > kMandateProductsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("a mandate can list at most 32 products, not {}", terms.products_size()),
+                 UserMessage("a mandate can list at most 32 products, not {}", terms.products_size()),
                  "grant.products");
   CIRCULA_TRY(execution.codes().check_currency(terms.currency(), "grant.currency"));
   CIRCULA_TRY(check_amount(terms.deal_limit_minor(), "grant.deal_limit_minor"));
@@ -45,7 +44,7 @@ Result<void> grant_mandate(Execution& execution, const proto::MandateTerms& term
     CIRCULA_TRY(find_registered(execution, product, "grant.products"));
   }
   const SubjectKey key = mandate_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   proto::MandateState state;
   *state.mutable_terms() = terms;
   execution.change(key, kEffectMandateGranted, state, state);

@@ -22,23 +22,23 @@ constexpr std::string_view kTypesWithoutPolicy[] = {"KEY", "POLICY", "APPROVAL",
 Result<void> check_policy_rule(const Rules& rules, const proto::PolicyRule& rule, const std::string& field) {
   const RecordType* type = rules.find_record_type(rule.record_type(), 1);
   if (type == nullptr)
-    return error(Code::E_TYPE, fmt::format("record type {} does not exist", rule.record_type()),
+    return error(Code::E_TYPE, UserMessage("record type {} does not exist", rule.record_type()),
                  field + ".record_type");
   if (std::ranges::count(kTypesWithoutPolicy, type->name) != 0)
     return error(Code::E_TYPE,
-                 fmt::format("a policy cannot restrict {} records; remove the rule", type->name),
+                 UserMessage("a policy cannot restrict {} records; remove the rule", type->name),
                  field + ".record_type");
   if (rule.min_amount_minor() != 0) {
     CIRCULA_TRY(check_amount(rule.min_amount_minor(), field + ".min_amount_minor"));
     if ((type->thresholds & kByAmount) == 0)
-      return error(Code::E_FORMAT, fmt::format("a rule for {} records cannot have an amount", type->name),
+      return error(Code::E_FORMAT, UserMessage("a rule for {} records cannot have an amount", type->name),
                    field + ".min_amount_minor");
   }
   if (rule.min_grade() > kGradeImportant)
-    return error(Code::E_FORMAT, fmt::format("a rule's grade must be at most 5, not {}", rule.min_grade()),
+    return error(Code::E_FORMAT, UserMessage("a rule's grade must be at most 5, not {}", rule.min_grade()),
                  field + ".min_grade");
   if (rule.min_grade() != 0 && (type->thresholds & kByGrade) == 0)
-    return error(Code::E_FORMAT, fmt::format("a rule for {} records cannot have a grade", type->name),
+    return error(Code::E_FORMAT, UserMessage("a rule for {} records cannot have a grade", type->name),
                  field + ".min_grade");
   const std::uint32_t most = std::max({rule.officer_keys(), rule.cdo_keys(), rule.finance_keys()});
   if (most == 0 || most > kPolicyKeysMax)
@@ -55,7 +55,7 @@ Result<void> set_policy(Execution& execution, const proto::PolicyTerms& terms) {
   CIRCULA_TRY(execution.require(execution.author_oid(), kOfficer, "author"));
   if (terms.approval_rules_size() > kPolicyRulesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("a policy can have at most 16 rules, not {}", terms.approval_rules_size()),
+                 UserMessage("a policy can have at most 16 rules, not {}", terms.approval_rules_size()),
                  "set.approval_rules");
   CIRCULA_TRY(execution.codes().check_currency(terms.currency(), "set.currency"));
   for (int at = 0; at < terms.approval_rules_size(); ++at) {

@@ -1,6 +1,5 @@
 #include "ledger/controls/policy_check.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/title_request.h"
@@ -66,7 +65,7 @@ Error policy_refusal(const Requirement& unmet) {
   const auto* keys = std::ranges::find(kPolicyUsages, unmet.usages, &PolicyUsage::usages);
   assume(keys != std::end(kPolicyUsages), "a policy requires keys of one usage");
   return error(Code::E_POLICY,
-               fmt::format("the approval policy of {} requires {} of its {} keys to sign; create a new draft",
+               UserMessage("the approval policy of {} requires {} of its {} keys to sign; create a new draft",
                            unmet.oid, unmet.count, keys->name),
                "signers");
 }
@@ -120,7 +119,7 @@ Result<void> PolicyCheck::check_payout() const {
       usable_from(execution_, *account) <= execution_.time_s())
     return {};
   return error(Code::E_POLICY,
-               fmt::format("the approval policy of {} allows payouts only to registered accounts; an officer "
+               UserMessage("the approval policy of {} allows payouts only to registered accounts; an officer "
                            "can register this one",
                            payout.payee()),
                "body");

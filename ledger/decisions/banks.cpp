@@ -1,8 +1,6 @@
 // Which bank keeps the money of an exchange's customers.
 #include "ledger/decisions/matter.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
 #include "ledger/money/settlement_banks.h"
@@ -25,25 +23,25 @@ Result<void> check_bank(Execution& execution, const proto::BankChange& change) {
       return active.error();
   }
   if (!has_kind(*exchange, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, fmt::format("{} is not an exchange", change.exchange()), "bank.exchange");
+    return error(Code::E_ROLE, UserMessage("{} is not an exchange", change.exchange()), "bank.exchange");
   if (change.before().empty()) {
     if (auto good = execution.codes().check_current_currency(change.currency(), "bank.currency"); !good)
       return good;
   }
   if (const std::string now = bank_of(execution, change); now != change.before()) {
-    const std::string is = now.empty()
-                               ? fmt::format("the exchange has no settlement bank for {}", change.currency())
-                               : fmt::format("the settlement bank is {}", now);
+    const UserMessage is = now.empty()
+                               ? UserMessage("the exchange has no settlement bank for {}", change.currency())
+                               : UserMessage("the settlement bank is {}", now);
     return error(Code::E_CONFLICT,
-                 fmt::format("{}, but the proposal expects \"{}\"; propose it again", is, change.before()),
+                 UserMessage("{}, but the proposal expects \"{}\"; propose it again", is, change.before()),
                  "bank.before");
   }
   const auto bank = active_organisation(execution, change.after(), "bank.after");
   if (!bank) return bank.error();
   if (!has_kind(*bank, proto::ORG_KIND_BANK))
-    return error(Code::E_ROLE, fmt::format("{} is not a bank", change.after()), "bank.after");
+    return error(Code::E_ROLE, UserMessage("{} is not a bank", change.after()), "bank.after");
   if (change.after() == change.before())
-    return error(Code::E_DUPLICATE, fmt::format("{} is already the settlement bank", change.after()),
+    return error(Code::E_DUPLICATE, UserMessage("{} is already the settlement bank", change.after()),
                  "bank.after");
   return check_room(bank_appointments(execution), "bank");
 }

@@ -1,5 +1,4 @@
 // What lists of currencies and regions have had since this program was made.
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/decisions/matter.h"
@@ -21,11 +20,11 @@ Result<void> check_currency_addition(Execution& execution, const proto::Currency
     return error(Code::E_FORMAT, "the currency code must be 3 capital letters", "currency.code");
   if (addition.decimals() > 4)
     return error(Code::E_FORMAT,
-                 fmt::format("a currency must have 0 to 4 decimals, not {}", addition.decimals()),
+                 UserMessage("a currency must have 0 to 4 decimals, not {}", addition.decimals()),
                  "currency.decimals");
   const proto::AddedCodes added = codes_now(execution);
   if (CodeBook(execution.rules().number(), added).decimals(code))
-    return error(Code::E_DUPLICATE, fmt::format("{} is already a current or former currency code", code),
+    return error(Code::E_DUPLICATE, UserMessage("{} is already a current or former currency code", code),
                  "currency.code");
   return check_room(added, "currency");
 }
@@ -49,12 +48,12 @@ Result<void> check_region_addition(Execution& execution, const proto::RegionAddi
   const CodeBook codes(rules, added);
   if (codes.region_lies_within(addition.code(), addition.within()))
     return error(Code::E_DUPLICATE,
-                 fmt::format("region {} is already within {}", addition.code(), addition.within()),
+                 UserMessage("region {} is already within {}", addition.code(), addition.within()),
                  "region.within");
   if (codes.region_lies_within(addition.within(), addition.code()))
     return error(
         Code::E_FORMAT,
-        fmt::format("region {} is within {} and cannot also contain it", addition.within(), addition.code()),
+        UserMessage("region {} is within {} and cannot also contain it", addition.within(), addition.code()),
         "region.within");
   return check_room(added, "region");
 }

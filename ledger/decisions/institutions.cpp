@@ -1,5 +1,4 @@
 // Who the chain's institutions are: exchanges, registrars, banks, regulators, arbitrators and auditors.
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -37,7 +36,7 @@ Result<void> check_code(Execution& execution, const std::string& code, const std
   if (std::ranges::find(founders, code, &proto::GenesisOrganisation::registrar_code) == founders.end() &&
       !execution.exists(code_key(code)))
     return {};
-  return error(Code::E_DUPLICATE, fmt::format("registrar code {} has already been used", code), field);
+  return error(Code::E_DUPLICATE, UserMessage("registrar code {} has already been used", code), field);
 }
 
 void take_code(Execution& execution, const std::string& code, const std::string& oid) {
@@ -82,7 +81,7 @@ std::vector<proto::OrgKind> duties_of(const proto::OrgState& organisation) {
 // An active one that does the same.
 Result<void> check_successor(Execution& execution, const std::string& oid, const std::string& successor,
                              proto::OrgKind duty, const std::string& field) {
-  const std::string what =
+  const char* const what =
       duty == proto::ORG_KIND_EXCHANGE
           ? "the successor must be another exchange, which takes over the members"
           : "the successor must be another registrar, which takes over the titles and applications";
@@ -92,7 +91,7 @@ Result<void> check_successor(Execution& execution, const std::string& oid, const
   if (!has_kind(*organisation, duty)) return error(Code::E_ROLE, what, field);
   if (duty == proto::ORG_KIND_REGISTRAR && organisation->registrar_code().empty())
     return error(Code::E_REF,
-                 fmt::format("{} has no registrar code, so it cannot issue certificates", successor), field);
+                 UserMessage("{} has no registrar code, so it cannot issue certificates", successor), field);
   if (duty == proto::ORG_KIND_EXCHANGE && execution.rules().has(Feature::kSuspensionRemedies)) {
     CIRCULA_TRY(check_not_replaced(execution, successor, field));
   }
@@ -136,7 +135,7 @@ Result<void> check_serves_nobody(Execution& execution, const std::string& bank, 
     if (!state || state->bank() != bank) continue;
     return error(
         Code::E_IN_USE,
-        fmt::format("the organisation is the settlement bank of {} for {}; appoint another bank first",
+        UserMessage("the organisation is the settlement bank of {} for {}; appoint another bank first",
                     venue.exchange, venue.currency),
         field);
   }
@@ -155,7 +154,7 @@ Result<void> check_keeps_nothing(Execution& execution, const std::string& exchan
     };
     if (balance(AccountKind::kBank) == balance(AccountKind::kFund)) continue;
     return error(Code::E_OPEN_ITEMS,
-                 fmt::format("the exchange's members still have {} balances, which must be paid out first",
+                 UserMessage("the exchange's members still have {} balances, which must be paid out first",
                              venue.currency),
                  field);
   }
@@ -215,7 +214,7 @@ Result<void> check_kinds(Execution& execution, const proto::StandingChange& chan
     if (!may_run(node, after))
       return error(
           Code::E_IN_USE,
-          fmt::format("the organisation would no longer be eligible to run node {}; remove the node first",
+          UserMessage("the organisation would no longer be eligible to run node {}; remove the node first",
                       node.node_id()),
           field);
   }
@@ -256,9 +255,9 @@ Result<void> check_entry(Execution& execution, const proto::GenesisOrganisation&
 Result<void> check_admission(Execution& execution, const proto::GenesisOrganisation& admitted) {
   const std::string& parent = admitted.profile().parent();
   if (!parent.empty() && !execution.exists(org_key(parent)))
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", parent), "admit.profile.parent");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", parent), "admit.profile.parent");
   if (execution.exists(org_key(admitted.oid())))
-    return error(Code::E_ORG_EXISTS, fmt::format("{} is already registered", admitted.oid()), "admit.oid");
+    return error(Code::E_ORG_EXISTS, UserMessage("{} is already registered", admitted.oid()), "admit.oid");
   for (const proto::GenesisKey& key : admitted.keys()) {
     if (execution.exists(key_key(PublicKey::from(crypto::as_bytes(key.public_key())))))
       return error(Code::E_KEY_REUSED, "one of the organisation's keys has already been used", "admit.keys");
@@ -284,7 +283,7 @@ Result<void> check_standing(Execution& execution, const proto::StandingChange& c
   const proto::Standing &before = change.before(), &after = change.after();
   if (!same(standing_of(organisation), before))
     return error(Code::E_CONFLICT,
-                 fmt::format("{} has changed since the proposal was made; propose it again", change.oid()),
+                 UserMessage("{} has changed since the proposal was made; propose it again", change.oid()),
                  "standing.before");
   if (is_exchange_handover(execution, change))
     return check_exchange_handover(execution, change, organisation);
@@ -326,16 +325,16 @@ Result<void> check_release(Execution& execution, const proto::Release& release) 
   const std::string& oid = release.oid();
   const auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "release.oid");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), "release.oid");
   if (organisation->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), "release.oid");
+    return error(Code::E_STATE, UserMessage("{} is no longer a member", oid), "release.oid");
   if (!organisation->admitted_by().empty())
     return error(Code::E_STATE, "an exchange admitted this organisation; use `circula submit org exit`",
                  "release.oid");
   if (const auto nodes = nodes_of(execution, oid); !nodes.empty())
     return error(
         Code::E_IN_USE,
-        fmt::format("the organisation still runs node {}; remove the node first", nodes.front().node_id()),
+        UserMessage("the organisation still runs node {}; remove the node first", nodes.front().node_id()),
         "release.oid");
   if (open_items_of(execution, oid) != 0)
     return error(Code::E_OPEN_ITEMS,

@@ -1,8 +1,6 @@
 // By which rules the chain goes on.
 #include "ledger/decisions/matter.h"
 
-#include <fmt/core.h>
-
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/pending_upgrade.h"
@@ -20,12 +18,12 @@ Result<void> check_rules(Execution& execution, const proto::RulesInForce& next) 
   const std::uint64_t lead_ms = execution.parameters().activation_lead_ms();
   if (next.from_ms() < now_ms + lead_ms)
     return error(Code::E_TOO_SOON,
-                 fmt::format("the new rules must start at least {} ms after the decision", lead_ms),
+                 UserMessage("the new rules must start at least {} ms after the decision", lead_ms),
                  "rules.from_ms");
   const std::uint64_t within_ms = lead_ms + execution.parameters().record_lifetime_max_ms();
   if (next.from_ms() > now_ms + within_ms)
     return error(Code::E_TIME,
-                 fmt::format("the new rules must start at most {} ms after the decision", within_ms),
+                 UserMessage("the new rules must start at most {} ms after the decision", within_ms),
                  "rules.from_ms");
   if (execution.rules().has(Feature::kExpiringUpgrades)) return {};
   const auto under_way = execution.read<proto::NextVoters>(config_key("voters/next"));

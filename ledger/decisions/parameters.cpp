@@ -1,5 +1,4 @@
 // The calendar of the chain, and its periods and limits.
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 #include <span>
@@ -57,11 +56,11 @@ Result<void> check_dates(const Dates& now, const Dates& after, std::uint32_t yea
     const auto day = parse_date(text, field);
     if (!day) return day.error();
     if (format_date(*day) != text || !is_of_year(static_cast<std::uint32_t>(*day), year))
-      return error(Code::E_FORMAT, fmt::format("{} is not a date in {}", text, year), field);
+      return error(Code::E_FORMAT, UserMessage("{} is not a date in {}", text, year), field);
     if (WorkCalendar().is_working_day(*day) != weekdays && std::ranges::count(now, text) == 0)
       return error(Code::E_FORMAT,
-                   weekdays ? fmt::format("{} falls on a weekend and is already a day off", text)
-                            : fmt::format("{} is already a working day", text),
+                   weekdays ? UserMessage("{} falls on a weekend and is already a day off", text)
+                            : UserMessage("{} is already a working day", text),
                    field);
   }
   return {};
@@ -72,7 +71,7 @@ Result<void> check_coming(const Dates& before, const Dates& after, const std::st
   std::set<std::string> changed;
   std::ranges::set_symmetric_difference(before, after, std::inserter(changed, changed.end()));
   if (changed.empty() || *changed.begin() > today) return {};
-  return error(Code::E_TIME, fmt::format("only future dates can be changed, not {}", *changed.begin()),
+  return error(Code::E_TIME, UserMessage("only future dates can be changed, not {}", *changed.begin()),
                "calendar.after");
 }
 
@@ -155,11 +154,11 @@ std::span<const Changeable> bounds_for(const Execution& execution, std::string_v
   return kChangeable;
 }
 
-std::string why_not_changed(const std::string& name) {
+UserMessage why_not_changed(const std::string& name) {
   const auto* field = proto::Parameters::descriptor()->FindFieldByName(name);
-  if (field == nullptr || name == kOutageBounds[0].name) return fmt::format("unknown parameter \"{}\"", name);
-  if (field->is_repeated()) return fmt::format("{} can be changed only by a calendar proposal", name);
-  return fmt::format("{} is fixed at genesis and cannot be changed", name);
+  if (field == nullptr || name == kOutageBounds[0].name) return UserMessage("unknown parameter \"{}\"", name);
+  if (field->is_repeated()) return UserMessage("{} can be changed only by a calendar proposal", name);
+  return UserMessage("{} is fixed at genesis and cannot be changed", name);
 }
 
 std::int64_t value_of(const google::protobuf::Message& parameters, const std::string& name) {
@@ -231,7 +230,7 @@ Result<void> check_calendar(Execution& execution, const proto::CalendarChange& c
   const int days = parameters.holidays_size() + parameters.workdays_size() + after.holidays_size() +
                    after.workdays_size() - now.holidays_size() - now.workdays_size();
   if (days <= kDaysMax) return {};
-  return error(Code::E_LIMIT, fmt::format("the calendar can list at most 4,000 days, not {}", days),
+  return error(Code::E_LIMIT, UserMessage("the calendar can list at most 4,000 days, not {}", days),
                "calendar.after");
 }
 
@@ -251,12 +250,12 @@ Result<void> check_parameter(Execution& execution, const proto::ParameterChange&
   if (change.after() < changeable->min || change.after() > changeable->max)
     return error(
         Code::E_FORMAT,
-        fmt::format("the value must be {} to {}, not {}", changeable->min, changeable->max, change.after()),
+        UserMessage("the value must be {} to {}, not {}", changeable->min, changeable->max, change.after()),
         "parameter.after");
   const std::int64_t now = current_value(execution, change.parameter());
   if (now != change.before())
     return error(Code::E_CONFLICT,
-                 fmt::format("the current value is {}, but the proposal expects {}; propose it again", now,
+                 UserMessage("the current value is {}, but the proposal expects {}; propose it again", now,
                              change.before()),
                  "parameter.before");
   if (now == change.after()) return error(Code::E_DUPLICATE, "nothing would change", "parameter.after");

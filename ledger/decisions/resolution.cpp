@@ -1,7 +1,6 @@
 #include "ledger/decisions/resolution.h"
 #include "ledger/assets/title.pb.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -122,7 +121,7 @@ Result<void> propose(Execution& execution, const Proposal& proposal) {
     return error(Code::E_FORMAT, "the proposal is empty", "propose");
   if (proposal.ByteSizeLong() > kProposalBytesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("the proposal must be at most 12,000 bytes, not {}", proposal.ByteSizeLong()),
+                 UserMessage("the proposal must be at most 12,000 bytes, not {}", proposal.ByteSizeLong()),
                  "propose");
   const proto::Configuration now = members_now(execution);
   CIRCULA_TRY(require_proposer(execution, now));

@@ -1,6 +1,5 @@
 #include "ledger/decisions/stops.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/decisions/matter.h"
@@ -40,7 +39,7 @@ Result<void> check_not_stopped(const ChainContext& chain, const proto::Record& r
   const std::uint64_t until_ms = stopped_until_ms(chain.stops, record.type(), time_ms);
   if (until_ms == 0 || (chain.rules.has(Feature::kStopExemptions) && is_exempt_from_stops(record))) return {};
   return error(Code::E_STOPPED,
-               fmt::format("the members have stopped records of type {} until {}", record.type(),
+               UserMessage("the members have stopped records of type {} until {}", record.type(),
                            format_time_ms(until_ms)),
                "type");
 }
@@ -48,7 +47,7 @@ Result<void> check_not_stopped(const ChainContext& chain, const proto::Record& r
 Result<void> check_stop(Execution& execution, const proto::StopChange& change) {
   constexpr std::uint32_t kGovern = 37, kClock = 39;
   if (execution.rules().find_record_type(change.type(), 1) == nullptr)
-    return error(Code::E_TYPE, fmt::format("unknown record type {}", change.type()), "stop.type");
+    return error(Code::E_TYPE, UserMessage("unknown record type {}", change.type()), "stop.type");
   if (change.type() == kGovern || change.type() == kClock)
     return error(Code::E_TYPE, "GOVERN and CLOCK records cannot be stopped", "stop.type");
   if (execution.rules().has(Feature::kStopExemptions) && change.type() == kUnstoppableRegOrder)
@@ -63,7 +62,7 @@ Result<void> check_stop(Execution& execution, const proto::StopChange& change) {
   if (change.until_ms() == 0) return {};
   const std::uint64_t max_ms = execution.parameters().stop_max_ms();
   if (change.until_ms() > now_ms && change.until_ms() <= now_ms + max_ms) return {};
-  return error(Code::E_TIME, fmt::format("the stop must end in the future, within {} ms", max_ms),
+  return error(Code::E_TIME, UserMessage("the stop must end in the future, within {} ms", max_ms),
                "stop.until_ms");
 }
 

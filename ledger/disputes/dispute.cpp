@@ -1,6 +1,5 @@
 #include "ledger/disputes/dispute.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -116,7 +115,7 @@ Result<void> check_admissible(Execution& execution, const LiveContract& contract
   const std::string field = "open.milestone";
   if (const auto pending = pending_dispute(execution, contract.id, n))
     return error(Code::E_DUPLICATE,
-                 fmt::format("dispute {} about this milestone is still open; reply in it instead",
+                 UserMessage("dispute {} about this milestone is still open; reply in it instead",
                              object_text(ObjectKind::kDispute, pending->id)),
                  field);
   // During a delivery, a ruling can be a side's only way to obtain the hold.
@@ -132,7 +131,7 @@ Result<void> check_admissible(Execution& execution, const LiveContract& contract
       response_deadline(execution, start_of_day(day_of(window.from_s) + 1) + days * kSecondsPerDay);
   if (window.from_s == 0 || execution.time_s() < end_s) return {};
   return error(Code::E_LATE,
-               fmt::format("the last day to open a dispute was {}; the parties can still agree on a price",
+               UserMessage("the last day to open a dispute was {}; the parties can still agree on a price",
                            day_key(end_s - 1)),
                field);
 }
@@ -200,7 +199,7 @@ Result<void> reply_in_dispute(Execution& execution, const proto::DisputeReply& b
   if (std::ranges::count(dispute.state.submissions(), author, &proto::DisputeSubmission::by) >=
       kSubmissionsPerSideMax)
     return error(Code::E_LIMIT,
-                 fmt::format("each side can submit evidence at most {} times", kSubmissionsPerSideMax),
+                 UserMessage("each side can submit evidence at most {} times", kSubmissionsPerSideMax),
                  "reply.evidence");
   add_submission(execution, dispute.state, author, body.evidence());
   write_dispute(execution, dispute);
@@ -227,7 +226,7 @@ Result<void> check_withdrawal_current(Execution& execution, const DisputeCase& d
   }
   if (!execution.has_draft() || !execution.changed_since_draft(step)) return {};
   return error(Code::E_CONFLICT,
-               fmt::format("the dispute or its delivery changed at {}; review it, and create a new draft",
+               UserMessage("the dispute or its delivery changed at {}; review it, and create a new draft",
                            format_time(step.changed_s)),
                field);
 }
@@ -252,7 +251,7 @@ Result<void> waive_claim(Execution& execution, const proto::DisputeWaive& body) 
   CIRCULA_TRY(check_amount(body.amount_minor(), "waive.amount_minor"));
   CIRCULA_TRY(settlement_bank(execution, body.exchange(), body.currency(), "waive.exchange"));
   if (!execution.exists(org_key(body.debtor())))
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.debtor()), "waive.debtor");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.debtor()), "waive.debtor");
   CIRCULA_TRY(execution.require(creditor, kExecutive, "author"));
   const SubjectKey key = waiver_key(execution.new_id());
   CIRCULA_TRY(check_unused_key(execution, key));

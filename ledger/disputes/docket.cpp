@@ -1,6 +1,5 @@
 #include "ledger/disputes/docket.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -49,7 +48,7 @@ std::optional<Veto> blocked_delivery_veto(Execution& execution, const ShortId& c
   const Seconds until_s = contest_deadline(execution, std::max(milestone.due_s(), milestone.cure_until_s()));
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{
-      error(Code::E_TOO_SOON, fmt::format("the delivery is blocked, and the seller can still open a "
+      error(Code::E_TOO_SOON, UserMessage("the delivery is blocked, and the seller can still open a "
                                           "dispute; terminate from {}, or with the seller's signature",
                                           day_key(until_s)))};
 }
@@ -83,12 +82,12 @@ Result<DisputeCase> find_dispute(Execution& execution, const std::string& id, co
 
 Result<void> check_dispute_open(const proto::DisputeState& dispute, const std::string& field) {
   if (dispute.status() == proto::DISPUTE_STATUS_OPEN) return {};
-  return error(Code::E_STATE, fmt::format("the dispute ended on {}", day_key(dispute.ended_at_s())), field);
+  return error(Code::E_STATE, UserMessage("the dispute ended on {}", day_key(dispute.ended_at_s())), field);
 }
 
 Result<void> check_unused_key(Execution& execution, const SubjectKey& key) {
   if (!execution.exists(key)) return {};
-  return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
 }
 
 std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& contract, std::uint32_t n) {
@@ -143,7 +142,7 @@ std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& targe
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(
       Code::E_DISPUTED,
-      fmt::format("dispute {} stays milestone {} through {}, unless {} rules or the parties agree on a price",
+      UserMessage("dispute {} stays milestone {} through {}, unless {} rules or the parties agree on a price",
                   object_text(ObjectKind::kDispute, dispute->id), target.milestone, day_key(until_s - 1),
                   dispute->state.forum()))};
 }
@@ -151,7 +150,7 @@ std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& targe
 std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target) {
   if (const auto dispute = pending_dispute(execution, must(target.contract), target.milestone))
     return Veto{
-        error(Code::E_DISPUTED, fmt::format("delivery has started, so the hold remains until dispute {} "
+        error(Code::E_DISPUTED, UserMessage("delivery has started, so the hold remains until dispute {} "
                                             "ends; ask the forum or a regulator of the exchange to rule",
                                             object_text(ObjectKind::kDispute, dispute->id)))};
   const auto contract = execution.must_read<proto::ContractState>(contract_key(*target.contract));
@@ -164,7 +163,7 @@ std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& t
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(
       Code::E_TOO_SOON,
-      fmt::format(
+      UserMessage(
           "the seller can still dispute the rejection; terminate from {}, or with the seller's signature",
           day_key(until_s)))};
 }

@@ -1,6 +1,5 @@
 #include "ledger/disputes/outcome.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -121,7 +120,7 @@ Result<void> require_adjudicator(Execution& execution, const proto::DisputeState
   if (author == dispute.forum()) return check_forum_can_rule(execution, dispute);
   if (can_rule_instead(execution, author, dispute)) return {};
   return error(Code::E_TOO_SOON,
-               fmt::format("only the forum {} can rule now; a regulator can rule from {}", dispute.forum(),
+               UserMessage("only the forum {} can rule now; a regulator can rule from {}", dispute.forum(),
                            day_key(response_deadline(execution, dispute.rule_by_s()))),
                "author");
 }
@@ -135,7 +134,7 @@ Result<void> check_offer_current(Execution& execution, const LiveContract& contr
   if (!execution.has_draft() || !execution.changed_since_draft(step)) return {};
   return error(
       Code::E_CONFLICT,
-      fmt::format("the delivery or price of milestone {} changed at {}; review it, and create a new draft", n,
+      UserMessage("the delivery or price of milestone {} changed at {}; review it, and create a new draft", n,
                   format_time(step.changed_s)),
       "agree.milestone");
 }
@@ -172,14 +171,14 @@ Result<std::int64_t> require_disputable(Execution& execution, LiveContract& cont
   CIRCULA_TRY(find_milestone(contract, n, field));
   if (const std::int64_t minor = disputable_minor(execution, contract, n); minor != 0) return minor;
   return error(Code::E_NOT_FUNDED,
-               fmt::format("milestone {} has neither a hold nor a refundable settlement", n), field);
+               UserMessage("milestone {} has neither a hold nor a refundable settlement", n), field);
 }
 
 Result<void> check_disputed_price(std::int64_t price_minor, std::int64_t most_minor,
                                   const std::string& currency, const std::string& field) {
   if (price_minor >= 0 && price_minor <= most_minor) return {};
   return error(Code::E_AMOUNT,
-               fmt::format("the price must be from 0 to {}, the amount that is held or still refundable",
+               UserMessage("the price must be from 0 to {}, the amount that is held or still refundable",
                            amount_text(most_minor, currency)),
                field);
 }
@@ -192,7 +191,7 @@ Result<void> check_forum_can_rule(Execution& execution, const proto::DisputeStat
     if (are_affiliated(execution, dispute.forum(), side))
       return error(
           Code::E_RELATED,
-          fmt::format("the forum is not independent of {}; a regulator of the exchange can rule", side),
+          UserMessage("the forum is not independent of {}; a regulator of the exchange can rule", side),
           "author");
   }
   // The refusal names nobody, because the agreements can be confidential.

@@ -1,6 +1,5 @@
 #include "ledger/duties/erasure.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -113,7 +112,7 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
   if (!data || data->recipient != state.issuer())
     return error(
         Code::E_ROLE,
-        fmt::format("{} has received no data under this licence; only its licensee can attest an erasure",
+        UserMessage("{} has received no data under this licence; only its licensee can attest an erasure",
                     state.issuer()),
         "author");
   const std::vector<Duty> duties = erasures_in_scope(execution, *data, state.scope(), {});
@@ -123,7 +122,7 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
                  "scope");
   if (duties.back().done_s != 0)
     return error(Code::E_DUPLICATE,
-                 fmt::format("the erasure was already attested at {}", format_time(duties.back().done_s)),
+                 UserMessage("the erasure was already attested at {}", format_time(duties.back().done_s)),
                  "scope");
   // The filing after the licence covered every cause, and so does its rejection.
   proto::AttestationScope whole = state.scope();
@@ -152,7 +151,7 @@ void mark_exited(Execution& execution, Duty& duty) {
   const auto organisation = execution.read<proto::OrgState>(org_key(duty.owed_by));
   if (duty.done_s == 0 && organisation && organisation->status() == proto::ORG_STATUS_EXITED)
     duty.permitted =
-        error(Code::E_STATE, fmt::format("{} has exited and can no longer attest an erasure", duty.owed_by));
+        error(Code::E_STATE, UserMessage("{} has exited and can no longer attest an erasure", duty.owed_by));
 }
 
 void add_erasure_duties(Execution& execution, const google::protobuf::Message& /*fields*/, TaskList& list) {

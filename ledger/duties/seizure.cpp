@@ -1,6 +1,5 @@
 #include "ledger/duties/seizure.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -35,7 +34,7 @@ Result<void> require_custodian(Execution& execution, const proto::RegSeize& body
   if (is_regulator(execution, body.to()) || are_affiliated(execution, body.to(), execution.author_oid()) ||
       body.to() == body.from())
     return error(Code::E_RELATED,
-                 fmt::format("{} cannot be the custodian; choose an organisation other than the owner, a "
+                 UserMessage("{} cannot be the custodian; choose an organisation other than the owner, a "
                              "regulator or the author's affiliates",
                              body.to()),
                  "seize.to");
@@ -46,15 +45,15 @@ Result<std::uint32_t> seizable_ppm(Execution& execution, const ShortId& title, c
   const std::uint32_t held = held_ppm(right_table(execution, title, body.right()), body.from());
   if (held == 0)
     return error(Code::E_NO_RIGHT,
-                 fmt::format("{} holds no share of right {}", body.from(), right_letter(body.right())),
+                 UserMessage("{} holds no share of right {}", body.from(), right_letter(body.right())),
                  "seize.from");
   if (body.ppm() > held)
-    return error(Code::E_PPM, fmt::format("{} holds only {} ppm, not {}", body.from(), held, body.ppm()),
+    return error(Code::E_PPM, UserMessage("{} holds only {} ppm, not {}", body.from(), held, body.ppm()),
                  "seize.ppm");
   const std::uint32_t unpledged = held - pledged_ppm(execution, title, body.right(), body.from());
   if (unpledged == 0 || body.ppm() > unpledged)
     return error(Code::E_ENCUMBERED,
-                 fmt::format("{} has only {} unpledged ppm; the lender, or a regulator with a court's order, "
+                 UserMessage("{} has only {} unpledged ppm; the lender, or a regulator with a court's order, "
                              "must release the pledge first",
                              body.from(), unpledged),
                  "seize.ppm");
@@ -104,14 +103,14 @@ Result<void> seize_money(Execution& execution, const ShortId& id, const proto::R
     is_named |= accounts.reg_order() == body.reg_order();
   }
   if (!is_named)
-    return error(Code::E_REF, fmt::format("the order does not freeze this account of {}", body.from()),
+    return error(Code::E_REF, UserMessage("the order does not freeze this account of {}", body.from()),
                  "seize.from");
   CIRCULA_TRY(require_account(execution, body.to(), {body.exchange(), body.currency()}, "seize.to"));
   const SubjectKey seizure = seizure_key(id);
   Postings postings(execution, venue, proto::MONEY_CAUSE_UNSPECIFIED, id);
   if (postings.balance(AccountKind::kOwed, body.to()) > 0)
     return error(Code::E_CLAWBACK,
-                 fmt::format("the money would repay debts of {}; choose another custodian", body.to()),
+                 UserMessage("the money would repay debts of {}; choose another custodian", body.to()),
                  "seize.to");
   CIRCULA_TRY(postings.seize(body.from(), body.amount_minor(), seizure, "seize.amount_minor"));
   postings.credit(body.to(), body.amount_minor(), seizure);
@@ -134,7 +133,7 @@ Result<proto::RegOrderState> authorise_seizure(Execution& execution, const proto
     return error(Code::E_REF, "the order freezes all titles to the data; freeze the title itself to seize it",
                  kSeizedOrderField);
   if (!execution.exists(org_key(body.from())))
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.from()), "seize.from");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.from()), "seize.from");
   CIRCULA_TRY(check_may_dispossess(execution, body.from(), "seize.from"));
   CIRCULA_TRY(check_not_reversed(execution, order.freeze().has_subject()
                                                 ? title_key(short_id(order.freeze().subject()))
@@ -222,7 +221,7 @@ const Family kSeizureNoticeFamily = {"seizure_notice",
 Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
   CIRCULA_TRY(const auto order, authorise_seizure(execution, body));
   const SubjectKey key = seizure_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   proto::SeizureState state;
   state.set_regulator(execution.author_oid());
   *state.mutable_seize() = body;
@@ -236,7 +235,7 @@ Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
   if (order.regulator() != state.regulator())
     return error(
         Code::E_SCOPE,
-        fmt::format(
+        UserMessage(
             "{} could lift this freeze during the notice period; issue your own freeze, and cite that one",
             order.regulator()),
         kSeizedOrderField);

@@ -5,8 +5,6 @@
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/message.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <limits>
 #include <optional>
@@ -31,12 +29,12 @@ constexpr int kOneofsMax = 64;
 
 // What is wrong, and where; the path grows from the inside out while the walk unwinds.
 struct Fault {
-  std::string detail;
+  UserMessage detail;
   std::string path;
 };
 using Verdict = std::optional<Fault>;
 
-Fault fault(std::string detail) { return {std::move(detail), {}}; }
+Fault fault(UserMessage detail) { return {std::move(detail), {}}; }
 
 Fault below(std::string name, Fault inner) {
   if (!inner.path.empty() && inner.path.front() != '[') name += '.';
@@ -114,7 +112,7 @@ class WireReader {
     std::uint64_t length = 0;
     if (auto bad = read_varint(length)) return bad;
     if (length > rest_.size()) {
-      return fault(fmt::format("length {} exceeds the remaining {} bytes", length, rest_.size()));
+      return fault(UserMessage("length {} exceeds the remaining {} bytes", length, rest_.size()));
     }
     content = rest_.first(static_cast<std::size_t>(length));
     rest_ = rest_.subspan(static_cast<std::size_t>(length));
@@ -158,7 +156,7 @@ Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value, st
     case FieldDescriptor::TYPE_ENUM:
       if (!fits_int32() || !is_known_to(rules, field.enum_type()->FindValueByNumber(
                                                    static_cast<int>(static_cast<std::int64_t>(value))))) {
-        return fault(fmt::format("{} is not a value of {}", static_cast<std::int64_t>(value),
+        return fault(UserMessage("{} is not a value of {}", static_cast<std::int64_t>(value),
                                  field.enum_type()->name()));
       }
       return std::nullopt;
@@ -181,7 +179,7 @@ class Walk {
 
   [[nodiscard]] Verdict message(ByteView bytes, const MessageType& type, std::size_t depth) {
     if (depth > limits_.depth_max) {
-      return fault(fmt::format("messages are nested more than {} levels deep", limits_.depth_max));
+      return fault(UserMessage("messages are nested more than {} levels deep", limits_.depth_max));
     }
     WireReader reader(bytes);
     int last_number = 0;
@@ -215,7 +213,7 @@ class Walk {
     const std::uint64_t number = tag >> 3;
     field = tag > kTagMax ? nullptr : type.FindFieldByNumber(static_cast<int>(number));
     if (!is_known_to(limits_.rules, field)) {
-      return fault(fmt::format("field number {} is unknown in {}", number, type.name()));
+      return fault(UserMessage("field number {} is unknown in {}", number, type.name()));
     }
     std::optional<WireType> expected = wire_type_of(*field);
     if (!expected || field->is_map()) {
@@ -224,7 +222,7 @@ class Walk {
     if (field->is_packed()) expected = WireType::kLengthDelimited;
     if ((tag & 7) != static_cast<std::uint64_t>(*expected)) {
       return below(field->name(),
-                   fault(fmt::format("wire type {}, expected {}", tag & 7, static_cast<int>(*expected))));
+                   fault(UserMessage("wire type {}, expected {}", tag & 7, static_cast<int>(*expected))));
     }
     return std::nullopt;
   }
@@ -233,7 +231,7 @@ class Walk {
     const OneofDescriptor* choice = field.real_containing_oneof();
     if (choice == nullptr || choice->index() >= kOneofsMax) return std::nullopt;
     const std::uint64_t bit = std::uint64_t{1} << choice->index();
-    if ((seen & bit) != 0) return fault(fmt::format("another member of {} is already set", choice->name()));
+    if ((seen & bit) != 0) return fault(UserMessage("another member of {} is already set", choice->name()));
     seen |= bit;
     return std::nullopt;
   }
@@ -270,7 +268,7 @@ class Walk {
     if (nested) return message(bytes, *field.message_type(), depth + 1);
     if (field.type() == FieldDescriptor::TYPE_STRING) {
       if (const auto offset = crypto::first_invalid_utf8(crypto::as_text(bytes))) {
-        return fault(fmt::format("invalid UTF-8 at byte {}", *offset));
+        return fault(UserMessage("invalid UTF-8 at byte {}", *offset));
       }
     }
     return std::nullopt;
@@ -297,7 +295,7 @@ class Walk {
 
   [[nodiscard]] Verdict count_element() {
     if (++elements_ > limits_.elements_max) {
-      return fault(fmt::format("more than {} elements", limits_.elements_max));
+      return fault(UserMessage("more than {} elements", limits_.elements_max));
     }
     return std::nullopt;
   }
@@ -368,7 +366,7 @@ Result<void> parse_canonical_into(ByteView bytes, google::protobuf::Message& mes
   if (auto checked = check_canonical(bytes, *message.GetDescriptor(), limits, code); !checked) return checked;
   if (bytes.size() > static_cast<std::size_t>(std::numeric_limits<int>::max()) ||
       !message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-    return error(code, fmt::format("cannot decode the bytes as {}", message.GetDescriptor()->name()));
+    return error(code, UserMessage("cannot decode the bytes as {}", message.GetDescriptor()->name()));
   }
   return {};
 }

@@ -1,7 +1,5 @@
 #include "ledger/format/entry.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "ledger/values/feature.h"
 
@@ -120,7 +118,7 @@ Result<Entry> decode_entry(ByteView bytes) {
       entry = GenesisEntry{in.fixed<Digest>(), in.u16be(), in.fixed<Digest>()};
       break;
     default:
-      return error(Code::E_FORMAT, fmt::format("unknown entry kind {}", tag));
+      return error(Code::E_FORMAT, UserMessage("unknown entry kind {}", tag));
   }
   if (auto done = in.finish("entry"); !done) return error(Code::E_FORMAT, done.error().detail);
   if (const auto* block = std::get_if<BlockEntry>(&entry);

@@ -1,7 +1,5 @@
 #include "ledger/format/envelope.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -20,12 +18,12 @@ std::string numbered(std::string_view what, std::size_t number) {
 
 Result<void> check_key_size(const std::string& bytes, const std::string& field) {
   if (bytes.size() == PublicKey::kSize) return {};
-  return error(Code::E_CANONICAL, fmt::format("a public key must be 32 bytes long, not {}", bytes.size()),
+  return error(Code::E_CANONICAL, UserMessage("a public key must be 32 bytes long, not {}", bytes.size()),
                field);
 }
 
 Error unexpected_suite(std::uint32_t suite) {
-  return error(Code::E_SUITE, fmt::format("expected suite 1, found {}", suite), "suite");
+  return error(Code::E_SUITE, UserMessage("expected suite 1, found {}", suite), "suite");
 }
 
 }  // namespace
@@ -86,7 +84,7 @@ Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Bytes>& r
 
 Result<std::shared_ptr<const Envelope>> Envelope::decode(Bytes bytes, const Digest& chain_id) {
   if (bytes.size() > kEnvelopeBytesMax) {
-    return error(Code::E_SIZE, fmt::format("the envelope has {} bytes; the limit is 1 MiB", bytes.size()));
+    return error(Code::E_SIZE, UserMessage("the envelope has {} bytes; the limit is 1 MiB", bytes.size()));
   }
   std::shared_ptr<Envelope> envelope(new Envelope(std::move(bytes)));
   if (auto good = envelope->read(chain_id); !good) return good.error();
@@ -103,7 +101,7 @@ Result<void> Envelope::read(const Digest& chain_id) {
     return unexpected_suite(message->suite());
   const auto count = static_cast<std::size_t>(message->records_size());
   if (count == 0 || count > kEnvelopeRecordsMax) {
-    return error(Code::E_LIMIT, fmt::format("an envelope must contain 1 to 4,096 records, not {}", count),
+    return error(Code::E_LIMIT, UserMessage("an envelope must contain 1 to 4,096 records, not {}", count),
                  "records");
   }
   if (static_cast<std::size_t>(message->signatures_size()) > kEnvelopeSignaturesMax) {
@@ -152,7 +150,7 @@ Result<void> Envelope::check_signers(const proto::Envelope& message) {
   }
   if (expected.size() != static_cast<std::size_t>(message.signatures_size())) {
     return error(Code::E_SIGNERS,
-                 fmt::format("wrong number of signatures: expected {}, found {}", expected.size(),
+                 UserMessage("wrong number of signatures: expected {}, found {}", expected.size(),
                              message.signatures_size()),
                  "signatures");
   }
@@ -163,7 +161,7 @@ Result<void> Envelope::check_signers(const proto::Envelope& message) {
     if (found.public_key() != key) {
       return error(
           Code::E_SIGNERS,
-          fmt::format("expected a signature by {}, found one by {}", crypto::to_hex(crypto::as_bytes(key)),
+          UserMessage("expected a signature by {}, found one by {}", crypto::to_hex(crypto::as_bytes(key)),
                       crypto::to_hex(crypto::as_bytes(found.public_key()))),
           field);
     }

@@ -1,7 +1,5 @@
 #include "ledger/format/genesis.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -66,9 +64,9 @@ Result<void> check_settlement_banks(const proto::Genesis& genesis) {
   for (const proto::SettlementBank& each : genesis.settlement_banks()) {
     if (auto good = check_current_currency(genesis.rules(), each.currency(), list); !good) return good;
     if (!has_kind(each.exchange(), proto::ORG_KIND_EXCHANGE))
-      return error(Code::E_ROLE, fmt::format("{} is not an exchange in this genesis", each.exchange()), list);
+      return error(Code::E_ROLE, UserMessage("{} is not an exchange in this genesis", each.exchange()), list);
     if (!has_kind(each.bank(), proto::ORG_KIND_BANK))
-      return error(Code::E_ROLE, fmt::format("{} is not a bank in this genesis", each.bank()), list);
+      return error(Code::E_ROLE, UserMessage("{} is not a bank in this genesis", each.bank()), list);
   }
   return {};
 }
@@ -139,7 +137,7 @@ Result<void> Genesis::check() const {
   if (message_.format() != kFormatVersion || message_.rules() == 0 || message_.rules() > kNewestRules) {
     return error(
         Code::E_FORMAT_VERSION,
-        fmt::format(
+        UserMessage(
             "the genesis uses format {} and rules {}, but this version supports format 1 and rules 1 to {}",
             message_.format(), message_.rules(), kNewestRules));
   }
@@ -189,7 +187,7 @@ Result<void> Genesis::check() const {
     const std::string& parent = organisation.profile().parent();
     if (!parent.empty() && (parent == organisation.oid() || !oids.contains(parent)))
       return error(Code::E_NOT_FOUND,
-                   fmt::format("the parent {} must be another organisation in the genesis", parent),
+                   UserMessage("the parent {} must be another organisation in the genesis", parent),
                    "organisations");
   }
   if (auto good = check_settlement_banks(message_); !good) return good;
@@ -253,8 +251,8 @@ bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules) {
   return are_production_rules(rules) || !is_production(genesis);
 }
 
-std::string unapproved_rules_text(std::uint64_t rules) {
-  return fmt::format("rules {} are not approved for production: use rules {}", rules, kProductionRules);
+UserMessage unapproved_rules_text(std::uint64_t rules) {
+  return UserMessage("rules {} are not approved for production: use rules {}", rules, kProductionRules);
 }
 
 Bytes genesis_statement(const Digest& chain_id) { return statement(kGenesisContext, chain_id, {}); }
@@ -272,7 +270,7 @@ Result<void> Genesis::check_signatures(const Signatures& signatures) const {
     const crypto::VerifyJob job{key, signed_bytes, signature};
     if (!parse_member_signature(message_.rules(), signature.text()) || !crypto::verify_batch({&job, 1})[0]) {
       return error(Code::E_SIG,
-                   fmt::format("the genesis signature of {} does not verify", crypto::to_hex(key.view())));
+                   UserMessage("the genesis signature of {} does not verify", crypto::to_hex(key.view())));
     }
     if (const auto owner = owners.find(key); owner != owners.end()) signed_by.insert(owner->second);
   }
@@ -284,7 +282,7 @@ Result<void> Genesis::check_signatures(const Signatures& signatures) const {
     missing += (missing.empty() ? "\"" : ", \"") + organisation.profile().name() + "\" (" + oid + ")";
   }
   if (missing.empty()) return {};
-  return error(Code::E_SIGNERS, fmt::format("genesis still needs the signature of {}", missing));
+  return error(Code::E_SIGNERS, UserMessage("genesis still needs the signature of {}", missing));
 }
 
 std::string Genesis::fingerprint() const {

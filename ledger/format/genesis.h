@@ -18,7 +18,7 @@ namespace circula::ledger {
 
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
 // The rules of a new production chain, and the newest that are approved for one.
-inline constexpr std::uint32_t kProductionRules = 3;
+inline constexpr std::uint32_t kProductionRules = 4;
 inline constexpr std::uint32_t kNewestRules = 4;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
@@ -57,7 +57,7 @@ class Genesis {
 // Whether this chain may be founded with these rules, or upgraded to them. No record's outcome depends on it.
 [[nodiscard]] bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules);
 // The message for rules that are not.
-[[nodiscard]] std::string unapproved_rules_text(std::uint64_t rules);
+[[nodiscard]] UserMessage unapproved_rules_text(std::uint64_t rules);
 
 // An organisation as a member file has it, and its keys, which nobody else may have: E_USCC, E_FORMAT, E_PI_FIELD,
 // E_ROLE, E_KEY_REUSED, E_POP, E_LAST_KEY.

@@ -1,6 +1,5 @@
 #include "ledger/format/genesis_file.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -37,7 +36,7 @@ std::string write_genesis_file(const GenesisFile& file) {
 Result<GenesisFile> read_genesis_file(std::string_view text) {
   const auto parsed = parse_json(text);
   if (!parsed)
-    return error(Code::E_FORMAT, fmt::format("not a genesis file: {}", parsed.error().detail),
+    return error(Code::E_FORMAT, UserMessage("not a genesis file: {}", parsed.error().detail),
                  parsed.error().field);
   const auto* object = parsed->if_object();
   const auto* genesis = object == nullptr ? nullptr : object->if_contains("genesis");
@@ -46,7 +45,7 @@ Result<GenesisFile> read_genesis_file(std::string_view text) {
   if (format == nullptr || !format->is_string() ||
       (format->get_string() != kGenesisFormat && format->get_string() != kSm2GenesisFormat)) {
     return error(Code::E_FORMAT_VERSION,
-                 fmt::format("unsupported genesis file format: expected {}", kGenesisFormat));
+                 UserMessage("unsupported genesis file format: expected {}", kGenesisFormat));
   }
   if (genesis == nullptr || !genesis->is_string() || signatures == nullptr || !signatures->is_array()) {
     return error(Code::E_FORMAT,

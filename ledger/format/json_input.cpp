@@ -1,7 +1,6 @@
 // The reading half of json_view.h.
 #include <google/protobuf/message.h>
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <charconv>
 #include <limits>
@@ -82,11 +81,12 @@ class Input {
       if (field == nullptr || time_name(*field) != key) continue;
       return time(value, object.if_contains(field->name()), message, *field, below(path, key));
     }
-    return wrong(below(path, key),
-                 fmt::format("unknown field \"{}\" in {}", key, type.name()) + unknown_key_hint(type, key));
+    return wrong(
+        below(path, key),
+        UserMessage("unknown field \"{}\" in {}", key, type.name()).followed_by(unknown_key_hint(type, key)));
   }
 
-  [[nodiscard]] static std::string unknown_key_hint(const MessageType& type, const std::string& key) {
+  [[nodiscard]] static UserMessage unknown_key_hint(const MessageType& type, const std::string& key) {
     std::vector<std::string> names;
     for (int i = 0; i < type.field_count(); ++i) names.push_back(type.field(i)->name());
     return nearest_name_hint(key, names);
@@ -96,7 +96,7 @@ class Input {
                                             const std::string& path) const {
     const OneofDescriptor* choice = field.real_containing_oneof();
     if (choice == nullptr || !message.GetReflection()->HasOneof(message, choice)) return {};
-    return wrong(path, fmt::format("only one member of {} may be given", choice->name()));
+    return wrong(path, UserMessage("only one member of {} may be given", choice->name()));
   }
 
   [[nodiscard]] Result<void> time(const json::value& value, const json::value* number, Message& message,
@@ -106,7 +106,7 @@ class Input {
     if (number != nullptr) {
       const std::optional<std::uint64_t> given = to_integer<std::uint64_t>(*number);
       if (given && time_text(field, *given) == std::string_view(*text)) return {};
-      return wrong(path, fmt::format("the time conflicts with {}; omit one of them", field.name()));
+      return wrong(path, UserMessage("the time conflicts with {}; omit one of them", field.name()));
     }
     const Result<Seconds> seconds = parse_time(std::string_view(*text), path);
     if (!seconds) return wrong(path, seconds.error().detail);
@@ -172,7 +172,7 @@ class Input {
                                          const) const {
     const std::optional<Number> number = to_integer<Number>(value);
     if (!number) {
-      return wrong(path, fmt::format("expected an integer from {} to {}", std::numeric_limits<Number>::min(),
+      return wrong(path, UserMessage("expected an integer from {} to {}", std::numeric_limits<Number>::min(),
                                      std::numeric_limits<Number>::max()));
     }
     store(message, field, *number, set, add);
@@ -193,7 +193,7 @@ class Input {
       }
       if (candidate.number() != 0) names += (names.empty() ? "" : ", ") + name;
     }
-    return wrong(path, fmt::format("expected one of {}", names));
+    return wrong(path, UserMessage("expected one of {}", names));
   }
 
   [[nodiscard]] Result<void> text(const json::value& value, Message& message, const FieldDescriptor& field,
@@ -227,7 +227,7 @@ class Input {
     if (name->kind != *form.object && !(form.either && registered)) {
       return wrong(path, form.either
                              ? "expected an id that begins with as- or pd-"
-                             : fmt::format("expected an id that begins with {}-", prefix(*form.object)));
+                             : UserMessage("expected an id that begins with {}-", prefix(*form.object)));
     }
     return std::string(name->id.text());
   }
@@ -244,7 +244,7 @@ class Input {
     return {};
   }
 
-  [[nodiscard]] Error wrong(const std::string& path, std::string detail) const {
+  [[nodiscard]] Error wrong(const std::string& path, UserMessage detail) const {
     return error(code_, std::move(detail), path);
   }
 

@@ -1,7 +1,5 @@
 #include "ledger/format/json_text.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/parse.hpp>
@@ -75,26 +73,26 @@ struct KeyWatch {
   std::optional<std::string> twice;  // the key that stands twice
 };
 
-std::string place_of(std::string_view before) {
+UserMessage place_of(std::string_view before) {
   const auto lines = std::count(before.begin(), before.end(), '\n');
   const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
-  return fmt::format("line {}, column {}", lines + 1, before.size() - line_start + 1);
+  return UserMessage("line {}, column {}", lines + 1, before.size() - line_start + 1);
 }
 
 // What people do to a file, where the parser only says "syntax error".
-std::string cause(std::string_view text, std::size_t at, const json::error_code& failed) {
+UserMessage cause(std::string_view text, std::size_t at, const json::error_code& failed) {
   constexpr std::string_view kBlank = " \t\r\n";
   if (text.find_first_not_of(kBlank) == std::string_view::npos) return "the input is empty";
   const std::string_view rest = text.substr(at);
   for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019", "\uff02"}) {
-    if (rest.starts_with(quote)) return fmt::format("use a straight quote (\") instead of {}", quote);
+    if (rest.starts_with(quote)) return UserMessage("use a straight quote (\") instead of {}", quote);
   }
   const auto before = text.substr(0, at).find_last_not_of(kBlank);
   const bool closes = rest.starts_with('}') || rest.starts_with(']');
   if (closes && before != std::string_view::npos && text[before] == ',') return "remove the trailing comma";
   if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
     return "comments are not allowed";
-  return failed.message();
+  return UserMessage(failed.message());
 }
 
 }  // namespace
@@ -112,17 +110,17 @@ Result<json::value> parse_json(std::string_view text, const json::storage_ptr& m
   json::error_code failed;
   const std::size_t read = watch.write_some(false, text.data(), text.size(), failed);
   if (watch.handler().values > values_max)
-    return error(Code::E_FORMAT, fmt::format("more than {} JSON values", values_max));
+    return error(Code::E_FORMAT, UserMessage("more than {} JSON values", values_max));
   if (!failed && read < text.size()) failed = json::error::extra_data;
   if (failed) {
     const std::optional<std::string>& twice = watch.handler().twice;
-    const std::string why =
-        twice ? fmt::format("duplicate key \"{}\" in an object", *twice)
-              : fmt::format("invalid JSON: {}", cause(text, std::min(read, text.size()), failed));
-    return error(Code::E_FORMAT, why, place_of(text.substr(0, std::min(read, text.size()))));
+    const UserMessage why =
+        twice ? UserMessage("duplicate key \"{}\" in an object", *twice)
+              : UserMessage("invalid JSON: {}", cause(text, std::min(read, text.size()), failed));
+    return error(Code::E_FORMAT, why, place_of(text.substr(0, std::min(read, text.size()))).text());
   }
   json::value value = json::parse(text, failed, memory, options);
-  if (failed) return error(Code::E_FORMAT, fmt::format("invalid JSON: {}", failed.message()));
+  if (failed) return error(Code::E_FORMAT, UserMessage("invalid JSON: {}", failed.message()));
   return value;
 }
 

@@ -1,7 +1,5 @@
 #include "ledger/format/membership.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 
@@ -52,7 +50,7 @@ Result<void> check_limits(const proto::Configuration& configuration, std::uint32
   const std::uint32_t voters = voter_count(configuration);
   if (voters == 0 || voters > kVotersMax)
     return error(Code::E_LIMIT,
-                 fmt::format("a chain must have 1 to 9 voters; this change would leave {}", voters),
+                 UserMessage("a chain must have 1 to 9 voters; this change would leave {}", voters),
                  "members");
   if (finality_extra > voters - finality_quorum(voters, 0))
     return error(Code::E_LIMIT, "finality would need more cosignatures than there are voters", "members");
@@ -90,7 +88,7 @@ bool is_joint(const proto::Configuration& configuration) {
 Result<void> check_rules_step(const proto::Configuration& now, const proto::Configuration& next) {
   constexpr std::size_t kProgramBytesMax = 32;
   constexpr int kApprovalsMax = 64;  // of at most nine voters, and regulators
-  const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "members"); };
+  const auto fault = [](const UserMessage& what) { return error(Code::E_FORMAT, what, "members"); };
   const proto::RulesInForce& rules = next.rules();
   // A plan may skip versions, so that a production chain never executes a block under rules 2.
   const bool by_resolution = has_feature(rules_of(now), Feature::kUpgradeByResolution);
@@ -163,20 +161,20 @@ Result<proto::Configuration> changed_members(const proto::Configuration& now,
   for (const std::uint32_t id : change.promote()) {
     const auto found = members.find(id);
     if (found == members.end())
-      return error(Code::E_NOT_FOUND, fmt::format("node {} is not a member", id), "members.promote");
+      return error(Code::E_NOT_FOUND, UserMessage("node {} is not a member", id), "members.promote");
     if (found->second.role() != proto::MEMBER_ROLE_LEARNER)
-      return error(Code::E_STATE, fmt::format("node {} is already a voter", id), "members.promote");
+      return error(Code::E_STATE, UserMessage("node {} is already a voter", id), "members.promote");
     found->second.set_role(proto::MEMBER_ROLE_VOTER);
   }
   for (const std::uint32_t id : change.remove()) {
     if (members.erase(id) == 0)
-      return error(Code::E_NOT_FOUND, fmt::format("node {} is not a member", id), "members.remove");
+      return error(Code::E_NOT_FOUND, UserMessage("node {} is not a member", id), "members.remove");
   }
   for (const proto::Member& member : change.add()) {
     if (auto good = check_member(member, "members.add"); !good) return good.error();
     if (find_member(now, member.node_id()) != nullptr || !members.emplace(member.node_id(), member).second)
       return error(Code::E_DUPLICATE,
-                   fmt::format("node {} is or was a member; node ids cannot be reused", member.node_id()),
+                   UserMessage("node {} is or was a member; node ids cannot be reused", member.node_id()),
                    "members.add.node_id");
   }
   proto::Configuration next = listed(members, now);
@@ -241,7 +239,7 @@ proto::Configuration next_step(const proto::Configuration& now, const proto::Con
 }
 
 Result<void> check_configuration_step(const proto::Configuration& now, ByteView next) {
-  const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "configuration"); };
+  const auto fault = [](const UserMessage& what) { return error(Code::E_FORMAT, what, "configuration"); };
   const auto configuration = parse_canonical<proto::Configuration>(next, Code::E_FORMAT);
   if (!configuration) return fault(configuration.error().detail);
   if (configuration->has_recovery()) return fault("only a recovery block has a recovery");
@@ -254,7 +252,7 @@ Result<void> check_configuration_step(const proto::Configuration& now, ByteView 
     if (auto good = check_member(member, "configuration"); !good) return good;
   }
   // What depends on the configuration of before has this field.
-  const auto step = [](const std::string& what) { return error(Code::E_FORMAT, what, "members"); };
+  const auto step = [](const UserMessage& what) { return error(Code::E_FORMAT, what, "members"); };
   if (is_joint(now)) {
     if (serialise_canonical(members_after(now)) == serialise_canonical(*configuration)) return {};
     return step("a joint configuration must be followed by its new voters");

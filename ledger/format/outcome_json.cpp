@@ -21,4 +21,15 @@ boost::json::object outcome_json(const OutcomeRow& row) {
           {"reserved", row.reserved()}};
 }
 
+boost::json::object message_json(const UserMessage& message) {
+  boost::json::array arguments;
+  for (const UserMessage::Argument& argument : message.arguments()) {
+    if (const auto* inner = std::get_if<UserMessage>(&argument))
+      arguments.emplace_back(message_json(*inner));
+    else
+      arguments.emplace_back(std::get<std::string>(argument));
+  }
+  return {{"id", message.id()}, {"arguments", std::move(arguments)}};
+}
+
 }  // namespace circula::ledger

@@ -9,4 +9,7 @@ namespace circula::ledger {
 
 [[nodiscard]] boost::json::object outcome_json(const OutcomeRow& row);
 
+// {"id": "cannot open {}: {}", "arguments": ["a.csv", {"id": "Permission denied", "arguments": []}]}
+[[nodiscard]] boost::json::object message_json(const UserMessage& message);
+
 }  // namespace circula::ledger

@@ -1,7 +1,5 @@
 #include "ledger/format/recovery.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -26,15 +24,15 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
                                                 std::uint64_t final_height) {
   if (!is_voter(now, survivor))
     return error(Code::E_USAGE,
-                 fmt::format("node {} is not a voter; plan the recovery on a voter, if necessary after "
+                 UserMessage("node {} is not a voter; plan the recovery on a voter, if necessary after "
                              "restoring it from a backup of this node (docs/operations/runbook.md)",
                              survivor));
   if (lost.contains(survivor))
     return error(Code::E_USAGE,
-                 fmt::format("node {} is the surviving node and cannot be listed as lost", survivor));
+                 UserMessage("node {} is the surviving node and cannot be listed as lost", survivor));
   for (const std::uint32_t node : lost) {
     if (find_member(now, node) == nullptr)
-      return error(Code::E_USAGE, fmt::format("node {} is not a member", node));
+      return error(Code::E_USAGE, UserMessage("node {} is not a member", node));
   }
   const auto lost_voters =
       std::ranges::count_if(lost, [&](std::uint32_t node) { return is_voter(now, node); });
@@ -76,7 +74,7 @@ Bytes recovery_statement(const Digest& chain_id, std::uint64_t height, const Dig
 }
 
 Result<void> check_recovery_step(const proto::Configuration& now, ByteView next, const BlockHeader& header) {
-  const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "configuration"); };
+  const auto fault = [](const UserMessage& what) { return error(Code::E_FORMAT, what, "configuration"); };
   const auto configuration = parse_canonical<proto::Configuration>(next, Code::E_FORMAT);
   if (!configuration) return fault(configuration.error().detail);
   if (!configuration->has_recovery()) return fault("the recovery block has no recovery details");

@@ -1,6 +1,5 @@
 #include "ledger/market/listing.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -58,12 +57,12 @@ Result<void> check_price(proto::PricingModel model, std::int64_t price_minor, co
     return error(Code::E_AMOUNT, "a listing with a tariff cannot have a fixed price", field);
   }
   if (price_minor >= 1 && price_minor <= kAmountMax) return {};
-  return error(Code::E_AMOUNT, fmt::format("the price must be 1 to {} minor units", kAmountMax), field);
+  return error(Code::E_AMOUNT, UserMessage("the price must be 1 to {} minor units", kAmountMax), field);
 }
 
 Result<void> check_purposes(const proto::ListingOpen& body) {
   if (body.purposes_size() > kPurposesMax)
-    return error(Code::E_LIMIT, fmt::format("at most 16 purposes are allowed, not {}", body.purposes_size()),
+    return error(Code::E_LIMIT, UserMessage("at most 16 purposes are allowed, not {}", body.purposes_size()),
                  "list.purposes");
   for (int item = 0; item < body.purposes_size(); ++item) {
     const std::string field = "list.purposes[" + std::to_string(item) + "]";
@@ -103,7 +102,7 @@ Result<void> require_exchange(Execution& execution, const std::string& exchange,
   const auto organisation = active_organisation(execution, exchange, field);
   if (!organisation) return organisation.error();
   if (!has_kind(*organisation, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, fmt::format("{} is not an exchange", exchange), field);
+    return error(Code::E_ROLE, UserMessage("{} is not an exchange", exchange), field);
   if (grade >= kGradeImportant) return require_for_grade(execution, exchange, grade, field);
   return execution.require(exchange, kExecutive, field);
 }
@@ -158,7 +157,7 @@ Result<SharedIncome> check_agreement(Execution& execution, const proto::ListingS
     return error(Code::E_REF, "the agreement is for a different product", field + ".agreement");
   if (state->currency() != listing.currency())
     return error(Code::E_CURRENCY,
-                 fmt::format("the currency must be {}, as in the revenue agreement", state->currency()),
+                 UserMessage("the currency must be {}, as in the revenue agreement", state->currency()),
                  field + ".currency");
   const LedgerAgreements agreements(execution);
   const ShortId id = short_id(listing.product());
@@ -181,7 +180,7 @@ Result<void> check_only_one(Execution& execution, const proto::ListingState& lis
   const auto other = execution.must_read<proto::ListingState>(taken->subject());
   if (!is_live(other, execution.time_s())) return {};
   return error(Code::E_ALREADY_LISTED,
-               fmt::format("the product is already listed at this exchange as {}", taken->subject()),
+               UserMessage("the product is already listed at this exchange as {}", taken->subject()),
                "list.product");
 }
 
@@ -237,7 +236,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body, const pr
   if (!product) return product.error();
   if (body.product_version() < 1 || body.product_version() > product->versions())
     return error(Code::E_NOT_FOUND,
-                 fmt::format("the product has no version {}; the latest is {}", body.product_version(),
+                 UserMessage("the product has no version {}; the latest is {}", body.product_version(),
                              product->versions()),
                  "list.product_version");
   const auto certified = find_certified(execution, body.product(), "list.product", Code::E_NOT_CERTIFIED);
@@ -265,7 +264,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body, const pr
     effect.add_agreements(std::string(agreement_of(name).text()));
   *state.mutable_agreements() = effect.agreements();
   const SubjectKey key = listing_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   execution.change(key, kEffectOpened, effect, state);
   take_unique(execution, live_key(state), key);
   count_live(execution, state, 1);

@@ -23,14 +23,14 @@ Result<void> check_data_items(const proto::ListingDetails& details, const std::s
   if (details.data_items_size() > kDataItemsMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("at most {} data items are allowed, not {}", kDataItemsMax, details.data_items_size()),
+        UserMessage("at most {} data items are allowed, not {}", kDataItemsMax, details.data_items_size()),
         field);
   std::set<std::string_view> seen;
   for (const std::string& item : details.data_items()) {
     const std::string path = fmt::format("{}[{}]", field, seen.size());
     CIRCULA_TRY(check_name(item, kDataItemBytesMax, path));
     if (!seen.insert(item).second)
-      return error(Code::E_FORMAT, fmt::format("duplicate data item \"{}\"", item), path);
+      return error(Code::E_FORMAT, UserMessage("duplicate data item \"{}\"", item), path);
   }
   return {};
 }

@@ -1,6 +1,5 @@
 #include "ledger/market/order.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -53,7 +52,7 @@ Result<void> check_purpose_of(const proto::ListingState& listing, const std::str
   const bool known = listing.purposes().empty() ||
                      std::ranges::find(listing.purposes(), purpose) != listing.purposes().end();
   if (known) return {};
-  return error(Code::E_PURPOSE, fmt::format("the listing does not allow the purpose \"{}\"", purpose),
+  return error(Code::E_PURPOSE, UserMessage("the listing does not allow the purpose \"{}\"", purpose),
                "place.purpose");
 }
 
@@ -62,7 +61,7 @@ Result<void> check_buyer(Execution& execution, const proto::ListingState& listin
   const proto::RightState sellers =
       right_table(execution, short_id(listing.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, buyer) == kWholePpm)
-    return error(Code::E_BUYER, fmt::format("{} holds all of right O and cannot buy from itself", buyer),
+    return error(Code::E_BUYER, UserMessage("{} holds all of right O and cannot buy from itself", buyer),
                  "author");
   if (!is_priced(listing)) return {};
   if (buyer == listing.exchange())
@@ -75,14 +74,14 @@ Result<void> check_total(const proto::ListingState& listing, const proto::OrderP
     if (body.quantity() == 1 && body.total_minor() >= 1 && body.total_minor() <= kAmountMax) return {};
     return error(
         Code::E_AMOUNT,
-        fmt::format("the listing has a tariff, so the quantity must be 1 and the total a budget of {} to {}",
+        UserMessage("the listing has a tariff, so the quantity must be 1 and the total a budget of {} to {}",
                     amount_text(1, listing.currency()), amount_text(kAmountMax, listing.currency())),
         "place.total_minor");
   }
   const Wide total = static_cast<Wide>(listing.price_minor()) * body.quantity();
   if (total <= kAmountMax && total == body.total_minor()) return {};
   return error(Code::E_AMOUNT,
-               fmt::format("the total must equal {} x {} and must not exceed {}", body.quantity(),
+               UserMessage("the total must equal {} x {} and must not exceed {}", body.quantity(),
                            amount_text(listing.price_minor(), listing.currency()),
                            amount_text(kAmountMax, listing.currency())),
                "place.total_minor");
@@ -126,7 +125,7 @@ Result<void> place(Execution& execution, const proto::OrderPlace& body) {
   if (auto good = check_saleable(execution, *listing, "place.listing"); !good) return good;
   if (body.price_version() != listing->price_version())
     return error(Code::E_PRICE_CHANGED,
-                 fmt::format("the current price version is {}, not {}", listing->price_version(),
+                 UserMessage("the current price version is {}, not {}", listing->price_version(),
                              body.price_version()),
                  "place.price_version");
   CIRCULA_TRY(apply_operation_terms(execution, body, *listing));
@@ -138,7 +137,7 @@ Result<void> place(Execution& execution, const proto::OrderPlace& body) {
                  "place.open_until_s");
 
   const SubjectKey key = order_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   proto::OrderPlaced effect;
   *effect.mutable_place() = body;
   effect.set_buyer(buyer);
@@ -164,7 +163,7 @@ Result<void> check_seller(Execution& execution, const proto::OrderState& order) 
   const proto::RightState sellers =
       right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, seller) == 0)
-    return error(Code::E_NO_RIGHT, fmt::format("{} holds no share of right O", seller), "author");
+    return error(Code::E_NO_RIGHT, UserMessage("{} holds no share of right O", seller), "author");
   if (seller == order.buyer()) return error(Code::E_BUYER, "the buyer cannot be the seller", "author");
   if (order.total_minor() == 0) return {};
   if (seller == order.exchange())

@@ -20,11 +20,11 @@ Result<void> check_price_cap(Execution& execution, const proto::OperatedState& o
   if (operated.capped_at_s() == 0)
     return error(
         Code::E_PRICE_GUIDE,
-        fmt::format("the product has no price cap; {} can set one with `operation price-cap`", department),
+        UserMessage("the product has no price cap; {} can set one with `operation price-cap`", department),
         field);
   return error(
       Code::E_PRICE_GUIDE,
-      fmt::format("the unit price exceeds the cap of {}; the seller must lower it, or {} must raise the cap",
+      UserMessage("the unit price exceeds the cap of {}; the seller must lower it, or {} must raise the cap",
                   unit_price_text(operated.price_cap_micros(), operated.currency()), department),
       field);
 }
@@ -36,9 +36,9 @@ Result<void> check_operation_purpose(const proto::OperationState& operation, con
   if (is_public_purpose(purpose) || std::ranges::count(operation.purposes(), purpose) != 0) return {};
   return error(
       Code::E_PURPOSE,
-      fmt::format(
+      UserMessage(
           "the operation does not allow the purpose \"{}\"; use {}, public-governance or public-interest",
-          purpose, fmt::join(operation.purposes(), ", ")),
+          purpose, fmt::to_string(fmt::join(operation.purposes(), ", "))),
       field);
 }
 
@@ -66,7 +66,7 @@ Result<void> apply_operation_terms(Execution& execution, const proto::OrderPlace
   if (order.total_minor() != 0)
     return error(
         Code::E_AMOUNT,
-        fmt::format("the total must be 0, because the purpose {} is free of charge", order.purpose()),
+        UserMessage("the total must be 0, because the purpose {} is free of charge", order.purpose()),
         "place.total_minor");
   listing.set_model(proto::PRICING_MODEL_FREE);
   listing.clear_price_minor();

@@ -25,7 +25,7 @@ Result<void> check_tariff(const proto::Tariff& tariff, const std::string& field)
   if (tariff.tiers_size() > kTariffTiersMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("a tariff can have at most {} tiers, not {}", kTariffTiersMax, tariff.tiers_size()),
+        UserMessage("a tariff can have at most {} tiers, not {}", kTariffTiersMax, tariff.tiers_size()),
         field + ".tiers");
   std::uint64_t start = 0;
   for (int item = 0; item < tariff.tiers_size(); ++item) {
@@ -33,13 +33,13 @@ Result<void> check_tariff(const proto::Tariff& tariff, const std::string& field)
     const std::string at = fmt::format("{}.tiers[{}]", field, item);
     if (tier_end(tier) <= start || tier_end(tier) > kUnitsMax)
       return error(Code::E_FORMAT,
-                   fmt::format("tier {} must end above the previous tier and at no more than {} units; only "
+                   UserMessage("tier {} must end above the previous tier and at no more than {} units; only "
                                "the last tier can be open",
                                item + 1, kUnitsMax),
                    at + ".up_to_units");
     if (tier.price_micros() < 0 || tier.price_micros() > kAmountMax)
       return error(Code::E_AMOUNT,
-                   fmt::format("the price of tier {} must be 0 to {} minor units", item + 1,
+                   UserMessage("the price of tier {} must be 0 to {} minor units", item + 1,
                                kAmountMax / kMicrosPerMinor),
                    at + ".price_micros");
     start = tier_end(tier);

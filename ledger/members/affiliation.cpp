@@ -1,7 +1,5 @@
 #include "ledger/members/affiliation.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/identity.h"
 
 namespace circula::ledger {
@@ -12,7 +10,7 @@ std::string declared_parent(Execution& execution, const std::string& oid) {
 }
 
 Error not_independent(const std::string& neutral, const std::string& party, const std::string& field) {
-  return error(Code::E_RELATED, fmt::format("{} is not independent of {}", neutral, party), field);
+  return error(Code::E_RELATED, UserMessage("{} is not independent of {}", neutral, party), field);
 }
 
 }  // namespace

@@ -65,18 +65,18 @@ Result<void> check_record_time(const ChainContext& chain, const proto::Record& r
       record.expires_at_ms() - record.created_at_ms() > chain.parameters.record_lifetime_max_ms()) {
     return error(
         Code::E_TIME,
-        fmt::format("the record's lifetime must be 1 to {} ms", chain.parameters.record_lifetime_max_ms()),
+        UserMessage("the record's lifetime must be 1 to {} ms", chain.parameters.record_lifetime_max_ms()),
         "expires_at_ms");
   }
   if (record.created_at_ms() > time_ms + chain.rules.limits().early_tolerance_ms) {
     return error(Code::E_EARLY,
-                 fmt::format("the record was created at {}, but ledger time is only {}",
+                 UserMessage("the record was created at {}, but ledger time is only {}",
                              format_time_ms(record.created_at_ms()), format_time_ms(time_ms)),
                  "created_at_ms");
   }
   if (time_ms >= record.expires_at_ms()) {
     return error(Code::E_EXPIRED,
-                 fmt::format("the record expired at {}; ledger time is {}",
+                 UserMessage("the record expired at {}; ledger time is {}",
                              format_time_ms(record.expires_at_ms()), format_time_ms(time_ms)),
                  "expires_at_ms");
   }

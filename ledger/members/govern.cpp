@@ -1,6 +1,5 @@
 #include "ledger/members/govern.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -92,7 +91,7 @@ bool is_enough_at_once(Execution& execution, const proto::Configuration& now, co
 Result<void> check_unused(Execution& execution, const proto::Member& member, std::set<std::string>& once) {
   if (execution.exists(unique_key("node_id", crypto::sha256(std::to_string(member.node_id())))))
     return error(Code::E_DUPLICATE,
-                 fmt::format("node id {} has already been used; choose a new id", member.node_id()),
+                 UserMessage("node id {} has already been used; choose a new id", member.node_id()),
                  "propose.members.add.node_id");
   for (const std::string* key : keys_of(member)) {
     if (!once.insert(*key).second || is_node_key(execution, *key) ||
@@ -263,7 +262,7 @@ Result<proto::DecisionState> open_decision(Execution& execution, const std::stri
   if (id.size() != ShortId::kSize) return error(Code::E_FORMAT, "the decision id must be 16 bytes", field);
   auto decision = execution.read<proto::DecisionState>(decision_key(short_id(id)));
   if (!decision)
-    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", decision_key(short_id(id))), field);
+    return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", decision_key(short_id(id))), field);
   if (auto open = check_open(execution, *decision, field); !open) return open.error();
   return *std::move(decision);
 }

@@ -1,6 +1,5 @@
 #include "ledger/members/identity.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/ed25519.h"
@@ -26,12 +25,12 @@ Result<proto::OrgState> active_organisation(Execution& execution, std::string_vi
                                             std::string_view field) {
   auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), std::string(field));
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), std::string(field));
   if (organisation->status() == proto::ORG_STATUS_SUSPENDED) {
-    return error(Code::E_ORG_SUSPENDED, fmt::format("{} is suspended", oid), std::string(field));
+    return error(Code::E_ORG_SUSPENDED, UserMessage("{} is suspended", oid), std::string(field));
   }
   if (organisation->status() != proto::ORG_STATUS_ACTIVE) {
-    return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), std::string(field));
+    return error(Code::E_STATE, UserMessage("{} is no longer a member", oid), std::string(field));
   }
   return *std::move(organisation);
 }
@@ -39,16 +38,16 @@ Result<proto::OrgState> active_organisation(Execution& execution, std::string_vi
 Result<Signer> active_signer(Execution& execution, const PublicKey& key, const std::string& field) {
   const SubjectKey name = key_key(key);
   const auto state = execution.read<proto::KeyState>(name);
-  if (!state) return error(Code::E_KEY_UNKNOWN, fmt::format("{} is not registered", name), field);
+  if (!state) return error(Code::E_KEY_UNKNOWN, UserMessage("{} is not registered", name), field);
   if (state->revoked_at_s() != 0)
-    return error(Code::E_KEY_REVOKED, fmt::format("{} was revoked", name), field);
+    return error(Code::E_KEY_REVOKED, UserMessage("{} was revoked", name), field);
   // A postdated officer key may be a recovery, which the organisation must have had the time to revoke.
   const std::uint64_t delay_ms =
       state->usage() == proto::KEY_USAGE_OFFICER ? execution.parameters().key_recovery_delay_ms() : 0;
   const bool early = end_of_wait(execution, state->not_before_s(), delay_ms) > execution.time_s();
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= execution.time_s();
   if (early || late)
-    return error(Code::E_KEY_EXPIRED, fmt::format("{} has expired or is not yet valid", name), field);
+    return error(Code::E_KEY_EXPIRED, UserMessage("{} has expired or is not yet valid", name), field);
   return Signer{key, state->oid(), state->usage(), scheme_of(*state)};
 }
 
@@ -59,7 +58,7 @@ Scheme scheme_of(const proto::KeyState& key) {
 Result<void> check_scheme(const Signer& signer, Scheme used, std::string_view field) {
   if (signer.scheme == used) return {};
   return error(Code::E_KEY_UNKNOWN,
-               fmt::format("{} is not registered as an {} key", key_key(signer.key), crypto::to_string(used)),
+               UserMessage("{} is not registered as an {} key", key_key(signer.key), crypto::to_string(used)),
                std::string(field));
 }
 
@@ -101,7 +100,7 @@ Result<void> check_new_key(Execution& execution, std::string_view oid, const std
   const crypto::VerifyJob job{key, signed_bytes, *proof};
   if (!crypto::verify_batch({&job, 1})[0]) {
     return error(Code::E_POP,
-                 fmt::format("the new key's proof of possession is not valid for {} on this chain", oid),
+                 UserMessage("the new key's proof of possession is not valid for {} on this chain", oid),
                  possession_field);
   }
   if (execution.exists(key_key(key)))

@@ -1,6 +1,5 @@
 #include "ledger/members/jurisdiction.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -163,10 +162,10 @@ Result<void> check_may_sanction(Execution& execution, const std::string& oid) {
   if (!execution.rules().has(Feature::kRegulatorRanks) || is_national_regulator(execution, author)) return {};
   if (is_regulator(execution, oid) && !outranks(execution, author, oid))
     return error(Code::E_SCOPE,
-                 fmt::format("only a superior regulator can suspend {} or revoke its keys", oid), "author");
+                 UserMessage("only a superior regulator can suspend {} or revoke its keys", oid), "author");
   if (!execution.exists(overruled_key(author, oid))) return {};
   return error(Code::E_SCOPE,
-               fmt::format("a regulator overruled your sanctions against {}; ask that regulator to suspend "
+               UserMessage("a regulator overruled your sanctions against {}; ask that regulator to suspend "
                            "it or revoke its keys",
                            oid),
                "author");

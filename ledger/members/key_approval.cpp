@@ -1,6 +1,5 @@
 #include "ledger/members/key_approval.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <vector>
 
@@ -31,7 +30,7 @@ Result<void> require_voter_officers(Execution& execution, const std::vector<std:
     if (next < absent.size() && execution.require(absent[next], kOfficer, "signers")) continue;
     return error(
         Code::E_QUORUM,
-        fmt::format("this change to an institution's keys requires officers of {} voters, but only {} signed",
+        UserMessage("this change to an institution's keys requires officers of {} voters, but only {} signed",
                     needed, approvals),
         "signers");
   }

@@ -1,6 +1,5 @@
 #include "ledger/members/key_recovery.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -24,25 +23,25 @@ Result<Fields> required_fields(const SubjectReader& read, const SubjectKey& key)
   if (!subject) return subject.error();
   Fields fields;
   if (*subject && fields.ParseFromString((*subject)->fields)) return fields;
-  return error(Code::E_STORAGE_CORRUPT, fmt::format("{} is missing from the state or is malformed", key));
+  return error(Code::E_STORAGE_CORRUPT, UserMessage("{} is missing from the state or is malformed", key));
 }
 
 }  // namespace
 
-std::string KeyRecovery::describe(std::uint64_t ledger_time_ms) const {
+UserMessage KeyRecovery::describe(std::uint64_t ledger_time_ms) const {
   const auto time = [](std::uint64_t ms) { return format_time(static_cast<Seconds>(ms / 1000)); };
-  const std::string start = fmt::format("exchange {} registered recovery key {} for institution {}", exchange,
+  const UserMessage start = UserMessage("exchange {} registered recovery key {} for institution {}", exchange,
                                         public_key, institution);
   if (is_pending(ledger_time_ms))
-    return fmt::format("{}; it is PENDING and becomes an officer key at {} unless revoked", start,
+    return UserMessage("{}; it is PENDING and becomes an officer key at {} unless revoked", start,
                        time(valid_from_ms));
   if (revoked_at_ms != 0 && revoked_at_ms < valid_from_ms)
-    return fmt::format("{}; it was cancelled at {}", start, time(revoked_at_ms));
-  const std::string activated =
-      valid_from_ms == 0 ? fmt::format("{}; it became an officer key immediately", start)
-                         : fmt::format("{}; it became an officer key at {}", start, time(valid_from_ms));
+    return UserMessage("{}; it was cancelled at {}", start, time(revoked_at_ms));
+  const UserMessage activated =
+      valid_from_ms == 0 ? UserMessage("{}; it became an officer key immediately", start)
+                         : UserMessage("{}; it became an officer key at {}", start, time(valid_from_ms));
   return revoked_at_ms == 0 ? activated
-                            : fmt::format("{} and was revoked at {}", activated, time(revoked_at_ms));
+                            : UserMessage("{} and was revoked at {}", activated, time(revoked_at_ms));
 }
 
 bool recovers_a_key(const proto::Record& record) { return recover_operation(record).has_value(); }

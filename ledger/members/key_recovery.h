@@ -24,7 +24,7 @@ struct KeyRecovery {
   [[nodiscard]] bool is_pending(std::uint64_t ledger_time_ms) const {
     return revoked_at_ms == 0 && ledger_time_ms < valid_from_ms;
   }
-  [[nodiscard]] std::string describe(std::uint64_t ledger_time_ms) const;
+  [[nodiscard]] UserMessage describe(std::uint64_t ledger_time_ms) const;
 };
 
 [[nodiscard]] bool recovers_a_key(const proto::Record& record);

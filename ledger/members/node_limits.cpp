@@ -46,7 +46,7 @@ Result<void> check_node_limits(Execution& execution, const proto::Configuration&
   const std::string field = "propose.members.add";
   if (next.members_size() > std::max(kConfiguredNodesMax, now.members_size()))
     return error(Code::E_LIMIT,
-                 fmt::format("a chain can have at most {} nodes, not {}; remove learners first",
+                 UserMessage("a chain can have at most {} nodes, not {}; remove learners first",
                              kConfiguredNodesMax, next.members_size()),
                  field);
   for (const auto& added : new_learners_by_operator(now, next)) {
@@ -55,13 +55,13 @@ Result<void> check_node_limits(Execution& execution, const proto::Configuration&
         next.members(), [&](const proto::Member& node) { return !votes(node) && node.oid() == oid; });
     if (learners > kLearnersPerOperatorMax)
       return error(Code::E_LIMIT,
-                   fmt::format("{} can operate at most {} learners, not {}; remove learners first", oid,
+                   UserMessage("{} can operate at most {} learners, not {}; remove learners first", oid,
                                kLearnersPerOperatorMax, learners),
                    field);
     if (added.second > free_learner_slots(execution, oid).size())
       return error(
           Code::E_LIMIT,
-          fmt::format("{} can add at most {} learners per 30 days; its quota resets at {}", oid,
+          UserMessage("{} can add at most {} learners per 30 days; its quota resets at {}", oid,
                       kLearnerQuota,
                       format_time_ms((execution.time_ms() / kLearnerPeriodMs + 1) * kLearnerPeriodMs)),
           field);

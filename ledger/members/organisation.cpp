@@ -1,6 +1,5 @@
 #include "ledger/members/organisation.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -25,7 +24,7 @@ Result<void> check_parent(Execution& execution, std::string_view oid, const prot
   if (profile.parent().empty()) return {};
   if (profile.parent() == oid) return error(Code::E_REF, "an organisation cannot be its own parent", field);
   if (execution.exists(org_key(profile.parent()))) return {};
-  return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", profile.parent()), field);
+  return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", profile.parent()), field);
 }
 
 // Naming a parent disqualifies it and its other subsidiaries as neutral parties, and removing one hides a conflict of interest.
@@ -36,7 +35,7 @@ Result<void> require_parent_approvals(Execution& execution, const proto::OrgProf
   if (!before.parent().empty() && !has_regulator_approval(execution, place, place))
     return error(
         Code::E_POLICY,
-        fmt::format("the organisation's regulator must also sign to remove its parent {}", before.parent()),
+        UserMessage("the organisation's regulator must also sign to remove its parent {}", before.parent()),
         "signers");
   return after.parent().empty() ? Result<void>() : execution.require(after.parent(), kExecutive, "signers");
 }
@@ -77,7 +76,7 @@ Result<void> register_org(Execution& execution, const proto::OrgRegister& body) 
   if (auto good = check_parent(execution, body.oid(), body.profile(), "register.profile.parent"); !good)
     return good;
   if (execution.exists(org_key(body.oid())))
-    return error(Code::E_ORG_EXISTS, fmt::format("{} is already registered", body.oid()), "register.oid");
+    return error(Code::E_ORG_EXISTS, UserMessage("{} is already registered", body.oid()), "register.oid");
   if (auto good =
           check_new_key(execution, body.oid(), body.first_key(), body.possession(), "register.first_key");
       !good)
@@ -147,13 +146,13 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
 }
 
 Error wrong_status(const std::string& oid, const std::string& field) {
-  return error(Code::E_STATE, fmt::format("the current status of {} does not allow this change", oid), field);
+  return error(Code::E_STATE, UserMessage("the current status of {} does not allow this change", oid), field);
 }
 
 Result<void> set_status(Execution& execution, const std::string& oid, proto::OrgStatus from,
                         proto::OrgStatus to, const std::string& reason, const std::string& field) {
   auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
+  if (!organisation) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), field);
   if (organisation->status() != from) return wrong_status(oid, field);
   if (to == proto::ORG_STATUS_ACTIVE) record_reinstatement(execution, oid);
   organisation->set_status(to);
@@ -184,7 +183,7 @@ Result<void> overrule_suspension(Execution& execution, const std::string& oid, c
   if (!execution.rules().has(Feature::kRegulatorRanks) || by.empty() || by == execution.author_oid())
     return {};
   if (!overrules_suspension(execution, oid, by))
-    return error(Code::E_SCOPE, fmt::format("only {} or a superior regulator can lift this suspension", by),
+    return error(Code::E_SCOPE, UserMessage("only {} or a superior regulator can lift this suspension", by),
                  "author");
   record_overruling(execution, by, oid);
   return {};
@@ -196,7 +195,7 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
                              const std::string& reason, const std::string& field) {
   if (auto good = check_text(reason, kReasonBytesMax, field); !good) return good;
   const auto target = execution.read<proto::OrgState>(org_key(oid));
-  if (!target) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
+  if (!target) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), field);
   if (auto allowed = check_authority(execution, *target); !allowed) return allowed;
   if (execution.rules().has(Feature::kStrictSuspensions) && oid == execution.author_oid())
     return error(Code::E_SCOPE, "an organisation cannot suspend or reinstate itself", "author");
@@ -224,7 +223,7 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
   }
   if (!regulates && (by_regulator || !is_own_suspension(execution, target->suspended_by())))
     return error(Code::E_ROLE,
-                 fmt::format("a regulator suspended {}, so only a regulator can reinstate it", oid),
+                 UserMessage("a regulator suspended {}, so only a regulator can reinstate it", oid),
                  "author");
   if (regulates && target->status() == proto::ORG_STATUS_ACTIVE &&
       execution.rules().has(Feature::kRegulatorRanks)) {
@@ -277,7 +276,7 @@ Result<void> exit_org(Execution& execution, const proto::OrgExit& body) {
     if (execution.rules().has(Feature::kPrivateOpenItems))
       return error(Code::E_OPEN_ITEMS, "the organisation still has open rights or deals", "exit.oid");
     return error(Code::E_OPEN_ITEMS,
-                 fmt::format("the organisation still has open rights or deals ({})", open), "exit.oid");
+                 UserMessage("the organisation still has open rights or deals ({})", open), "exit.oid");
   }
   return set_status(execution, body.oid(), proto::ORG_STATUS_ACTIVE, proto::ORG_STATUS_EXITED, "",
                     "exit.oid");

@@ -1,7 +1,5 @@
 #include "ledger/members/precedence.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
@@ -43,7 +41,7 @@ Result<void> check_may_dispossess(Execution& execution, const std::string& owner
   if (can_reinstate && check_may_sanction(execution, owner)) return {};
   return error(
       Code::E_SCOPE,
-      fmt::format("you cannot suspend or reinstate {}, so only a superior regulator can take its property",
+      UserMessage("you cannot suspend or reinstate {}, so only a superior regulator can take its property",
                   owner),
       field);
 }

@@ -1,6 +1,5 @@
 #include "ledger/members/quorum.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/format/membership.h"
@@ -68,7 +67,7 @@ Result<void> check_voters_agree(Execution& execution, const proto::Configuration
         return std::ranges::binary_search(agreed, member.oid()) && has_valid_vote(execution, member);
       }));
   if (count >= needed) return {};
-  return error(Code::E_QUORUM, fmt::format("approved by {} of {} voters, but the quorum is {}", count,
+  return error(Code::E_QUORUM, UserMessage("approved by {} of {} voters, but the quorum is {}", count,
                                            voter_count(now), needed));
 }
 
@@ -79,7 +78,7 @@ Result<void> check_no_objection(Execution& execution, const AgreedOids& agreed,
     if (std::ranges::binary_search(agreed, regulator) ||
         !is_active_kind(execution, regulator, {proto::ORG_KIND_REGULATOR}))
       continue;
-    return error(Code::E_TOO_SOON, fmt::format("regulator {} can veto the proposal until {}", regulator,
+    return error(Code::E_TOO_SOON, UserMessage("regulator {} can veto the proposal until {}", regulator,
                                                format_time_ms(window_ends_ms)));
   }
   return {};

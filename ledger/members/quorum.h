@@ -1,8 +1,6 @@
 // Whose word counts when the members decide something, and when it is enough (govern.h, decisions/resolution.h).
 #pragma once
 
-#include <fmt/core.h>
-
 #include <google/protobuf/repeated_field.h>
 #include <google/protobuf/repeated_ptr_field.h>
 
@@ -65,7 +63,7 @@ template <class State>
                                       const std::string& field) {
   if (decision.status() == proto::DECISION_STATUS_VETOED)
     return error(Code::E_VETOED,
-                 fmt::format("{} vetoed the decision: {}", decision.vetoed_by(), decision.reason()), field);
+                 UserMessage("{} vetoed the decision: {}", decision.vetoed_by(), decision.reason()), field);
   if (decision.status() != proto::DECISION_STATUS_OPEN)
     return error(Code::E_STATE, "the decision has already been enacted", field);
   if (execution.time_ms() >= decision.proposed_at_ms() + execution.parameters().record_lifetime_max_ms())

@@ -1,6 +1,5 @@
 #include "ledger/members/record_key.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -103,7 +102,7 @@ Result<proto::KeyState> find_replaced(Execution& execution, const proto::KeyRota
     return error(Code::E_FORMAT, "the public key must be 32 bytes", field);
   auto old = execution.read<proto::KeyState>(key_subject(body.replaces()));
   if (!old || old->oid() != oid)
-    return error(Code::E_NOT_FOUND, fmt::format("the key is not registered to {}", oid), field);
+    return error(Code::E_NOT_FOUND, UserMessage("the key is not registered to {}", oid), field);
   if (old->revoked_at_s() != 0) return error(Code::E_KEY_REVOKED, "the key has already been revoked", field);
   if (old->not_after_s() != 0 && old->not_after_s() <= execution.time_s())
     return error(Code::E_KEY_EXPIRED, "the key has expired", field);
@@ -172,7 +171,7 @@ Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
   if (!key) return error(Code::E_NOT_FOUND, "the key is not registered", "revoke.public_key");
   auto organisation = execution.read<proto::OrgState>(org_key(key->oid()));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", key->oid()), "revoke.public_key");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", key->oid()), "revoke.public_key");
   if (auto allowed = check_may_revoke(execution, key->oid(), *organisation); !allowed) return allowed;
   if (key->revoked_at_s() != 0)
     return error(Code::E_KEY_REVOKED, "the key has already been revoked", "revoke.public_key");
@@ -212,14 +211,14 @@ Result<proto::OrgState> check_recovery(Execution& execution, const proto::KeyRec
     return error(Code::E_POLICY, "two officers of the exchange must sign", "signers");
   auto organisation = execution.read<proto::OrgState>(org_key(body.oid()));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.oid()), "recover.oid");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.oid()), "recover.oid");
   if (body.oid() == author)
     return error(Code::E_REF, "an exchange cannot recover its own key; ask another exchange", "recover.oid");
   const std::string exchange_of_it = exchange_in_charge(execution, organisation->admitted_by());
   if (!exchange_of_it.empty() && exchange_of_it != author)
     return error(Code::E_SCOPE, "the organisation is not a member of this exchange", "recover.oid");
   if (organisation->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, fmt::format("{} is no longer a member", body.oid()), "recover.oid");
+    return error(Code::E_STATE, UserMessage("{} is no longer a member", body.oid()), "recover.oid");
   // The voters approve an institution's recovery, and the successor may have no other exchange to ask.
   if (std::ranges::none_of(organisation->kinds(), is_institution)) {
     CIRCULA_TRY(check_not_replaced(execution, author, "author"));

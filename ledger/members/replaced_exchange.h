@@ -1,8 +1,6 @@
 // An exchange that has a successor can wind up its business, but has no authority over members.
 #pragma once
 
-#include <fmt/core.h>
-
 #include "ledger/members/successors.h"
 #include "ledger/state/registry.h"
 
@@ -15,7 +13,7 @@ namespace circula::ledger {
   const std::string successor = exchange_in_charge(execution, exchange);
   if (successor == exchange) return {};
   return error(Code::E_STATE,
-               fmt::format("exchange {} has been replaced; use its successor, {}", exchange, successor),
+               UserMessage("exchange {} has been replaced; use its successor, {}", exchange, successor),
                std::string(field));
 }
 

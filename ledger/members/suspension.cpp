@@ -1,7 +1,5 @@
 #include "ledger/members/suspension.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/reinstatement.h"
@@ -52,7 +50,7 @@ Result<void> check_active_at(Execution& execution, const std::string& oid, const
                              std::string_view field) {
   CIRCULA_TRY(const auto member, active_organisation(execution, oid, field));
   if (!is_barred_from(execution, member, exchange)) return {};
-  return error(Code::E_ORG_SUSPENDED, fmt::format("{} is suspended at {}", oid, exchange),
+  return error(Code::E_ORG_SUSPENDED, UserMessage("{} is suspended at {}", oid, exchange),
                std::string(field));
 }
 

@@ -1,6 +1,5 @@
 #include "ledger/metering/usage.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -37,7 +36,7 @@ struct MeteredMonth {
 Result<void> check_count_form(const proto::UsageCount& body) {
   if (body.units() > kUnitsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("a count can have at most {} units, not {}", kUnitsMax, body.units()),
+                 UserMessage("a count can have at most {} units, not {}", kUnitsMax, body.units()),
                  "count.units");
   if (body.has_log()) return check_data_digest(body.log(), "count.log");
   if (!body.final()) return {};
@@ -63,7 +62,7 @@ Result<void> check_takes_counts(const proto::MilestoneState& milestone) {
   if (milestone.deemed())
     return error(
         Code::E_LATE,
-        fmt::format("the seller's count was deemed accepted at {}", format_time(milestone.accepted_at_s())),
+        UserMessage("the seller's count was deemed accepted at {}", format_time(milestone.accepted_at_s())),
         "count.milestone");
   if (milestone.status() <= proto::CONTRACT_STATUS_DELIVERED) return {};
   return error(Code::E_STATE, "the month has been billed or terminated, and accepts no more counts",
@@ -124,7 +123,7 @@ Result<void> start_month(Execution& execution, MeteredMonth& month) {
   if (!hold)
     return error(
         Code::E_NOT_FUNDED,
-        fmt::format("the month {} has no hold; the buyer must place one first", month.counts.month()),
+        UserMessage("the month {} has no hold; the buyer must place one first", month.counts.month()),
         "count.milestone");
   CIRCULA_TRY(check_buyer_can_receive(execution, month.contract, "count.contract"));
   if (!hold->pinned()) pin_hold(execution, month.contract.id, month.n, *hold);
@@ -240,7 +239,7 @@ std::optional<Veto> counted_calls_guard(Execution& execution, const Target& targ
   if (pending_dispute(execution, *target.contract, target.milestone)) return std::nullopt;
   return Veto{
       error(Code::E_DELIVERED,
-            fmt::format("the seller has counted calls in {}; submit your final count to close the month",
+            UserMessage("the seller has counted calls in {}; submit your final count to close the month",
                         counts->month()))};
 }
 

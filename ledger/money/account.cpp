@@ -1,6 +1,5 @@
 #include "ledger/money/account.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/hash.h"
@@ -63,13 +62,13 @@ Result<void> require_trading_account(Execution& execution, std::string_view oid,
   CIRCULA_TRY(check_still_in_charge(execution, venue.exchange, field));
   CIRCULA_TRY(const std::string home, home_of_guest(execution, oid, venue.exchange, field));
   if (home.empty()) return {};
-  std::string detail = fmt::format("{} has its accounts at {}, not at {}", oid, home, venue.exchange);
+  UserMessage detail = UserMessage("{} has its accounts at {}, not at {}", oid, home, venue.exchange);
   if (execution.rules().has(Feature::kClearing)) {
     const proto::ClearingState clearing = clearing_of(execution, venue.currency);
     auto joined = check_participates(clearing, {home, venue.currency}, field);
     if (joined) joined = check_participates(clearing, venue, field);
     if (joined) return {};
-    detail += "; " + joined.error().detail;
+    detail = detail.followed_by(joined.error().detail);
   }
   return error(Code::E_CROSS_EXCHANGE, detail, std::string(field));
 }
@@ -78,15 +77,15 @@ Result<proto::BankState> settlement_bank(Execution& execution, std::string_view 
                                          std::string_view currency, std::string_view field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(exchange));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", exchange), std::string(field));
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", exchange), std::string(field));
   if (!has_kind(*organisation, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, fmt::format("{} is not an exchange", exchange), std::string(field));
+    return error(Code::E_ROLE, UserMessage("{} is not an exchange", exchange), std::string(field));
   const Venue venue{std::string(exchange), std::string(currency)};
   if (auto bank = execution.read<proto::BankState>(bank_key(venue))) {
     bank->set_bank(bank_at(bank_appointments(execution), venue, bank->bank(), execution.time_s()));
     return *bank;
   }
-  return error(Code::E_BANK, fmt::format("{} has no settlement bank for \"{}\"", exchange, currency),
+  return error(Code::E_BANK, UserMessage("{} has no settlement bank for \"{}\"", exchange, currency),
                std::string(field));
 }
 
@@ -110,14 +109,14 @@ Result<void> require_bank(Execution& execution, const std::string& bank, const V
                           std::int64_t amount_minor) {
   if (bank != execution.author_oid())
     return error(Code::E_BANK,
-                 fmt::format("the record must come from {}, the settlement bank of {}", bank, venue.exchange),
+                 UserMessage("the record must come from {}, the settlement bank of {}", bank, venue.exchange),
                  "author");
   return require_finance(execution, bank, amount_minor, "author");
 }
 
 Result<void> check_amount(std::int64_t amount_minor, const std::string& field) {
   if (amount_minor >= 1 && amount_minor <= kAmountMax) return {};
-  return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), field);
+  return error(Code::E_AMOUNT, UserMessage("the amount must be 1 to {} minor units", kAmountMax), field);
 }
 
 Result<void> check_bank_reference(Execution& execution, const proto::DataDigest& reference,
@@ -126,7 +125,7 @@ Result<void> check_bank_reference(Execution& execution, const proto::DataDigest&
   const auto taken = execution.read<proto::UniqueState>(bank_reference_key(execution, reference, venue));
   if (!taken) return {};
   return error(Code::E_BANK_REF,
-               fmt::format("the bank reference is already used by {}", shown_key(taken->subject())), field);
+               UserMessage("the bank reference is already used by {}", shown_key(taken->subject())), field);
 }
 
 void take_bank_reference(Execution& execution, const proto::DataDigest& reference, const Venue& venue,

@@ -1,6 +1,5 @@
 #include "ledger/money/deposit.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -31,7 +30,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   auto deposit = execution.find_object<proto::DepositState>(body.deposit(), "correct.deposit");
   if (!deposit && deposit.error().code == Code::E_NOT_FOUND) {
     return error(Code::E_NOT_FOUND,
-                 fmt::format("{}; deposits made before rules 2 cannot be corrected", deposit.error().detail),
+                 UserMessage("{}; deposits made before rules 2 cannot be corrected", deposit.error().detail),
                  "correct.deposit");
   }
   if (!deposit) return deposit.error();
@@ -104,7 +103,7 @@ Result<void> check_depositor(Execution& execution, const std::string& oid, const
   CIRCULA_TRY(require_account(execution, oid, venue, field));
   const auto owner = execution.read<proto::OrgState>(org_key(oid));
   if (owner && owner->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, fmt::format("{} is no longer a member; the bank must return the money", oid),
+    return error(Code::E_STATE, UserMessage("{} is no longer a member; the bank must return the money", oid),
                  field);
   if (guarantee_fund && oid != venue.exchange)
     return error(Code::E_ROLE, "only the exchange can pay into its guarantee fund", field);

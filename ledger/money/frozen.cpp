@@ -1,6 +1,5 @@
 #include "ledger/money/frozen.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -48,10 +47,10 @@ std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string
   return std::nullopt;
 }
 
-Error frozen_error(const std::string& what, const std::string& reg_order, const std::string& regulator,
+Error frozen_error(const UserMessage& what, const std::string& reg_order, const std::string& regulator,
                    const std::string& field) {
   return error(Code::E_FROZEN,
-               fmt::format("{} is frozen by regulatory order {} of {}", what,
+               UserMessage("{} is frozen by regulatory order {} of {}", what,
                            object_text(ObjectKind::kRegOrder, short_id(reg_order)), regulator),
                field);
 }

@@ -19,7 +19,7 @@ inline constexpr std::uint16_t kEffectFrozen = 3302;
 [[nodiscard]] std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string_view oid,
                                                              const Venue& venue);
 // E_FROZEN, with the order's name.
-[[nodiscard]] Error frozen_error(const std::string& what, const std::string& reg_order,
+[[nodiscard]] Error frozen_error(const UserMessage& what, const std::string& reg_order,
                                  const std::string& regulator, const std::string& field);
 
 // E_LIMIT when too many orders stand on it.

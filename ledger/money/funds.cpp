@@ -1,7 +1,5 @@
 #include "ledger/money/funds.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
@@ -59,11 +57,11 @@ Result<void> check_payout_reference(Execution& execution, const SubjectKey& refe
   const auto taken = execution.read<proto::UniqueState>(reference);
   if (!taken) return {};
   const auto first = execution.read<proto::PayoutState>(taken->subject()).value_or(proto::PayoutState());
-  std::string detail =
-      fmt::format("{} already has this reference ({}, ordered at {})", shown_key(taken->subject()),
+  UserMessage detail =
+      UserMessage("{} already has this reference ({}, ordered at {})", shown_key(taken->subject()),
                   amount_text(first.amount_minor(), first.currency()), format_time(first.ordered_at_s()));
   if (first.status() == proto::PAYOUT_STATUS_RETURNED)
-    detail = fmt::format("{}; that payout was returned, so retry with a new reference", detail);
+    detail = UserMessage("{}; that payout was returned, so retry with a new reference", detail);
   return error(Code::E_DUPLICATE, detail, "order.reference");
 }
 
@@ -88,7 +86,7 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
   const ShortId id = ShortId::from(crypto::as_bytes(payout));
   const SubjectKey key = payout_key(id);
   auto state = execution.read<proto::PayoutState>(key);
-  if (!state) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key), op + ".payout");
+  if (!state) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key), op + ".payout");
   const Venue venue{state->exchange(), state->currency()};
   const bool paid = status == proto::PAYOUT_STATUS_PAID;
   const bool is_late_return =
@@ -204,7 +202,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   Postings postings(execution, venue, proto::MONEY_CAUSE_PAYOUT, execution.new_id());
   if (const std::int64_t owed = postings.balance(AccountKind::kOwed, body.payee()); owed > 0) {
     return error(Code::E_CLAWBACK,
-                 fmt::format("{} owes {} at this exchange", body.payee(), amount_text(owed, venue.currency)),
+                 UserMessage("{} owes {} at this exchange", body.payee(), amount_text(owed, venue.currency)),
                  "order.payee");
   }
   const SubjectKey key = payout_key(execution.new_id());

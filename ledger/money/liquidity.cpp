@@ -26,7 +26,7 @@ Result<void> check_not_late(Execution& execution, const Venue& venue, const std:
   if (std::ranges::none_of(position.payables(), is_overdue)) return {};
   return error(
       Code::E_LIMIT,
-      fmt::format("{} is late with a clearing payment; its settlement bank must first record `clearing paid`",
+      UserMessage("{} is late with a clearing payment; its settlement bank must first record `clearing paid`",
                   venue.exchange),
       field);
 }

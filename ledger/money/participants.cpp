@@ -1,6 +1,5 @@
 #include "ledger/money/participants.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/members/identity.h"
@@ -39,7 +38,7 @@ Result<void> check_participates(const proto::ClearingState& clearing, const Venu
                                 std::string_view field) {
   if (participant_status(clearing, venue.exchange) == proto::PARTICIPANT_STATUS_ACTIVE) return {};
   return error(Code::E_CROSS_EXCHANGE,
-               fmt::format("{} does not take part in {} clearing; that exchange and its settlement bank must "
+               UserMessage("{} does not take part in {} clearing; that exchange and its settlement bank must "
                            "first submit `clearing join`",
                            venue.exchange, venue.currency),
                std::string(field));
@@ -49,7 +48,7 @@ Result<std::string> home_of_guest(Execution& execution, std::string_view oid, co
                                   std::string_view field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), std::string(field));
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), std::string(field));
   if (organisation->admitted_by().empty() || organisation->admitted_by() == exchange) return std::string();
   // An exchange and its successor count as one, because members still repay their debts at the former's bank.
   const std::string home = exchange_in_charge(execution, organisation->admitted_by());

@@ -1,6 +1,5 @@
 #include "ledger/money/payout_accounts.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -63,7 +62,7 @@ Change begin_change(Execution& execution, const std::string& payee, const Venue&
 Result<void> check_found(const Change& change, const std::string& payee, const std::string& field) {
   if (change.row < change.accounts.accounts_size()) return {};
   return error(Code::E_NOT_FOUND,
-               fmt::format("{} has not registered this payout account at this exchange", payee), field);
+               UserMessage("{} has not registered this payout account at this exchange", payee), field);
 }
 
 }  // namespace
@@ -87,15 +86,15 @@ Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder
     return execution.permit(Action::kPayAnywhere,
                             Target::account(order.payee(), order.exchange(), order.currency()), field);
   if (account->status() == proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN)
-    return error(Code::E_STATE, fmt::format("payout account {} has been withdrawn", described(*account)),
+    return error(Code::E_STATE, UserMessage("payout account {} has been withdrawn", described(*account)),
                  field);
   if (account->status() != proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED)
     return error(Code::E_STATE,
-                 fmt::format("the settlement bank has not confirmed payout account {}", described(*account)),
+                 UserMessage("the settlement bank has not confirmed payout account {}", described(*account)),
                  field);
   if (execution.time_s() >= usable_from(execution, *account)) return {};
   return error(Code::E_TOO_SOON,
-               fmt::format("payout account {} cannot be used before {}", described(*account),
+               UserMessage("payout account {} cannot be used before {}", described(*account),
                            format_time(usable_from(execution, *account))),
                field);
 }
@@ -121,7 +120,7 @@ Result<void> register_payout_account(Execution& execution, const proto::PayoutAc
         (has_name || other.account().digest() == body.account().digest()))
       return error(
           Code::E_DUPLICATE,
-          fmt::format("payout account {} is already registered; withdraw it first", described(other)),
+          UserMessage("payout account {} is already registered; withdraw it first", described(other)),
           "register");
   }
   if (change.row == kPayoutAccountsMax && execution.rules().has(Feature::kReusedPayoutAccounts)) {
@@ -132,7 +131,7 @@ Result<void> register_payout_account(Execution& execution, const proto::PayoutAc
   }
   if (change.row == kPayoutAccountsMax)
     return error(Code::E_LIMIT,
-                 fmt::format("{} has reached the limit of {} payout accounts", body.payee(), change.row),
+                 UserMessage("{} has reached the limit of {} payout accounts", body.payee(), change.row),
                  "register");
   if (change.row == change.accounts.accounts_size()) change.accounts.add_accounts();
   proto::PayoutAccount& account = change.account();
@@ -152,7 +151,7 @@ Result<void> confirm_payout_account(Execution& execution, const proto::PayoutAcc
   if (auto found = check_found(change, body.payee(), "confirm.account"); !found) return found;
   if (change.account().status() != proto::PAYOUT_ACCOUNT_STATUS_REGISTERED)
     return error(Code::E_STATE,
-                 fmt::format("payout account {} is not awaiting confirmation", described(change.account())),
+                 UserMessage("payout account {} is not awaiting confirmation", described(change.account())),
                  "confirm.account");
   const auto wait_s = static_cast<std::int64_t>(execution.parameters().policy_cooling_ms() / 1000);
   change.account().set_status(proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED);
@@ -171,7 +170,7 @@ Result<void> withdraw_payout_account(Execution& execution, const proto::PayoutAc
   if (auto found = check_found(change, body.payee(), "withdraw.account"); !found) return found;
   if (change.account().status() == proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN)
     return error(Code::E_STATE,
-                 fmt::format("payout account {} has been withdrawn", described(change.account())),
+                 UserMessage("payout account {} has been withdrawn", described(change.account())),
                  "withdraw.account");
   change.account().set_status(proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN);
   change.write(execution);

@@ -1,6 +1,5 @@
 #include "ledger/money/payout_limit.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <numeric>
 
@@ -52,7 +51,7 @@ Result<void> require_finance_for_order(Execution& execution, const proto::Payout
   // A stranger is not told.
   if (signed_by || before_minor == 0 || !execution.has_signed(order.payee(), kFinance)) return signed_by;
   return error(signed_by.error().code,
-               fmt::format("{}; payouts of {} in the last 24 hours count towards the limit",
+               UserMessage("{}; payouts of {} in the last 24 hours count towards the limit",
                            signed_by.error().detail, amount_text(before_minor, order.currency())),
                signed_by.error().field);
 }

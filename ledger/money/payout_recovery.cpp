@@ -1,7 +1,5 @@
 #include "ledger/money/payout_recovery.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
@@ -26,7 +24,7 @@ Result<void> require_supervisor(Execution& execution, const std::string& approve
   CIRCULA_TRY(const auto regulator, active_organisation(execution, approver, field));
   if (approver == applicant || !has_kind(regulator, proto::ORG_KIND_REGULATOR))
     return error(Code::E_ROLE,
-                 fmt::format("{} cannot approve this record; name an independent regulator", approver),
+                 UserMessage("{} cannot approve this record; name an independent regulator", approver),
                  field);
   return require_authority(execution, approver, {.in = seat_of(execution, supervised)},
                            organisation_out_of_scope(field));
@@ -43,7 +41,7 @@ Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver&
   const std::string& bank = execution.author_oid();
   CIRCULA_TRY(const std::string former, responsible_bank(execution, id, payout, field));
   if (former == bank)
-    return error(Code::E_DUPLICATE, fmt::format("{} is already responsible for the payout", bank), field);
+    return error(Code::E_DUPLICATE, UserMessage("{} is already responsible for the payout", bank), field);
   CIRCULA_TRY(
       body.approver() == former
           ? require_finance(execution, former, payout.amount_minor(), "take_over.approver")
@@ -95,7 +93,7 @@ Result<void> repay_debts(Execution& execution, const proto::DebtRepayment& body)
   CIRCULA_TRY(execution.require(is_debtor ? body.oid() : exchange_in_charge(execution, body.exchange()),
                                 kBusiness, "repay.oid"));
   if (!execution.exists(org_key(body.oid())))
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.oid()), "repay.oid");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.oid()), "repay.oid");
   Postings postings(execution, {body.exchange(), body.currency()}, proto::MONEY_CAUSE_UNSPECIFIED,
                     execution.new_id());
   CIRCULA_TRY(postings.repay(body.oid(), "repay.oid"));

@@ -1,6 +1,5 @@
 #include "ledger/money/position.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -15,7 +14,7 @@ Result<void> check_cash(Execution& execution, const Venue& venue, std::int64_t o
                         const std::string& field) {
   if (outflow_minor <= 0 || outflow_minor <= exchange_cash(execution, venue)) return {};
   return error(Code::E_FUNDS,
-               fmt::format("{} has too little cash until other exchanges pay it; retry after its settlement "
+               UserMessage("{} has too little cash until other exchanges pay it; retry after its settlement "
                            "bank has recorded `clearing received`",
                            venue.exchange),
                field);
@@ -70,7 +69,7 @@ Result<void> check_move_capacity(Execution& execution, const Venue& from, const 
   }
   if (raised > 0 && raised + target.receivable_minor() > target.limit_minor())
     return error(Code::E_LIMIT,
-                 fmt::format("the move exceeds the clearing limit of {}; move less, wait until the next "
+                 UserMessage("the move exceeds the clearing limit of {}; move less, wait until the next "
                              "cycle is paid, or ask that exchange to raise its limit",
                              to.exchange),
                  "move.amount_minor");
@@ -93,7 +92,7 @@ Result<void> take_or_name_move(Execution& execution, Postings& postings, const s
         stored_balance(execution, AccountKind::kAvailable, oid, there) < missing)
       continue;
     return error(Code::E_FUNDS,
-                 fmt::format("{}; first move {} with `clearing move --from {} --to {}`", taken.error().detail,
+                 UserMessage("{}; first move {} with `clearing move --from {} --to {}`", taken.error().detail,
                              amount_text(missing, here.currency), there.exchange, here.exchange),
                  field);
   }
@@ -122,7 +121,7 @@ Result<void> check_guest_payout(Execution& execution, const proto::PayoutOrder& 
         "the payee has moved money to this exchange since the last cut; retry after the next `clearing cut`",
         "order.exchange");
   return error(Code::E_CROSS_EXCHANGE,
-               fmt::format("this exchange keeps its cash for its own members until the next cut; move {} "
+               UserMessage("this exchange keeps its cash for its own members until the next cut; move {} "
                            "with `clearing move --from {} --to {}`, and order the payout there",
                            amount_text(order.amount_minor(), host.currency), host.exchange, home),
                "order.exchange");
@@ -156,7 +155,7 @@ Result<void> check_clearing_settled(Execution& execution, const Venue& venue, co
     return {};
   return error(
       Code::E_OPEN_ITEMS,
-      fmt::format("the exchange has an open {} clearing position; cut a cycle and record its payments first",
+      UserMessage("the exchange has an open {} clearing position; cut a cycle and record its payments first",
                   venue.currency),
       field);
 }

@@ -1,6 +1,5 @@
 #include "ledger/money/posting.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <deque>
 
@@ -67,7 +66,7 @@ void Postings::fund_receives(std::int64_t amount_minor, const SubjectKey& counte
 Result<void> Postings::check_not_frozen(std::string_view oid, const std::string& field) {
   const auto frozen = frozen_by(execution_, oid, venue_);
   if (!frozen) return {};
-  return frozen_error(fmt::format("the account of {}", oid), frozen->reg_order(), frozen->regulator(), field);
+  return frozen_error(UserMessage("the account of {}", oid), frozen->reg_order(), frozen->regulator(), field);
 }
 
 Result<void> Postings::repay(const std::string& oid, const std::string& field) {
@@ -76,7 +75,7 @@ Result<void> Postings::repay(const std::string& oid, const std::string& field) {
   const std::int64_t taken = take_what_is_there(oid, balance(AccountKind::kOwed, oid), debts);
   if (taken == 0)
     return error(Code::E_STATE,
-                 fmt::format("{} has no debts at this exchange, or no money to repay them", oid), field);
+                 UserMessage("{} has no debts at this exchange, or no money to repay them", oid), field);
   credit(oid, taken, debts);
   return {};
 }
@@ -87,11 +86,11 @@ Result<void> Postings::take(std::string_view oid, std::int64_t amount_minor, con
   // Claims that more than one credit fills wait beside money: it is theirs.
   if (const std::int64_t owed = balance(AccountKind::kOwed, oid); owed > 0)
     return error(Code::E_CLAWBACK,
-                 fmt::format("{} owes {} at this exchange", oid, amount_text(owed, venue_.currency)), field);
+                 UserMessage("{} owes {} at this exchange", oid, amount_text(owed, venue_.currency)), field);
   const std::int64_t there = balance(from, oid);
   if (there < amount_minor) {
     return error(Code::E_FUNDS,
-                 fmt::format("{} has {} available, but {} is required", oid,
+                 UserMessage("{} has {} available, but {} is required", oid,
                              amount_text(there, venue_.currency), amount_text(amount_minor, venue_.currency)),
                  field);
   }
@@ -106,7 +105,7 @@ Result<void> Postings::seize(const std::string& oid, std::int64_t amount_minor, 
   if (taken == amount_minor) return {};
   // The error omits the balance, because the custodian can read it.
   return error(Code::E_FUNDS,
-               fmt::format("{} has less than {} available and in suspense", oid,
+               UserMessage("{} has less than {} available and in suspense", oid,
                            amount_text(amount_minor, venue_.currency)),
                field);
 }
@@ -211,8 +210,8 @@ Result<void> Postings::add_claim(const std::string& debtor, const std::string& c
   } else {
     return error(
         Code::E_LIMIT,
-        merges ? fmt::format("{} has too many creditors; a claim must first be repaid or waived", debtor)
-               : fmt::format("{} has reached the limit of {} unpaid refunds", debtor, claims_max_),
+        merges ? UserMessage("{} has too many creditors; a claim must first be repaid or waived", debtor)
+               : UserMessage("{} has reached the limit of {} unpaid refunds", debtor, claims_max_),
         "amount_minor");
   }
   const SubjectKey other =
@@ -237,7 +236,7 @@ Result<void> Postings::waive(const std::string& creditor, const std::string& deb
   }
   if (waived < amount_minor)
     return error(Code::E_AMOUNT,
-                 fmt::format("{} owes {} only {} at this exchange", debtor, creditor,
+                 UserMessage("{} owes {} only {} at this exchange", debtor, creditor,
                              amount_text(waived, venue_.currency)),
                  field);
   post(AccountKind::kOwed, debtor, -waived, counter);
@@ -259,7 +258,7 @@ Result<void> Postings::take_back(const std::string& oid, From from, std::int64_t
   // A shortfall would leave no claim, so the bank could keep money that is held or awaiting a payout.
   if (taken == amount_minor || !execution_.rules().has(Feature::kFrozenCorrections)) return {};
   return error(Code::E_FUNDS,
-               fmt::format("the bank lacks {} to correct its own deposit; record a deposit first",
+               UserMessage("the bank lacks {} to correct its own deposit; record a deposit first",
                            amount_text(amount_minor - taken, venue_.currency)),
                "correct.deposit");
 }
@@ -298,7 +297,7 @@ Result<void> Postings::write(std::map<std::string, int>& open_items) {
   for (auto& [subject, account] : accounts_) {
     if (account.effect.lines().empty()) continue;
     if (account.state.balance_minor() < 0)
-      return error(Code::E_FUNDS, fmt::format("the bank account of {} would be overdrawn; first record its "
+      return error(Code::E_FUNDS, UserMessage("the bank account of {} would be overdrawn; first record its "
                                               "incoming payments with `clearing received`",
                                               venue_.exchange));
     account.state.set_lines(account.state.lines() + static_cast<std::uint64_t>(account.effect.lines_size()));

@@ -1,6 +1,5 @@
 #include "ledger/operations/downstream.h"
 
-#include <fmt/core.h>
 #include <set>
 
 #include "ledger/assets/cleared_titles.h"
@@ -28,7 +27,7 @@ std::optional<Veto> operator_veto(Execution& execution, const std::set<std::stri
   for (const std::string& id : operations) {
     const std::string oid = operation_of(execution, id).operator_();
     if (are_affiliated(execution, actor, oid))
-      return Veto{error(Code::E_REDEVELOP, fmt::format("the operator {} and its affiliates cannot make, hold "
+      return Veto{error(Code::E_REDEVELOP, UserMessage("the operator {} and its affiliates cannot make, hold "
                                                        "or sell derivatives of the operation's products",
                                                        oid))};
   }
@@ -41,7 +40,7 @@ std::optional<Veto> ended_operation_guard(Execution& execution, const Target& ta
   for (const std::string& id : upstream_operations(execution, target)) {
     if (operation_of(execution, id).ended_at_s() != 0)
       return Veto{error(Code::E_LICENCE_INACTIVE,
-                        fmt::format("the product derives from {}, which was ended early; it can no longer be "
+                        UserMessage("the product derives from {}, which was ended early; it can no longer be "
                                     "sold, licensed or used as an input",
                                     object_text(ObjectKind::kOperation, short_id(id))))};
   }

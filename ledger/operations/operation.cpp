@@ -1,6 +1,5 @@
 #include "ledger/operations/operation.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -70,7 +69,7 @@ Result<void> check_operation_term(Execution& execution, Seconds to_s) {
                                 static_cast<DayNumber>(today.day) - 1;
   if (to_s > execution.time_s() && to_s <= start_of_day(anniversary)) return {};
   return error(Code::E_TERMS,
-               fmt::format("the operation must end in the future and within {} years, by the start of {}",
+               UserMessage("the operation must end in the future and within {} years, by the start of {}",
                            years, format_date(anniversary)),
                "authorise.to_s");
 }
@@ -96,7 +95,7 @@ Result<void> authorise_operator(Execution& execution, const proto::OperationAuth
   CIRCULA_TRY(require_each(execution, {state.operator_()}, kExecutive, "authorise.operator", Code::E_POLICY));
   CIRCULA_TRY(check_operable(execution, state, "authorise.operator"));
   const SubjectKey key = operation_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   execution.change(key, kEffectOperation, state, state);
   return {};
 }
@@ -158,7 +157,7 @@ Result<void> list_resource_operator(Execution& execution, const proto::Operation
     if (!is_grant_running(execution, row.grant())) continue;
     if (row.operator_() == oid)
       return error(Code::E_DUPLICATE,
-                   fmt::format("{} already operates the asset under {}", oid,
+                   UserMessage("{} already operates the asset under {}", oid,
                                object_text(ObjectKind::kOperation, short_id(row.operation_id()))),
                    "add.asset");
     *operated.add_operators() = row;
@@ -196,7 +195,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
   proto::OperationResource& resource = known != resources.end() ? *known : *resources.Add();
   if (resources.size() > kOperationResourcesMax)
     return error(Code::E_LIMIT,
-                 fmt::format("an operation can have at most {} resources", kOperationResourcesMax),
+                 UserMessage("an operation can have at most {} resources", kOperationResourcesMax),
                  "add.asset");
   resource.set_asset(body.asset());
   resource.set_grant(std::string(execution.new_id().text()));
@@ -207,7 +206,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
 Result<void> set_price_cap(Execution& execution, const proto::OperationPriceCap& body) {
   if (body.price_micros() < 0 || body.price_micros() > kAmountMax)
     return error(Code::E_AMOUNT,
-                 fmt::format("the price cap must be 0 to {} millionths of a minor unit", kAmountMax),
+                 UserMessage("the price cap must be 0 to {} millionths of a minor unit", kAmountMax),
                  "price_cap.price_micros");
   CIRCULA_TRY(const auto operation,
               find_running_operation(execution, body.operation_id(), "price_cap.operation_id"));
@@ -382,7 +381,7 @@ Result<void> check_operating_year(const proto::OperationState& operation, std::u
   const OperatingYears years = operating_years(operation);
   if (year >= years.first && year <= years.last) return {};
   return error(Code::E_TERMS,
-               fmt::format("the year must be within the operation's term, {} to {}, not {}", years.first,
+               UserMessage("the year must be within the operation's term, {} to {}, not {}", years.first,
                            years.last, year),
                field);
 }
@@ -400,7 +399,7 @@ Result<void> require_operation_regulator(Execution& execution, const proto::Oper
   if (!has_authority(execution, author, {.over = {operation.department()}}))
     return error(
         Code::E_SCOPE,
-        fmt::format("the author must be a regulator with jurisdiction over {}", operation.department()),
+        UserMessage("the author must be a regulator with jurisdiction over {}", operation.department()),
         "author");
   if (author == operation.operator_())
     return error(Code::E_RELATED, "an operator cannot regulate its own operation", "author");

@@ -1,6 +1,5 @@
 #include "ledger/operations/operation_year.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -24,7 +23,7 @@ Result<void> check_permitted_costs(const proto::PermittedCosts& costs, const pro
   for (const std::int64_t minor :
        {costs.cost_minor(), costs.subsidies_minor(), costs.tax_minor(), costs.deduction_minor()}) {
     if (minor < 0 || minor > kAmountMax)
-      return error(Code::E_AMOUNT, fmt::format("each amount must be 0 to {} minor units", kAmountMax), field);
+      return error(Code::E_AMOUNT, UserMessage("each amount must be 0 to {} minor units", kAmountMax), field);
   }
   if (costs.subsidies_minor() > costs.cost_minor())
     return error(Code::E_AMOUNT, "the subsidies must not exceed the cost", field + ".subsidies_minor");
@@ -33,7 +32,7 @@ Result<void> check_permitted_costs(const proto::PermittedCosts& costs, const pro
   const std::uint32_t margin_max = terms.operation_margin_percent_max() * kPpmPerPoint;
   if (costs.margin_ppm() <= margin_max) return {};
   return error(Code::E_RATE,
-               fmt::format("the margin above the bond yield must be at most {} ppm, not {}", margin_max,
+               UserMessage("the margin above the bond yield must be at most {} ppm, not {}", margin_max,
                            costs.margin_ppm()),
                field + ".margin_ppm");
 }
@@ -51,7 +50,7 @@ Result<proto::RevenueCap> calculate_revenue_cap(Execution& execution,
   if (gross_minor > kAmountMax || gross_minor < costs.deduction_minor())
     return error(
         Code::E_AMOUNT,
-        fmt::format(
+        UserMessage(
             "the revenue cap must be 0 to {} minor units; spread a large deduction over several years",
             kAmountMax),
         "revenue_cap.costs");
@@ -74,12 +73,12 @@ Result<void> check_year_report(Execution& execution, const proto::AttestationSta
   CIRCULA_TRY(const auto operation,
               execution.find_object<proto::OperationState>(scope.operation_id(), "scope.operation_id"));
   if (report.issuer() != operation.department())
-    return error(Code::E_ROLE, fmt::format("this attestation must be issued by {}", operation.department()),
+    return error(Code::E_ROLE, UserMessage("this attestation must be issued by {}", operation.department()),
                  "author");
   CIRCULA_TRY(check_operating_year(operation, scope.year(), "scope.year"));
   if (!is_reportable_year(operation, scope.year(), execution.time_s()))
     return error(Code::E_TOO_SOON,
-                 fmt::format("the report on {} can be filed only after that year or the operation has ended",
+                 UserMessage("the report on {} can be filed only after that year or the operation has ended",
                              scope.year()),
                  "scope.year");
   report.add_readers(operation.operator_());
@@ -140,7 +139,7 @@ Result<void> set_revenue_cap(Execution& execution, const proto::OperationRevenue
   CIRCULA_TRY(check_operating_year(operation, body.year(), "revenue_cap.year"));
   if (body.currency() != operation.currency())
     return error(Code::E_CURRENCY,
-                 fmt::format("the currency must be {}, as in the operation", operation.currency()),
+                 UserMessage("the currency must be {}, as in the operation", operation.currency()),
                  "revenue_cap.currency");
   proto::OperationYearState year = operation_year_of(execution, body.operation_id(), body.year());
   proto::AttestationState supervised;
@@ -148,7 +147,7 @@ Result<void> set_revenue_cap(Execution& execution, const proto::OperationRevenue
   if (year.has_revenue_cap() &&
       !can_overrule(execution, cap.regulator(), year.revenue_cap().regulator(), supervised))
     return error(Code::E_SCOPE,
-                 fmt::format("{} set this revenue cap; only that regulator or a superior one can change it",
+                 UserMessage("{} set this revenue cap; only that regulator or a superior one can change it",
                              year.revenue_cap().regulator()),
                  "author");
   *year.mutable_revenue_cap() = cap;

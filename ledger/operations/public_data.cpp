@@ -1,6 +1,5 @@
 #include "ledger/operations/public_data.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/freeze_scope.h"
@@ -55,7 +54,7 @@ std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& 
     return std::nullopt;
   return Veto{error(
       Code::E_PUBLIC_ASSET,
-      fmt::format(
+      UserMessage(
           "{} is a public resource: it is available only as the input of an authorised operator's products",
           shown_key(title->key())))};
 }
@@ -98,7 +97,7 @@ std::optional<Veto> barred_resource_veto(Execution& execution, const ShortId& id
   if (!operated_title(execution, id) || !has_barred_data(execution, must(read_registered(execution, id))))
     return std::nullopt;
   return Veto{
-      error(Code::E_LICENCE_INACTIVE, fmt::format("a regulator ended an operation of the data in {}; add the "
+      error(Code::E_LICENCE_INACTIVE, UserMessage("a regulator ended an operation of the data in {}; add the "
                                                   "resource again with that regulator's signature",
                                                   object_text(ObjectKind::kAsset, id)))};
 }
@@ -152,7 +151,7 @@ std::optional<Veto> operated_resource_guard(Execution& execution, const Target& 
     if (is_grant_running(execution, row.grant()))
       return Veto{
           error(Code::E_IN_USE,
-                fmt::format("the asset is a resource of {}; end the operation or revoke its licence first",
+                UserMessage("the asset is a resource of {}; end the operation or revoke its licence first",
                             object_text(ObjectKind::kOperation, short_id(row.operation_id()))))};
   }
   return std::nullopt;
@@ -175,7 +174,7 @@ std::optional<Veto> public_disposal_guard(Execution& execution, const Target& ta
   if (!operated) return reserved_resource_guard(execution, target);
   return Veto{
       error(Code::E_PUBLIC_ASSET,
-            fmt::format(
+            UserMessage(
                 "the product belongs to {}, so its rights stay with the operator; sell it through a listing",
                 object_text(ObjectKind::kOperation, short_id(operated->operation_id()))))};
 }
@@ -218,7 +217,7 @@ std::optional<Veto> treasury_account_guard(Execution& execution, const Target& t
       execution.must_read<proto::OrgState>(org_key(target.oid)).status() == proto::ORG_STATUS_EXITED)
     return std::nullopt;
   return Veto{
-      error(Code::E_PUBLIC_ASSET, fmt::format("{} is a department and is paid only to a registered payout "
+      error(Code::E_PUBLIC_ASSET, UserMessage("{} is a department and is paid only to a registered payout "
                                               "account; its officer can register the treasury's account",
                                               target.oid))};
 }

@@ -1,6 +1,5 @@
 #include "ledger/operations/reserved_data.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -115,7 +114,7 @@ Result<void> check_unpledged(Execution& execution, const Registered& asset, cons
   if (open_pledges(execution, asset.id()).pledges().empty()) return {};
   return error(
       Code::E_ENCUMBERED,
-      fmt::format("{} is pledged; its lenders must release their pledges first", shown_key(asset.key())),
+      UserMessage("{} is pledged; its lenders must release their pledges first", shown_key(asset.key())),
       field);
 }
 
@@ -149,7 +148,7 @@ Result<void> check_private_title(Execution& execution, const std::string& digest
     if (std::ranges::none_of(execution.signers(), approves))
       return error(
           Code::E_PUBLIC_ASSET,
-          fmt::format(
+          UserMessage(
               "{} stopped an earlier use of this data; that regulator or a superior one must also sign",
               regulator));
   }

@@ -1,7 +1,5 @@
 #include "ledger/pledges/encumbrance.h"
 
-#include <fmt/core.h>
-
 #include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/rights.h"
 #include "ledger/pledges/pledge.h"
@@ -12,7 +10,7 @@ namespace {
 
 Veto encumbered_by(const proto::PledgedShare& share) {
   return {error(Code::E_ENCUMBERED,
-                fmt::format("{} has pledged {} ppm of right {}; the lender {} must release {} first",
+                UserMessage("{} has pledged {} ppm of right {}; the lender {} must release {} first",
                             share.holder(), share.ppm(), right_letter(share.right()), share.lender(),
                             object_text(ObjectKind::kPledge, short_id(share.pledge()))))};
 }

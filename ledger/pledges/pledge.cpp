@@ -1,6 +1,5 @@
 #include "ledger/pledges/pledge.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -40,7 +39,7 @@ Result<void> require_pledge_regulator(Execution& execution, const std::string& o
                                       const std::string& dispossessed, const std::string& field) {
   CIRCULA_TRY(active_organisation(execution, oid, field));
   if (!has_authority(execution, oid, {.in = supervised_place(execution, title)}))
-    return error(Code::E_SCOPE, fmt::format("{} is not a regulator with jurisdiction over the title", oid),
+    return error(Code::E_SCOPE, UserMessage("{} is not a regulator with jurisdiction over the title", oid),
                  field);
   return require_authority(execution, oid, {.over = {dispossessed}}, organisation_out_of_scope(field));
 }
@@ -61,7 +60,7 @@ Result<void> check_pledge_form(Execution& execution, const proto::PledgeOpen& bo
   CIRCULA_TRY(execution.codes().check_current_currency(body.currency(), "open.currency"));
   if (body.maturity_s() > kTimeMax - kSecondsPerDay || day_of(body.maturity_s()) < day_of(execution.time_s()))
     return error(Code::E_TIME,
-                 fmt::format("the due date must be {} or later, and before the title expires",
+                 UserMessage("the due date must be {} or later, and before the title expires",
                              day_key(execution.time_s())),
                  "open.maturity_s");
   return {};
@@ -88,7 +87,7 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
   CIRCULA_TRY(execution.permit(Action::kTransfer, Target::title(title.id()), "open.subject"));
   if (!title.is_in_force(enforceable_from(body.maturity_s())))
     return error(Code::E_TERMS,
-                 fmt::format("the title must still be in force after the due date {}; choose an earlier "
+                 UserMessage("the title must still be in force after the due date {}; choose an earlier "
                              "date, or renew the title",
                              day_key(body.maturity_s())),
                  "open.maturity_s");
@@ -96,11 +95,11 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
   const char right = right_letter(body.right());
   const std::uint32_t held = held_ppm(right_table(execution, title.id(), body.right()), holder);
   if (held == 0)
-    return error(Code::E_NO_RIGHT, fmt::format("{} holds no share of right {}", holder, right), "open.right");
+    return error(Code::E_NO_RIGHT, UserMessage("{} holds no share of right {}", holder, right), "open.right");
   const std::uint64_t committed = body.ppm() + reserved_ppm(execution, title, body.right(), holder);
   if (body.ppm() == 0 || committed > held)
     return error(Code::E_PPM,
-                 fmt::format("{} can pledge 1 to {} ppm, less any pending transfers, not {}", holder, held,
+                 UserMessage("{} can pledge 1 to {} ppm, less any pending transfers, not {}", holder, held,
                              body.ppm()),
                  "open.ppm");
   return execution.permit(Action::kDispose, Target::shares(title.id(), right, holder, committed), "open.ppm");
@@ -112,7 +111,7 @@ Result<void> check_unburdened_since_draft(Execution& execution, const Registered
   const Revision licences = last_exclusive_licence(execution, title.id());
   if (!execution.changed_since_draft(product) && !execution.changed_since_draft(licences)) return {};
   return error(Code::E_CONFLICT,
-               fmt::format("{} has gained an exclusive licence or a version since this pledge was drafted; "
+               UserMessage("{} has gained an exclusive licence or a version since this pledge was drafted; "
                            "review it and draft the pledge again",
                            title.text()),
                "open.subject");
@@ -127,7 +126,7 @@ Result<proto::PledgeValuation> valuation_for(Execution& execution, const Registe
   if (are_affiliated(execution, attested.issuer(), lender))
     return error(
         Code::E_RELATED,
-        fmt::format("the valuation's assessor is not independent of {}; engage another assessor", lender),
+        UserMessage("the valuation's assessor is not independent of {}; engage another assessor", lender),
         "open.lender");
   const auto credential = execution.read<proto::AttestationState>(attested_key(
       proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(attested.issuer(), proto::ACTIVITY_VALUATION)));
@@ -151,7 +150,7 @@ Result<void> list_pledge(Execution& execution, const ShortId& title, const proto
           kPledgesPerHolderMax)
     return error(
         Code::E_LIMIT,
-        fmt::format("a title can have at most {} open pledges per holder and {} in total; release one first",
+        UserMessage("a title can have at most {} open pledges per holder and {} in total; release one first",
                     kPledgesPerHolderMax, kPledgesPerTitleMax),
         "open.subject");
   proto::PledgedShare& share = *listed.add_pledges();
@@ -172,7 +171,7 @@ Result<void> open_pledge(Execution& execution, const proto::PledgeOpen& body) {
   CIRCULA_TRY(check_unburdened_since_draft(execution, title));
   CIRCULA_TRY(auto valuation, valuation_for(execution, title, body.lender()));
   const SubjectKey key = pledge_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
 
   proto::PledgeState state;
   state.set_subject(body.subject());
@@ -228,7 +227,7 @@ Result<void> check_lender_unfrozen(Execution& execution, const proto::PledgeStat
   if (!frozen) return {};
   return error(
       Code::E_FROZEN,
-      fmt::format(
+      UserMessage(
           "the lender's money is frozen by regulatory order {}; ending the pledge requires a regulator",
           object_text(ObjectKind::kRegOrder, short_id(frozen->reg_order()))),
       field);
@@ -291,7 +290,7 @@ Result<void> check_pledge_sale(const Execution& execution, const proto::PledgeEn
                  "enforce.to");
   if (body.ppm() == 0 || body.ppm() > pledge.ppm())
     return error(Code::E_PPM,
-                 fmt::format("the pledge allows a sale of 1 to {} ppm, not {}", pledge.ppm(), body.ppm()),
+                 UserMessage("the pledge allows a sale of 1 to {} ppm, not {}", pledge.ppm(), body.ppm()),
                  "enforce.ppm");
   // The refusal omits the date, because anybody can name itself as the purchaser in a dry run.
   if (execution.time_s() < enforceable_from(pledge.maturity_s()))

@@ -1,7 +1,5 @@
 #include "ledger/proof/bundle.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -53,9 +51,9 @@ class BundleMaker {
   Result<BlockProof> prove_block(std::uint64_t height) {
     auto row = source_.index.block(height);
     if (!row) return row.error();
-    if (!*row) return error(Code::E_NOT_FOUND, fmt::format("this node has not executed block {}", height));
+    if (!*row) return error(Code::E_NOT_FOUND, UserMessage("this node has not executed block {}", height));
     if ((*row)->size_after() > tree_size_) {
-      return error(Code::E_FINALITY_STALLED, fmt::format("block {} is not final yet", height));
+      return error(Code::E_FINALITY_STALLED, UserMessage("block {} is not final yet", height));
     }
     const std::uint64_t at = (*row)->size_after() - 1;
     auto entry = source_.index.entry(at);
@@ -64,7 +62,7 @@ class BundleMaker {
                           : Result<Entry>(error(Code::E_STORAGE_CORRUPT, ""));
     const auto* found = decoded ? std::get_if<BlockEntry>(&*decoded) : nullptr;
     if (found == nullptr) {
-      return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: entry {} is not a block entry", at));
+      return error(Code::E_STORAGE_CORRUPT, UserMessage("index/: entry {} is not a block entry", at));
     }
     auto path = crypto::prove_inclusion(*hashes_, at, tree_size_);
     if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
@@ -82,14 +80,14 @@ class BundleMaker {
     const auto [begin, end] = *range;
     if (end - begin > kBundleLeavesMax) {
       return error(Code::E_LIMIT,
-                   fmt::format("{} events exceed the limit of {} per bundle; request shorter periods",
+                   UserMessage("{} events exceed the limit of {} per bundle; request shorter periods",
                                end - begin, kBundleLeavesMax));
     }
     auto leaves = source_.index.history(bundle_.subject, begin, end);
     if (!leaves) return leaves.error();
     if (leaves->size() != end - begin) {
       return error(Code::E_STORAGE_CORRUPT,
-                   fmt::format("index/: the history of {} has a gap", bundle_.subject));
+                   UserMessage("index/: the history of {} has a gap", bundle_.subject));
     }
     bundle_.leaves = std::move(*leaves);
     auto path = crypto::prove_range(*source_.index.history_hashes(bundle_.subject), begin, end, value->count);
@@ -136,11 +134,11 @@ class BundleMaker {
 
   Result<std::uint64_t> leaves_up_to(std::uint64_t height, std::uint64_t count) {
     if (height > bundle_.block.entry.height) {
-      return error(Code::E_NOT_FOUND, fmt::format("block {} has not been executed yet", height));
+      return error(Code::E_NOT_FOUND, UserMessage("block {} has not been executed yet", height));
     }
     auto block = source_.index.block(height);
     if (!block) return block.error();
-    if (!*block) return error(Code::E_NOT_FOUND, fmt::format("this node has not executed block {}", height));
+    if (!*block) return error(Code::E_NOT_FOUND, UserMessage("this node has not executed block {}", height));
     return source_.index.history_size_at(bundle_.subject, count, (*block)->size_after());
   }
 
@@ -166,18 +164,18 @@ class BundleMaker {
   Bundle bundle_;
 };
 
-std::string events(std::size_t count) { return count == 1 ? "1 event" : fmt::format("{} events", count); }
+UserMessage events(std::size_t count) { return count == 1 ? "1 event" : UserMessage("{} events", count); }
 
-std::string claim_of(const Bundle& bundle) {
+UserMessage claim_of(const Bundle& bundle) {
   const std::string& subject = bundle.subject;
-  if (!bundle.value) return fmt::format("there is no {}", subject);
-  const auto until = [&](std::uint64_t end_ms, const std::string& claim) {
+  if (!bundle.value) return UserMessage("there is no {}", subject);
+  const auto until = [&](std::uint64_t end_ms, const UserMessage& claim) {
     return bundle.block.entry.time_ms < end_ms
-               ? fmt::format("{}, up to that block; what comes later may be in it too", claim)
+               ? UserMessage("{}, up to that block; what comes later may be in it too", claim)
                : claim;
   };
   if (const auto* period = std::get_if<AskPeriod>(&bundle.question)) {
-    return until(period->to_ms, fmt::format("the {} of {} in this file, but for the neighbours, are all that "
+    return until(period->to_ms, UserMessage("the {} of {} in this file, but for the neighbours, are all that "
                                             "were posted from {} to before {}",
                                             events(answer_leaves(bundle).size()), subject,
                                             format_time_ms(period->from_ms), format_time_ms(period->to_ms)));
@@ -186,27 +184,27 @@ std::string claim_of(const Bundle& bundle) {
     const auto answer = answer_leaves(bundle);
     const std::string time = format_time_ms(before->before_ms);
     return until(before->before_ms,
-                 answer.empty() ? fmt::format("nothing had happened to {} before {}", subject, time)
-                                : fmt::format("event {} of {}, entry {}, was its last one before {}",
+                 answer.empty() ? UserMessage("nothing had happened to {} before {}", subject, time)
+                                : UserMessage("event {} of {}, entry {}, was its last one before {}",
                                               answer.front().seq, subject, answer.front().log_index, time));
   }
   if (const auto* height = std::get_if<AskHeight>(&bundle.question)) {
     const auto answer = answer_leaves(bundle);
     return answer.empty()
-               ? fmt::format("nothing had happened to {} up to block {}", subject, height->height)
-               : fmt::format("event {} of {}, entry {}, was its last one up to block {}", answer.front().seq,
+               ? UserMessage("nothing had happened to {} up to block {}", subject, height->height)
+               : UserMessage("event {} of {}, entry {}, was its last one up to block {}", answer.front().seq,
                              subject, answer.front().log_index, height->height);
   }
   if (const auto* up_to = std::get_if<AskHistoryTo>(&bundle.question)) {
-    return fmt::format("the {} of {} in this file, but for the one after them, are all up to block {}",
+    return UserMessage("the {} of {} in this file, but for the one after them, are all up to block {}",
                        events(answer_leaves(bundle).size()), subject, up_to->height);
   }
   if (std::holds_alternative<AskHistory>(bundle.question)) {
-    return fmt::format("the {} in this file are the whole history of {}: nothing is missing",
+    return UserMessage("the {} in this file are the whole history of {}: nothing is missing",
                        events(bundle.leaves.size()), subject);
   }
   const auto value = decode_state_value(*bundle.value);
-  return fmt::format("{} had version {} and the value in this file", subject, value ? value->count : 0);
+  return UserMessage("{} had version {} and the value in this file", subject, value ? value->count : 0);
 }
 
 }  // namespace
@@ -219,8 +217,8 @@ std::string_view Bundle::kind() const {
   return std::holds_alternative<AskPeriod>(question) ? "period" : "as-of";
 }
 
-std::string Bundle::shows() const {
-  return fmt::format("As of block {} of the log {}, ledger time {}, {}.", block.entry.height,
+UserMessage Bundle::shows() const {
+  return UserMessage("As of block {} of the log {}, ledger time {}, {}.", block.entry.height,
                      checkpoint.substr(0, checkpoint.find('\n')), format_time_ms(block.entry.time_ms),
                      claim_of(*this));
 }

@@ -82,7 +82,7 @@ struct Bundle {
   std::string checkpoint;          // signed note
 
   [[nodiscard]] std::string_view kind() const;
-  [[nodiscard]] std::string shows() const;
+  [[nodiscard]] UserMessage shows() const;
   [[nodiscard]] std::string does_not_show() const;
 };
 

@@ -1,7 +1,5 @@
 #include "ledger/proof/bundle_file.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "ledger/proof/proof_json.h"
 
@@ -91,7 +89,7 @@ void read_history(ProofFields fields, Bundle& bundle, std::optional<Error>& faul
 }  // namespace
 
 std::string write_bundle(const Bundle& bundle) {
-  return write({bundle, bundle.shows(), bundle.does_not_show()});
+  return write({bundle, bundle.shows().text(), bundle.does_not_show()});
 }
 
 Result<BundleFile> read_bundle(std::string_view text) {
@@ -100,7 +98,7 @@ Result<BundleFile> read_bundle(std::string_view text) {
   std::optional<Error> fault;
   ProofFields fields(*parsed, "", fault);
   if (const std::string format = fields.text("format"); !fault && format != kBundleFormat) {
-    return error(Code::E_PROOF, fmt::format("unsupported bundle format: expected {}", kBundleFormat));
+    return error(Code::E_PROOF, UserMessage("unsupported bundle format: expected {}", kBundleFormat));
   }
   BundleFile file;
   Bundle& bundle = file.bundle;

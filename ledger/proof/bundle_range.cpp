@@ -1,7 +1,5 @@
 #include "ledger/proof/bundle_range.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -103,7 +101,7 @@ Result<void> check_range(const Bundle& bundle, std::uint64_t count) {
   for (const std::size_t number : outermost(bundle)) {
     const BlockEntry* block = block_of(bundle, bundle.leaves[number]);
     if (block == nullptr) {
-      return proof_error(fmt::format("the block of event {} is missing", bundle.leaves[number].seq));
+      return proof_error(UserMessage("the block of event {} is missing", bundle.leaves[number].seq));
     }
     heights.insert(block->height);
   }

@@ -1,5 +1,4 @@
 // The checking half of bundle.h.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -41,49 +40,49 @@ class BundleCheck {
     const Digest leaf = crypto::leaf_hash(encode(Entry(block.entry)));
     auto included = crypto::verify_inclusion(leaf, block.index(), tree.size, block.path, tree.root);
     if (included) return {};
-    return proof_error(fmt::format("the entry of block {}: {}", block.entry.height, included.error().detail));
+    return proof_error(UserMessage("the entry of block {}: {}", block.entry.height, included.error().detail));
   }
 
-  Result<std::string> block() {
+  Result<UserMessage> block() {
     if (auto good = included(bundle_.block); !good) return good.error();
     for (const BlockProof& block : bundle_.blocks) {
       if (auto good = included(block); !good) return good.error();
     }
-    return fmt::format("block {} of {} is entry {} of {}, executed by rules {}", bundle_.block.entry.height,
+    return UserMessage("block {} of {} is entry {} of {}, executed by rules {}", bundle_.block.entry.height,
                        format_time_ms(bundle_.block.entry.time_ms), bundle_.block.index(),
                        facts_.checkpoint.checkpoint.size, bundle_.block.entry.rules);
   }
 
-  Result<std::string> state() {
+  Result<UserMessage> state() {
     if (!find_kind(bundle_.subject))
       return error(Code::E_VERSION,
-                   fmt::format("this version does not support the subject kind of {}", bundle_.subject));
+                   UserMessage("this version does not support the subject kind of {}", bundle_.subject));
     if (!is_subject_key(bundle_.subject))
-      return proof_error(fmt::format("invalid subject key: {}", bundle_.subject));
+      return proof_error(UserMessage("invalid subject key: {}", bundle_.subject));
     const Digest& root = bundle_.block.entry.state_root;
     if (!bundle_.value) {
       if (auto absent = crypto::verify_absent(root, bundle_.subject, bundle_.state_proof); !absent) {
         return proof_error(absent.error().detail);
       }
-      return fmt::format("no {} under the state root of the block", bundle_.subject);
+      return UserMessage("no {} under the state root of the block", bundle_.subject);
     }
     if (auto member = crypto::verify_member(root, bundle_.subject, *bundle_.value, bundle_.state_proof);
         !member) {
       return proof_error(member.error().detail);
     }
     auto value = decode_state_value(*bundle_.value);
-    if (!value) return proof_error(fmt::format("invalid state value: {}", value.error().detail));
+    if (!value) return proof_error(UserMessage("invalid state value: {}", value.error().detail));
     if (value->kind != kind_of(bundle_.subject))
       return proof_error("the value belongs to a different kind of subject");
     facts_.value = std::move(*value);
-    return fmt::format("{}, version {}, under the state root, {} siblings", bundle_.subject,
+    return UserMessage("{}, version {}, under the state root, {} siblings", bundle_.subject,
                        facts_.value->count, bundle_.state_proof.siblings.size());
   }
 
-  Result<std::string> history() {
+  Result<UserMessage> history() {
     if (!bundle_.value || std::holds_alternative<AskState>(bundle_.question)) {
       if (!bundle_.leaves.empty()) return proof_error("the bundle contains events that were not requested");
-      return std::string("not asked for");
+      return UserMessage("not asked for");
     }
     if (bundle_.leaves.empty()) return proof_error("the bundle contains no events");
     std::vector<Digest> leaves;
@@ -91,7 +90,7 @@ class BundleCheck {
     for (const HistoryRow& leaf : bundle_.leaves) {
       const auto effect = decode_effect(leaf.effect);
       if (!effect || effect->seq != leaf.seq) {
-        return proof_error(fmt::format("event {} is malformed or has the wrong sequence number", leaf.seq));
+        return proof_error(UserMessage("event {} is malformed or has the wrong sequence number", leaf.seq));
       }
       if ((previous != nullptr && previous->log_index >= leaf.log_index) ||
           leaf.log_index >= bundle_.block.index()) {
@@ -107,7 +106,7 @@ class BundleCheck {
       return proof_error("the bundle contains blocks that were not requested");
     if (whole && leaves.size() != count) {
       return proof_error(
-          fmt::format("the history has {} events, but the bundle contains {}", count, leaves.size()));
+          UserMessage("the history has {} events, but the bundle contains {}", count, leaves.size()));
     }
     if (auto good =
             crypto::verify_range(leaves, begin, count, bundle_.history_path, facts_.value->history_root);
@@ -116,11 +115,11 @@ class BundleCheck {
     }
     const auto answer = answer_leaves(bundle_);
     facts_.answer.assign(answer.begin(), answer.end());
-    return fmt::format("events {} to {} of {} give the history root of the value", begin,
+    return UserMessage("events {} to {} of {} give the history root of the value", begin,
                        bundle_.leaves.back().seq, count);
   }
 
-  Result<std::string> range() {
+  Result<UserMessage> range() {
     if (auto good = check_range(bundle_, facts_.value->count); !good) return good.error();
     const std::uint64_t block_ms = bundle_.block.entry.time_ms;
     const auto* height = std::get_if<AskHeight>(&bundle_.question);
@@ -144,7 +143,7 @@ class BundleCheck {
       facts_.answer_first_ms = time_of(facts_.answer.front());
       facts_.answer_last_ms = time_of(facts_.answer.back());
     }
-    return fmt::format("{} of them answer, decided by the times of {} block entries", facts_.answer.size(),
+    return UserMessage("{} of them answer, decided by the times of {} block entries", facts_.answer.size(),
                        bundle_.blocks.size());
   }
 
@@ -163,8 +162,8 @@ class BundleCheck {
     return bundle_.leaves.front().seq + (is_before ? 1 : 0);
   }
 
-  Result<std::string> words() {
-    if (file_.shows != bundle_.shows() || file_.does_not_show != bundle_.does_not_show()) {
+  Result<UserMessage> words() {
+    if (file_.shows != bundle_.shows().text() || file_.does_not_show != bundle_.does_not_show()) {
       return proof_error("the bundle's description does not match its contents");
     }
     return bundle_.shows();
@@ -182,8 +181,8 @@ class BundleCheck {
 BundleVerdict verify_bundle(std::string_view text, const crypto::Policy& policy) {
   BundleVerdict verdict;
   auto file = read_bundle(text);
-  if (!verdict.add("form", file ? Result<std::string>(fmt::format("{} bytes, in their one form", text.size()))
-                                : Result<std::string>(file.error()))) {
+  if (!verdict.add("form", file ? Result<UserMessage>(UserMessage("{} bytes, in their one form", text.size()))
+                                : Result<UserMessage>(file.error()))) {
     return verdict;
   }
   verdict.bundle = file->bundle;
@@ -195,10 +194,10 @@ BundleVerdict verify_answer(std::string_view text, const crypto::Policy& policy,
                             const BundleQuestion& question) {
   BundleVerdict verdict = verify_bundle(text, policy);
   if (!verdict.good()) return verdict;
-  Result<std::string> answered = "as it was asked";
+  Result<UserMessage> answered = "as it was asked";
   if (verdict.bundle->subject != subject) {
     answered = proof_error(
-        fmt::format("the bundle is for {}, but {} was requested", verdict.bundle->subject, subject));
+        UserMessage("the bundle is for {}, but {} was requested", verdict.bundle->subject, subject));
   } else if (verdict.bundle->value && verdict.bundle->question != question) {
     answered = proof_error("the bundle does not match the query");
   }

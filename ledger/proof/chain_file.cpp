@@ -1,7 +1,6 @@
 #include "ledger/proof/chain_file.h"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 
 #include "crypto/encoding.h"
 #include "crypto/note.h"
@@ -93,8 +92,8 @@ Result<void> ChainFileWriter::finish() {
   return sync_directory(disk, parent_directory(path_));
 }
 
-Error ChainFileReader::malformed(std::string detail) const {
-  return error(Code::E_FORMAT, fmt::format("{}: {} at byte {}", path_, std::move(detail), offset_));
+Error ChainFileReader::malformed(UserMessage detail) const {
+  return error(Code::E_FORMAT, UserMessage("{}: {} at byte {}", path_, std::move(detail), offset_));
 }
 
 Result<Bytes> ChainFileReader::take(std::size_t size) {

@@ -1,7 +1,5 @@
 #include "ledger/proof/chain_source.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 
 namespace circula::ledger {
@@ -42,7 +40,7 @@ Result<std::optional<Bytes>> StoredChain::next() {
   if (!*row) return std::optional<Bytes>();
   if ((*row)->key != chain_key(height_ + 1)) {
     return error(Code::E_STORAGE_CORRUPT,
-                 fmt::format("block {} is missing from chain/, but later rows exist", height_ + 1));
+                 UserMessage("block {} is missing from chain/, but later rows exist", height_ + 1));
   }
   ++height_;
   return std::optional(std::move((*row)->value));

@@ -1,7 +1,5 @@
 #include "ledger/proof/proof_json.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -94,9 +92,9 @@ Result<json::value> parse_proof_text(std::string_view text) {
   const std::size_t read = parser.write_some(text, failed);
   if (!failed && read < text.size()) failed = json::error::extra_data;
   if (failed == json::error::incomplete)
-    return error(Code::E_PROOF, fmt::format("the file is truncated after {} bytes", read));
+    return error(Code::E_PROOF, UserMessage("the file is truncated after {} bytes", read));
   if (failed) {
-    return error(Code::E_PROOF, fmt::format("invalid JSON at byte {}: {}", read, failed.message()));
+    return error(Code::E_PROOF, UserMessage("invalid JSON at byte {}: {}", read, failed.message()));
   }
   return parser.release();
 }
@@ -116,7 +114,7 @@ Result<void> check_proof_text(std::string_view text, std::string_view rewritten)
   if (text == rewritten) return {};
   const auto [left, right] = std::mismatch(text.begin(), text.end(), rewritten.begin(), rewritten.end());
   return error(Code::E_PROOF,
-               fmt::format("byte {} differs from the file's canonical form", left - text.begin()));
+               UserMessage("byte {} differs from the file's canonical form", left - text.begin()));
 }
 
 json::string json_base64(crypto::ByteView bytes) { return json::string(crypto::to_base64(bytes)); }
@@ -134,11 +132,11 @@ ProofFields::ProofFields(const json::value& value, std::string place, std::optio
   if (object_ == nullptr) fail("", "expected an object");
 }
 
-void ProofFields::fail(std::string_view name, const std::string& detail) {
+void ProofFields::fail(std::string_view name, const UserMessage& detail) {
   if (fault_) return;
   std::string place = place_;
   if (!name.empty()) place += (place.empty() ? "" : ".") + std::string(name);
-  fault_ = error(Code::E_PROOF, (place.empty() ? "the file" : place) + ": " + detail, place);
+  fault_ = error(Code::E_PROOF, UserMessage("{}: {}", (place.empty() ? "the file" : place), detail), place);
 }
 
 bool ProofFields::has(std::string_view name) const {
@@ -180,7 +178,7 @@ Bytes ProofFields::base64(std::string_view name) {
 Bytes ProofFields::hex_bytes(std::string_view name, std::size_t size) {
   auto bytes = crypto::from_hex(text(name));
   if (bytes && bytes->size() == size) return std::move(*bytes);
-  fail(name, fmt::format("expected {} bytes in lower-case hex", size));
+  fail(name, UserMessage("expected {} bytes in lower-case hex", size));
   return {};
 }
 

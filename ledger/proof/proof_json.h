@@ -62,7 +62,7 @@ class ProofFields {
  private:
   [[nodiscard]] const boost::json::value& member(std::string_view name);
   [[nodiscard]] crypto::Bytes hex_bytes(std::string_view name, std::size_t size);
-  void fail(std::string_view name, const std::string& detail);
+  void fail(std::string_view name, const UserMessage& detail);
 
   const boost::json::object* object_;  // none: not an object, the fault is kept
   std::string place_;

@@ -1,7 +1,5 @@
 #include "ledger/proof/receipt.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -16,8 +14,8 @@
 namespace circula::ledger {
 namespace {
 
-std::string effects_text(std::size_t count) {
-  return count == 1 ? "1 effect" : fmt::format("{} effects", count);
+UserMessage effects_text(std::size_t count) {
+  return count == 1 ? "1 effect" : UserMessage("{} effects", count);
 }
 
 // The first line of the checkpoint: the log's origin.
@@ -57,7 +55,7 @@ class ReceiptCheck {
   }
 
  private:
-  Result<std::string> record() {
+  Result<UserMessage> record() {
     auto entry = decode_entry(receipt_.entry);
     const auto* found = entry ? std::get_if<RecordEntry>(&*entry) : nullptr;
     if (found == nullptr) return proof_error("the entry is not a record entry");
@@ -69,10 +67,10 @@ class ReceiptCheck {
     if (found->effects == 0)
       return error(Code::E_STATE, "this entry did not decide the record's outcome; another entry may have");
     auto record = parse_canonical<proto::Record>(receipt_.record, Code::E_PROOF);
-    if (!record) return proof_error(fmt::format("invalid record: {}", record.error().detail));
+    if (!record) return proof_error(UserMessage("invalid record: {}", record.error().detail));
     const Digest id = crypto::leaf_hash(receipt_.record);
     if (id != found->record_id) {
-      return proof_error(fmt::format("the record's id is {}, but the entry refers to {}",
+      return proof_error(UserMessage("the record's id is {}, but the entry refers to {}",
                                      crypto::to_hex(id.view()), crypto::to_hex(found->record_id.view())));
     }
     if (record->type() != found->type || record->version() != found->type_version) {
@@ -81,17 +79,17 @@ class ReceiptCheck {
     const auto code = code_from_number(found->outcome);
     if (receipt_.outcome == found->outcome && !code)
       return error(Code::E_VERSION,
-                   fmt::format("outcome {} is unknown to this version; verify the file with a newer release",
+                   UserMessage("outcome {} is unknown to this version; verify the file with a newer release",
                                found->outcome));
     if (receipt_.outcome != found->outcome || name(*code) != receipt_.outcome_name) {
       return proof_error(
-          fmt::format("the entry has outcome {}, but the receipt has {} {}",
+          UserMessage("the entry has outcome {}, but the receipt has {} {}",
                       std::to_string(found->outcome) + (code ? " " + std::string(name(*code)) : ""),
                       receipt_.outcome, receipt_.outcome_name));
     }
     verdict_.entry = *found;
     verdict_.record = std::move(*record);
-    return fmt::format("{}, outcome {}", crypto::to_hex(id.view()), receipt_.outcome_name);
+    return UserMessage("{}, outcome {}", crypto::to_hex(id.view()), receipt_.outcome_name);
   }
 
   // The log does not contain the SM3 root, so only the path binds it to the record.
@@ -101,13 +99,13 @@ class ReceiptCheck {
         crypto::sm3_leaf_hash(receipt_.record), verdict_.entry->position, receipt_.envelope_records,
         receipt_.sm3.path, receipt_.sm3.root, crypto::sm3_node_hash);
     if (!included)
-      return proof_error(fmt::format("the record's path in its envelope: {}", included.error().detail));
+      return proof_error(UserMessage("the record's path in its envelope: {}", included.error().detail));
     return envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.sm3.root,
                                   Scheme::kSm2);
   }
 
   // The signatures stand for the envelope; the path shows that the record is part of it.
-  Result<std::string> signatures() {
+  Result<UserMessage> signatures() {
     const Bytes message =
         envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.envelope_root);
     if (crypto::sha256(message) != verdict_.entry->envelope_id) {
@@ -118,7 +116,7 @@ class ReceiptCheck {
                                                  receipt_.envelope_records, receipt_.envelope_path,
                                                  receipt_.envelope_root);
         !included) {
-      return proof_error(fmt::format("the record's path in its envelope: {}", included.error().detail));
+      return proof_error(UserMessage("the record's path in its envelope: {}", included.error().detail));
     }
     const std::set<std::string> keys = signer_keys(*verdict_.record);
     if (!std::equal(
@@ -134,18 +132,18 @@ class ReceiptCheck {
     for (std::size_t number = 0; number < jobs.size(); ++number) {
       if (!good[number]) {
         return proof_error(
-            fmt::format("the signature of {} does not verify", crypto::to_hex(jobs[number].key.view())));
+            UserMessage("the signature of {} does not verify", crypto::to_hex(jobs[number].key.view())));
       }
     }
-    return fmt::format(
+    return UserMessage(
         "{} by author and signers over the envelope of {}",
-        jobs.size() == 1 ? "1 signature" : fmt::format("{} signatures", jobs.size()),
-        receipt_.envelope_records == 1 ? "1 record" : fmt::format("{} records", receipt_.envelope_records));
+        jobs.size() == 1 ? "1 signature" : UserMessage("{} signatures", jobs.size()),
+        receipt_.envelope_records == 1 ? "1 record" : UserMessage("{} records", receipt_.envelope_records));
   }
 
-  Result<std::string> effects() {
+  Result<UserMessage> effects() {
     if (receipt_.effects.size() != verdict_.entry->effects) {
-      return proof_error(fmt::format("the entry has {}, but the receipt has {}",
+      return proof_error(UserMessage("the entry has {}, but the receipt has {}",
                                      effects_text(verdict_.entry->effects), receipt_.effects.size()));
     }
     std::vector<Digest> leaves;
@@ -158,10 +156,10 @@ class ReceiptCheck {
     if (crypto::tree_head(leaves) != verdict_.entry->effects_root) {
       return proof_error("the effects do not match the entry's effects root");
     }
-    return fmt::format("{} as the entry commits", effects_text(leaves.size()));
+    return UserMessage("{} as the entry commits", effects_text(leaves.size()));
   }
 
-  Result<std::string> inclusion() {
+  Result<UserMessage> inclusion() {
     auto tree = checkpoint_of(receipt_.proof);
     if (!tree) return tree.error();
     if (auto included = crypto::verify_inclusion(crypto::leaf_hash(receipt_.entry), receipt_.proof.index,
@@ -169,12 +167,12 @@ class ReceiptCheck {
         !included) {
       return proof_error(included.error().detail);
     }
-    return fmt::format("entry {} of {}, {} hashes", receipt_.proof.index, tree->size,
+    return UserMessage("entry {} of {}, {} hashes", receipt_.proof.index, tree->size,
                        receipt_.proof.path.size());
   }
 
-  Result<std::string> words() {
-    if (file_.shows != receipt_.shows() || file_.does_not_show != receipt_.does_not_show()) {
+  Result<UserMessage> words() {
+    if (file_.shows != receipt_.shows().text() || file_.does_not_show != receipt_.does_not_show()) {
       return proof_error("the receipt's description does not match its contents");
     }
     return receipt_.shows();
@@ -192,16 +190,16 @@ bool Receipt::has_sm2_signature() const {
   return std::ranges::any_of(signatures, &MemberSignature::is_sm2, &Signed::signature);
 }
 
-std::string Receipt::shows() const {
+UserMessage Receipt::shows() const {
   const auto decoded = decode_entry(entry);
   const auto* found = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
   if (found == nullptr) return {};
   const auto withheld =
       std::ranges::count_if(effects, [](const Effect& one) { return one.withheld.has_value(); });
-  const std::string listed = withheld == 0 ? effects_text(effects.size())
-                                           : fmt::format("{}, of which {} are not for its reader",
+  const UserMessage listed = withheld == 0 ? effects_text(effects.size())
+                                           : UserMessage("{}, of which {} are not for its reader",
                                                          effects_text(effects.size()), withheld);
-  return fmt::format(
+  return UserMessage(
       "Record {} of type {} is entry {} of the log {}, signed by the keys in this file, with outcome {} and "
       "exactly these {}.",
       crypto::to_hex(found->record_id.view()), found->type, proof.index, origin_of(proof), outcome_name,
@@ -218,15 +216,15 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
                                  const crypto::Policy& policy, const MayShowEffect& may_show) {
   auto row = index.entry(log_index);
   if (!row) return row.error();
-  if (!*row) return error(Code::E_NOT_FOUND, fmt::format("entry {} does not exist", log_index));
+  if (!*row) return error(Code::E_NOT_FOUND, UserMessage("entry {} does not exist", log_index));
   const ByteView entry = crypto::as_bytes((*row)->entry());
   auto decoded = decode_entry(entry);
   const auto* found = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
   if (found == nullptr) {
-    return error(Code::E_NOT_FOUND, fmt::format("entry {} is not a record", log_index));
+    return error(Code::E_NOT_FOUND, UserMessage("entry {} is not a record", log_index));
   }
   if (found->body_hash != body.body_hash() || found->position >= body.records().size()) {
-    return error(Code::E_NOT_FOUND, fmt::format("the envelope does not match entry {}", log_index));
+    return error(Code::E_NOT_FOUND, UserMessage("the envelope does not match entry {}", log_index));
   }
 
   auto note = strip_note(policy, final_note);
@@ -237,7 +235,7 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
   auto tree = checkpoint_of(receipt.proof);
   if (!tree) return tree.error();
   if (tree->size <= log_index) {
-    return error(Code::E_FINALITY_STALLED, fmt::format("entry {} is not final yet", log_index));
+    return error(Code::E_FINALITY_STALLED, UserMessage("entry {} is not final yet", log_index));
   }
   auto path = crypto::prove_inclusion(*index.log_hashes(), log_index, tree->size);
   if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
@@ -274,8 +272,8 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
 ReceiptVerdict verify_receipt(std::string_view text, const crypto::Policy& policy) {
   ReceiptVerdict verdict;
   auto file = read_receipt(text);
-  if (!verdict.add("form", file ? Result<std::string>(fmt::format("{} bytes, in their one form", text.size()))
-                                : Result<std::string>(file.error()))) {
+  if (!verdict.add("form", file ? Result<UserMessage>(UserMessage("{} bytes, in their one form", text.size()))
+                                : Result<UserMessage>(file.error()))) {
     return verdict;
   }
   verdict.receipt = file->receipt;

@@ -52,7 +52,7 @@ struct Receipt {
   crypto::TlogProof proof;
 
   [[nodiscard]] bool has_sm2_signature() const;
-  [[nodiscard]] std::string shows() const;
+  [[nodiscard]] UserMessage shows() const;
   [[nodiscard]] std::string does_not_show() const;
 };
 

@@ -1,7 +1,5 @@
 #include "ledger/proof/receipt_file.h"
 
-#include <fmt/core.h>
-
 #include "ledger/proof/proof_json.h"
 
 namespace circula::ledger {
@@ -51,7 +49,7 @@ std::string write(const ReceiptFile& file) {
 }  // namespace
 
 std::string write_receipt(const Receipt& receipt) {
-  return write({receipt, receipt.shows(), receipt.does_not_show()});
+  return write({receipt, receipt.shows().text(), receipt.does_not_show()});
 }
 
 Result<ReceiptFile> read_receipt(std::string_view text) {
@@ -62,7 +60,7 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
   const std::string format = fields.text("format");
   const bool is_sm2 = format == kSm2ReceiptFormat;
   if (!fault && !is_sm2 && format != kReceiptFormat) {
-    return error(Code::E_PROOF, fmt::format("unsupported receipt format: expected {}", kReceiptFormat));
+    return error(Code::E_PROOF, UserMessage("unsupported receipt format: expected {}", kReceiptFormat));
   }
   ReceiptFile file;
   Receipt& receipt = file.receipt;

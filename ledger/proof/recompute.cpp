@@ -1,7 +1,5 @@
 #include "ledger/proof/recompute.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <limits>
 #include <set>
@@ -22,7 +20,7 @@ namespace {
 
 ShortId id_of(const std::string& bytes) { return ShortId::from(crypto::as_bytes(bytes)); }
 
-Error differs(std::string field, std::string what) {
+Error differs(std::string field, UserMessage what) {
   return error(Code::E_PROOF, std::move(what), std::move(field));
 }
 
@@ -120,17 +118,17 @@ class StatedVersions final : public AgreementSource {
     const auto state = gathered.states.find(agreement);
     const auto terms = gathered.versions.find({agreement, node.version()});
     if (state == gathered.states.end() || terms == gathered.versions.end())
-      return error(Code::E_NOT_FOUND, fmt::format("{} is needed", name), path);
+      return error(Code::E_NOT_FOUND, UserMessage("{} is needed", name), path);
     if (state->second.product() != node.product())
-      return differs(path, fmt::format("{} is for a different product", name));
+      return differs(path, UserMessage("{} is for a different product", name));
     // On the exchange the whole cascade was pinned when the contract was signed, off it at most its top.
     const std::int64_t pinned_at_s = event.settled.pinned_at_s();
     const bool pinned = path == "0" && event.settled.pinned_version() != 0;
     if (pinned && node.version() != event.settled.pinned_version())
-      return differs(path, fmt::format("{} is not the version that the contract pins", name));
+      return differs(path, UserMessage("{} is not the version that the contract pins", name));
     const std::int64_t decides_s = pinned_at_s != 0 ? pinned_at_s : event.settled.time_s();
     if ((pinned_at_s != 0 || !pinned) && !was_in_force(state->second, node.version(), decides_s))
-      return differs(path, fmt::format("{} was not in force at the applicable time", name));
+      return differs(path, UserMessage("{} was not in force at the applicable time", name));
     auto read = read_terms(terms->second);
     if (!read) return differs(path, read.error().detail);
     read->id = agreement_name(agreement);
@@ -165,7 +163,7 @@ Result<void> compare(const IncomeNode& computed, const proto::EventNodeState& re
     if (line >= recorded.lines_size()) return differs(place, "the line is missing");
     if (line >= expected.lines_size()) return differs(place, "unexpected line");
     if (serialise_canonical(expected.lines(line)) == serialise_canonical(recorded.lines(line))) continue;
-    return differs(place, fmt::format("recorded {}, computed {}", recorded.lines(line).amount_minor(),
+    return differs(place, UserMessage("recorded {}, computed {}", recorded.lines(line).amount_minor(),
                                       expected.lines(line).amount_minor()));
   }
   if (serialise_canonical(expected) == serialise_canonical(recorded)) return {};
@@ -200,7 +198,7 @@ Result<void> compare(const std::vector<ExpectedLine>& expected, const proto::Inc
     const proto::IncomeLine& line = booked.lines(next++);
     if (serialise_canonical(line) != serialise_canonical(each.line))
       return differs(each.place,
-                     fmt::format("computed {}, booked {}", each.line.amount_minor(), line.amount_minor()));
+                     UserMessage("computed {}, booked {}", each.line.amount_minor(), line.amount_minor()));
   }
   if (next == booked.lines_size()) return {};
   return differs("lines", "more lines are booked than the event produces");
@@ -302,7 +300,7 @@ Result<Distribution> recompute(const RecordedEvent& event, const GatheredAgreeme
   if (is_whole &&
       (computed->nodes.size() != event.nodes.size() || event.settled.nodes() != event.nodes.size()))
     return differs("event",
-                   fmt::format("computed {} nodes, recorded {}", computed->nodes.size(), event.nodes.size()));
+                   UserMessage("computed {} nodes, recorded {}", computed->nodes.size(), event.nodes.size()));
   for (const IncomeNode& node : computed->nodes) {
     if (node.agreement.empty()) continue;  // a placeholder
     const auto recorded = event.nodes.find(node.path);
@@ -382,7 +380,7 @@ Result<void> check_top_ups(const GatheredAgreements& agreements, std::string_vie
       return top_up.party == party && top_up.guarantor == guarantor &&
              top_up.amount_minor == (received ? line.amount_minor() : -line.amount_minor());
     });
-    if (!good) return differs(place, fmt::format("no guarantee yields the amount {}", line.amount_minor()));
+    if (!good) return differs(place, UserMessage("no guarantee yields the amount {}", line.amount_minor()));
   }
   return {};
 }

@@ -26,7 +26,7 @@ struct StatementRow {
 };
 
 // E_PROOF that names the row.
-[[nodiscard]] Error broken_row(const StatementRow& row, std::string what);
+[[nodiscard]] Error broken_row(const StatementRow& row, UserMessage what);
 
 // The effect's fields: E_PROOF unless it is one of this type and of this place in the history.
 [[nodiscard]] Result<std::string> fields_of_row(const StatementRow& row, std::uint16_t effect_type);

@@ -1,7 +1,5 @@
 #include "ledger/proof/title.h"
 
-#include <fmt/core.h>
-
 #include "ledger/assets/holder_table.h"
 #include "ledger/assets/rights.h"
 #include "ledger/format/canonical.h"
@@ -9,8 +7,8 @@
 namespace circula::ledger {
 namespace {
 
-Error contradiction(std::uint64_t seq, const std::string& detail) {
-  return error(Code::E_PROOF, fmt::format("history row {}: {}", seq, detail));
+Error contradiction(std::uint64_t seq, const UserMessage& detail) {
+  return error(Code::E_PROOF, UserMessage("history row {}: {}", seq, detail));
 }
 
 HolderShares shares_of(const google::protobuf::RepeatedPtrField<proto::Holder>& holders) {
@@ -37,7 +35,7 @@ Result<void> describe_move(const Effect& effect, TitleStep step, TitleLine& line
   line.to = shares_of(fields->to());
   line.ppm = fields->ppm();
   if (line.to.contains(line.from))
-    return contradiction(line.seq, fmt::format("{} is both transferor and transferee", line.from));
+    return contradiction(line.seq, UserMessage("{} is both transferor and transferee", line.from));
   return {};
 }
 

@@ -1,7 +1,5 @@
 #include "ledger/proof/trust_policy.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -34,7 +32,7 @@ Result<void> check_note_lines(const crypto::Policy& policy, std::string_view sig
   if (std::ranges::none_of(policy.logs, [&](const auto& log) { return log.key.name == origin; })) {
     return error(
         Code::E_TRUST,
-        fmt::format("the checkpoint is from another chain: its log is {}, but the trust policy is for {}",
+        UserMessage("the checkpoint is from another chain: its log is {}, but the trust policy is for {}",
                     origin, (policy.logs.empty() ? "none" : policy.logs.front().key.name)));
   }
   const std::set<LineKey> known = known_keys(policy, origin);
@@ -43,7 +41,7 @@ Result<void> check_note_lines(const crypto::Policy& policy, std::string_view sig
     const LineKey key{line.name, line.key_id};
     if (!known.contains(key)) continue;
     if (!seen.insert(key).second)
-      return error(Code::E_PROOF, fmt::format("duplicate signature line for {}", line.name));
+      return error(Code::E_PROOF, UserMessage("duplicate signature line for {}", line.name));
   }
   return {};
 }
@@ -136,8 +134,8 @@ std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy
   const std::size_t ignored = unlisted_signatures(policy, signed_note);
   verdict.add(
       "checkpoint",
-      fmt::format("signed by a log key of {}", first_line(signed_note)) +
-          (ignored == 0 ? "" : "; " + fmt::format("signatures of unlisted keys ignored: {}", ignored)));
+      UserMessage("signed by a log key of {}", first_line(signed_note))
+          .followed_by(ignored == 0 ? "" : UserMessage("signatures of unlisted keys ignored: {}", ignored)));
   if (!accepted) {
     verdict.add("quorum", error(Code::E_TRUST, accepted.error().detail));
     return std::nullopt;
@@ -145,7 +143,7 @@ std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy
   std::string names;
   for (const auto& cosigner : accepted->cosigners) names += (names.empty() ? "" : ", ") + cosigner.name;
   verdict.add("quorum", names.empty() ? "cosigned by nobody, as the policy allows"
-                                      : fmt::format("cosigned by {}", names));
+                                      : UserMessage("cosigned by {}", names));
   return std::move(*accepted);
 }
 

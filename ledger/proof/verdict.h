@@ -19,7 +19,7 @@ inline constexpr std::string_view kFormStep = "form";
 struct VerifyStep {
   std::string name;  // "inclusion"
   bool ok = false;
-  std::string text;  // what was established, or what was found instead
+  UserMessage text;  // what was established, or what was found instead
 };
 
 struct Verdict {
@@ -33,9 +33,9 @@ struct Verdict {
   [[nodiscard]] bool good() const { return !steps.empty() && fault == Code::E_OK; }
 
   // Adds a step: the text on success, the error otherwise. Says whether to go on.
-  bool add(std::string_view name, const Result<std::string>& found) {
+  bool add(std::string_view name, const Result<UserMessage>& found) {
     steps.push_back(
-        {std::string(name), found.has_value(), shown_text(found ? *found : found.error().detail)});
+        {std::string(name), found.has_value(), (found ? *found : found.error().detail).filtered(shown_text)});
     if (!found) {
       fault = found.error().code == Code::E_TRUST ? Code::E_TRUST : Code::E_PROOF;
       contradicts = found.error().code == Code::E_PROOF && name != kFormStep;
@@ -47,7 +47,8 @@ struct Verdict {
   [[nodiscard]] Result<void> result() const {
     if (good()) return {};
     if (steps.empty()) return error(Code::E_PROOF, "nothing was verified");
-    return error(fault, steps.back().name + ": " + steps.back().text, steps.back().name);
+    return error(fault, UserMessage("{}: {}", UserMessage(steps.back().name), steps.back().text),
+                 steps.back().name);
   }
 };
 

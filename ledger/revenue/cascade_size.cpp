@@ -1,6 +1,5 @@
 #include "ledger/revenue/cascade_size.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 namespace circula::ledger {
@@ -81,15 +80,15 @@ class WorstCase {
 
   Result<void> add_node(const std::string& product, const std::string& path) {
     if (std::find(ancestors_.begin(), ancestors_.end(), product) != ancestors_.end()) {
-      return error(Code::E_CYCLE, fmt::format("product {} would pay royalties to itself", product), path);
+      return error(Code::E_CYCLE, UserMessage("product {} would pay royalties to itself", product), path);
     }
     if (ancestors_.size() > kCascadeDepthMax) {
       return error(Code::E_DEPTH,
-                   fmt::format("the royalties are nested more than {} levels deep", kCascadeDepthMax), path);
+                   UserMessage("the royalties are nested more than {} levels deep", kCascadeDepthMax), path);
     }
     if (size_.nodes >= kCascadeNodesMax) {
       return error(Code::E_LIMIT,
-                   fmt::format("a sale could produce more than {} distribution nodes", kCascadeNodesMax),
+                   UserMessage("a sale could produce more than {} distribution nodes", kCascadeNodesMax),
                    path);
     }
     ++size_.nodes;
@@ -101,7 +100,7 @@ class WorstCase {
   Result<void> check_bounds(const std::string& path) const {
     if (size_.lines <= kCascadeLinesMax && size_.subjects <= kCascadeSubjectsMax) return {};
     return error(Code::E_LIMIT,
-                 fmt::format("a sale could produce more than {} lines or access more than {} subjects",
+                 UserMessage("a sale could produce more than {} lines or access more than {} subjects",
                              kCascadeLinesMax, kCascadeSubjectsMax),
                  path);
   }

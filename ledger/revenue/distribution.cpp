@@ -1,6 +1,5 @@
 #include "ledger/revenue/distribution.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 
@@ -73,7 +72,7 @@ class NodeSteps {
     const std::int64_t before = book_.counter(key);
     std::int64_t after = 0;
     if (__builtin_add_overflow(before, volume, &after)) {
-      failure_ = error(Code::E_AMOUNT, fmt::format("tier counter {} would overflow", step.id), node_.path);
+      failure_ = error(Code::E_AMOUNT, UserMessage("tier counter {} would overflow", step.id), node_.path);
       return;
     }
     book_.set_counter(key, after);
@@ -197,20 +196,20 @@ class Cascade {
 
   Result<void> walk(const std::string& product, std::int64_t gross_minor, const std::string& path) {
     if (std::find(ancestors_.begin(), ancestors_.end(), product) != ancestors_.end()) {
-      return error(Code::E_CYCLE, fmt::format("product {} would pay royalties to itself", product), path);
+      return error(Code::E_CYCLE, UserMessage("product {} would pay royalties to itself", product), path);
     }
     if (ancestors_.size() > limits_.depth_max) {
       return error(Code::E_DEPTH,
-                   fmt::format("the royalties are nested more than {} levels deep", limits_.depth_max), path);
+                   UserMessage("the royalties are nested more than {} levels deep", limits_.depth_max), path);
     }
     if (nodes_.size() >= limits_.nodes_max) {
-      return error(Code::E_NODES, fmt::format("the distribution has more than {} nodes", limits_.nodes_max),
+      return error(Code::E_NODES, UserMessage("the distribution has more than {} nodes", limits_.nodes_max),
                    path);
     }
     const RevenueAgreement* agreement = agreements_.in_force(product, time_s_);
     if (agreement == nullptr) {
       return error(Code::E_NO_AGREEMENT,
-                   fmt::format("no revenue agreement is in force for {} at time {}", product, time_s_), path);
+                   UserMessage("no revenue agreement is in force for {} at time {}", product, time_s_), path);
     }
 
     const std::size_t index = nodes_.size();
@@ -224,7 +223,7 @@ class Cascade {
     if (!run) return run;
     lines_ += nodes_[index].lines.size();
     if (lines_ > limits_.lines_max) {
-      return error(Code::E_LIMIT, fmt::format("the distribution has more than {} lines", limits_.lines_max),
+      return error(Code::E_LIMIT, UserMessage("the distribution has more than {} lines", limits_.lines_max),
                    path);
     }
     ancestors_.push_back(product);
@@ -290,7 +289,7 @@ std::string_view to_string(IncomeKind kind) {
 Result<Distribution> distribute(const Sale& sale, const AgreementSource& agreements, const RevenueBook& book,
                                 const DistributionLimits& limits) {
   if (sale.gross_minor < 1 || sale.gross_minor > kAmountMax) {
-    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), "amount");
+    return error(Code::E_AMOUNT, UserMessage("the amount must be 1 to {} minor units", kAmountMax), "amount");
   }
   if (sale.time_s < kTimeMin || sale.time_s > kTimeMax) {
     return error(Code::E_TIME, "the year must be 1 to 9999", "time");

@@ -1,7 +1,5 @@
 #include "ledger/revenue/refund.h"
 
-#include <fmt/core.h>
-
 #include "ledger/values/apportion.h"
 #include "ledger/values/rule_fault.h"
 
@@ -17,7 +15,7 @@ class Reversal {
     const IncomeNode& node = nodes_[index];
     const RevenueAgreement* agreement = agreements_.version(node.agreement, node.version);
     if (agreement == nullptr) {
-      return error(Code::E_NO_AGREEMENT, fmt::format("{} has no version {}", node.agreement, node.version),
+      return error(Code::E_NO_AGREEMENT, UserMessage("{} has no version {}", node.agreement, node.version),
                    node.path);
     }
     const std::vector<RevenueStep>& steps = agreement->list(node.is_royalty());
@@ -69,11 +67,11 @@ std::int64_t left_of(const IncomeNode& node) {
 Result<Refund> refund(std::span<const IncomeNode> nodes, std::int64_t amount_minor,
                       const AgreementSource& agreements, const RevenueBook& book) {
   if (amount_minor < 1 || amount_minor > kAmountMax) {
-    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), "amount");
+    return error(Code::E_AMOUNT, UserMessage("the amount must be 1 to {} minor units", kAmountMax), "amount");
   }
   const std::int64_t left = nodes.empty() ? 0 : left_of(nodes.front());
   if (amount_minor > left) {
-    return error(Code::E_REFUND_EXCEEDS, fmt::format("only {} of the sale remains refundable", left),
+    return error(Code::E_REFUND_EXCEEDS, UserMessage("only {} of the sale remains refundable", left),
                  "amount");
   }
   Reversal reversal(nodes, agreements, book);

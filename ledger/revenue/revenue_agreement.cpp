@@ -1,6 +1,5 @@
 #include "ledger/revenue/revenue_agreement.h"
 
-#include <fmt/core.h>
 #include <set>
 
 #include "ledger/values/apportion.h"
@@ -32,7 +31,7 @@ class TermsCheck {
   }
 
  private:
-  void fail(Code code, std::string detail, std::string field) {
+  void fail(Code code, UserMessage detail, std::string field) {
     if (!defect_) defect_ = error(code, std::move(detail), std::move(field));
   }
 
@@ -138,7 +137,7 @@ class TermsCheck {
       const std::string at = path + indexed(".payees", i);
       check_payee(payee, at);
       if (!parties.insert(payee.party).second) {
-        fail(Code::E_PARTY, fmt::format("{} appears twice in the split", payee.party), at + ".party");
+        fail(Code::E_PARTY, UserMessage("{} appears twice in the split", payee.party), at + ".party");
       }
       sum += payee.share_ppm;
     }
@@ -183,12 +182,12 @@ class TermsCheck {
 
   void check_rate(std::int64_t rate_ppm, const std::string& path) {
     if (rate_ppm < 0 || rate_ppm > kWholePpm)
-      fail(Code::E_RATE, fmt::format("the rate must be 0 to 1,000,000 ppm, not {}", rate_ppm), path);
+      fail(Code::E_RATE, UserMessage("the rate must be 0 to 1,000,000 ppm, not {}", rate_ppm), path);
   }
 
   void check_amount(std::int64_t amount_minor, const std::string& path) {
     if (amount_minor < 0 || amount_minor > kAmountMax) {
-      fail(Code::E_AMOUNT, fmt::format("the amount must be 0 to {} minor units", kAmountMax), path);
+      fail(Code::E_AMOUNT, UserMessage("the amount must be 0 to {} minor units", kAmountMax), path);
     }
   }
 
@@ -199,7 +198,7 @@ class TermsCheck {
   // One set for both lists: the counters are the agreement's.
   void check_id(const std::string& id, const std::string& path) {
     if (id.empty()) fail(Code::E_FORMAT, "a counter id is required", path);
-    if (!ids_.insert(id).second) fail(Code::E_DUP_ID, fmt::format("duplicate counter id {}", id), path);
+    if (!ids_.insert(id).second) fail(Code::E_DUP_ID, UserMessage("duplicate counter id {}", id), path);
   }
 
   std::optional<Error> defect_;
@@ -209,20 +208,20 @@ class TermsCheck {
 Result<void> check_list_size(const std::vector<RevenueStep>& steps, const std::string& name) {
   if (steps.size() > kAgreementStepsMax) {
     return error(Code::E_LIMIT,
-                 fmt::format("at most {} steps are allowed, not {}", kAgreementStepsMax, steps.size()), name);
+                 UserMessage("at most {} steps are allowed, not {}", kAgreementStepsMax, steps.size()), name);
   }
   std::size_t royalty_items = 0;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (const auto* royalty = std::get_if<RoyaltyStep>(&steps[i])) royalty_items += royalty->items.size();
     if (royalty_items > kAgreementRoyaltyItemsMax) {
       return error(Code::E_LIMIT,
-                   fmt::format("at most {} royalty items are allowed", kAgreementRoyaltyItemsMax),
+                   UserMessage("at most {} royalty items are allowed", kAgreementRoyaltyItemsMax),
                    indexed(name, i) + ".items");
     }
     const auto* split = std::get_if<SplitStep>(&steps[i]);
     if (split != nullptr && split->payees.size() > kAgreementSplitPayeesMax) {
       return error(Code::E_LIMIT,
-                   fmt::format("a split can have at most {} payees, not {}", kAgreementSplitPayeesMax,
+                   UserMessage("a split can have at most {} payees, not {}", kAgreementSplitPayeesMax,
                                split->payees.size()),
                    indexed(name, i) + ".payees");
     }
@@ -238,20 +237,20 @@ Result<void> check_succession(const RevenueAgreement& next, const RevenueAgreeme
                               std::string_view governing) {
   const std::int64_t expected = previous == nullptr ? 1 : previous->version + 1;
   if (next.version != expected) {
-    return error(Code::E_VERSION, fmt::format("the next version must be {}, not {}", expected, next.version),
+    return error(Code::E_VERSION, UserMessage("the next version must be {}, not {}", expected, next.version),
                  "version");
   }
   if (previous != nullptr && next.product != previous->product) {
-    return error(Code::E_PRODUCT, fmt::format("the agreement's product must remain {}", previous->product),
+    return error(Code::E_PRODUCT, UserMessage("the agreement's product must remain {}", previous->product),
                  "product");
   }
   if (!governing.empty() && governing != next.id) {
-    return error(Code::E_PRODUCT, fmt::format("agreement {} already governs this product", governing),
+    return error(Code::E_PRODUCT, UserMessage("agreement {} already governs this product", governing),
                  "product");
   }
   if (previous != nullptr && next.effective_from_s <= previous->effective_from_s) {
     return error(Code::E_EFFECTIVE,
-                 fmt::format("the version must start after the previous one, which starts at {}",
+                 UserMessage("the version must start after the previous one, which starts at {}",
                              previous->effective_from_s),
                  "effective_from");
   }

@@ -27,7 +27,7 @@ struct Place {
 struct Defect {
   std::optional<Error> first;
 
-  void add(std::string detail, const Place& place) {
+  void add(UserMessage detail, const Place& place) {
     if (!first) first = error(Code::E_FORMAT, std::move(detail), place.text());
   }
 };
@@ -104,7 +104,7 @@ class Fields {
     }
   }
 
-  void fail(std::string_view name, std::string detail) const {
+  void fail(std::string_view name, UserMessage detail) const {
     defect_.add(std::move(detail), Place{&place_, name, 0});
   }
 

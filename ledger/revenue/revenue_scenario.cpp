@@ -1,6 +1,5 @@
 #include "ledger/revenue/revenue_scenario.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -8,7 +7,7 @@ namespace circula::ledger {
 namespace {
 
 Error duplicate(const std::string& id) {
-  return error(Code::E_DUP_EVENT, fmt::format("event {} already exists", id), "id");
+  return error(Code::E_DUP_EVENT, UserMessage("event {} already exists", id), "id");
 }
 
 }  // namespace
@@ -51,7 +50,7 @@ Result<Refund> RevenueScenario::give_back(const std::string& id, std::string_vie
                                           std::int64_t amount_minor) {
   if (event_ids_.contains(id)) return duplicate(id);
   const auto past = sales_.find(of);
-  if (past == sales_.end()) return error(Code::E_UNKNOWN_EVENT, fmt::format("unknown sale {}", of), "of");
+  if (past == sales_.end()) return error(Code::E_UNKNOWN_EVENT, UserMessage("unknown sale {}", of), "of");
   auto result = refund(past->second.nodes, amount_minor, *this, book_);
   if (!result) return result;
   const Refund& refunded = result.value();
@@ -76,7 +75,7 @@ Result<std::vector<TopUp>> RevenueScenario::close(const std::string& id, std::st
   const RevenueAgreement* rules = last_effective(agreement, to_s);
   if (rules == nullptr || to_s <= from_s) {
     return error(Code::E_NO_AGREEMENT,
-                 fmt::format("no version of {} is in force during the period", agreement), "agreement");
+                 UserMessage("no version of {} is in force during the period", agreement), "agreement");
   }
   std::vector<TopUp> owed = top_ups(*rules, [&](std::string_view party) {
     return earned({rules->id, std::string(party)}, from_s, to_s);

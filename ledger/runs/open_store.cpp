@@ -1,7 +1,5 @@
 #include "ledger/runs/open_store.h"
 
-#include <fmt/core.h>
-
 #include <cerrno>
 #include <utility>
 
@@ -82,7 +80,7 @@ Result<bool> move_to_a_run(const Reader& rows, const StoreOptions& options, cons
     told = written;
     if (!progress(told))
       outcome = error(Code::E_UNAVAILABLE,
-                      fmt::format("interrupted while migrating the rows of {}", options.directory));
+                      UserMessage("interrupted while migrating the rows of {}", options.directory));
     return outcome.has_value();
   });
   if (!scanned) return scanned.error();

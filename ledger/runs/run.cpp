@@ -1,7 +1,6 @@
 #include "ledger/runs/run.h"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <leveldb/cache.h>
 
 namespace circula::ledger::runs {
@@ -62,7 +61,7 @@ Result<Run::PagePtr> Run::read(const Place& place) const {
   auto bytes = read_bytes(place.offset, place.bytes);
   if (!bytes) return bytes.error();
   auto page = checksum_of(*bytes) == place.checksum ? Page::parse(std::move(*bytes)) : std::nullopt;
-  if (!page) return corrupt(fmt::format("damaged page at byte {}", place.offset));
+  if (!page) return corrupt(UserMessage("damaged page at byte {}", place.offset));
   return std::make_shared<const Page>(std::move(*page));
 }
 
@@ -81,8 +80,8 @@ Result<Run::PagePtr> Run::cached(const Place& place) const {
   return page;
 }
 
-Error Run::corrupt(const std::string& what) const {
-  return error(Code::E_STORAGE_CORRUPT, path_ + ": " + what);
+Error Run::corrupt(const UserMessage& what) const {
+  return error(Code::E_STORAGE_CORRUPT, UserMessage("{}: {}", path_, what));
 }
 
 Result<bool> Run::find(ByteView key, std::optional<Bytes>& value) const {
@@ -136,7 +135,7 @@ Result<void> Run::Cursor::descend(std::size_t from, std::optional<ByteView> key)
     if (!page) return page.error();
     const std::size_t size = (*page)->size();
     const std::size_t at = key ? (*page)->lower_bound(*key) : is_forward_ ? 0 : size - 1;
-    if (at >= size) return run_->corrupt(fmt::format("missing rows at byte {}", place.offset));
+    if (at >= size) return run_->corrupt(UserMessage("missing rows at byte {}", place.offset));
     levels_[level] = {std::move(*page), at};
   }
   row_ = (*levels_.back().page)[levels_.back().at];

@@ -67,7 +67,7 @@ class Run {
   [[nodiscard]] Result<Bytes> read_bytes(std::uint64_t offset, std::size_t count) const;
   [[nodiscard]] Result<PagePtr> read(const Place& place) const;
   [[nodiscard]] Result<PagePtr> cached(const Place& place) const;
-  [[nodiscard]] Error corrupt(const std::string& what) const;
+  [[nodiscard]] Error corrupt(const UserMessage& what) const;
 
   DiskCalls& disk_;
   const std::string path_;

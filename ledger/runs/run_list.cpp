@@ -3,8 +3,6 @@
 #include <fcntl.h>
 #include <leveldb/cache.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 
@@ -39,7 +37,7 @@ Result<void> RunList::load() {
     }
     if (writes.first != last + 1)
       return error(Code::E_STORAGE_CORRUPT,
-                   fmt::format("{} has no sorted run that begins with write {}", directory_, last + 1));
+                   UserMessage("{} has no sorted run that begins with write {}", directory_, last + 1));
     auto run = Run::open(disk_, directory_, writes, *cache_);
     if (!run) return run.error();
     runs.push_back(std::move(*run));

@@ -1,7 +1,5 @@
 #include "ledger/security/exports.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/protection.h"
@@ -66,7 +64,7 @@ Result<void> check_export_route(Execution& execution, proto::ExportRoute route, 
   const proto::ExportRoute required = route_for_totals(execution, totals);
   if (route >= required) return {};
   return error(Code::E_ROUTE,
-               fmt::format("this year's exports would cover {} persons with non-sensitive data and {} with "
+               UserMessage("this year's exports would cover {} persons with non-sensitive data and {} with "
                            "sensitive data; use the route \"{}\"",
                            totals.persons(), totals.sensitive_persons(),
                            enum_text(must(proto::ExportRoute_descriptor()->FindValueByNumber(required)))),
@@ -79,7 +77,7 @@ Result<void> count_export(Execution& execution, const proto::AttestationState*,
   const proto::ExportClaim& claim = filing.export_();
   if (!is_abroad(execution, scope.recipient()))
     return error(Code::E_REF,
-                 fmt::format("{} is in mainland China, so no export filing is needed", scope.recipient()),
+                 UserMessage("{} is in mainland China, so no export filing is needed", scope.recipient()),
                  "scope.recipient");
   CIRCULA_TRY(const auto title, find_registered(execution, scope.subject(), "scope.subject"));
   const proto::ProtectionState protection = protection_of(execution, title.id());

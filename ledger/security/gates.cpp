@@ -1,6 +1,5 @@
 #include "ledger/security/gates.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -45,7 +44,7 @@ class GateCheck {
       });
       if (uncovered == purposes.end()) continue;
       reject(*filed, error(Code::E_NO_BASIS,
-                           fmt::format("the lawful basis of {} does not cover the purpose \"{}\"; its "
+                           UserMessage("the lawful basis of {} does not cover the purpose \"{}\"; its "
                                        "holders can file one that does",
                                        object_text(ObjectKind::kAsset, short_id(asset)), *uncovered)));
     }
@@ -59,7 +58,7 @@ class GateCheck {
     if (!is_abroad(execution_, recipient)) return;
     const auto filed = find(proto::ATTESTATION_KIND_EXPORT, client_scope(title_, provider, recipient));
     if (!filed || filed->export_().route() == proto::EXPORT_ROUTE_ASSESSMENT || !is_important()) return;
-    reject(*filed, error(Code::E_EXPORT, fmt::format("the product has become important data; {} must file "
+    reject(*filed, error(Code::E_EXPORT, UserMessage("the product has become important data; {} must file "
                                                      "the export again, with the route \"assessment\"",
                                                      provider)));
   }

@@ -1,6 +1,5 @@
 #include "ledger/security/personal_data.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -20,7 +19,7 @@ Result<void> check_basis_purposes(const google::protobuf::RepeatedPtrField<std::
     return error(Code::E_FORMAT, "list at least one purpose, in ascending order and without duplicates",
                  field);
   if (purposes.size() > kPurposesMax)
-    return error(Code::E_LIMIT, fmt::format("at most 16 purposes are allowed, not {}", purposes.size()),
+    return error(Code::E_LIMIT, UserMessage("at most 16 purposes are allowed, not {}", purposes.size()),
                  field);
   for (const std::string& purpose : purposes) {
     CIRCULA_TRY(check_purpose(purpose, field));
@@ -102,7 +101,7 @@ const AttestationRule kDeidentificationRule = {.kind = proto::ATTESTATION_KIND_D
 Result<void> check_persons(std::uint64_t persons, const std::string& field) {
   if (persons <= kPersonsMax) return {};
   return error(Code::E_LIMIT,
-               fmt::format("the number of persons must be at most 10,000,000,000, not {}", persons), field);
+               UserMessage("the number of persons must be at most 10,000,000,000, not {}", persons), field);
 }
 
 }  // namespace circula::ledger

@@ -1,7 +1,5 @@
 #include "ledger/security/risk.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/affiliation.h"
 #include "ledger/members/terms.h"
 #include "ledger/values/calendar.h"
@@ -33,7 +31,7 @@ Result<void> check_assessor_rotation(Execution& execution, const proto::Attestat
       limit)
     return {};
   return error(Code::E_ASSESSOR_ROTATION,
-               fmt::format("{} and its affiliates can assess an organisation for at most {} consecutive "
+               UserMessage("{} and its affiliates can assess an organisation for at most {} consecutive "
                            "years; engage another assessor",
                            filing.issuer(), limit),
                "author");
@@ -45,12 +43,12 @@ Result<void> file_yearly_risk(Execution& execution, const proto::AttestationStat
   const auto current = static_cast<std::uint32_t>(civil_date(day_of(execution.time_s())).year);
   if (year < kAssessedYearMin || year > current)
     return error(Code::E_TIME,
-                 fmt::format("the year must be {} to {}, not {}", kAssessedYearMin, current, year),
+                 UserMessage("the year must be {} to {}, not {}", kAssessedYearMin, current, year),
                  "scope.year");
   // Replacing it would hide its assessor from the rotation.
   if (year < current && previous != nullptr && previous->revoked_at_s() == 0)
     return error(Code::E_STATE,
-                 fmt::format("the year {} has ended and has been assessed; the assessment must be revoked "
+                 UserMessage("the year {} has ended and has been assessed; the assessment must be revoked "
                              "before it can be replaced",
                              year),
                  "scope.year");

@@ -1,7 +1,5 @@
 #include "ledger/security/security.h"
 
-#include <fmt/core.h>
-
 #include "ledger/assets/protection.h"
 #include "ledger/assets/title.h"
 #include "ledger/security/exports.h"
@@ -27,7 +25,7 @@ std::optional<Veto> more_personal_twin(Execution& execution, const std::string& 
     if (!twin || twin->certificate().empty() || twin->status() == proto::ASSET_STATUS_REVOKED ||
         !is_less_personal(declared, twin->description().personal_information()))
       continue;
-    return Veto{error(Code::E_GRADE_LOWERED, fmt::format("{} covers the same data and is classified as more "
+    return Veto{error(Code::E_GRADE_LOWERED, UserMessage("{} covers the same data and is classified as more "
                                                          "personal; apply again with the same classification",
                                                          object_text(ObjectKind::kAsset, id)))};
   }

@@ -1,7 +1,5 @@
 #include "ledger/sharing/catalogue.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/canonical.h"
@@ -94,7 +92,7 @@ Result<proto::CatalogueState> review_catalogue_entry(Execution& execution, const
     return error(Code::E_STATE, "no revision of the entry awaits review", operation + ".catalogue");
   if (revision != entry.revision())
     return error(Code::E_CONFLICT,
-                 fmt::format("revision {} awaits review, not {}; read it, then specify its number",
+                 UserMessage("revision {} awaits review, not {}; read it, then specify its number",
                              entry.revision(), revision),
                  operation + ".revision");
   entry.mutable_review()->set_reviewed_at_s(execution.time_s());
@@ -108,7 +106,7 @@ Result<void> enter_in_catalogue(Execution& execution, const proto::CatalogueCont
   CIRCULA_TRY(const SubjectKey key, key_for_content(execution, content, "enter"));
   if (execution.exists(key))
     return error(Code::E_DUPLICATE,
-                 fmt::format("your entry {} already has this code; change that entry, or use another code",
+                 UserMessage("your entry {} already has this code; change that entry, or use another code",
                              shown_key(key)),
                  "enter.code");
   proto::CatalogueState entry;
@@ -123,7 +121,7 @@ Result<void> change_catalogue_entry(Execution& execution, const proto::Catalogue
   auto entry = execution.read<proto::CatalogueState>(key);
   if (!entry)
     return error(Code::E_NOT_FOUND,
-                 fmt::format("your organisation has no catalogue entry with the code \"{}\"", content.code()),
+                 UserMessage("your organisation has no catalogue entry with the code \"{}\"", content.code()),
                  "change.code");
   // Restating the published content withdraws a pending or returned revision.
   if (awaits_review(*entry) ? serialise_canonical(content) == serialise_canonical(entry->proposed())
@@ -136,7 +134,7 @@ Result<void> change_catalogue_entry(Execution& execution, const proto::Catalogue
 Result<void> retire_catalogue_entry(Execution& execution, const proto::CatalogueRetire& body) {
   CIRCULA_TRY(auto entry, execution.find_object<proto::CatalogueState>(body.catalogue(), "retire.catalogue"));
   if (execution.author_oid() != entry.provider())
-    return error(Code::E_ROLE, fmt::format("only its provider, {}, can retire the entry", entry.provider()),
+    return error(Code::E_ROLE, UserMessage("only its provider, {}, can retire the entry", entry.provider()),
                  "author");
   if (!entry.has_proposed() && (awaits_review(entry) || !is_published_entry(entry)))
     return error(Code::E_STATE, "the entry is already retired, or its retirement awaits review",
@@ -170,7 +168,7 @@ Result<proto::CatalogueState> find_shareable_entry(Execution& execution, const s
     return error(Code::E_NOT_SHARED, "the entry has not been published by a regulator, or is retired", field);
   if (!is_shareable(entry.content()))
     return error(Code::E_NOT_SHARED,
-                 fmt::format("{} does not share this data; only it can change the entry's sharing attribute",
+                 UserMessage("{} does not share this data; only it can change the entry's sharing attribute",
                              entry.provider()),
                  field);
   return entry;

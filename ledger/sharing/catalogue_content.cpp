@@ -17,13 +17,13 @@ Result<void> check_catalogue_list(const google::protobuf::RepeatedPtrField<std::
                                   std::size_t bytes_max, const std::string& field) {
   if (names.size() > kCatalogueListMax)
     return error(Code::E_LIMIT,
-                 fmt::format("list at most {} values, not {}", kCatalogueListMax, names.size()), field);
+                 UserMessage("list at most {} values, not {}", kCatalogueListMax, names.size()), field);
   std::set<std::string_view> seen;
   for (const std::string& name : names) {
     const std::string path = fmt::format("{}[{}]", field, seen.size());
     CIRCULA_TRY(check_name(name, bytes_max, path));
     if (!seen.insert(name).second)
-      return error(Code::E_FORMAT, fmt::format("duplicate value \"{}\"", name), path);
+      return error(Code::E_FORMAT, UserMessage("duplicate value \"{}\"", name), path);
   }
   return {};
 }
@@ -62,7 +62,7 @@ Result<void> check_landing_page(std::string link) {
 Result<void> check_catalogue_size(std::size_t bytes) {
   if (bytes <= kCatalogueContentBytesMax) return {};
   return error(Code::E_LIMIT,
-               fmt::format("the entry has {} bytes, but the limit is {}; shorten its summary or data items",
+               UserMessage("the entry has {} bytes, but the limit is {}; shorten its summary or data items",
                            bytes, kCatalogueContentBytesMax));
 }
 

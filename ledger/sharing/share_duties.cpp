@@ -1,7 +1,5 @@
 #include "ledger/sharing/share_duties.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/sharing/catalogue_content.h"
 #include "ledger/sharing/share_bar.h"
@@ -82,14 +80,14 @@ Result<Seconds> accept_share_report(Execution& execution, proto::AttestationStat
   // One refusal for all cases, because requests are private.
   if (!share || share->receiver() != report.issuer() || share->provided_at_s() == 0)
     return error(Code::E_ROLE,
-                 fmt::format("{} has received no data under this sharing request", report.issuer()),
+                 UserMessage("{} has received no data under this sharing request", report.issuer()),
                  "author");
   const std::vector<Duty> duties = receiver_duties(execution, id, *share);
   const auto duty = std::ranges::find(duties, attested_key(report.kind(), report.scope()), &Duty::evidence);
   if (duty == duties.end()) return error(Code::E_STATE, not_owed, "scope");
   if (duty->done_s != 0)
     return error(Code::E_DUPLICATE,
-                 fmt::format("this report was filed at {}; revoke it before filing another",
+                 UserMessage("this report was filed at {}; revoke it before filing another",
                              format_time(duty->done_s)),
                  "scope");
   report.add_readers(share->provider());
@@ -131,7 +129,7 @@ Result<void> check_providable(Execution& execution, const proto::ShareState& sha
   if (const auto bars = bars_on_grant(execution, share); !bars.empty())
     return error(
         Code::E_POLICY,
-        fmt::format("{} stopped an earlier use of this data; that regulator or a superior one must also sign",
+        UserMessage("{} stopped an earlier use of this data; that regulator or a superior one must also sign",
                     *bars.begin()));
   return check_share_departments(execution, share, {});
 }

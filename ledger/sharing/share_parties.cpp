@@ -1,7 +1,5 @@
 #include "ledger/sharing/share_parties.h"
 
-#include <fmt/core.h>
-
 #include "ledger/attestations/overruling.h"
 #include "ledger/members/identity.h"
 #include "ledger/sharing/sharing_checks.h"
@@ -12,7 +10,7 @@ namespace {
 Error decided_by_superior(const std::string& regulator) {
   return error(
       Code::E_SCOPE,
-      fmt::format("{} made this decision; only that regulator or a superior one can change it", regulator),
+      UserMessage("{} made this decision; only that regulator or a superior one can change it", regulator),
       "author");
 }
 

@@ -1,7 +1,5 @@
 #include "ledger/sharing/share_request.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/title.h"
@@ -26,11 +24,11 @@ Result<void> check_share_status(const Execution& execution, const proto::ShareSt
   if (std::ranges::count(allowed, share.status()) == 0)
     return error(
         Code::E_STATE,
-        fmt::format("this operation is not allowed while the request's status is {}",
+        UserMessage("this operation is not allowed while the request's status is {}",
                     enum_text(must(proto::ShareStatus_descriptor()->FindValueByNumber(share.status())))));
   if (share_over_at(share, execution.time_s()) == 0) return {};
   return error(Code::E_LICENCE_INACTIVE,
-               fmt::format("the grant expired at {}; further use requires a new request",
+               UserMessage("the grant expired at {}; further use requires a new request",
                            format_time(share.terms().to_s())));
 }
 
@@ -59,7 +57,7 @@ Result<void> request_share(Execution& execution, const proto::ShareRequest& body
               regulator_of_department(execution, entry.provider(), "request.catalogue"));
   CIRCULA_TRY(check_requested_terms(body.terms(), entry.content(), execution.time_s()));
   const SubjectKey key = share_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
 
   proto::ShareState share;
   share.set_catalogue(body.catalogue());
@@ -82,7 +80,7 @@ Result<void> check_answer_postponable(const Execution& execution, const proto::S
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_REQUESTED}));
   if (execution.time_s() < response_deadline(execution, share.answer_due_s())) return {};
   return error(Code::E_LATE,
-               fmt::format("the answer was due by {} and can no longer be postponed; answer the request",
+               UserMessage("the answer was due by {} and can no longer be postponed; answer the request",
                            day_key(share.answer_due_s() - 1)));
 }
 
@@ -115,7 +113,7 @@ Result<void> extend_share(Execution& execution, const proto::ShareExtend& body, 
   if (body.working_days() == 0 || body.working_days() > days_max)
     return error(
         Code::E_LIMIT,
-        fmt::format("the extension must be 1 to {} working days, not {}", days_max, body.working_days()),
+        UserMessage("the extension must be 1 to {} working days, not {}", days_max, body.working_days()),
         "extend.working_days");
   CIRCULA_TRY(require_share_regulator(execution, share));
   share.set_reason(body.reason());

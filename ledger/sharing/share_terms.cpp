@@ -1,6 +1,5 @@
 #include "ledger/sharing/share_terms.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -16,7 +15,7 @@ Result<void> check_share_terms(const proto::ShareTerms& terms, Seconds now_s, co
     return error(Code::E_FORMAT, "list at least one purpose, in ascending order and without duplicates",
                  field + ".purposes");
   if (purposes.size() > kPurposesMax)
-    return error(Code::E_LIMIT, fmt::format("list at most {} values, not {}", kPurposesMax, purposes.size()),
+    return error(Code::E_LIMIT, UserMessage("list at most {} values, not {}", kPurposesMax, purposes.size()),
                  field + ".purposes");
   for (const std::string& purpose : purposes) {
     CIRCULA_TRY(check_purpose(purpose, field + ".purposes"));

@@ -1,6 +1,5 @@
 #include "ledger/state/execution.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -44,7 +43,7 @@ auto from_storage(const Read& read) {
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const std::exception& thrown) {
-    throw StorageFault{error(Code::E_STORAGE_CORRUPT, fmt::format("cannot read state/: {}", thrown.what()))};
+    throw StorageFault{error(Code::E_STORAGE_CORRUPT, UserMessage("cannot read state/: {}", thrown.what()))};
   }
 }
 
@@ -82,7 +81,7 @@ void BlockState::verify(const SubjectKey& key, const Subject* read) {
   const auto matches = read != nullptr ? crypto::verify_member(root, key, read->value(), *proof)
                                        : crypto::verify_absent(root, key, *proof);
   if (!matches)
-    throw StorageFault{error(Code::E_STORAGE_CORRUPT, fmt::format("{} does not match the state root", key))};
+    throw StorageFault{error(Code::E_STORAGE_CORRUPT, UserMessage("{} does not match the state root", key))};
 }
 
 Execution::Seen& Execution::see(const SubjectKey& key) {
@@ -114,7 +113,7 @@ Result<SubjectKey> Execution::object_key(const google::protobuf::Descriptor& fie
                                          const std::string& field) const {
   const std::string name(row_of(must(chain_.rules.find_subject_fields(fields)).kind).prefix);
   if (id.size() == ShortId::kSize) return key_parts::join(name, short_id(id));
-  return error(Code::E_FORMAT, fmt::format("the {} id must be 16 bytes", name), field);
+  return error(Code::E_FORMAT, UserMessage("the {} id must be 16 bytes", name), field);
 }
 
 std::uint64_t Execution::version(const SubjectKey& key) {
@@ -211,9 +210,9 @@ Result<void> Execution::require(std::string_view oid, Usages usages, std::string
   if (!is_party_ && !touched_of_parties().empty())
     return error(code, "a party to the object must sign the record with a key of the required usage",
                  std::string(field));
-  const std::string keys =
-      count == 1 ? fmt::format("missing a signature from {} (accepted key usages: {})", oid, name_of(usages))
-                 : fmt::format("{} must sign with {} different keys (accepted key usages: {})", oid, count,
+  const UserMessage keys =
+      count == 1 ? UserMessage("missing a signature from {} (accepted key usages: {})", oid, name_of(usages))
+                 : UserMessage("{} must sign with {} different keys (accepted key usages: {})", oid, count,
                                name_of(usages));
   return error(code, keys, std::string(field));
 }
@@ -230,10 +229,10 @@ Result<void> Execution::within_limits() const {
   const std::size_t most = rules().limits().subjects_per_entry;
   if (seen_.size() > most) {
     return error(Code::E_LIMIT,
-                 fmt::format("a record can access at most {} subjects, not {}", most, seen_.size()));
+                 UserMessage("a record can access at most {} subjects, not {}", most, seen_.size()));
   }
   if (effects_.size() > kSubjectsPerEntryMax) {
-    return error(Code::E_LIMIT, fmt::format("a record can change at most {} subjects, not {}",
+    return error(Code::E_LIMIT, UserMessage("a record can change at most {} subjects, not {}",
                                             kSubjectsPerEntryMax, effects_.size()));
   }
   for (const auto& [key, seen] : seen_) {
@@ -241,7 +240,7 @@ Result<void> Execution::within_limits() const {
     if (size > kSubjectValueBytesMax - 42) {
       return error(
           Code::E_LIMIT,
-          fmt::format("{} would grow to {} bytes; a subject is limited to 16 KiB including its header", key,
+          UserMessage("{} would grow to {} bytes; a subject is limited to 16 KiB including its header", key,
                       size));
     }
   }

@@ -8,8 +8,6 @@
 //  4. a rule never aborts: a violated assumption throws, and fails its own entry (rule_fault.h).
 #pragma once
 
-#include <fmt/core.h>
-
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -230,7 +228,7 @@ class Execution {
     const Result<SubjectKey> key = object_key(*Fields::descriptor(), id, field);
     if (!key) return key.error();
     if (auto fields = read<Fields>(*key)) return *std::move(fields);
-    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", *key), field);
+    return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", *key), field);
   }
   [[nodiscard]] bool exists(const SubjectKey& key) { return find(key) != nullptr; }
   [[nodiscard]] std::uint64_t version(const SubjectKey& key);

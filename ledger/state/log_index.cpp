@@ -1,7 +1,5 @@
 #include "ledger/state/log_index.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
@@ -45,12 +43,12 @@ constexpr std::size_t kNumberBytes = 8;
 // REQUIRES: at least 8 bytes; whoever reads rows has checked the size.
 std::uint64_t last_u64(ByteView bytes) { return crypto::Reader(bytes.last(kNumberBytes)).u64be(); }
 
-Error corrupt(std::string_view what) {
-  return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: cannot parse {}", what));
+Error corrupt(const UserMessage& what) {
+  return error(Code::E_STORAGE_CORRUPT, UserMessage("index/: cannot parse {}", what));
 }
 
 template <class Message>
-Result<std::optional<Message>> parse_row(const Result<std::optional<Bytes>>& row, std::string_view what) {
+Result<std::optional<Message>> parse_row(const Result<std::optional<Bytes>>& row, const UserMessage& what) {
   if (!row) return row.error();
   if (!*row) return std::optional<Message>();
   Message message;
@@ -96,8 +94,8 @@ class StoredHashes final : public crypto::HashSource {
   }
 
  private:
-  static crypto::Error missing(std::string_view what) {
-    return {crypto::Fault::kEnvironment, fmt::format("index/: {} is missing", what)};
+  static crypto::Error missing(const UserMessage& what) {
+    return {crypto::Fault::kEnvironment, UserMessage("index/: {} is missing", what)};
   }
 
   const WriteBehind& rows_;

@@ -1,6 +1,5 @@
 #include "ledger/state/state.h"
 
-#include <fmt/core.h>
 #include <mutex>
 
 #include "crypto/encoding.h"
@@ -152,7 +151,7 @@ Result<SubjectPtr> State::find(const SubjectKey& key) {
   if (!*there) return SubjectPtr();
   const auto stored = rows_.get(subject_row_key(key_hash));
   if (!stored) return stored.error();
-  if (!*stored) return error(Code::E_STORAGE_CORRUPT, fmt::format("state/ is missing the row of {}", key));
+  if (!*stored) return error(Code::E_STORAGE_CORRUPT, UserMessage("state/ is missing the row of {}", key));
   auto subject = shared(**stored);
   if (subject) cache_.put(key, **stored);
   return subject;

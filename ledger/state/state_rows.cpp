@@ -1,7 +1,5 @@
 #include "ledger/state/state_rows.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
@@ -79,7 +77,7 @@ Result<SubjectRow> decode_subject_row(ByteView bytes) {
   row.subject = {decoded->kind, std::move(*history), std::move(decoded->fields), newest_entry};
   if (row.subject.count() != decoded->count || row.subject.history.root() != decoded->history_root) {
     return error(Code::E_STORAGE_CORRUPT,
-                 fmt::format("the stored history of {} does not match its root hash", row.key));
+                 UserMessage("the stored history of {} does not match its root hash", row.key));
   }
   return row;
 }

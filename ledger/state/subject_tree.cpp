@@ -1,6 +1,5 @@
 #include "ledger/state/subject_tree.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <bit>
 
@@ -48,7 +47,7 @@ Result<StateRow> hashed(ByteView key, ByteView row) {
   const Digest key_hash = crypto::sha256(subject);
   if (!std::ranges::equal(key.subspan(1), key_hash.view()))
     return error(Code::E_STORAGE_CORRUPT,
-                 fmt::format("the row of {} is stored under the wrong key", crypto::as_text(subject)));
+                 UserMessage("the row of {} is stored under the wrong key", crypto::as_text(subject)));
   return StateRow{key_hash, crypto::sha256(value)};
 }
 
@@ -151,7 +150,7 @@ Error SubjectTree::misfit(std::size_t part) {
   batch.remove(head_row_key(part / kPartsPerGroup));
   if (auto written = storage_.write(batch); !written) return written.error();
   return error(Code::E_STORAGE_CORRUPT,
-               fmt::format("the subjects in part {} of state/ do not match the state root", part));
+               UserMessage("the subjects in part {} of state/ do not match the state root", part));
 }
 
 Result<bool> SubjectTree::read_ahead() {

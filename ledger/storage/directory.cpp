@@ -2,8 +2,6 @@
 
 #include <fcntl.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
@@ -53,7 +51,7 @@ Result<Versions> read_version(DiskCalls& disk, const std::string& directory) {
   if (!content) return content.error();
   const auto found = parse(crypto::as_text(*content));
   if (!found)
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("{} is not a version file", version_path(directory)));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("{} is not a version file", version_path(directory)));
   return *found;
 }
 
@@ -61,14 +59,14 @@ Result<void> write_version(DiskCalls& disk, const std::string& directory, Versio
   return write_file_durably(disk, version_path(directory), crypto::as_bytes(version_text(versions)));
 }
 
-std::string in_words(Versions versions) {
-  return fmt::format("format {}, rules {}", versions.format, versions.rules);
+UserMessage in_words(Versions versions) {
+  return UserMessage("format {}, rules {}", versions.format, versions.rules);
 }
 
-Error other_version(const std::string& directory, const std::string& found, Versions ours) {
+Error other_version(const std::string& directory, const UserMessage& found, Versions ours) {
   return error(
       Code::E_FORMAT_VERSION,
-      fmt::format("{} has {}; this version reads {} and older rules. Run the version that wrote the "
+      UserMessage("{} has {}; this version reads {} and older rules. Run the version that wrote the "
                   "directory, and do not move any files: see docs/operations/monitoring.md, \"Disk faults\"",
                   directory, found, in_words(ours)));
 }
@@ -96,7 +94,7 @@ Result<DirectoryLock> DirectoryLock::take(DiskCalls& disk, const std::string& di
   if (disk.lock(file.number()) != 0) {
     if (errno == EAGAIN || errno == EACCES) {
       return error(Code::E_STORAGE_LOCKED,
-                   fmt::format("{} is in use by another process, such as the running node", directory));
+                   UserMessage("{} is in use by another process, such as the running node", directory));
     }
     return disk_error("cannot lock {}", path);
   }
@@ -111,7 +109,7 @@ Result<void> claim_directory(DiskCalls& disk, const std::string& directory, Vers
     if (disk.list(directory, names) != 0) return disk_error("cannot list directory {}", directory);
     std::erase_if(names, [](const std::string& name) { return name == "LOCK" || name == "VERSION.new"; });
     if (!names.empty())
-      return other_version(directory, fmt::format("{} but no VERSION file", names.front()), ours);
+      return other_version(directory, UserMessage("{} but no VERSION file", names.front()), ours);
     CIRCULA_TRY(sync_ancestors(disk, directory));
     return write_version(disk, directory, {ours.format, kFirstRules});
   }

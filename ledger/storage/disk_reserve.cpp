@@ -1,7 +1,5 @@
 #include "ledger/storage/disk_reserve.h"
 
-#include <fmt/core.h>
-
 #include <utility>
 
 #include "ledger/storage/durable_file.h"
@@ -31,7 +29,7 @@ Error DiskReserve::refusal() const {
   constexpr std::uint64_t kMiB = std::uint64_t{1} << 20;
   return error(
       Code::E_DISK_FULL,
-      fmt::format("{} has {} MiB free; writing stops below {} MiB and resumes automatically at {} MiB", path_,
+      UserMessage("{} has {} MiB free; writing stops below {} MiB and resumes automatically at {} MiB", path_,
                   free_bytes() / kMiB, read_only_below_bytes_ / kMiB, writable_from_bytes_ / kMiB));
 }
 

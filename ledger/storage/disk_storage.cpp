@@ -1,7 +1,5 @@
 #include "ledger/storage/disk_storage.h"
 
-#include <fmt/core.h>
-
 #include <cerrno>
 
 #include "crypto/encoding.h"
@@ -33,12 +31,12 @@ Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
     const bool can_be_rebuilt = options.notes_corruption && claimed.error().code == Code::E_FORMAT_VERSION &&
                                 !file_exists(disk, options.directory + "/VERSION");
     return can_be_rebuilt
-               ? error(Code::E_STORAGE_CORRUPT, fmt::format("{} has no VERSION file", options.directory))
+               ? error(Code::E_STORAGE_CORRUPT, UserMessage("{} has no VERSION file", options.directory))
                : claimed.error();
   }
   if (file_exists(disk, options.directory + kCorruptFile)) {
     return error(Code::E_STORAGE_CORRUPT,
-                 fmt::format("corruption was detected in {}; see the file CORRUPT in that directory",
+                 UserMessage("corruption was detected in {}; see the file CORRUPT in that directory",
                              options.directory));
   }
   return lock;
@@ -46,7 +44,8 @@ Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
 
 Error StoreDirectory::noted(Error met) const {
   if (options_.notes_corruption && met.code == Code::E_STORAGE_CORRUPT && !is_noted_.exchange(true))
-    (void)write_file_durably(*options_.disk, options_.directory + kCorruptFile, crypto::as_bytes(met.detail));
+    (void)write_file_durably(*options_.disk, options_.directory + kCorruptFile,
+                             crypto::as_bytes(met.detail.text()));
   return met;
 }
 

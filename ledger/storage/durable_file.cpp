@@ -11,11 +11,11 @@ namespace circula::ledger {
 
 Error disk_error(const std::string& action, const std::string& path) {
   const int number = errno;
-  const std::string detail =
-      fmt::format(fmt::runtime(action), path) + ": " + std::generic_category().message(number);
+  const UserMessage detail("{}: {}", UserMessage::of(action, {path}),
+                           std::generic_category().message(number));
   if (number == EMFILE || number == ENFILE) {
     const char* remedy = number == EMFILE ? "raise `ulimit -n` or LimitNOFILE" : "raise fs.file-max";
-    return error(Code::E_UNAVAILABLE, detail + "; " + remedy);
+    return error(Code::E_UNAVAILABLE, detail.followed_by(remedy));
   }
   const bool full = number == ENOSPC || number == EDQUOT;
   return error(full ? Code::E_DISK_FULL : Code::E_STORAGE_FAILED, detail);
@@ -55,7 +55,7 @@ Result<crypto::Bytes> read_file(DiskCalls& disk, const std::string& path, std::s
   std::uint64_t size_bytes = 0;
   if (disk.file_size(path, size_bytes) != 0) return disk_error("cannot access {}", path);
   if (size_bytes > bytes_max) {
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("{}: more than {} bytes", path, bytes_max));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("{}: more than {} bytes", path, bytes_max));
   }
   crypto::Bytes content(size_bytes);
   const ssize_t got = pread_all(disk, file.number(), content.data(), content.size(), 0);

@@ -30,7 +30,9 @@ Status read_status(const std::string& path) {
   return number == ENOENT ? Status::NotFound(path, text) : Status::IOError(path, text);
 }
 
-Status refused(const FailureLatch& latch) { return Status::IOError("storage stopped", latch.cause().detail); }
+Status refused(const FailureLatch& latch) {
+  return Status::IOError("storage stopped", latch.cause().detail.text());
+}
 
 // A step of writing failed: latches with the error in errno.
 Status failed(FailureLatch& latch, const std::string& action, const std::string& path) {

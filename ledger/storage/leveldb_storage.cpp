@@ -7,8 +7,6 @@
 #include <leveldb/options.h>
 #include <leveldb/write_batch.h>
 
-#include <fmt/core.h>
-
 #include <cerrno>
 #include <system_error>
 #include <utility>
@@ -70,10 +68,10 @@ struct LevelDbStorage::Core {
 
   [[nodiscard]] Error to_error(const leveldb::Status& status) const {
     if (latch.tripped()) return latch.cause();
-    const std::string detail = options.directory + ": " + status.ToString();
+    const UserMessage detail("{}: {}", options.directory, status.ToString());
     // A Status carries errno only as text.
     for (const int number : {EMFILE, ENFILE}) {
-      if (!detail.ends_with(std::generic_category().message(number))) continue;
+      if (!detail.text().ends_with(std::generic_category().message(number))) continue;
       errno = number;
       return disk_error("cannot open a file in {}", options.directory);
     }
@@ -90,7 +88,7 @@ struct LevelDbStorage::Core {
   [[nodiscard]] Result<Bytes> unsealed(ByteView key, ByteView stored) const {
     auto value = open_value(key, stored);
     if (value) return std::move(*value);
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("{}: the value of key {} does not match its hash",
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("{}: the value of key {} does not match its hash",
                                                       options.directory, crypto::to_hex(key)));
   }
 

@@ -1,7 +1,5 @@
 #include "ledger/storage/log_scan.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 
@@ -122,12 +120,12 @@ class LogScan {
     if (verdict_.state != LogState::kWhole) return;
     verdict_.state = LogState::kTornTail;
     verdict_.intact_bytes = record_begin_.value_or(offset);
-    verdict_.reason = fmt::format("{} at byte {}", what, offset);
+    verdict_.reason = UserMessage("{} at byte {}", what, offset);
   }
 
   void found_beginning_behind(std::uint64_t offset) {
     verdict_.state = LogState::kCorrupt;
-    verdict_.reason = fmt::format("{}, and a later record begins at byte {}", verdict_.reason, offset);
+    verdict_.reason = UserMessage("{}, and a later record begins at byte {}", verdict_.reason, offset);
   }
 
   const ByteView file_;

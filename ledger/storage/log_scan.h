@@ -30,6 +30,7 @@
 #include <string>
 
 #include "crypto/bytes.h"
+#include "crypto/user_message.h"
 
 namespace circula::ledger {
 
@@ -42,7 +43,7 @@ enum class LogState : std::uint8_t { kWhole, kTornTail, kCorrupt };
 struct LogVerdict {
   LogState state = LogState::kWhole;
   std::uint64_t intact_bytes = 0;  // up to the first record that is not whole, the room, or the end
-  std::string reason;              // of the first bad fragment: what and where
+  UserMessage reason;              // of the first bad fragment: what and where
 };
 
 // Called for each whole record before the first bad fragment, in order.

@@ -2,8 +2,6 @@
 
 #include <fcntl.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -100,8 +98,8 @@ class Inspection {
   }
 
  private:
-  [[nodiscard]] Error corrupt(const std::string& what) const {
-    return error(Code::E_STORAGE_CORRUPT, directory_ + ": " + what);
+  [[nodiscard]] Error corrupt(const UserMessage& what) const {
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("{}: {}", directory_, what));
   }
 
   // A new database writes MANIFEST-000001, then CURRENT, then its first log: a crash between leaves no more.
@@ -123,17 +121,17 @@ class Inspection {
     if (!numbered(name, kManifestPrefix, "")) return corrupt("CURRENT does not name a MANIFEST");
     const std::string manifest(name);
     if (!file_exists(disk_, directory_ + "/" + manifest)) {
-      return corrupt(fmt::format("CURRENT names {}, which is missing", manifest));
+      return corrupt(UserMessage("CURRENT names {}, which is missing", manifest));
     }
     bool edits_good = true;
     auto scanned = scan_file(manifest, true, [&](crypto::ByteView edit) {
       edits_good = edits_good && apply_version_edit(edit, numbers_);
     });
     if (!scanned) return scanned.error();
-    if (!edits_good) return corrupt(fmt::format("{} contains a record that is not a version edit", manifest));
+    if (!edits_good) return corrupt(UserMessage("{} contains a record that is not a version edit", manifest));
     if (!numbers_.complete()) {
       return corrupt(
-          fmt::format("{} lacks its first edits, which were synced before CURRENT named it", manifest));
+          UserMessage("{} lacks its first edits, which were synced before CURRENT named it", manifest));
     }
     return {};
   }
@@ -144,7 +142,7 @@ class Inspection {
     std::erase_if(living, [&](const NumberedFile& file) { return file.number < oldest; });
     // Zero: the database was made, and the process ended before it had its first log.
     if (oldest != 0 && (living.empty() || living.front().number != oldest)) {
-      return corrupt(fmt::format("log {}, which the MANIFEST names, is missing", oldest));
+      return corrupt(UserMessage("log {}, which the MANIFEST names, is missing", oldest));
     }
     // After a log whose last write did not become durable, an open that failed may have left an empty one.
     bool newest = true;
@@ -166,9 +164,9 @@ class Inspection {
       if (verdict.intact_bytes < content.size()) cuts_.rooms.push_back({name, verdict.intact_bytes});
       return content.size();
     }
-    if (verdict.state == LogState::kCorrupt) return corrupt(name + ": " + verdict.reason);
-    if (!may_be_torn) return corrupt(fmt::format("{}: {}, and a newer log exists", name, verdict.reason));
-    cuts_.tails.push_back({name, verdict.intact_bytes, content.size(), std::move(verdict.reason), {}});
+    if (verdict.state == LogState::kCorrupt) return corrupt(UserMessage("{}: {}", name, verdict.reason));
+    if (!may_be_torn) return corrupt(UserMessage("{}: {}, and a newer log exists", name, verdict.reason));
+    cuts_.tails.push_back({name, verdict.intact_bytes, content.size(), verdict.reason.text(), {}});
     return content.size();
   }
 

@@ -1,7 +1,5 @@
 #include "ledger/trade/acceptance.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/data_digest.h"
@@ -29,7 +27,7 @@ Result<void> check_form(const proto::Acceptance& body) {
   const bool accepts = body.op_case() == proto::Acceptance::kAccept;
   if (score_of(body) > kWholePpm)
     return error(Code::E_FORMAT,
-                 fmt::format("the score must be at most 1,000,000 ppm, not {}", score_of(body)),
+                 UserMessage("the score must be at most 1,000,000 ppm, not {}", score_of(body)),
                  accepts ? "accept.score_ppm" : "reject.score_ppm");
   if (body.has_findings()) return check_data_digest(body.findings(), "findings");
   if (accepts) return {};
@@ -40,7 +38,7 @@ Result<void> check_state(const proto::MilestoneState& milestone) {
   if (milestone.deemed())
     return error(
         Code::E_LATE,
-        fmt::format("the delivery was deemed accepted at {}", format_time(milestone.accepted_at_s())),
+        UserMessage("the delivery was deemed accepted at {}", format_time(milestone.accepted_at_s())),
         "milestone");
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED) return {};
   if (milestone.accepted_at_s() != 0)

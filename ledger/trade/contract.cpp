@@ -1,6 +1,5 @@
 #include "ledger/trade/contract.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -47,7 +46,7 @@ Result<CascadeAgreements> check_agreement(Execution& execution, const proto::Con
     return error(Code::E_REF, "the agreement is for a different product", "report.agreement");
   if (state->currency() != body.currency())
     return error(Code::E_CURRENCY,
-                 fmt::format("the currency must be {}, as in the revenue agreement", state->currency()),
+                 UserMessage("the currency must be {}, as in the revenue agreement", state->currency()),
                  "report.currency");
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* terms =
@@ -57,7 +56,7 @@ Result<CascadeAgreements> check_agreement(Execution& execution, const proto::Con
         Code::E_NO_AGREEMENT,
         terms == nullptr
             ? "no agreement version was in force when the deal was signed"
-            : fmt::format("the agreement version must be {}, which was in force when the deal was signed",
+            : UserMessage("the agreement version must be {}, which was in force when the deal was signed",
                           terms->version),
         "report.agreement_version");
   }

@@ -178,7 +178,7 @@ Result<void> check_unchanged_since_draft(Execution& execution, const LiveContrac
   step.add(contract.state.milestones(static_cast<int>(n) - 1).accepted_at_s());
   if (!execution.changed_since_draft(step)) return {};
   return error(Code::E_CONFLICT,
-               fmt::format("the delivery of milestone {} changed at {}; review it, and create a new draft", n,
+               UserMessage("the delivery of milestone {} changed at {}; review it, and create a new draft", n,
                            format_time(step.changed_s)),
                "terminate.contract");
 }

@@ -1,4 +1,3 @@
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -32,11 +31,11 @@ Result<void> check_form(const Rules& rules, const proto::ContractSign& body) {
   if (auto good = check_data_digest(body.text(), "sign.text"); !good) return good;
   if (body.acceptance_days() < 1 || body.acceptance_days() > kAcceptanceDaysMax)
     return error(Code::E_TERMS,
-                 fmt::format("the acceptance period must be 1 to 90 days, not {}", body.acceptance_days()),
+                 UserMessage("the acceptance period must be 1 to 90 days, not {}", body.acceptance_days()),
                  "sign.acceptance_days");
   if (body.cure_days() > kCureDaysMax)
     return error(Code::E_TERMS,
-                 fmt::format("the cure period must be at most 90 days, not {}", body.cure_days()),
+                 UserMessage("the cure period must be at most 90 days, not {}", body.cure_days()),
                  "sign.cure_days");
   return check_schedule(rules, body.milestones(), body.total_minor(), true, "sign");
 }
@@ -46,7 +45,7 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
                          const proto::OrderState& order) {
   if (body.total_minor() != order.total_minor())
     return error(Code::E_TERMS,
-                 fmt::format("the total must equal that of the purchase order, {}",
+                 UserMessage("the total must equal that of the purchase order, {}",
                              amount_text(order.total_minor(), order.currency())),
                  "sign.total_minor");
   if (auto good =
@@ -65,7 +64,7 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
   }
   const auto forum = execution.read<proto::OrgState>(org_key(body.forum()));
   if (!forum)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.forum()), "sign.forum");
+    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.forum()), "sign.forum");
   if (has_kind(*forum, proto::ORG_KIND_ARBITRATOR)) return {};
   return error(Code::E_ROLE, "the dispute forum must be an arbitrator", "sign.forum");
 }
@@ -184,7 +183,7 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
   if (!can_be_contracted(*order, execution.time_s()))
     return error(
         Code::E_STATE,
-        fmt::format("the purchase order must be accepted and unused, and the contract signed before {}",
+        UserMessage("the purchase order must be accepted and unused, and the contract signed before {}",
                     format_time(order->open_until_s())),
         "sign.order");
   if (auto good = check_terms(execution, body, *order); !good) return good;

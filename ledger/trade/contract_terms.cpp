@@ -1,7 +1,5 @@
 #include "ledger/trade/contract_terms.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/assets/asset.h"
@@ -33,14 +31,14 @@ Result<void> check_milestone(const Rules& rules, const proto::Milestone& milesto
   const std::int64_t due_max_s = kTimeMax - (kAcceptanceDaysMax + kHoldSlackDays) * kSecondsPerDay;
   if (milestone.due_s() < 0 || milestone.due_s() > due_max_s)
     return error(Code::E_FORMAT,
-                 fmt::format("the due date must be between 1970 and {}", format_time(due_max_s)),
+                 UserMessage("the due date must be between 1970 and {}", format_time(due_max_s)),
                  at + ".due_s");
   const std::int64_t least = is_free ? 0 : 1;
   const std::int64_t most = is_free ? 0 : kAmountMax;
   if (milestone.amount_minor() >= least && milestone.amount_minor() <= most) return {};
   return error(Code::E_AMOUNT,
                is_free ? "the milestones of a free contract cannot have amounts"
-                       : fmt::format("the amount must be 1 to {} minor units", kAmountMax),
+                       : UserMessage("the amount must be 1 to {} minor units", kAmountMax),
                at + ".amount_minor");
 }
 
@@ -51,7 +49,7 @@ Result<void> check_schedule(const Rules& rules, const Milestones& milestones, st
   const std::string list = field + ".milestones";
   if (milestones.empty()) return error(Code::E_FORMAT, "at least one milestone is required", list);
   if (milestones.size() > kMilestonesMax)
-    return error(Code::E_LIMIT, fmt::format("at most 32 milestones are allowed, not {}", milestones.size()),
+    return error(Code::E_LIMIT, UserMessage("at most 32 milestones are allowed, not {}", milestones.size()),
                  list);
   const bool is_free = on_exchange && total_minor == 0;
   Wide sum = 0;
@@ -61,7 +59,7 @@ Result<void> check_schedule(const Rules& rules, const Milestones& milestones, st
     sum += milestones[item].amount_minor();
   }
   if (!is_free && (total_minor < 1 || total_minor > kAmountMax))
-    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax),
+    return error(Code::E_AMOUNT, UserMessage("the amount must be 1 to {} minor units", kAmountMax),
                  field + ".total_minor");
   if (sum == total_minor) return {};
   return error(Code::E_SCHEDULE_SUM, "the milestone amounts do not add up to the total",
@@ -82,7 +80,7 @@ Result<void> check_sides(Execution& execution, const Sides& sides, const std::st
   const proto::RightState table =
       right_table(execution, ShortId::from(crypto::as_bytes(sides.product)), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(table, sides.seller) == 0)
-    return error(Code::E_NO_RIGHT, fmt::format("{} holds no share of right O", sides.seller),
+    return error(Code::E_NO_RIGHT, UserMessage("{} holds no share of right O", sides.seller),
                  field + ".seller");
   return require_operators(execution, sides.product, sides.grade, kExecutive, field + ".product");
 }

@@ -1,6 +1,5 @@
 #include "ledger/trade/delivery.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -40,7 +39,7 @@ Result<void> check_process(const std::string& name, const std::string& field) {
   return check_text(name, kProcessNameBytesMax, field);
 }
 
-Result<void> wrong_state(const std::string& detail) { return error(Code::E_STATE, detail, "milestone"); }
+Result<void> wrong_state(const UserMessage& detail) { return error(Code::E_STATE, detail, "milestone"); }
 
 void write(Execution& execution, LiveContract& contract, std::uint16_t effect_type,
            const google::protobuf::Message& effect) {
@@ -114,7 +113,7 @@ Result<void> complete(Execution& execution, DeliveryOf& about, const proto::Deli
   if (milestone.rejected()) {
     const std::int64_t due_s = milestone_deadline(execution, about.contract, milestone.cure_until_s());
     if (execution.time_s() >= due_s)
-      return error(Code::E_LATE, fmt::format("the deadline for redelivery passed at {}", format_time(due_s)),
+      return error(Code::E_LATE, UserMessage("the deadline for redelivery passed at {}", format_time(due_s)),
                    "milestone");
   }
   if (auto good = check_delivery(execution, about.contract.id, milestone.mode(), "milestone"); !good)

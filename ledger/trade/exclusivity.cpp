@@ -1,6 +1,5 @@
 #include "ledger/trade/exclusivity.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -106,7 +105,7 @@ std::optional<Veto> derivation_guard(Execution& execution, const Target& target)
     if (avoids_rivals(execution, rivals, terms, {})) return std::nullopt;
   }
   return Veto{
-      error(Code::E_EXCLUSIVE, fmt::format("{} has a sole or exclusive licence to derive from this data; "
+      error(Code::E_EXCLUSIVE, UserMessage("{} has a sole or exclusive licence to derive from this data; "
                                            "obtain a sublicence, or a licence for another territory",
                                            rivals.front().licensee()))};
 }
@@ -118,7 +117,7 @@ std::optional<Veto> new_holder_guard(Execution& execution, const Target& target)
     if (grant.grant().empty() && is_sole(grant) && allows_deriving(grant) && excludes(grant, target.oid))
       return Veto{error(
           Code::E_EXCLUSIVE,
-          fmt::format(
+          UserMessage(
               "{} has a sole licence to derive, so right U cannot gain a holder until that licence ends",
               grant.licensee()))};
   }
@@ -169,7 +168,7 @@ std::optional<Veto> newer_licence_guard(Execution& execution, const Target& targ
   const Revision granted = last_exclusive_licence(execution, target.id, /*must_derive=*/!operates);
   if (!execution.changed_since_draft(granted)) return std::nullopt;
   return Veto{error(Code::E_CONFLICT,
-                    fmt::format("an exclusive licence was granted at {}; review it, and create a new draft",
+                    UserMessage("an exclusive licence was granted at {}; review it, and create a new draft",
                                 format_time(granted.changed_s)))};
 }
 
@@ -185,7 +184,7 @@ Result<void> check_beside(Execution& execution, const proto::TitleState& title, 
     if (!is_exclusive || !overlap(execution, terms, other.terms())) continue;
     return error(
         Code::E_EXCLUSIVE,
-        fmt::format(
+        UserMessage(
             "licence {} of {} overlaps in acts, territory and period, and one of the two is exclusive",
             object_text(ObjectKind::kGrant, short_id(lent.grant())), lent.licensee()),
         field);
@@ -207,7 +206,7 @@ Result<void> check_report_not_excluded(Execution& execution, const proto::Contra
   for (const proto::GrantState& grant : running_licences(execution, short_id(report.product()))) {
     if (excludes(grant, report.buyer()) && excludes(grant, report.seller()))
       return error(Code::E_EXCLUSIVE,
-                   fmt::format("{} has a sole or exclusive licence, and a reported deal states no terms to "
+                   UserMessage("{} has a sole or exclusive licence, and a reported deal states no terms to "
                                "compare with it; use an exchange contract or a standalone licence",
                                grant.licensee()),
                    "report.product");

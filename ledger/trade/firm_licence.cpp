@@ -1,6 +1,5 @@
 #include "ledger/trade/firm_licence.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -41,7 +40,7 @@ std::optional<Veto> firm_licence_guard(Execution& execution, const Target& targe
   if (licences.empty()) return std::nullopt;
   const auto& [id, grant] = *licences.begin();
   return Veto{error(Code::E_EXCLUSIVE,
-                    fmt::format("{} has the sole or exclusive licence {}; revoke that licence first",
+                    UserMessage("{} has the sole or exclusive licence {}; revoke that licence first",
                                 grant.licensee(), object_text(ObjectKind::kGrant, id)))};
 }
 
@@ -96,7 +95,7 @@ Result<void> require_exclusive_licensees(Execution& execution, const Registered&
     const bool is_decided = authority && check_neutral_about(execution, *authority, disputed);
     if (execution.require(is_decided ? must(authority) : grant.licensee(), kExecutive, "signers")) continue;
     return error(Code::E_POLICY,
-                 fmt::format("{} has a sole or exclusive licence; add its signature, or that of the "
+                 UserMessage("{} has a sole or exclusive licence; add its signature, or that of the "
                              "licence's forum or an independent regulator of both it and the title",
                              grant.licensee()),
                  "signers");

@@ -1,6 +1,5 @@
 #include "ledger/trade/hold.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -33,7 +32,7 @@ Result<void> check_place(Execution& execution, const proto::HoldPlace& body, con
                  "place.contract");
   if (body.amount_minor() != milestone.amount_minor())
     return error(Code::E_AMOUNT,
-                 fmt::format("the hold must equal the milestone's amount, {}",
+                 UserMessage("the hold must equal the milestone's amount, {}",
                              amount_text(milestone.amount_minor(), contract.state.currency())),
                  "place.amount_minor");
   const auto before = execution.read<proto::HoldState>(hold_key(contract.id, body.milestone()));
@@ -46,7 +45,7 @@ Result<void> check_place(Execution& execution, const proto::HoldPlace& body, con
   if (body.expires_s() >= earliest_s && body.expires_s() > execution.time_s() && body.expires_s() <= kTimeMax)
     return {};
   return error(Code::E_TIME,
-               fmt::format("the hold must last until at least {}, to cover the last due date, the acceptance "
+               UserMessage("the hold must last until at least {}, to cover the last due date, the acceptance "
                            "period and 5 more days",
                            format_time(std::max(earliest_s, execution.time_s() + 1))),
                "place.expires_s");

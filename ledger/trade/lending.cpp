@@ -1,6 +1,5 @@
 #include "ledger/trade/lending.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -49,7 +48,7 @@ Result<void> check_within(const CodeBook& codes, const proto::LicenceTerms& term
   if (outer.onward_depth() == 0 || terms.onward_depth() >= outer.onward_depth())
     return error(
         Code::E_NO_SUBLICENCE,
-        fmt::format("the sublicence exceeds the parent licence's onward depth of {}", outer.onward_depth()),
+        UserMessage("the sublicence exceeds the parent licence's onward depth of {}", outer.onward_depth()),
         field + ".onward_depth");
   if (terms.exclusivity() > outer.exclusivity())
     return error(Code::E_EXCLUSIVE, "a sublicence cannot be more exclusive than its parent licence",
@@ -113,11 +112,11 @@ Result<void> check_form(Execution& execution, const proto::LicenceGrant& body) {
   if (auto good = check_licence_form(execution, body.terms(), "grant.terms"); !good) return good;
   if (body.royalty_ppm() > kWholePpm)
     return error(Code::E_PPM,
-                 fmt::format("the royalty must be at most 1,000,000 ppm, not {}", body.royalty_ppm()),
+                 UserMessage("the royalty must be at most 1,000,000 ppm, not {}", body.royalty_ppm()),
                  "grant.royalty_ppm");
   if (body.terms().onward_depth() > kOnwardDepthMax)
     return error(Code::E_LIMIT,
-                 fmt::format("the onward depth must be at most 4, not {}", body.terms().onward_depth()),
+                 UserMessage("the onward depth must be at most 4, not {}", body.terms().onward_depth()),
                  "grant.terms.onward_depth");
   if (has_act(body.terms(), proto::LICENCE_ACT_SUBLICENSE) == (body.terms().onward_depth() > 0)) return {};
   return error(Code::E_FORMAT,
@@ -160,7 +159,7 @@ Result<void> check_place(Execution& execution, const proto::LicenceGrant& body, 
       return good;
     if (body.royalty_ppm() < lending.above->royalty_ppm())
       return error(Code::E_ROYALTY_BELOW,
-                   fmt::format("the parent licence requires a royalty of at least {} ppm",
+                   UserMessage("the parent licence requires a royalty of at least {} ppm",
                                lending.above->royalty_ppm()),
                    "grant.royalty_ppm");
     above = licensees_from(execution, body.grant());
@@ -193,7 +192,7 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   proto::TitleState title = title_of(execution, lending->subject);
   if (auto good = check_place(execution, body, *lending, title); !good) return good;
   const SubjectKey key = grant_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
 
   proto::GrantState state;
   state.set_subject(std::string(lending->subject.id().text()));

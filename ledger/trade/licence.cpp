@@ -1,6 +1,5 @@
 #include "ledger/trade/licence.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -62,7 +61,7 @@ Error inactive(const proto::LicenceState& state, const std::string& field) {
   if (state.status() == proto::LICENCE_STATUS_TERMINATED)
     return error(Code::E_LICENCE_INACTIVE, "the licence was terminated", field);
   return error(Code::E_LICENCE_INACTIVE,
-               fmt::format("the licence is not in force; its term is {} to {} (exclusive)",
+               UserMessage("the licence is not in force; its term is {} to {} (exclusive)",
                            format_time(state.terms().from_s()), format_time(state.terms().to_s())),
                field);
 }
@@ -142,7 +141,7 @@ Result<void> check_covers(const CodeBook& codes, const proto::LicenceTerms& term
                           const std::string& territory, const std::string& field) {
   if (!purpose.empty() && std::ranges::find(terms.purposes(), purpose) == terms.purposes().end())
     return error(Code::E_PURPOSE,
-                 fmt::format("the licence must include the purchase order's purpose, \"{}\"", purpose),
+                 UserMessage("the licence must include the purchase order's purpose, \"{}\"", purpose),
                  field + ".purposes");
   const bool within =
       terms.territory().empty() || std::ranges::any_of(terms.territory(), [&](const std::string& region) {
@@ -150,7 +149,7 @@ Result<void> check_covers(const CodeBook& codes, const proto::LicenceTerms& term
       });
   if (within) return {};
   return error(Code::E_SCOPE_EXCEEDS,
-               fmt::format("the licence must cover the purchase order's territory, \"{}\"", territory),
+               UserMessage("the licence must cover the purchase order's territory, \"{}\"", territory),
                field + ".territory");
 }
 

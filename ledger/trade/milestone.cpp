@@ -98,7 +98,7 @@ Result<proto::MilestoneState*> find_milestone(LiveContract& contract, std::uint3
                                               const std::string& field) {
   if (n >= 1 && n <= static_cast<std::uint32_t>(contract.state.milestones_size()))
     return contract.state.mutable_milestones(static_cast<int>(n) - 1);
-  return error(Code::E_NOT_FOUND, fmt::format("the contract has no milestone {}", n), field);
+  return error(Code::E_NOT_FOUND, UserMessage("the contract has no milestone {}", n), field);
 }
 
 void set_delivering(const Execution& execution, proto::MilestoneState& milestone) {

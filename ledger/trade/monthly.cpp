@@ -22,7 +22,7 @@ Result<void> check_triggers(const Milestones& milestones, bool metered, const st
     const Seconds last_s = month_around(milestone.due_s()).to - 1;
     if (milestone.due_s() != last_s)
       return error(Code::E_TERMS,
-                   fmt::format("a metered milestone must be due in the last second of its month, {}",
+                   UserMessage("a metered milestone must be due in the last second of its month, {}",
                                format_time(last_s)),
                    at("due_s"));
     if (last_s <= previous_s)
@@ -41,11 +41,11 @@ Result<void> check_count_time(const proto::MilestoneState& milestone, bool is_fi
   const Period month = month_around(milestone.due_s());
   if (is_final && time < month.to)
     return error(Code::E_TOO_SOON,
-                 fmt::format("the month {} has not ended; submit its final count from {}",
+                 UserMessage("the month {} has not ended; submit its final count from {}",
                              month_key(month.from), day_key(month.to)),
                  "count.final");
   if (time >= month.from) return {};
-  return error(Code::E_TOO_SOON, fmt::format("the month {} has not started", month_key(month.from)),
+  return error(Code::E_TOO_SOON, UserMessage("the month {} has not started", month_key(month.from)),
                "count.milestone");
 }
 

@@ -1,6 +1,5 @@
 #include "ledger/trade/purchased_licence.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -48,7 +47,7 @@ std::optional<Veto> purchase_guard(Execution& execution, const Target& target) {
   if (!purchased_terms(execution, target).empty()) return std::nullopt;
   return Veto{
       error(Code::E_INPUT_BASIS,
-            fmt::format("{} has no licence to derive from version {} of the input; a purchased licence must "
+            UserMessage("{} has no licence to derive from version {} of the input; a purchased licence must "
                         "be paid for, and an older one may need `circula submit licence claim`",
                         target.oid, target.version))};
 }

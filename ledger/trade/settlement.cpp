@@ -1,7 +1,5 @@
 #include "ledger/trade/settlement.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
@@ -20,11 +18,11 @@ namespace {
 Result<void> check_reported(const proto::Settle& body, const proto::MilestoneState& milestone,
                             const std::string& currency) {
   if (body.amount_minor() < 1 || body.amount_minor() > kAmountMax)
-    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax),
+    return error(Code::E_AMOUNT, UserMessage("the amount must be 1 to {} minor units", kAmountMax),
                  "amount_minor");
   if (body.amount_minor() <= milestone.amount_minor()) return {};
   return error(Code::E_EXCEEDS_HOLD,
-               fmt::format("the amount exceeds the milestone's amount, {}",
+               UserMessage("the amount exceeds the milestone's amount, {}",
                            amount_text(milestone.amount_minor(), currency)),
                "amount_minor");
 }
@@ -33,12 +31,12 @@ Result<void> check_acceptance(Execution& execution, const proto::Settle& body,
                               const proto::ContractState& contract) {
   if (body.accepted_at_s() > execution.time_s())
     return error(Code::E_NOT_ACCEPTED,
-                 fmt::format("the acceptance must not be later than the current ledger time, {}",
+                 UserMessage("the acceptance must not be later than the current ledger time, {}",
                              format_time(execution.time_s())),
                  "accepted_at_s");
   if (body.accepted_at_s() >= contract.signed_at_s()) return {};
   return error(Code::E_NOT_ACCEPTED,
-               fmt::format("the acceptance must not be earlier than the signing of the deal, {}",
+               UserMessage("the acceptance must not be earlier than the signing of the deal, {}",
                            format_time(contract.signed_at_s())),
                "accepted_at_s");
 }
@@ -97,7 +95,7 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
   const auto contract = execution.find_object<proto::ContractState>(body.contract(), "contract");
   if (!contract) return contract.error();
   if (body.milestone() < 1 || body.milestone() > static_cast<std::uint32_t>(contract->milestones_size()))
-    return error(Code::E_NOT_FOUND, fmt::format("the contract has no milestone {}", body.milestone()),
+    return error(Code::E_NOT_FOUND, UserMessage("the contract has no milestone {}", body.milestone()),
                  "milestone");
   if (!contract->exchange().empty()) return settle_on_exchange(execution, body);
   if (auto signed_by = require_each(execution, {contract->seller(), contract->buyer()}, kBusiness, "contract",

@@ -1,7 +1,5 @@
 #include "ledger/trade/settlement_exchange.h"
 
-#include <fmt/core.h>
-
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/assets/certificate.h"
@@ -32,7 +30,7 @@ Result<void> check_signature(Execution& execution, const proto::ContractState& c
   const std::int64_t from_s = settlement_deadline(execution, milestone.accepted_at_s());
   if (execution.time_s() >= from_s) return {};
   return error(Code::E_POLICY,
-               fmt::format("only exchange {} can settle now; the seller can settle from {}", exchange,
+               UserMessage("only exchange {} can settle now; the seller can settle from {}", exchange,
                            format_time(from_s)),
                "contract");
 }
@@ -54,14 +52,14 @@ Result<void> check_state(Execution& execution, const proto::Settle& body,
   if (const auto bill = bill_of(execution, short_id(body.contract()), body.milestone())) {
     if (body.amount_minor() == bill->amount_minor()) return {};
     return error(Code::E_AMOUNT,
-                 fmt::format("the amount must equal the milestone's bill, {}",
+                 UserMessage("the amount must equal the milestone's bill, {}",
                              amount_text(bill->amount_minor(), contract.currency())),
                  "amount_minor");
   }
   if (auto good = check_amount(body.amount_minor(), "amount_minor"); !good) return good;
   if (body.amount_minor() > milestone.amount_minor())
     return error(Code::E_EXCEEDS_HOLD,
-                 fmt::format("the amount exceeds the hold of {}",
+                 UserMessage("the amount exceeds the hold of {}",
                              amount_text(milestone.amount_minor(), contract.currency())),
                  "amount_minor");
   if (body.amount_minor() == milestone.amount_minor()) return {};

@@ -1,7 +1,5 @@
 #include "ledger/trade/side_checks.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/agreements/interested_exchange.h"
 #include "ledger/assets/reg_order.h"
@@ -43,7 +41,7 @@ Result<void> check_seller_could_perform(Execution& execution, const LiveContract
   if (until_s == 0) return {};
   return error(
       Code::E_TOO_SOON,
-      fmt::format(
+      UserMessage(
           "the seller was recently reinstated and can still finish; try again from {}, or open a dispute",
           day_key(until_s)),
       field);

@@ -1,6 +1,5 @@
 #include "ledger/values/calendar.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -82,7 +81,7 @@ Period period_between(const CivilDate& first, const CivilDate& next) {
 }
 
 Error not_a(std::string_view what, std::string_view text, std::string_view field) {
-  return error(Code::E_TIME, fmt::format("expected {}, found \"{}\"", what, text), std::string(field));
+  return error(Code::E_TIME, UserMessage("expected {}, found \"{}\"", what, text), std::string(field));
 }
 
 }  // namespace

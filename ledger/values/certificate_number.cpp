@@ -1,6 +1,5 @@
 #include "ledger/values/certificate_number.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/values/organisation_code.h"
@@ -34,10 +33,10 @@ std::string_view take_part(std::string_view& text) {
 }
 
 Result<std::uint32_t> parse_digits(std::string_view text, std::string_view what, std::size_t digits_max) {
-  if (text.size() > digits_max) return error(Code::E_CERT_NO, fmt::format("{} has too many digits", what));
+  if (text.size() > digits_max) return error(Code::E_CERT_NO, UserMessage("{} has too many digits", what));
   std::uint32_t number = 0;
   for (const char c : text) {
-    if (c < '0' || c > '9') return error(Code::E_CERT_NO, fmt::format("{} must contain only digits", what));
+    if (c < '0' || c > '9') return error(Code::E_CERT_NO, UserMessage("{} must contain only digits", what));
     number = number * 10 + static_cast<std::uint32_t>(c - '0');
   }
   return number;
@@ -49,7 +48,7 @@ Result<void> check_registrar_code(std::string_view code, std::string_view field)
   if (is_of_alphabet(code) && code.size() >= kCodeCharactersMin && code.size() <= kCodeCharactersMax)
     return {};
   return error(Code::E_CERT_NO,
-               fmt::format("the registrar code must be 2 to 8 characters from {}", kGb32100Alphabet),
+               UserMessage("the registrar code must be 2 to 8 characters from {}", kGb32100Alphabet),
                std::string(field));
 }
 
@@ -73,7 +72,7 @@ Result<std::string> format_certificate_number(const CertificateNumber& number) {
   if (!number.mark.empty() && (!has_mark_length || !is_of_alphabet(number.mark))) {
     return error(
         Code::E_CERT_NO,
-        fmt::format("the part after the serial number must be 6 or 13 characters from {}", kGb32100Alphabet));
+        UserMessage("the part after the serial number must be 6 or 13 characters from {}", kGb32100Alphabet));
   }
   const std::string year = padded(number.year, kYearDigits);
   const std::string serial = padded(number.serial, kSerialDigits);
@@ -103,7 +102,7 @@ Result<CertificateNumber> parse_certificate_number(std::string_view text) {
   if (*expected != text) {
     return error(
         Code::E_CERT_NO,
-        fmt::format("the check character or another character is mistyped (expected {})", *expected));
+        UserMessage("the check character or another character is mistyped (expected {})", *expected));
   }
   return number;
 }

@@ -1,6 +1,5 @@
 #include "ledger/values/classification_code.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <iterator>
 #include <optional>
@@ -55,21 +54,21 @@ Result<void> check_industry_1(std::string_view code, std::string_view field) {
 }
 
 Result<void> check_industry_2(std::string_view code, std::string_view field) {
-  const auto fault = [&](const std::string& what) { return error(Code::E_FORMAT, what, std::string(field)); };
+  const auto fault = [&](const UserMessage& what) { return error(Code::E_FORMAT, what, std::string(field)); };
   const bool has_section = is_section(code.front());
   const std::string_view digits = code.substr(has_section ? 1 : 0);
   if (digits.size() == 1 || digits.size() > 4 || !std::ranges::all_of(digits, is_code_digit))
     return fault("expected a GB/T 4754 industry code such as I, 64, I64 or 6421");
   if (digits.empty()) {
     if (code.front() <= kLastSection) return {};
-    return fault(fmt::format("the GB/T 4754 section must be A to T, not {}", code));
+    return fault(UserMessage("the GB/T 4754 section must be A to T, not {}", code));
   }
   const std::string division(digits.substr(0, 2));
   const auto section = section_of(division);
-  if (!section) return fault(fmt::format("the GB/T 4754 division must be 01 to 97, not {}", division));
+  if (!section) return fault(UserMessage("the GB/T 4754 division must be 01 to 97, not {}", division));
   if (!has_section || code.front() == *section) return {};
   return fault(
-      fmt::format("division {} of GB/T 4754 is in section {}, not {}", division, *section, code.front()));
+      UserMessage("division {} of GB/T 4754 is in section {}, not {}", division, *section, code.front()));
 }
 
 }  // namespace

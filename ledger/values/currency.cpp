@@ -1,6 +1,5 @@
 #include "ledger/values/currency.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <iterator>
 
@@ -76,7 +75,7 @@ std::optional<unsigned> currency_decimals(std::string_view currency) {
 Result<void> check_currency(std::uint32_t rules, std::string_view currency, std::string_view field) {
   const Currency* found = find_currency(currency);
   if (found != nullptr && (!found->added || has_feature(rules, *found->added))) return {};
-  return error(Code::E_CURRENCY, fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency),
+  return error(Code::E_CURRENCY, UserMessage("expected an ISO 4217 code such as CNY, found \"{}\"", currency),
                std::string(field));
 }
 
@@ -86,7 +85,7 @@ Result<void> check_current_currency(std::uint32_t rules, std::string_view curren
   if (!withdrawn || !has_feature(rules, *withdrawn)) return {};
   return error(
       Code::E_CURRENCY,
-      fmt::format("{} has been withdrawn from ISO 4217 and cannot be used for new business", currency),
+      UserMessage("{} has been withdrawn from ISO 4217 and cannot be used for new business", currency),
       std::string(field));
 }
 

@@ -1,7 +1,7 @@
 // CIRCULA_FEATURE(name, first rules version, topic, earlier behaviour, new behaviour)
 //
 // A released feature's version never changes. The texts are Markdown, from which tests/ledger/feature_test.cpp
-// generates the table in docs/reference/records/README.md, "Rules versions".
+// generates the table in docs/reference/older-rules.md. Links are relative to docs/reference/records.
 CIRCULA_FEATURE(kStandardScopes, 2, "[Regions](common.md#regions) and [industries](common.md#industries)",
                 "Compared by prefix: `350000` does not cover `350203`",
                 "Compared as the standards define them: `350000` is Fujian and covers `350203`; `I` covers `64`")
@@ -214,7 +214,7 @@ CIRCULA_FEATURE(kCosignedCorrections, 4, "[Correcting a deposit](money.md#funds_
                 "The bank signs", "The bank and the exchange sign")
 CIRCULA_FEATURE(kSeizureNotice, 4, "[Seizures](rights.md#notice-of-a-seizure)",
                 "Take effect immediately", "Take effect after a notice period, in which a superior can stop them")
-CIRCULA_FEATURE(kOutageGrace, 4, "Deadlines during an [outage](common.md#outages) or an emergency stop",
+CIRCULA_FEATURE(kOutageGrace, 4, "Deadlines during an [outage](common.md#outages)",
                 "Keep running", "Move to the end of a grace period")
 CIRCULA_FEATURE(kLocalSuspensions, 4, "[An exchange's suspension](members.md#suspension-at-an-exchange) of a member",
                 "Applies everywhere", "Applies at that exchange")

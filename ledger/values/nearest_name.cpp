@@ -1,6 +1,5 @@
 #include "ledger/values/nearest_name.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -44,9 +43,9 @@ std::optional<std::string> nearest_name(std::string_view name, std::span<const s
   return nearest;
 }
 
-std::string nearest_name_hint(std::string_view name, std::span<const std::string> candidates) {
+UserMessage nearest_name_hint(std::string_view name, std::span<const std::string> candidates) {
   const std::optional<std::string> nearest = nearest_name(name, candidates);
-  return nearest ? "; " + fmt::format("did you mean \"{}\"?", *nearest) : "";
+  return nearest ? UserMessage("did you mean \"{}\"?", *nearest) : "";
 }
 
 }  // namespace circula::ledger

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/user_message.h"
+
 namespace circula::ledger {
 
 // The candidate with the smallest edit distance (insertion, deletion, replacement, exchange of
@@ -13,7 +15,7 @@ namespace circula::ledger {
 [[nodiscard]] std::optional<std::string> nearest_name(std::string_view name,
                                                       std::span<const std::string> candidates);
 
-// "; did you mean \"x\"?" or nothing: the end of an error's sentence.
-[[nodiscard]] std::string nearest_name_hint(std::string_view name, std::span<const std::string> candidates);
+// "did you mean \"x\"?" or nothing, for UserMessage::followed_by().
+[[nodiscard]] UserMessage nearest_name_hint(std::string_view name, std::span<const std::string> candidates);
 
 }  // namespace circula::ledger

@@ -1,6 +1,5 @@
 #include "ledger/values/object_id.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <utility>
 
@@ -40,7 +39,7 @@ Result<ObjectName> parse_object_name(std::string_view text, std::string_view fie
   const std::optional<ObjectKind> kind =
       dash == std::string_view::npos ? std::nullopt : kind_of_prefix(text.substr(0, dash));
   if (!kind) {
-    return error(Code::E_FORMAT, fmt::format("expected an object id such as as-..., found \"{}\"", text),
+    return error(Code::E_FORMAT, UserMessage("expected an object id such as as-..., found \"{}\"", text),
                  std::string(field));
   }
   const auto id = crypto::short_id_from_base32(text.substr(dash + 1));
@@ -53,7 +52,7 @@ Result<ObjectId> parse_object_id(ObjectKind kind, std::string_view text, std::st
   if (!name) return name.error();
   if (name->kind != kind) {
     return error(Code::E_FORMAT,
-                 fmt::format("expected an id that starts with {}-, found \"{}\"", prefix(kind), text),
+                 UserMessage("expected an id that starts with {}-, found \"{}\"", prefix(kind), text),
                  std::string(field));
   }
   return name->id;

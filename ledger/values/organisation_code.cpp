@@ -1,7 +1,5 @@
 #include "ledger/values/organisation_code.h"
 
-#include <fmt/core.h>
-
 namespace circula::ledger {
 namespace {
 
@@ -61,7 +59,7 @@ Result<void> check_oid(std::string_view oid, std::string_view field) {
     if (const auto expected = gb32100_check_character(oid.substr(0, kUsccCharacters - 1))) {
       return error(
           Code::E_USCC,
-          fmt::format("the check character or another character is mistyped (expected check character {})",
+          UserMessage("the check character or another character is mistyped (expected check character {})",
                       *expected),
           std::string(field));
     }

@@ -18,6 +18,8 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/user_message.h"
+
 namespace circula::ledger {
 
 enum class Code : std::uint16_t {
@@ -61,7 +63,7 @@ struct OutcomeRow {
 
 struct Error {
   Code code;
-  std::string detail;               // what was found and what was expected, for people
+  UserMessage detail;               // what was found and what was expected, for people
   std::string field;                // path of the field, such as "shares[3].ppm"; empty when none is meant
   std::uint32_t retry_after_s = 0;  // of a retryable error; 0: unknown
 };
@@ -69,15 +71,16 @@ struct Error {
 template <class T>
 using Result = boost::system::result<T, Error>;
 
-[[nodiscard]] inline Error error(Code code, std::string detail, std::string field = {}) {
+[[nodiscard]] inline Error error(Code code, UserMessage detail, std::string field = {}) {
   return {code, std::move(detail), std::move(field)};
 }
 // Of a file that proves something, or does not.
-[[nodiscard]] inline Error proof_error(std::string detail) { return error(Code::E_PROOF, std::move(detail)); }
+[[nodiscard]] inline Error proof_error(UserMessage detail) { return error(Code::E_PROOF, std::move(detail)); }
 
 // Boost.System calls this from result::value() on an error, which is a programmer's mistake.
 [[noreturn]] inline void throw_exception_from_error(const Error& unchecked, const boost::source_location&) {
-  throw std::logic_error("unchecked result: " + std::string(name(unchecked.code)) + ": " + unchecked.detail);
+  throw std::logic_error("unchecked result: " + std::string(name(unchecked.code)) + ": " +
+                         unchecked.detail.text());
 }
 
 }  // namespace circula::ledger

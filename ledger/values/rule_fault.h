@@ -37,7 +37,7 @@ inline void assume(bool holds, const char* assumption,
 template <class Maybe>
 decltype(auto) must(Maybe&& maybe, std::source_location where = std::source_location::current()) {
   if (!maybe) [[unlikely]] {
-    if constexpr (requires { maybe.error().detail; }) throw_rule_fault(maybe.error().detail, where);
+    if constexpr (requires { maybe.error().detail; }) throw_rule_fault(maybe.error().detail.text(), where);
     throw_rule_fault("a required value is present", where);
   }
   if constexpr (std::is_pointer_v<std::remove_reference_t<Maybe>> || std::is_lvalue_reference_v<Maybe>) {

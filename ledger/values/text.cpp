@@ -1,6 +1,5 @@
 #include "ledger/values/text.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <string>
@@ -44,18 +43,18 @@ bool is_forbidden_in_text(char32_t code_point) {
 Result<void> check_plain_text(std::string_view text, std::size_t bytes_max, std::string_view field) {
   if (text.size() > bytes_max) {
     return error(Code::E_FORMAT,
-                 fmt::format("the text must be at most {} bytes, not {}", bytes_max, text.size()),
+                 UserMessage("the text must be at most {} bytes, not {}", bytes_max, text.size()),
                  std::string(field));
   }
   for (std::size_t offset = 0; offset < text.size();) {
     const std::optional<crypto::CodePoint> point = crypto::decode_code_point(text, offset);
     if (!point) {
-      return error(Code::E_FORMAT, fmt::format("invalid UTF-8 at byte {}", offset), std::string(field));
+      return error(Code::E_FORMAT, UserMessage("invalid UTF-8 at byte {}", offset), std::string(field));
     }
     if (is_forbidden_in_text(point->value)) {
       return error(
           Code::E_FORMAT,
-          fmt::format("{} at byte {}: control, bidirectional and line-separator characters are not allowed",
+          UserMessage("{} at byte {}: control, bidirectional and line-separator characters are not allowed",
                       code_point_name(point->value), offset),
           std::string(field));
     }
@@ -68,7 +67,7 @@ Result<void> check_text(std::string_view text, std::size_t bytes_max, std::strin
   if (auto plain = check_plain_text(text, bytes_max, field); !plain) return plain;
   if (const auto found = find_personal_data(text)) {
     return error(Code::E_PI_FIELD,
-                 fmt::format("the text appears to contain personal information ({}) at byte {}",
+                 UserMessage("the text appears to contain personal information ({}) at byte {}",
                              to_string(found->pattern), found->offset),
                  std::string(field));
   }
@@ -87,7 +86,7 @@ Result<void> check_name(std::string_view text, std::size_t bytes_max, std::strin
     const char32_t value = point.value;
     if (is_unseen(value, before))
       return error(Code::E_FORMAT,
-                   fmt::format("the name contains the invisible character {} at byte {}",
+                   UserMessage("the name contains the invisible character {} at byte {}",
                                code_point_name(value), offset),
                    std::string(field));
     before = value;

@@ -25,7 +25,7 @@ Result<std::int64_t> parse_unit_price(std::string_view text, std::string_view cu
   const auto decimals = currency_decimals(currency);
   if (!decimals)
     return error(Code::E_CURRENCY,
-                 fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
+                 UserMessage("expected an ISO 4217 code such as CNY, found \"{}\"", currency));
   const std::size_t places = *decimals + kMicroDigits;
   std::string digits(text);
   if (digits.ends_with(" " + std::string(currency))) digits.resize(digits.size() - currency.size() - 1);
@@ -40,7 +40,7 @@ Result<std::int64_t> parse_unit_price(std::string_view text, std::string_view cu
   }
   return error(
       Code::E_USAGE,
-      fmt::format("expected a unit price in {} with at most {} decimal places, such as 0.0007, found \"{}\"",
+      UserMessage("expected a unit price in {} with at most {} decimal places, such as 0.0007, found \"{}\"",
                   currency, places, text));
 }
 

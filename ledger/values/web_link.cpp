@@ -1,6 +1,5 @@
 #include "ledger/values/web_link.h"
 
-#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -60,7 +59,7 @@ Result<void> check_web_link(std::string_view link, const std::string& field) {
   for (std::size_t at = end; at < link.size(); ++at) {
     if (!starts_with_link_character(link.substr(at)))
       return error(Code::E_FORMAT,
-                   fmt::format("the link has an invalid character at byte {}; percent-encode it", at), field);
+                   UserMessage("the link has an invalid character at byte {}; percent-encode it", at), field);
   }
   return check_text(link, kWebLinkBytesMax, field);
 }

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <boost/url/encode.hpp>
 #include <boost/url/pct_string_view.hpp>
@@ -45,7 +44,7 @@ ledger::Result<void> AccessLog::open(const std::string& path) {
   ledger::Descriptor file(disk, disk.open(path, O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK));
   if (!file.is_open())
     return ledger::error(ledger::Code::E_FILE,
-                         fmt::format("cannot open {}: {}", path, std::generic_category().message(errno)),
+                         UserMessage("cannot open {}: {}", path, std::generic_category().message(errno)),
                          "log.access");
   const Lock lock(mutex_);
   file_.emplace(std::move(file));

@@ -1,7 +1,5 @@
 #include "node/api/api.h"
 
-#include <fmt/core.h>
-
 #include <iterator>
 
 #include "crypto/encoding.h"
@@ -39,7 +37,7 @@ ledger::Result<void> check_min_seq(const Request& request, std::uint64_t log_siz
   if (*seq <= log_size) return {};
   return ledger::error(
       Code::E_UNAVAILABLE,
-      fmt::format("this node has executed only {} of the {} entries requested", log_size, wanted));
+      UserMessage("this node has executed only {} of the {} entries requested", log_size, wanted));
 }
 
 bool has_header(const Response& response, std::string_view name) {
@@ -241,7 +239,7 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
       const std::uint64_t height = context->backend.lacks_before();
       if (height == 0) return handler(std::move(request), std::move(respond));
       const auto why = ledger::error(
-          Code::E_UNAVAILABLE, fmt::format("this node is backfilling the history before block {}", height));
+          Code::E_UNAVAILABLE, UserMessage("this node is backfilling the history before block {}", height));
       respond(Response::problem(why, request.trace));
     };
   }

@@ -1,6 +1,5 @@
 // GET /v1/reports/assets: the candidates for an asset report, which clients compute from proofs
 // (docs/reference/api.md, "Reports").
-#include <fmt/core.h>
 #include <boost/json/value_from.hpp>
 
 #include "crypto/try.h"
@@ -34,7 +33,7 @@ Result<HoldingKeys> holding_keys(views::Follower& followed, const std::string& h
   }
   if (keys.size() <= kHoldingKeysMax) return keys;
   return error(Code::E_LIMIT,
-               fmt::format("the organisation has more than {} rights, transfers and licences; use "
+               UserMessage("the organisation has more than {} rights, transfers and licences; use "
                            "income statements and title extracts instead",
                            kHoldingKeysMax));
 }

@@ -39,7 +39,7 @@ class Backend {
   [[nodiscard]] virtual ledger::Result<std::optional<Bytes>> stored_block(std::uint64_t height) const = 0;
   [[nodiscard]] virtual std::string metrics() const = 0;  // Prometheus text format
   [[nodiscard]] virtual bool alive() const = 0;
-  [[nodiscard]] virtual std::optional<std::string> not_ready() const = 0;  // why, or ready
+  [[nodiscard]] virtual std::optional<UserMessage> not_ready() const = 0;  // why, or ready
   // Whether a read of state/ or index/ has failed. True before that read returns, and until they are rebuilt.
   [[nodiscard]] virtual bool is_state_damaged() const = 0;
   // What happened before this block is being filled in; 0: nothing is missing.

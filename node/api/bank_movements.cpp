@@ -1,7 +1,5 @@
 #include "node/api/bank_movements.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/clearing/clearing.h"
@@ -17,7 +15,7 @@ namespace {
 
 ledger::Error damaged_posting(std::uint64_t index) {
   return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                       fmt::format("cannot read the record of entry {}", index));
+                       UserMessage("cannot read the record of entry {}", index));
 }
 
 class MovementReader {

@@ -1,5 +1,4 @@
 // GET /v1/browse: faceted search over listings or catalogue entries (docs/reference/api.md, "Search").
-#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <sstream>
@@ -58,7 +57,7 @@ Result<views::BrowseQuery> parse_browse_query(const Request& request) {
     return error(Code::E_REQUEST, "the kind must be listing or catalogue", "kind");
   const std::string text = request.query_value("q").value_or("");
   if (text.size() > kBrowseTextBytesMax)
-    return error(Code::E_REQUEST, fmt::format("the search text q exceeds {} bytes", kBrowseTextBytesMax),
+    return error(Code::E_REQUEST, UserMessage("the search text q exceeds {} bytes", kBrowseTextBytesMax),
                  "q");
   query.terms = browse_terms(folded_text(text));
   const auto* order = std::ranges::find(kBrowseOrders, request.query_value("sort").value_or("newest"));

@@ -1,5 +1,4 @@
 // GET /v1/changes (docs/reference/changes.md). The cursor is a log index, so the node keeps no state for a client.
-#include <fmt/core.h>
 
 #include <boost/json/serialize.hpp>
 
@@ -56,10 +55,10 @@ json::array hash_texts(const crypto::HashPath& path) {
 ledger::Result<json::object> prove_block(const ledger::LogIndex& index, std::uint64_t height,
                                          const FinalCheckpoint& checkpoint) {
   CIRCULA_TRY(const auto block, index.block(height));
-  if (!block) return error(Code::E_UNAVAILABLE, fmt::format("this node has not executed block {}", height));
+  if (!block) return error(Code::E_UNAVAILABLE, UserMessage("this node has not executed block {}", height));
   const std::uint64_t at = block->size_after() - 1;
   CIRCULA_TRY(const auto entry, index.entry(at));
-  if (!entry) return error(Code::E_STORAGE_CORRUPT, fmt::format("index/ lacks entry {}", at));
+  if (!entry) return error(Code::E_STORAGE_CORRUPT, UserMessage("index/ lacks entry {}", at));
   const auto path = crypto::prove_inclusion(*index.log_hashes(), at, checkpoint.size);
   if (!path) return error(Code::E_UNAVAILABLE, path.error().detail);
   return json::object{{"bytes", base64url_text(crypto::as_bytes(entry->entry()))},
@@ -94,7 +93,7 @@ class ChangesPage {
   }
 
   ledger::Result<void> add(std::uint64_t index, const IndexedEntry& entry) {
-    if (index != end_) return error(Code::E_STORAGE_CORRUPT, fmt::format("index/ lacks entry {}", end_));
+    if (index != end_) return error(Code::E_STORAGE_CORRUPT, UserMessage("index/ lacks entry {}", end_));
     ++end_;
     if (height_ != entry.height()) {
       height_ = entry.height();
@@ -143,7 +142,7 @@ class ChangesPage {
     CIRCULA_TRY(const auto values, backend_.index().new_values(index, entry));
     if (values.empty())
       return error(Code::E_STATE,
-                   fmt::format("this node indexed entry {} before version 0.3.0, without values; its "
+                   UserMessage("this node indexed entry {} before version 0.3.0, without values; its "
                                "operator must stop it, move state/ and index/ aside and start it again",
                                index));
     json::object change = time_;
@@ -174,7 +173,7 @@ class ChangesPage {
     const MessagePtr effect_fields = effect_message(effect.type, effect.fields);
     const MessagePtr value_fields = subject_message(key, value);
     if (!effect_fields || !value_fields)
-      return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: cannot parse {}", key));
+      return error(Code::E_STORAGE_CORRUPT, UserMessage("index/: cannot parse {}", key));
     change["subject"] = key;
     change["kind"] = key.substr(0, key.find('/'));
     change["id"] = display_id(backend_, key);

@@ -1,6 +1,5 @@
 // GET /v1/duties (docs/reference/records/duties.md). The index supplies the subjects that can have duties. The duties
 // are computed for each request, because they depend on ledger time and on subjects up the lineage.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <sstream>
@@ -52,7 +51,7 @@ ledger::Result<DutyFilter> parse_duty_filter(const Backend& backend, const Reque
   if (filter.title) return filter;
   return error(
       Code::E_REQUEST,
-      fmt::format("{} is not an asset, product or recall on this ledger", ledger::shown_key(query.object)),
+      UserMessage("{} is not an asset, product or recall on this ledger", ledger::shown_key(query.object)),
       "of");
 }
 
@@ -124,9 +123,7 @@ boost::json::object duty_view(const SubjectKey& key, const ledger::Duty& duty, s
     put_time(view, "done", ledger::ledger_ms(duty.done_s));
     view["evidence"] = duty.evidence;
   }
-  if (!duty.permitted)
-    view["blocked"] = boost::json::object{{"code", ledger::name(duty.permitted.error().code)},
-                                          {"detail", duty.permitted.error().detail}};
+  if (!duty.permitted) view["blocked"] = refusal_view(duty.permitted.error());
   return view;
 }
 

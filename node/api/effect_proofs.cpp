@@ -1,7 +1,5 @@
 #include "node/api/effect_proofs.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
@@ -60,7 +58,7 @@ ledger::Result<crypto::ByteView> EffectProofs::salt_seed(const ledger::proto::In
     body_ = entry.body();
   if (body_ != entry.body() || record->position >= envelope_.records_size())
     return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                         fmt::format("cannot parse block {}", entry.height()));
+                         UserMessage("cannot parse block {}", entry.height()));
   return crypto::as_bytes(envelope_.records(record->position));
 }
 

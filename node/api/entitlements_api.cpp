@@ -1,5 +1,4 @@
 // GET /v1/entitlements: who may obtain data now (docs/reference/api.md, "Entitlements").
-#include <fmt/core.h>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/json/array.hpp>
 
@@ -12,6 +11,7 @@
 #include "node/api/parameters.h"
 #include "node/api/subject_view.h"
 #include "node/api/views.h"
+#include "node/messages/message_json.h"
 
 namespace circula::node::api {
 namespace {
@@ -25,7 +25,7 @@ ledger::Result<std::vector<std::string>> entitlement_list(const Request& request
   if (items.size() <= ledger::kEntitlementQuestionsMax) return items;
   return ledger::error(
       Code::E_REQUEST,
-      fmt::format("more than {} subjects; split the request", ledger::kEntitlementQuestionsMax), name);
+      UserMessage("more than {} subjects; split the request", ledger::kEntitlementQuestionsMax), name);
 }
 
 // A short id is refused, because resolving it would reveal whether a private subject exists.
@@ -41,7 +41,10 @@ ledger::Result<ledger::SubjectKey> entitling_subject(std::string_view typed) {
 }
 
 boost::json::object disallowed_view(const ledger::Error& refusal) {
-  return {{"allowed", false}, {"code", ledger::name(refusal.code)}, {"detail", refusal.detail}};
+  return {{"allowed", false},
+          {"code", ledger::name(refusal.code)},
+          {"detail", refusal.detail.text()},
+          {"message", message_json(refusal.detail)}};
 }
 
 boost::json::object permission_view(const ledger::Result<ledger::Permission>& permission) {

@@ -2,6 +2,7 @@
 
 #include "crypto/encoding.h"
 #include "node/api/views.h"
+#include "node/messages/stored_text.h"
 
 namespace circula::node::api {
 namespace {
@@ -19,7 +20,7 @@ json::object record_answer(const Backend& backend, std::uint64_t index,
   record["index"] = number_text(index);
   const auto code = ledger::code_from_number(entry.outcome);
   if (code) put_outcome(record, *code);
-  if (details == Details::kWith) put_details(record, row.error_detail(), row.error_field());
+  if (details == Details::kWith) put_details(record, identify_stored(row.error_detail()), row.error_field());
   if (code == ledger::Code::E_REPLAY) {
     const auto decided = backend.index().record(entry.record_id);
     if (decided && *decided) record["decided_at"] = number_text(**decided);

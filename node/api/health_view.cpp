@@ -1,6 +1,7 @@
 #include "node/api/health_view.h"
 
 #include "node/api/views.h"
+#include "node/messages/message_json.h"
 
 namespace circula::node::api {
 
@@ -18,8 +19,10 @@ json::object finding_view(const Finding& finding) {
   json::object view{{"finding", word_of(finding.kind)}, {"node_id", finding.node}};
   put_time(view, "since", finding.since_ms);
   if (finding.until_ms != 0) put_time(view, "until", finding.until_ms);
-  view["text"] = finding.text;
-  view["remedy"] = finding.remedy;
+  view["text"] = finding.text.text();
+  view["message"] = message_json(finding.text);
+  view["remedy"] = finding.remedy.text();
+  view["remedy_message"] = message_json(finding.remedy);
   if (!finding.command.empty()) view["command"] = finding.command;
   if (const auto& recovery = finding.recovery) {
     view["recovery"] = json::object{{"institution", recovery->institution},

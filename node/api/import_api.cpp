@@ -1,5 +1,4 @@
 // POST /v1/imports/plan: the problems and next records of a table's rows (sdk/import/README.md).
-#include <fmt/core.h>
 
 #include <boost/json.hpp>
 
@@ -10,6 +9,7 @@
 #include "node/api/context.h"
 #include "node/api/views.h"
 #include "node/imports/plan.h"
+#include "node/messages/message_json.h"
 #include "node/runtime/clock.h"
 #include "node/views/titled_view.h"
 
@@ -69,6 +69,7 @@ boost::json::array import_problems_view(const std::vector<imports::Problem>& pro
   for (const imports::Problem& one : problems) {
     boost::json::object view{
         {"column", one.column}, {"problem", one.problem}, {"value", one.value}, {"detail", one.detail}};
+    if (!one.refusal.empty()) put_detail(view, one.refusal);
     if (!one.fix.empty()) view["fix"] = one.fix;
     if (!one.cause.empty()) view["cause"] = one.cause;
     list.push_back(std::move(view));
@@ -114,7 +115,7 @@ boost::json::object import_row_view(const boost::json::value& number, const impo
 ledger::Error invalid_import_member(const std::string& name) {
   return ledger::error(
       ledger::Code::E_REQUEST,
-      fmt::format("the member \"{}\" is missing, unknown or invalid; see ImportRows in /v1/openapi.json",
+      UserMessage("the member \"{}\" is missing, unknown or invalid; see ImportRows in /v1/openapi.json",
                   name),
       name);
 }
@@ -122,7 +123,7 @@ ledger::Error invalid_import_member(const std::string& name) {
 ledger::Result<void> check_import_rows(const imports::Kind& kind, const boost::json::value& rows) {
   if (!rows.is_array()) return invalid_import_member("rows");
   if (const std::size_t most = imports::definition().request_rows; rows.get_array().size() > most)
-    return ledger::error(ledger::Code::E_LIMIT, fmt::format("a request can contain at most {} rows", most),
+    return ledger::error(ledger::Code::E_LIMIT, UserMessage("a request can contain at most {} rows", most),
                          "rows");
   for (const auto& item : rows.get_array()) {
     const auto* row = item.if_object();

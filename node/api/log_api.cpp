@@ -1,8 +1,6 @@
 // The log as it is: blocks, entries, tiles, checkpoint, genesis, trust policy (docs/reference/api.md, "Log").
 #include "crypto/encoding.h"
 
-#include <fmt/core.h>
-
 #include "crypto/tiles.h"
 #include "crypto/tlog_proof.h"
 #include "ledger/format/block.h"
@@ -69,7 +67,7 @@ Answer show_block(const Context& context, const Request& request) {
   if (!height) return height.error();
   auto row = backend.index().block(*height);
   if (!row) return row.error();
-  if (!*row) return error(Code::E_NOT_FOUND, fmt::format("this node has not executed block {}", *height));
+  if (!*row) return error(Code::E_NOT_FOUND, UserMessage("this node has not executed block {}", *height));
   const ledger::proto::IndexedBlock& block = **row;
   json::object view{{"height", number_text(*height)},
                     {"hash", hex_text(crypto::as_bytes(block.block_hash()))}};
@@ -97,7 +95,7 @@ Answer stored_bytes(const Backend& backend, const Request& request) {
   if (!height) return height.error();
   auto bytes = backend.stored_block(*height);
   if (!bytes) return bytes.error();
-  if (!*bytes) return error(Code::E_NOT_FOUND, fmt::format("this node does not have block {}", *height));
+  if (!*bytes) return error(Code::E_NOT_FOUND, UserMessage("this node does not have block {}", *height));
   return Response::bytes(**bytes);
 }
 
@@ -143,7 +141,7 @@ Answer list_entries(const Context& context, const Request& request) {
 // An entry that is final.
 ledger::Result<IndexedEntry> final_entry(const Backend& backend, std::uint64_t index, std::uint64_t size) {
   const ledger::Error none =
-      error(Code::E_NOT_FOUND, fmt::format("no such entry: the final log has {} entries", size), "index");
+      error(Code::E_NOT_FOUND, UserMessage("no such entry: the final log has {} entries", size), "index");
   if (index >= size) return none;
   auto row = backend.index().entry(index);
   if (!row) return row.error();
@@ -221,7 +219,7 @@ Answer tile(const Context& context, const Request& request) {
   const auto name = crypto::TileName::parse(path);
   if (!name) return error(Code::E_REQUEST, name.error().detail, "tile");
   if (!crypto::tile_exists(*name, backend.final_checkpoint().size)) {
-    return error(Code::E_NOT_FOUND, fmt::format("the final log has no {} yet", path));
+    return error(Code::E_NOT_FOUND, UserMessage("the final log has no {} yet", path));
   }
   auto bytes = name->level ? backend.index().log_tile(*name->level, name->index, name->width)
                            : entry_bundle(backend, *name);

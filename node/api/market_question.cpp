@@ -1,7 +1,5 @@
 #include "node/api/market_question.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
@@ -26,7 +24,7 @@ ledger::Result<std::string> month_parameter(const Request& request, const std::s
   const std::string text = request.query_value(name).value_or(otherwise);
   constexpr std::size_t kCharacters = 7;
   if (text.size() == kCharacters && ledger::parse_period(text)) return text;
-  return error(Code::E_REQUEST, fmt::format("{} must be a month, such as 2023-05", name), name);
+  return error(Code::E_REQUEST, UserMessage("{} must be a month, such as 2023-05", name), name);
 }
 
 std::string years_before(const std::string& month, int years) {
@@ -38,7 +36,7 @@ ledger::Result<std::string> exchange_named(const std::string& text) {
   if (text == "reported") return std::string();
   if (text == views::kAnyExchange || ledger::check_oid(text)) return text;
   return error(Code::E_REQUEST,
-               fmt::format("invalid exchange \"{}\"; use comma-separated exchange codes, \"any\" for all "
+               UserMessage("invalid exchange \"{}\"; use comma-separated exchange codes, \"any\" for all "
                            "exchanges, or \"reported\" for reported deals",
                            text),
                "exchange");
@@ -52,7 +50,7 @@ ledger::Result<ledger::proto::OrgKind> role_named(const std::string& text) {
   }
   return error(
       Code::E_REQUEST,
-      fmt::format("invalid role \"{}\"; use comma-separated organisation kinds, such as provider,bank", text),
+      UserMessage("invalid role \"{}\"; use comma-separated organisation kinds, such as provider,bank", text),
       "role");
 }
 
@@ -64,7 +62,7 @@ ledger::Result<std::vector<Named>> list_parameter(const Request& request, const 
   const auto text = request.query_value(name);
   if (!text) return all;
   if (request.query_value("figure") != "sales")
-    return error(Code::E_REQUEST, fmt::format("{} applies only to figure=sales", name), name);
+    return error(Code::E_REQUEST, UserMessage("{} applies only to figure=sales", name), name);
   for (std::size_t begin = 0, end = 0; end != std::string::npos; begin = end + 1) {
     end = text->find(',', begin);
     auto one = named(text->substr(begin, end - begin));
@@ -83,7 +81,7 @@ ledger::Result<MarketMonthsAsked> read_market_question(const Request& request, c
   if (!from) return from.error();
   if (*from > *to) return error(Code::E_REQUEST, "\"from\" must not be later than \"to\"", "from");
   if (*from < years_before(*to, kYearsMax) + to->substr(4))
-    return error(Code::E_REQUEST, fmt::format("the period must not exceed {} years", kYearsMax), "from");
+    return error(Code::E_REQUEST, UserMessage("the period must not exceed {} years", kYearsMax), "from");
   return MarketMonthsAsked{*from, *to, now};
 }
 

@@ -1,7 +1,5 @@
 #include "node/api/parameters.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/algorithm/string/split.hpp>
 #include <limits>
@@ -58,8 +56,8 @@ std::string hex_of_base32_prefix(std::string_view text) {
 Error ambiguous(std::string_view text, std::size_t count) {
   return error(Code::E_REQUEST,
                count >= kPrefixCandidatesMax
-                   ? fmt::format("{} or more ids begin with \"{}\"; use a longer prefix", count, text)
-                   : fmt::format("{} ids begin with \"{}\"; use a longer prefix", count, text),
+                   ? UserMessage("{} or more ids begin with \"{}\"; use a longer prefix", count, text)
+                   : UserMessage("{} ids begin with \"{}\"; use a longer prefix", count, text),
                "id");
 }
 
@@ -78,7 +76,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
       std::ranges::find(ledger::object_kinds(), object, &ledger::ObjectKindRow::kind)->name);
   const std::string expected = std::string(ledger::prefix(object)) + "-";
   const Error malformed = error(Code::E_REQUEST,
-                                fmt::format("\"{}\" is not a valid {} id; expected {} followed by 26 "
+                                UserMessage("\"{}\" is not a valid {} id; expected {} followed by 26 "
                                             "characters (or at least the first 6), or 32 hexadecimal digits",
                                             text, owner, expected),
                                 "id");
@@ -97,7 +95,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   });
   if (keys.size() > 1) return ambiguous(text, keys.size());
   if (keys.empty())
-    return error(Code::E_NOT_FOUND, fmt::format("no {} has an id that begins with {}", owner, text), "id");
+    return error(Code::E_NOT_FOUND, UserMessage("no {} has an id that begins with {}", owner, text), "id");
   return keys.front().substr(owner.size() + 1);
 }
 
@@ -148,7 +146,7 @@ Result<std::uint64_t> number_parameter(const Request& request, const std::string
   if (!text) return otherwise;
   const auto number = crypto::u64_from_decimal(*text);
   if (!number || *number < min || *number > max) {
-    return error(Code::E_REQUEST, fmt::format("{} must be a number from {} to {}", name, min, max), name);
+    return error(Code::E_REQUEST, UserMessage("{} must be a number from {} to {}", name, min, max), name);
   }
   return *number;
 }
@@ -156,7 +154,7 @@ Result<std::uint64_t> number_parameter(const Request& request, const std::string
 Result<std::uint64_t> number_in_path(const Request& request, const std::string& name) {
   const auto number = crypto::u64_from_decimal(request.params.at(name));
   if (!number)
-    return error(Code::E_REQUEST, fmt::format("the path parameter {} must be a number", name), name);
+    return error(Code::E_REQUEST, UserMessage("the path parameter {} must be a number", name), name);
   return *number;
 }
 
@@ -171,7 +169,7 @@ Result<std::vector<crypto::PublicKey>> key_list_parameter(const Request& request
   if (const std::string list = request.query_value(name).value_or(""); !list.empty())
     boost::split(texts, list, [](char c) { return c == ','; });
   if (texts.size() > max)
-    return error(Code::E_REQUEST, fmt::format("more than {} keys; split the request", max), name);
+    return error(Code::E_REQUEST, UserMessage("more than {} keys; split the request", max), name);
   std::vector<crypto::PublicKey> keys;
   for (const std::string& text : texts) {
     const auto key = crypto::fixed_from_hex<crypto::PublicKey>(text, "key");
@@ -278,7 +276,7 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
   // What stood at a point that is not final here cannot be told: this node may be behind.
   const auto known = [&](std::uint64_t size) -> Result<std::uint64_t> {
     if (sense == PointSense::kBound || size <= otherwise) return size;
-    return error(Code::E_UNAVAILABLE, fmt::format("{} is not final on this node yet", *text), name);
+    return error(Code::E_UNAVAILABLE, UserMessage("{} is not final on this node yet", *text), name);
   };
   if (const auto size = crypto::u64_from_decimal(*text)) return known(*size);
   if (text->starts_with(kHeight)) {
@@ -291,7 +289,7 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
     return size_at_time(backend, *time, sense);
   }
   return error(Code::E_REQUEST,
-               fmt::format("{} must be a log size (589), a height (height:74), a month, a date or a time "
+               UserMessage("{} must be a log size (589), a height (height:74), a month, a date or a time "
                            "(2023-05-01T08:00:00+08:00), not \"{}\"",
                            name, *text),
                name);
@@ -301,7 +299,7 @@ Result<std::uint64_t> time_parameter(const Request& request, const std::string& 
   auto time_ms = parse_moment(request.query_value(name).value_or(""));
   if (!time_ms) {
     return error(Code::E_REQUEST,
-                 fmt::format("{} must be a month, a date or a time (2023-05-01T08:00:00+08:00)", name), name);
+                 UserMessage("{} must be a month, a date or a time (2023-05-01T08:00:00+08:00)", name), name);
   }
   return time_ms;
 }

@@ -1,6 +1,5 @@
 #include "node/api/posted_message.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -13,9 +12,11 @@ namespace json = boost::json;
 using ledger::Code;
 using ledger::error;
 
-std::string form_of(std::string_view name) {
-  return "the canonical " + std::string(name) + " (application/octet-stream), or application/json {\"" +
-         std::string(name) + "\": base64url, \"chain\": hex, optional}";
+UserMessage form_of(std::string_view name) {
+  return UserMessage::of(
+      "the canonical {} (application/octet-stream), or application/json {\"{}\": base64url, \"chain\": hex, "
+      "optional}",
+      {std::string(name), std::string(name)});
 }
 
 std::optional<std::string> text_member(const json::object& object, std::string_view name) {
@@ -28,7 +29,7 @@ ledger::Result<void> check_chain(const Backend& backend, std::string_view name, 
   const std::string ours = crypto::to_hex(backend.genesis().chain_id().view());
   if (chain == ours) return {};
   return error(Code::E_CHAIN,
-               fmt::format("the {} is for chain {}, but this node serves {}", name, chain, ours), "chain");
+               UserMessage("the {} is for chain {}, but this node serves {}", name, chain, ours), "chain");
 }
 
 ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& request,
@@ -38,12 +39,12 @@ ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& req
   const json::object* object = parsed->if_object();
   const auto message = object == nullptr ? std::nullopt : text_member(*object, name);
   if (!message)
-    return error(Code::E_REQUEST, fmt::format("the request body must be {}", form_of(name)), name);
+    return error(Code::E_REQUEST, UserMessage("the request body must be {}", form_of(name)), name);
   for (const auto& member : *object) {
     if (member.key() != name && member.key() != "chain") {
       return error(
           Code::E_REQUEST,
-          fmt::format("unknown member \"{}\"; expected {}", std::string_view(member.key()), form_of(name)),
+          UserMessage("unknown member \"{}\"; expected {}", std::string_view(member.key()), form_of(name)),
           std::string(member.key()));
     }
   }
@@ -55,7 +56,7 @@ ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& req
   auto bytes = crypto::from_base64url(*message);
   if (!bytes)
     return error(Code::E_REQUEST,
-                 fmt::format("{} must be base64url without padding: {}", name, bytes.error().detail), name);
+                 UserMessage("{} must be base64url without padding: {}", name, bytes.error().detail), name);
   return std::move(*bytes);
 }
 
@@ -68,11 +69,11 @@ ledger::Result<Bytes> posted_message(const Backend& backend, const Request& requ
   const std::string type = request.media_type();
   if (type == "application/json") return message_of_json(backend, request, std::string(name));
   if (type == "application/octet-stream") return request.body;
-  return error(Code::E_REQUEST, fmt::format("missing or unsupported Content-Type; send {}", form_of(name)));
+  return error(Code::E_REQUEST, UserMessage("missing or unsupported Content-Type; send {}", form_of(name)));
 }
 
 RequestBody posted_message_body(std::string_view schema, std::string_view name) {
-  return {std::string(schema), form_of(name), true};
+  return {std::string(schema), form_of(name).text(), true};
 }
 
 QueryParameter posted_chain_parameter() {

@@ -1,8 +1,6 @@
 // Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
 #include "crypto/encoding.h"
 
-#include <fmt/core.h>
-
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
@@ -140,7 +138,7 @@ Answer bundle_of(const Context& context, const ProvenState& state, const ledger:
                  const std::string& note, const crypto::Policy& policy) {
   const auto* past = std::get_if<ledger::AskHeight>(&question);
   if (past != nullptr && past->height > state.answer.height)
-    return error(Code::E_UNAVAILABLE, fmt::format("block {} is not final on this node yet", past->height));
+    return error(Code::E_UNAVAILABLE, UserMessage("block {} is not final on this node yet", past->height));
   auto text = ledger::make_bundle({state.answer, context.backend.index(), note, policy}, question);
   if (!text) return until_new_voters_sign(text.error());
   return Response::json(200, std::move(*text));

@@ -5,8 +5,6 @@
 #include <prometheus/registry.h>
 #include <prometheus/text_serializer.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "node/http/http_server.h"
@@ -69,7 +67,7 @@ void ReadQueues::post(ReadQueue queue, const Request& request, const std::functi
   };
   task.reject = [number, respond, trace = request.trace] {
     const ReadQueueRow& row = kReadQueueRows[number];
-    const std::string detail = fmt::format(
+    const UserMessage detail = UserMessage(
         "the {} queue of this node is full ({} reads); retry, or use another node", row.name, row.capacity);
     respond(Response::problem(ledger::error(ledger::Code::E_QUOTA, detail), trace));
   };

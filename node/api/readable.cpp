@@ -1,7 +1,5 @@
 #include "node/api/readable.h"
 
-#include <fmt/core.h>
-
 #include "node/api/parameters.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
@@ -49,7 +47,7 @@ ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t in
     body = std::move(*stored);
   }
   if (entry->position >= body->records().size()) {
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("the stored envelope does not match entry {}", index));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("the stored envelope does not match entry {}", index));
   }
   return FoundRecord{index, std::move(**row), *entry, std::move(body)};
 }

@@ -6,6 +6,7 @@
 #include "node/api/parameters.h"
 #include "node/api/readable.h"
 #include "node/api/views.h"
+#include "node/messages/stored_text.h"
 
 namespace circula::node::api {
 namespace {
@@ -25,7 +26,7 @@ json::object record_view(const Backend& backend, const Caller& caller, const Fou
   view["status"] = to_string(found.index < final_size ? Status::kFinal : Status::kOrdered);
   const auto code = ledger::code_from_number(found.entry.outcome);
   if (code) put_outcome(view, *code);
-  put_details(view, found.row.error_detail(), found.row.error_field());
+  put_details(view, identify_stored(found.row.error_detail()), found.row.error_field());
   put_record(view, backend, found.record().fields);
   view["bytes"] = base64url_text(found.record().bytes);
   view["entry"] = base64url_text(crypto::as_bytes(found.row.entry()));

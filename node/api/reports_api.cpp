@@ -1,5 +1,4 @@
 // GET /v1/reports/market and /v1/reports/tax: aggregates as of one height (docs/reference/api.md, "Reports").
-#include <fmt/core.h>
 
 #include "crypto/try.h"
 #include "ledger/agreements/event.pb.h"
@@ -33,7 +32,7 @@ Result<MarketTotals> scan_totals(const Context& context, const Caller& caller) {
         if (!MarketTotals::includes(key)) continue;
         if (++scanned > context.options.report_subjects_max)
           return error(Code::E_LIMIT,
-                       fmt::format("the market report is limited to {} subjects; use the monthly statistics "
+                       UserMessage("the market report is limited to {} subjects; use the monthly statistics "
                                    "in the web UI or at /v1/market",
                                    context.options.report_subjects_max));
         if (!caller.may_read_subject(key)) continue;
@@ -128,7 +127,7 @@ Answer tax_report(const Context& context, const Request& request) {
   const std::uint64_t end = std::min(to, block ? block->size_after() : 0), first = std::min(from, end);
   if (end - first > context.options.report_entries_max)
     return error(Code::E_LIMIT,
-                 fmt::format("the period has {} log entries, but the limit is {}; request shorter periods",
+                 UserMessage("the period has {} log entries, but the limit is {}; request shorter periods",
                              end - first, context.options.report_entries_max));
   CIRCULA_TRY(auto sellers, seller_totals(backend, exchange, first, end));
   return json_answer(

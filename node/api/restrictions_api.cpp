@@ -1,5 +1,4 @@
 // GET /v1/restrictions: why assets, products or listings cannot be sold now (docs/reference/api.md, "Subjects").
-#include <fmt/core.h>
 #include <boost/json/array.hpp>
 
 #include "ledger/duties/recall.pb.h"
@@ -10,6 +9,7 @@
 #include "node/api/parameters.h"
 #include "node/api/subject_view.h"
 #include "node/api/views.h"
+#include "node/messages/message_json.h"
 
 namespace circula::node::api {
 namespace {
@@ -26,13 +26,13 @@ ledger::Result<std::vector<ledger::SubjectKey>> subjects_to_check(const Backend&
   do {
     if (keys.size() == kRestrictionSubjectsMax)
       return error(Code::E_REQUEST,
-                   fmt::format("more than {} subjects; split the request", kRestrictionSubjectsMax), "of");
+                   UserMessage("more than {} subjects; split the request", kRestrictionSubjectsMax), "of");
     const std::string_view typed = list.substr(0, list.find(','));
     list.remove_prefix(std::min(typed.size() + 1, list.size()));
     // Checked first, because resolving a short id of a private kind would reveal whether it exists.
     if (!typed.starts_with("asset/") && !typed.starts_with("product/") && !typed.starts_with("listing/"))
       return error(Code::E_REQUEST,
-                   fmt::format("subject {} must start with asset/, product/ or listing/", keys.size() + 1),
+                   UserMessage("subject {} must start with asset/, product/ or listing/", keys.size() + 1),
                    "of");
     const std::size_t slash = typed.find('/');
     auto key = subject_key_in_path(backend, typed.substr(0, slash), typed.substr(slash + 1),
@@ -46,7 +46,7 @@ ledger::Result<std::vector<ledger::SubjectKey>> subjects_to_check(const Backend&
 boost::json::object restriction_view(const Backend& backend, const ledger::Restriction& restriction) {
   boost::json::object view = subject_reference(backend, restriction.subject);
   view["code"] = ledger::name(restriction.refusal.code);
-  view["detail"] = restriction.refusal.detail;
+  put_detail(view, restriction.refusal.detail);
   if (const auto& cause = restriction.cause; cause && restriction.refusal.code == Code::E_FROZEN) {
     view["freeze"] = boost::json::object{{"target", cause->restricted},
                                          {"reg_order", cause->object},

@@ -1,8 +1,6 @@
 // GET and POST /v1/rules: by which rules blocks execute, and to which the chain goes over (docs/reference/api.md, "Node").
 #include "ledger/format/canonical.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/pending_upgrade.h"
 #include "node/api/context.h"
 #include "node/api/posted_message.h"
@@ -59,7 +57,7 @@ void agree(const ContextPtr& context, const Request& request, const Respond& res
   if (!bytes) return refuse(bytes.error());
   if (bytes->size() > kPlanBytesMax)
     return refuse(
-        error(Code::E_SIZE, fmt::format("the plan has {} bytes; the limit is 16 KiB", bytes->size())));
+        error(Code::E_SIZE, UserMessage("the plan has {} bytes; the limit is 16 KiB", bytes->size())));
   auto plan = ledger::parse_canonical<ledger::proto::RulesInForce>(*bytes, Code::E_CANONICAL);
   if (!plan) return refuse(plan.error());
   context->backend.agree_on_rules(std::move(*plan),

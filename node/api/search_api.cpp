@@ -272,7 +272,7 @@ ledger::Result<Question> read_question(const Context& context, const Request& re
   if (begin == std::string::npos) return error(Code::E_REQUEST, "the search text q is required", "q");
   question.text = question.text.substr(begin, question.text.find_last_not_of(' ') + 1 - begin);
   if (question.text.size() > kQuestionBytesMax)
-    return error(Code::E_REQUEST, fmt::format("the search text q exceeds {} bytes", kQuestionBytesMax), "q");
+    return error(Code::E_REQUEST, UserMessage("the search text q exceeds {} bytes", kQuestionBytesMax), "q");
   auto limit = limit_parameter(request);
   if (!limit) return limit.error();
   question.limit = *limit;

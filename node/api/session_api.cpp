@@ -58,7 +58,7 @@ class ClaimReader {
   [[nodiscard]] const std::optional<ledger::Error>& fault() const { return fault_; }
 
  private:
-  std::string fail(std::string_view name, const std::string& detail) {
+  std::string fail(std::string_view name, const UserMessage& detail) {
     if (!fault_) fault_ = error(Code::E_REQUEST, detail, std::string(name));
     return {};
   }

@@ -3,8 +3,6 @@
 // The figures are computed for each request, because they depend on ledger time, the calendar and the caller's scope.
 #include "crypto/try.h"
 
-#include <fmt/core.h>
-
 #include "ledger/members/identity.h"
 #include "ledger/sharing/share.pb.h"
 #include "ledger/state/parameters.h"
@@ -110,7 +108,7 @@ struct SharingTally {
         scanned += keys.size();
         if (scanned > subjects_max)
           return error(Code::E_LIMIT,
-                       fmt::format("the sharing report is limited to {} subjects", subjects_max));
+                       UserMessage("the sharing report is limited to {} subjects", subjects_max));
         CIRCULA_TRY((this->*add)(keys));
       }
     }

@@ -80,8 +80,8 @@ json::object status_view(const Context& context) {
   view["summary"] = summary_view(summarize(status, health));
   view["findings"] = findings_view(health);
   if (const Margin& margin = health.margin; !margin.text.empty()) {
-    view["survives"] =
-        json::object{{"ordering", margin.ordering}, {"finality", margin.finality}, {"text", margin.text}};
+    view["survives"] = json::object{
+        {"ordering", margin.ordering}, {"finality", margin.finality}, {"text", margin.text.text()}};
   }
   view["committed_height"] = number_text(status.committed_height);
   view["executed_height"] = number_text(status.executed_height);
@@ -105,7 +105,7 @@ json::object status_view(const Context& context) {
   if (!status.why_not_final.empty()) view["why_not_final"] = status.why_not_final;
   const auto not_ready = context.backend.not_ready();
   view["ready"] = !not_ready.has_value();
-  if (not_ready) view["not_ready"] = *not_ready;
+  if (not_ready) view["not_ready"] = not_ready->text();
   return view;
 }
 
@@ -196,7 +196,7 @@ Answer ready(const Context& context, const Request& request) {
   std::string text = "ok\n";
   if (!request.query.contains("verbose")) return Response::text(200, std::move(text));
   for (const Finding& finding : health.findings) {
-    text += std::string(word_of(finding.kind)) + ": " + finding.text + "; " + finding.remedy +
+    text += std::string(word_of(finding.kind)) + ": " + finding.text.text() + "; " + finding.remedy.text() +
             (finding.command.empty() ? "" : ": " + finding.command) + "\n";
   }
   return Response::text(200, std::move(text));

@@ -1,7 +1,5 @@
 #include "node/api/stored_body.h"
 
-#include <fmt/core.h>
-
 namespace circula::node::api {
 
 using ledger::Code;
@@ -10,10 +8,10 @@ using ledger::error;
 ledger::Result<ledger::proto::StoredBlock> stored_block(const Backend& backend, std::uint64_t height) {
   auto bytes = backend.stored_block(height);
   if (!bytes) return bytes.error();
-  if (!*bytes) return error(Code::E_NOT_FOUND, fmt::format("this node does not have block {}", height));
+  if (!*bytes) return error(Code::E_NOT_FOUND, UserMessage("this node does not have block {}", height));
   ledger::proto::StoredBlock block;
   if (!block.ParseFromArray((*bytes)->data(), static_cast<int>((*bytes)->size()))) {
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("cannot parse block {}", height));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("cannot parse block {}", height));
   }
   return block;
 }
@@ -23,7 +21,7 @@ ledger::Result<ledger::EnvelopePtr> stored_body(const Backend& backend, std::uin
   auto block = stored_block(backend, height);
   if (!block) return block.error();
   if (number >= static_cast<std::uint32_t>(block->bodies_size())) {
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("block {} has no such body", height));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("block {} has no such body", height));
   }
   const crypto::ByteView body = crypto::as_bytes(block->bodies(static_cast<int>(number)));
   return ledger::Envelope::decode(Bytes(body.begin(), body.end()), backend.genesis().chain_id());

@@ -1,8 +1,6 @@
 // Reads a subject's fields without mistaking storage damage for absence.
 #pragma once
 
-#include <fmt/core.h>
-
 #include <optional>
 
 #include "node/api/backend.h"
@@ -18,7 +16,7 @@ template <class Fields>
   std::optional<Fields> fields;
   if (*subject && !fields.emplace().ParseFromString((*subject)->fields))
     return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                         fmt::format("cannot parse the stored value of {}", key));
+                         UserMessage("cannot parse the stored value of {}", key));
   return fields;
 }
 

@@ -39,7 +39,7 @@ ledger::Result<FoundSubject> readable(const Backend& backend, std::string_view k
   if (!key) return key.error();
   auto subject = backend.subject(*key);
   if (!subject) return subject.error();
-  if (!*subject) return error(Code::E_NOT_FOUND, fmt::format("there is no {}", *key));
+  if (!*subject) return error(Code::E_NOT_FOUND, UserMessage("there is no {}", *key));
   return FoundSubject{std::move(*key), std::move(**subject)};
 }
 
@@ -85,7 +85,7 @@ std::string write_cursor(const SubjectKey& key, const Span& span) {
 ledger::Result<Span> read_cursor(const Request& request, const SubjectKey& key, std::uint64_t count) {
   for (const std::string name : {"from", "to", "at", "order"}) {
     if (request.query.contains(name)) {
-      return error(Code::E_REQUEST, fmt::format("\"{}\" cannot be combined with a cursor", name), name);
+      return error(Code::E_REQUEST, UserMessage("\"{}\" cannot be combined with a cursor", name), name);
     }
   }
   const ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
@@ -208,7 +208,7 @@ Answer history(const Context& context, const HistoryForm& form, std::string_view
   auto found = readable(backend, kind, request);
   if (!found) return found.error();
   if (!found->key.starts_with(form.key_prefix))
-    return error(Code::E_REQUEST, fmt::format("this route requires a subject below {}", form.key_prefix),
+    return error(Code::E_REQUEST, UserMessage("this route requires a subject below {}", form.key_prefix),
                  "id");
   auto span = read_span(backend, request, *found);
   if (!span) return span.error();
@@ -267,7 +267,7 @@ ledger::Result<std::vector<Listed>> read_by_ids(const Backend& backend, const Re
                  "ids");
   const std::string& ids = request.query.at("ids");
   if (std::ranges::count(ids, ',') >= kListedIdsMax)
-    return error(Code::E_REQUEST, fmt::format("ids takes at most {} ids", kListedIdsMax), "ids");
+    return error(Code::E_REQUEST, UserMessage("ids takes at most {} ids", kListedIdsMax), "ids");
   std::set<SubjectKey> keys;
   std::istringstream list(ids);
   for (std::string id; std::getline(list, id, ',');) {

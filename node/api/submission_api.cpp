@@ -1,8 +1,6 @@
 // POST /v1/records and /v1/dryrun: what clients send (docs/reference/api.md, "Records").
 #include "crypto/encoding.h"
 
-#include <fmt/core.h>
-
 #include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
 #include "ledger/consequences/record_changes.h"
@@ -33,7 +31,7 @@ constexpr std::string_view kEnvelope = "envelope";
 ledger::Result<Bytes> envelope_of(const Backend& backend, const Request& request) {
   auto bytes = posted_message(backend, request, kEnvelope);
   if (bytes && bytes->size() > ledger::kEnvelopeBytesMax) {
-    return error(Code::E_SIZE, fmt::format("the envelope has {} bytes; the limit is 1 MiB", bytes->size()));
+    return error(Code::E_SIZE, UserMessage("the envelope has {} bytes; the limit is 1 MiB", bytes->size()));
   }
   return bytes;
 }
@@ -210,12 +208,12 @@ ledger::Result<void> check_expectations_readable(const Caller& caller, const led
 
       return caller.oid().empty()
                  ? error(Code::E_SESSION,
-                         fmt::format(
+                         UserMessage(
                              "the record expects a version of {}, which is private; open a session first",
                              ledger::shown_text(key)),
                          "expects")
                  : error(Code::E_NOT_PARTY,
-                         fmt::format("the record expects a version of {}, which you may not read; remove the "
+                         UserMessage("the record expects a version of {}, which you may not read; remove the "
                                      "expectation",
                                      ledger::shown_text(key)),
                          "expects");
@@ -261,7 +259,7 @@ ledger::Result<ledger::EnvelopePtr> envelope_to_rehearse(const Backend& backend,
   CIRCULA_TRY(Bytes bytes, envelope_of(backend, request));
   CIRCULA_TRY(auto envelope, ledger::Envelope::decode(std::move(bytes), backend.genesis().chain_id()));
   if (envelope->records().size() <= kDryRunRecordsMax) return envelope;
-  return error(Code::E_LIMIT, fmt::format("a dry run accepts at most 64 records, but the envelope has {}",
+  return error(Code::E_LIMIT, UserMessage("a dry run accepts at most 64 records, but the envelope has {}",
                                           envelope->records().size()));
 }
 

@@ -131,9 +131,7 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
     boost::json::object& scope = view["scope"].emplace_object();
     for (const auto& [field, value] : task.scope) scope[field] = value;
   }
-  if (!task.permitted)
-    view["blocked"] = boost::json::object{{"code", ledger::name(task.permitted.error().code)},
-                                          {"detail", task.permitted.error().detail}};
+  if (!task.permitted) view["blocked"] = refusal_view(task.permitted.error());
   return view;
 }
 

@@ -8,6 +8,7 @@
 #include "ledger/values/text.h"
 #include "node/api/fields.h"
 #include "node/api/parameters.h"
+#include "node/messages/message_json.h"
 
 namespace circula::node::api {
 namespace {
@@ -127,9 +128,15 @@ void put_receipt(json::object& view, const std::string& record_id, std::optional
     view["receipt"] = "/v1/records/" + record_id + "/receipt";
 }
 
-void put_details(json::object& object, const std::string& detail, const std::string& field) {
-  if (!detail.empty()) object["detail"] = detail;
+void put_details(json::object& object, const UserMessage& detail, const std::string& field) {
+  if (!detail.empty()) put_detail(object, detail);
   if (!field.empty()) object["field"] = field;
+}
+
+json::object refusal_view(const ledger::Error& refusal) {
+  json::object view{{"code", ledger::name(refusal.code)}};
+  put_detail(view, refusal.detail);
+  return view;
 }
 
 json::object entry_view(std::uint64_t index, const ledger::proto::IndexedEntry& row) {

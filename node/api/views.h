@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 #include <string_view>
 
+#include "crypto/user_message.h"
 #include "ledger/format/entry.h"
 #include "ledger/format/envelope.pb.h"
 #include "ledger/state/index.pb.h"
@@ -31,7 +32,9 @@ void put_outcome(boost::json::object& object, ledger::Code code);
 // id.
 void put_receipt(boost::json::object& view, const std::string& record_id,
                  std::optional<ledger::Code> outcome);
-void put_details(boost::json::object& object, const std::string& detail, const std::string& field);
+void put_details(boost::json::object& object, const UserMessage& detail, const std::string& field);
+// The code, detail and message of a refusal that an action would meet.
+[[nodiscard]] boost::json::object refusal_view(const ledger::Error& refusal);
 
 // An entry of the log, without its bytes.
 [[nodiscard]] boost::json::object entry_view(std::uint64_t index, const ledger::proto::IndexedEntry& row);

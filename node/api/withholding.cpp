@@ -47,6 +47,10 @@ std::size_t mark_withheld(const WithheldTexts& texts, boost::json::value& value,
   std::size_t marked = 0;
   if (boost::json::object* fields = value.if_object()) {
     for (auto& field : *fields) marked += mark_withheld(texts, field.value(), field.key());
+    // The arguments of an error repeat its detail.
+    if (const auto* detail = fields->if_contains("detail");
+        detail != nullptr && detail->is_string() && detail->get_string() == kWithheldMark)
+      fields->erase("message");
   } else if (boost::json::array* items = value.if_array()) {
     for (boost::json::value& item : *items) marked += mark_withheld(texts, item);
   } else if (boost::json::string* text = value.if_string();

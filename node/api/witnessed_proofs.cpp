@@ -41,8 +41,8 @@ ledger::Result<std::optional<WitnessQuorum>> requested_witnesses(const Context& 
     among[number] = names.contains(configured[number]);
   if (among.count() < threshold)
     return ledger::error(Code::E_UNAVAILABLE,
-                         fmt::format("this node has too few of the requested witnesses; it submits to {}",
-                                     fmt::join(configured, ", ")));
+                         UserMessage("this node has too few of the requested witnesses; it submits to {}",
+                                     fmt::to_string(fmt::join(configured, ", "))));
   return WitnessQuorum{among, threshold};
 }
 

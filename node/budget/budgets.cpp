@@ -1,7 +1,5 @@
 #include "node/budget/budgets.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cmath>
 
@@ -25,21 +23,21 @@ double wait_for(double used, std::uint64_t limit, double period_seconds) {
   return (fraction(used, limit) - 1) * period_seconds;
 }
 
-std::string budget_name(const Payer& account) {
+UserMessage budget_name(const Payer& account) {
   switch (account.allowance) {
     case Allowance::kAnonymous:
-      return fmt::format("the budget of anonymous clients at {}", account.name);
+      return UserMessage("the budget of anonymous clients at {}", account.name);
     case Allowance::kSuspended:
-      return fmt::format("the allowance of {}, which is suspended or has left,", account.name);
+      return UserMessage("the allowance of {}, which is suspended or has left,", account.name);
     case Allowance::kInvalidKeys:
-      return fmt::format("the allowance for revoked, expired and read-only keys of {}", account.name);
+      return UserMessage("the allowance for revoked, expired and read-only keys of {}", account.name);
     case Allowance::kReserve:
-      return fmt::format("the reserve of {} for revocations, regulatory orders and governance", account.name);
+      return UserMessage("the reserve of {} for revocations, regulatory orders and governance", account.name);
     case Allowance::kMember:
     case Allowance::kInstitution:
       break;
   }
-  return fmt::format("the budget of {}", account.name);
+  return UserMessage("the budget of {}", account.name);
 }
 
 }  // namespace
@@ -85,11 +83,11 @@ ledger::Result<void> Budgets::check_account(const Payer& account, std::size_t by
   if (for_bytes <= 0 && for_time <= 0) return {};
   const auto wait_s =
       static_cast<std::uint32_t>(std::min<double>(std::ceil(std::max(for_bytes, for_time)), UINT32_MAX));
-  std::string detail =
+  UserMessage detail =
       for_bytes > for_time
-          ? fmt::format("{} is exhausted on this node: it allows {} stored bytes a day; retry in {} s",
+          ? UserMessage("{} is exhausted on this node: it allows {} stored bytes a day; retry in {} s",
                         budget_name(account), limits.bytes_per_day, wait_s)
-          : fmt::format(
+          : UserMessage(
                 "{} is exhausted on this node: it allows {} s of processor time an hour; retry in {} s",
                 budget_name(account), limits.seconds_per_hour, wait_s);
   return ledger::Error{ledger::Code::E_QUOTA, std::move(detail), {}, wait_s};

@@ -1,7 +1,5 @@
 #include "node/budget/envelope_work.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <random>
 
@@ -44,7 +42,7 @@ ledger::Result<void> check_envelope_work(const ledger::Ledger& ledger, const led
   if (counted <= limit.accesses) return {};
   return ledger::error(
       ledger::Code::E_LIMIT,
-      fmt::format("the envelope's records access so many subjects that they would delay other members "
+      UserMessage("the envelope's records access so many subjects that they would delay other members "
                   "(limit: budget.envelope_accesses = {}); submit at most {} of them at a time",
                   limit.accesses, std::max(kUncheckedRecordsMax, runs.size() - 1)));
 }

@@ -2,8 +2,6 @@
 
 #include <sys/stat.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cerrno>
 
@@ -28,8 +26,8 @@ constexpr const char* kBackupChainFile = "chain.export";
 constexpr const char* kBackupVotersFile = "voters.json";
 constexpr std::size_t kRestoreBatchBytes = 1024 * 1024;  // of blocks in one synced write
 
-ledger::Error invalid_backup(const std::string& fault) {
-  return error(Code::E_PROOF, fmt::format("invalid backup: {}", fault));
+ledger::Error invalid_backup(const UserMessage& fault) {
+  return error(Code::E_PROOF, UserMessage("invalid backup: {}", fault));
 }
 
 // The contents of voters.json, verified on the assumption that its recoveries are legitimate.
@@ -43,7 +41,7 @@ struct BackupProof {
 Result<BackupProof> verify_backup_proof(const ledger::Genesis& genesis, std::string_view voters_file) {
   proto::ProvenVoters proven;
   if (!read_message_file(voters_file, "voters", proven))
-    return invalid_backup(fmt::format("{} is malformed", kBackupVotersFile));
+    return invalid_backup(UserMessage("{} is malformed", kBackupVotersFile));
   ledger::AcceptedRecoveries recoveries;
   for (const proto::ConfiguredBlock& block : proven.configured()) {
     const auto frame = ledger::decode_frame(block.frame(), genesis.chain_id());
@@ -69,8 +67,8 @@ class BackupValidator {
 
   Result<BlockPtr> next(ByteView stored) {
     const std::uint64_t height = tip_.height + 1;
-    const auto fault = [height](const std::string& what) {
-      return invalid_backup(fmt::format("block {}: {}", height, what));
+    const auto fault = [height](const UserMessage& what) {
+      return invalid_backup(UserMessage("block {}: {}", height, what));
     };
     auto block = ledger::decode_block(stored, genesis_.chain_id());
     if (!block) return fault(block.error().detail);
@@ -105,10 +103,10 @@ class BackupValidator {
   ledger::ParentLink tip_;
 };
 
-Result<void> create_private_directory(const fs::path& path, const std::string& remedy) {
+Result<void> create_private_directory(const fs::path& path, const UserMessage& remedy) {
   if (::mkdir(path.c_str(), S_IRWXU) == 0) return ledger::sync_directory(ledger::system_disk(), path / "..");
   if (errno == EEXIST)
-    return error(Code::E_FILE, fmt::format("{} already exists: {}", path.string(), remedy));
+    return error(Code::E_FILE, UserMessage("{} already exists: {}", path.string(), remedy));
   return error(Code::E_FILE, ledger::disk_error("cannot create {}", path).detail);
 }
 
@@ -155,7 +153,7 @@ class BackupRestore {
     if (ledger::find_member(contents.members, config_.node_id) == nullptr)
       return error(
           Code::E_CONFIG,
-          fmt::format("node {} is not a member in this backup: use another backup, or `circula node join`",
+          UserMessage("node {} is not a member in this backup: use another backup, or `circula node join`",
                       config_.node_id),
           "node_id");
     if (auto done = execute(); !done) return done.error();
@@ -172,7 +170,7 @@ class BackupRestore {
       if (found == proof_.recoveries.end() || found->second.block_hash != applied->block_hash)
         return error(
             Code::E_USAGE,
-            fmt::format(
+            UserMessage(
                 "the backup does not contain this recovery of block {}: omit its file from --recovery",
                 plan.height()));
     }
@@ -181,7 +179,7 @@ class BackupRestore {
       if (plan == accepted.end())
         return error(
             Code::E_USAGE,
-            fmt::format("the backup contains a recovery at block {}: pass its file with --recovery", height));
+            UserMessage("the backup contains a recovery at block {}: pass its file with --recovery", height));
       if (auto saved = save_recovery(store, *plan, recovery.block_hash); !saved) return saved;
     }
     return {};
@@ -223,7 +221,7 @@ class BackupRestore {
     if (!started) return started.error();
     const auto& log = started->restored.executed.log;
     if (log.size() != proof_.checkpoint.size || log.root() != proof_.checkpoint.root)
-      return invalid_backup(fmt::format("its {} blocks do not produce the root hash that the voters signed",
+      return invalid_backup(UserMessage("its {} blocks do not produce the root hash that the voters signed",
                                         blocks_.tip().height));
     return started->storage.ledger->flush();
   }
@@ -254,7 +252,7 @@ Result<void> check_has_no_stores(const fs::path& data_dir) {
   }
   if (found.empty()) return {};
   return error(Code::E_FILE,
-               fmt::format("{} already contains {}: stop the node and move these away before restoring",
+               UserMessage("{} already contains {}: stop the node and move these away before restoring",
                            data_dir.string(), found));
 }
 
@@ -281,12 +279,12 @@ Result<BackupContents> restore_backup(const ledger::Genesis& genesis, const Node
   const auto voters = ledger::read_file(disk, directory / kBackupVotersFile, ledger::kProofFileBytesMax);
   if (!voters)
     return error(Code::E_FILE,
-                 fmt::format("{} is not a complete backup: {}", directory.string(), voters.error().detail));
+                 UserMessage("{} is not a complete backup: {}", directory.string(), voters.error().detail));
   auto chain = ledger::ChainFileReader::open(directory / kBackupChainFile);
   if (!chain) return chain.error();
   if ((*chain)->genesis().genesis != genesis.bytes())
     return error(Code::E_CHAIN,
-                 fmt::format("{} is damaged or a backup of another chain: its genesis is not {}",
+                 UserMessage("{} is damaged or a backup of another chain: its genesis is not {}",
                              directory.string(), config.genesis.string()));
   const auto proof = verify_backup_proof(genesis, crypto::as_text(*voters));
   if (!proof) return proof.error();

@@ -1,7 +1,5 @@
 #include "node/chain/chain_scrub.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "node/chain/chain_rows.h"
@@ -47,7 +45,7 @@ bool ChainScrub::read_blocks() {
 
 ledger::Error missing_block(std::uint64_t height) {
   return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                       fmt::format("block {} is missing from chain/", height));
+                       UserMessage("block {} is missing from chain/", height));
 }
 
 }  // namespace circula::node

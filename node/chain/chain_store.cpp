@@ -1,7 +1,5 @@
 #include "node/chain/chain_store.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cassert>
 
@@ -69,10 +67,10 @@ Result<std::optional<Bytes>> ChainStore::stored(std::uint64_t height) const {
 Result<BlockPtr> ChainStore::block(std::uint64_t height) const {
   auto bytes = stored(height);
   if (!bytes) return bytes.error();
-  if (!*bytes) return error(Code::E_NOT_FOUND, fmt::format("chain/ has no block {}", height));
+  if (!*bytes) return error(Code::E_NOT_FOUND, UserMessage("chain/ has no block {}", height));
   auto block = ledger::decode_block(**bytes, genesis_.chain_id());
   if (!block)
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("block {}: {}", height, block.error().detail));
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("block {}: {}", height, block.error().detail));
   return BlockPtr(std::make_shared<ledger::Block>(std::move(*block)));
 }
 
@@ -311,7 +309,7 @@ Result<ChainStore::Recovered> ChainStore::recover() const {
       if (auto good =
               ledger::check_block(**found, tip, genesis_.message().clock(), by_height.in_force(height));
           !good) {
-        return error(Code::E_STORAGE_CORRUPT, fmt::format("block {}: {}", height, good.error().detail));
+        return error(Code::E_STORAGE_CORRUPT, UserMessage("block {}: {}", height, good.error().detail));
       }
     }
     tip = link_to(frame);

@@ -1,8 +1,6 @@
 // What stands in meta/ beside the blocks.
 #include "crypto/checkpoint.h"
 
-#include <fmt/core.h>
-
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "crypto/note.h"
@@ -23,7 +21,7 @@ Result<FinalCheckpoint> read_final(std::string text, std::uint64_t height) {
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   if (!checkpoint)
     return error(Code::E_STORAGE_CORRUPT,
-                 fmt::format("invalid final checkpoint in meta/: {}", checkpoint.error().detail));
+                 UserMessage("invalid final checkpoint in meta/: {}", checkpoint.error().detail));
   return FinalCheckpoint{height, checkpoint->size, checkpoint->root, std::move(text)};
 }
 
@@ -41,7 +39,7 @@ Result<void> ChainStore::claim() {
   if (!*stored) return put(meta_, "chain", genesis_.chain_id().view());
   if (crypto::as_text(**stored) == genesis_.chain_id().text()) return {};
   return error(Code::E_CHAIN,
-               fmt::format("the data directory belongs to chain {}", crypto::to_hex(**stored)));
+               UserMessage("the data directory belongs to chain {}", crypto::to_hex(**stored)));
 }
 
 Result<void> ChainStore::claim_for(const crypto::PublicKey& node) {

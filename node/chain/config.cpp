@@ -137,7 +137,7 @@ class ConfigReader : SettingsReader {
     config_.reserve_bytes = count_of("storage.reserve_bytes", config_.reserve_bytes);
     config_.resume_bytes = count_of("storage.resume_bytes", config_.resume_bytes);
     if (config_.resume_bytes < config_.reserve_bytes)
-      fault(fmt::format("the value must be at least storage.reserve_bytes, {}", config_.reserve_bytes),
+      fault(UserMessage("the value must be at least storage.reserve_bytes, {}", config_.reserve_bytes),
             "storage.resume_bytes");
     config_.snapshot_blocks_min = count_of("storage.snapshot_blocks", config_.snapshot_blocks_min);
     config_.scrub_bytes_per_second = count_of("storage.scrub_rate", config_.scrub_bytes_per_second);
@@ -171,7 +171,7 @@ class ConfigReader : SettingsReader {
       }
       const auto number = static_cast<std::uint16_t>(*id);
       if (std::ranges::find(config_.peers, number, &PeerConfig::id) != config_.peers.end())
-        fault(fmt::format("node {} is listed twice", number), field + ".id");
+        fault(UserMessage("node {} is listed twice", number), field + ".id");
       config_.peers.push_back({number, *parsed});
     }
   }
@@ -186,9 +186,9 @@ class ConfigReader : SettingsReader {
       const std::int64_t id = entry.as_integer()->get();
       if (id < 1 || id > UINT16_MAX) return fault("a node id must be 1 to 65,535", kKey);
       if (id == config_.node_id)
-        return fault(fmt::format("node {} cannot ignore itself; remove its id from the list", id), kKey);
+        return fault(UserMessage("node {} cannot ignore itself; remove its id from the list", id), kKey);
       if (!config_.ignored_voters.insert(static_cast<std::uint16_t>(id)).second)
-        return fault(fmt::format("node {} is listed twice", id), kKey);
+        return fault(UserMessage("node {} is listed twice", id), kKey);
     }
   }
 
@@ -196,7 +196,7 @@ class ConfigReader : SettingsReader {
     if (!table_.contains("witnesses")) return;
     const toml::array* list = table_["witnesses"].as_array();
     if (list == nullptr || list->size() > kWitnessesMax)
-      return fault(fmt::format("witnesses must be a list of at most {} tables", kWitnessesMax), "witnesses");
+      return fault(UserMessage("witnesses must be a list of at most {} tables", kWitnessesMax), "witnesses");
     for (std::size_t at = 0; at < list->size(); ++at)
       read_witness(list->get(at)->as_table(), fmt::format("witnesses[{}]", at));
   }
@@ -210,7 +210,7 @@ class ConfigReader : SettingsReader {
     if (!witness) return fault(witness.error().detail, field);
     for (const WitnessConfig& other : config_.witnesses) {
       if (other.key.name == witness->key.name || other.key.key == witness->key.key)
-        return fault(fmt::format("the witness {} is listed twice", other.key.name), field);
+        return fault(UserMessage("the witness {} is listed twice", other.key.name), field);
     }
     config_.witnesses.push_back(std::move(*witness));
   }
@@ -219,7 +219,7 @@ class ConfigReader : SettingsReader {
     constexpr std::string_view kKey = "witnessing.interval_seconds";
     const std::uint64_t seconds = count_of(kKey, config_.witness_interval_s);
     if (seconds < 1 || seconds > 86'400)
-      return fault(fmt::format("the interval must be 1 to 86,400 seconds, not {}", seconds), kKey);
+      return fault(UserMessage("the interval must be 1 to 86,400 seconds, not {}", seconds), kKey);
     config_.witness_interval_s = seconds;
   }
 
@@ -281,7 +281,7 @@ class ConfigReader : SettingsReader {
       else if (const auto valid = ledger::check_oid(oid); !valid)
         fault(valid.error().detail, field + ".oid");
       else if (!budget.organisations.emplace(oid, limits_of(field, {})).second)
-        fault(fmt::format("the organisation {} is listed twice", oid), field + ".oid");
+        fault(UserMessage("the organisation {} is listed twice", oid), field + ".oid");
     }
   }
 

@@ -1,7 +1,5 @@
 #include "node/chain/evidence_file.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -23,7 +21,7 @@ using ledger::Result;
 constexpr std::string_view kEvidenceFormat = "circula-evidence-2";
 constexpr std::string_view kEvidence = "evidence";
 
-ledger::Error not_shown(std::string detail) { return error(Code::E_PROOF, std::move(detail)); }
+ledger::Error not_shown(UserMessage detail) { return error(Code::E_PROOF, std::move(detail)); }
 
 // The checkpoint that a member signed, when the evidence is one, of this log.
 struct Signed {
@@ -49,7 +47,7 @@ Result<void> prove_contradiction(const Signed& signed_one, const ledger::LogInde
                                  const FinalCheckpoint& covering, proto::ProvenEvidence& proven) {
   if (signed_one.size > covering.size)
     return error(Code::E_UNAVAILABLE,
-                 fmt::format("the first {} entries of the log are not all final yet", signed_one.size));
+                 UserMessage("the first {} entries of the log are not all final yet", signed_one.size));
   const auto hashes = index.log_hashes();
   const auto root = crypto::head_at(*hashes, signed_one.size);
   if (!root) return error(Code::E_UNAVAILABLE, root.error().detail);
@@ -70,7 +68,7 @@ class EvidenceCheck {
                 const crypto::Checkpoint& final_checkpoint)
       : genesis_(genesis), proven_(proven), members_(members), final_(final_checkpoint) {}
 
-  Result<std::string> run() const {
+  Result<UserMessage> run() const {
     const std::string& kind = proven_.evidence().kind();
     if (kind == "headers") return two_headers();
     if (kind == "cosignature") return cosignature();
@@ -82,10 +80,10 @@ class EvidenceCheck {
   }
 
  private:
-  std::string name_of(std::uint32_t node) const {
+  UserMessage name_of(std::uint32_t node) const {
     const MemberLog::Member* member = members_.member(static_cast<NodeNumber>(node));
-    return member == nullptr ? fmt::format("node {}", node)
-                             : fmt::format("node {} of {}", node, member->oid());
+    return member == nullptr ? UserMessage("node {}", node)
+                             : UserMessage("node {} of {}", node, member->oid());
   }
 
   std::optional<ledger::BlockFrame> header_of(const std::string& statement) const {
@@ -95,7 +93,7 @@ class EvidenceCheck {
     return frame ? std::optional(std::move(*frame)) : std::nullopt;
   }
 
-  Result<std::string> two_headers() const {
+  Result<UserMessage> two_headers() const {
     const auto& statements = proven_.evidence().statements();
     if (statements.size() != 2) return not_shown("two headers are needed");
     const auto one = header_of(statements[0]), two = header_of(statements[1]);
@@ -105,7 +103,7 @@ class EvidenceCheck {
     if (!same_place || one->hash == two->hash) return not_shown("the headers do not conflict");
     if (!is_signed_by_proposer(*one, members_) || !is_signed_by_proposer(*two, members_))
       return not_shown("a header is not signed");
-    return fmt::format("{} signed two different blocks for height {} and term {}",
+    return UserMessage("{} signed two different blocks for height {} and term {}",
                        name_of(one->header.proposer), one->header.height, one->header.term);
   }
 
@@ -126,7 +124,7 @@ class EvidenceCheck {
   }
 
   // The final log has another root where the member signed one.
-  Result<std::string> against_log(const std::string& who) const {
+  Result<UserMessage> against_log(const UserMessage& who) const {
     const auto signed_one = signed_checkpoint(proven_.evidence(), genesis_.message().origin());
     if (!signed_one) return not_shown("the evidence contains no signed checkpoint");
     Digest root = final_.root;
@@ -137,18 +135,18 @@ class EvidenceCheck {
       root = Digest::from(crypto::as_bytes(proven_.root()));
       if (auto fits = crypto::verify_consistency(signed_one->size, root, final_.size, final_.root, *path);
           !fits)
-        return not_shown(fmt::format("the log's own root is not proven: {}", fits.error().detail));
+        return not_shown(UserMessage("the log's own root is not proven: {}", fits.error().detail));
     }
     if (root == signed_one->root)
       return not_shown("the signed root hash matches the log, so it proves no misconduct");
     if (may_have_been_given_up(signed_one->size))
       return not_shown("the signed entries may have been discarded by a recovery");
-    return fmt::format("{} signed the root {} for {} entries; the final log has {}", who,
+    return UserMessage("{} signed the root {} for {} entries; the final log has {}", who,
                        crypto::to_hex(signed_one->root.view()), signed_one->size,
                        crypto::to_hex(root.view()));
   }
 
-  Result<std::string> cosignature() const {
+  Result<UserMessage> cosignature() const {
     proto::Cosigned cosigned;
     const MemberLog::Member* signer = members_.member(static_cast<NodeNumber>(proven_.evidence().signer()));
     const auto signed_one = signed_checkpoint(proven_.evidence(), genesis_.message().origin());
@@ -167,7 +165,7 @@ class EvidenceCheck {
     return against_log(name_of(signer->node_id()));
   }
 
-  Result<std::string> checkpoint() const {
+  Result<UserMessage> checkpoint() const {
     const auto note = proven_.evidence().statements().empty()
                           ? crypto::Result<crypto::Note>(
                                 crypto::Error{crypto::Fault::kMalformed, "the signed note is missing"})
@@ -175,20 +173,20 @@ class EvidenceCheck {
     if (!note) return not_shown(note.error().detail);
     const CosignerRules rules{genesis_.message().origin(), genesis_.message().parameters().finality_extra(),
                               members_};
-    std::string who;
+    UserMessage who;
     for (const NodeNumber node : rules.signers(*note, members_.newest_height() + 1)) {
-      who += (who.empty() ? "" : ", ") + name_of(node);
+      who = who.empty() ? name_of(node) : UserMessage("{}, {}", who, name_of(node));
     }
     if (who.empty()) return not_shown("no member has signed the checkpoint");
     return against_log(who);
   }
 
-  Result<std::string> of_signer(Result<std::string> shown) const {
+  Result<UserMessage> of_signer(Result<UserMessage> shown) const {
     if (!shown) return shown;
     const std::uint32_t node = proven_.evidence().signer();
     const MemberLog::Member* member = members_.member(static_cast<NodeNumber>(node));
-    return member == nullptr ? name_of(node) + " " + *shown
-                             : fmt::format("node {} of {} {}", node, member->oid(), *shown);
+    return member == nullptr ? UserMessage("{} {}", name_of(node), *shown)
+                             : UserMessage("node {} of {} {}", node, member->oid(), *shown);
   }
 
   const ledger::Genesis& genesis_;
@@ -256,7 +254,7 @@ EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view
   if (!verdict.add(
           "file",
           proven
-              ? Result<std::string>(fmt::format("evidence of the kind {}", proven->evidence().kind()))
+              ? Result<UserMessage>(UserMessage("evidence of the kind {}", proven->evidence().kind()))
               : not_shown("the file is malformed, has an unsupported version, or contains unproven claims")))
     return verdict;
   verdict.unknown_recovery = unknown_recovery(genesis, *proven, recoveries);
@@ -264,12 +262,13 @@ EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view
   const auto added = members.add(proven->configured());
   const auto final_checkpoint =
       added ? members.check_final(proven->note()) : Result<crypto::Checkpoint>(added.error());
-  std::string known;
+  UserMessage known;
   if (final_checkpoint)
-    known = fmt::format("known from genesis to a final log of {} entries", final_checkpoint->size);
+    known = UserMessage("known from genesis to a final log of {} entries", final_checkpoint->size);
   for (const std::uint64_t height : members.in_need())
-    known += "; " + fmt::format("at block {} a majority handed over, for want of a quorum", height);
-  if (!verdict.add("members", final_checkpoint ? Result<std::string>(known) : final_checkpoint.error()))
+    known =
+        known.followed_by(UserMessage("at block {} a majority handed over, for want of a quorum", height));
+  if (!verdict.add("members", final_checkpoint ? Result<UserMessage>(known) : final_checkpoint.error()))
     return verdict;
   const auto shown = EvidenceCheck(genesis, *proven, members.members(), *final_checkpoint).run();
   if (verdict.add("evidence", shown)) verdict.shows = *shown;

@@ -28,7 +28,7 @@ namespace circula::node {
 [[nodiscard]] std::string write_evidence(const proto::ProvenEvidence& evidence);
 
 struct EvidenceVerdict : ledger::Verdict {
-  std::string shows;  // a sentence
+  UserMessage shows;  // a sentence
   // The block of one that stands between genesis and the members, and that whoever checks has not accepted.
   std::optional<std::uint64_t> unknown_recovery;
 };

@@ -1,7 +1,5 @@
 #include "node/chain/invite.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -47,12 +45,12 @@ Result<void> check_invite(const InviteFile& file) {
   }
   const ledger::proto::Member* host = ledger::find_member(genesis->configuration(), invite.host());
   if (host != nullptr && host->node_key() != invite.host_key())
-    return error(Code::E_KEY_FILE, fmt::format("the genesis has a different key for node {}", invite.host()));
+    return error(Code::E_KEY_FILE, UserMessage("the genesis has a different key for node {}", invite.host()));
   const crypto::Bytes signed_bytes = invite_statement(genesis->chain_id(), invite);
   const crypto::VerifyJob job{crypto::PublicKey::from(crypto::as_bytes(invite.host_key())), signed_bytes,
                               file.signature};
   if (!crypto::verify_batch({&job, 1}).front())
-    return error(Code::E_SIG, fmt::format("node {} has not signed this invite", invite.host()));
+    return error(Code::E_SIG, UserMessage("node {} has not signed this invite", invite.host()));
   return {};
 }
 

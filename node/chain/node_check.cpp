@@ -4,8 +4,6 @@
 #include <openssl/ssl.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -50,7 +48,7 @@ class Checker {
   explicit Checker(const ConfigReading& reading) : config_(reading.config) {
     check_.faults = reading.faults;
     if (reading.named_keys_dir != config_.keys_dir)
-      check_.warnings.push_back(fmt::format("{} contains no node keys; using those in {}",
+      check_.warnings.push_back(UserMessage("{} contains no node keys; using those in {}",
                                             reading.named_keys_dir.string(), config_.keys_dir.string()));
   }
 
@@ -70,7 +68,7 @@ class Checker {
   }
 
  private:
-  void fault(Code code, std::string what, std::string_view key) {
+  void fault(Code code, UserMessage what, std::string_view key) {
     check_.faults.push_back(error(code, std::move(what), std::string(key)));
   }
 
@@ -85,7 +83,8 @@ class Checker {
     if (!config_.invite.empty() && std::filesystem::exists(config_.invite, failed)) {
       auto invite = read_invite(read_whole(config_.invite).value_or(""));
       if (!invite)
-        fault(invite.error().code, config_.invite.string() + ": " + invite.error().detail, "invite");
+        fault(invite.error().code, UserMessage("{}: {}", config_.invite.string(), invite.error().detail),
+              "invite");
       else if (invite->invite.guest().node_id() == config_.node_id)
         self = invite->invite.guest();
     }
@@ -101,7 +100,7 @@ class Checker {
       for (const auto& member : genesis->configuration().members()) {
         if (member.transport_key() == keys->transport.public_key().text())
           return fault(Code::E_CONFIG,
-                       fmt::format("the keys in {} belong to node {}, not node {}", config_.keys_dir.string(),
+                       UserMessage("the keys in {} belong to node {}, not node {}", config_.keys_dir.string(),
                                    member.node_id(), config_.node_id),
                        "node_id");
       }
@@ -110,7 +109,7 @@ class Checker {
     // One that joined later stands in its blocks.
     if (!self && !std::filesystem::exists(config_.data_dir / "chain", failed))
       fault(Code::E_CONFIG,
-            fmt::format(
+            UserMessage(
                 "node {} is not in the genesis; start a new node from an invite, with `circula node join`",
                 config_.node_id),
             "node_id");
@@ -124,7 +123,7 @@ class Checker {
       if (!std::filesystem::exists(other.path() / "chain", failed) || other.path() == config_.data_dir)
         continue;
       fault(Code::E_CONFIG,
-            fmt::format("{} is empty, but {} contains node data; use that directory, or move it away if it "
+            UserMessage("{} is empty, but {} contains node data; use that directory, or move it away if it "
                         "belongs to another node",
                         config_.data_dir.string(), other.path().string()),
             "data_dir");
@@ -142,7 +141,7 @@ class Checker {
     if (others.empty()) return;
     const std::string here = config_.keys_dir.string();
     const std::string there = (config_.keys_dir.parent_path() / "node" / "keys").string();
-    check_.warnings.push_back(fmt::format(
+    check_.warnings.push_back(UserMessage(
         "the node operator can also sign records with {} in {}. Move the node's keys to a separate directory "
         "and set keys_dir to it: mkdir -p {} && mv {}/node.* {}/cosign.* {}/log.* {}/transport.* {}",
         others, here, there, here, here, here, here, there));
@@ -157,7 +156,7 @@ class Checker {
       const auto address = asio::ip::make_address(listener.place.host, failed);
       if (failed) {
         fault(Code::E_CONFIG,
-              fmt::format("\"{}\" is not an IP address; use an address of this machine, or 0.0.0.0 for all",
+              UserMessage("\"{}\" is not an IP address; use an address of this machine, or 0.0.0.0 for all",
                           listener.place.host),
               listener.key);
         continue;
@@ -167,24 +166,24 @@ class Checker {
     }
     if (!in_use_.empty())
       check_.warnings.push_back(
-          fmt::format("already in use by this node or another process: port {}", in_use_));
+          UserMessage("already in use by this node or another process: port {}", in_use_));
     const Listener &http = listeners[1], &inner = listeners[2];
     if (http.address && !http.address->is_loopback() && config_.http_certificate.empty())
       fault(Code::E_CONFIG,
-            fmt::format("HTTP on the non-loopback address {} requires a TLS certificate; set "
+            UserMessage("HTTP on the non-loopback address {} requires a TLS certificate; set "
                         "http.certificate and http.private_key, or listen on 127.0.0.1",
                         http.place.host),
             "http.certificate");
     if (inner.address && !inner.address->is_loopback())
       fault(Code::E_CONFIG,
-            fmt::format("the operator's listener must be on loopback, not on {}", inner.place.host),
+            UserMessage("the operator's listener must be on loopback, not on {}", inner.place.host),
             inner.key);
     for (std::size_t at = 1; at < std::size(listeners); ++at) {
       const auto first = std::find_if(listeners, listeners + at,
                                       [&](const Listener& other) { return collide(other, listeners[at]); });
       if (first != listeners + at)
         fault(Code::E_CONFIG,
-              fmt::format("port {} is used by both {} and {}; choose different ports", first->place.port,
+              UserMessage("port {} is used by both {} and {}; choose different ports", first->place.port,
                           first->key, listeners[at].key),
               listeners[at].key);
     }
@@ -206,7 +205,7 @@ class Checker {
       return;
     }
     fault(Code::E_CONNECT,
-          fmt::format("this machine cannot listen on {}: {}", listener.place.text(), failed.message()),
+          UserMessage("this machine cannot listen on {}: {}", listener.place.text(), failed.message()),
           listener.key);
   }
 
@@ -216,12 +215,12 @@ class Checker {
       const auto address = asio::ip::make_address(one->address.host, no_literal);
       if (one->address.port == 0 || (!no_literal && address.is_unspecified()))
         check_.warnings.push_back(
-            fmt::format("peers: node {} cannot be reached at {}", one->id, one->address.text()));
+            UserMessage("peers: node {} cannot be reached at {}", one->id, one->address.text()));
       const auto same = std::find_if(config_.peers.begin(), one,
                                      [&](const PeerConfig& other) { return other.address == one->address; });
       if (same != one)
         check_.warnings.push_back(
-            fmt::format("peers: node {} has the same address as node {}", one->id, same->id));
+            UserMessage("peers: node {} has the same address as node {}", one->id, same->id));
     }
   }
 
@@ -234,7 +233,7 @@ class Checker {
         std::filesystem::exists(file, failed) ? file : file.parent_path() / ".";
     if (std::filesystem::is_directory(file, failed) || ::access(place.c_str(), W_OK) != 0)
       fault(Code::E_CONFIG,
-            fmt::format("the node cannot write to {}; name a file in an existing, writable directory",
+            UserMessage("the node cannot write to {}; name a file in an existing, writable directory",
                         file.string()),
             "log.access");
   }
@@ -249,14 +248,14 @@ class Checker {
         SSL_CTX_use_certificate_chain_file(tls.get(), config_.http_certificate.c_str()) == 1;
     if (!has_chain)
       fault(Code::E_CONFIG,
-            fmt::format("{} cannot be read as certificates in PEM format", config_.http_certificate),
+            UserMessage("{} cannot be read as certificates in PEM format", config_.http_certificate),
             "http.certificate");
     const std::string& key = config_.http_private_key;
     if (has_chain && SSL_CTX_use_PrivateKey_file(tls.get(), key.c_str(), SSL_FILETYPE_PEM) != 1)
       fault(Code::E_CONFIG,
             key.empty()
                 ? "the certificate needs its private key"
-                : fmt::format("{} is not a readable PEM private key, or does not match the certificate", key),
+                : UserMessage("{} is not a readable PEM private key, or does not match the certificate", key),
             "http.private_key");
     if (has_chain) look_at_dates(*SSL_CTX_get0_certificate(tls.get()));
     ERR_clear_error();
@@ -268,14 +267,14 @@ class Checker {
     const std::string& name = config_.http_certificate;
     if (X509_cmp_current_time(X509_get0_notBefore(&certificate)) > 0)
       check_.warnings.push_back(
-          fmt::format("the certificate in {} is not valid yet; clients will reject it", name));
+          UserMessage("the certificate in {} is not valid yet; clients will reject it", name));
     if (ASN1_TIME_diff(&days, &seconds, nullptr, X509_get0_notAfter(&certificate)) != 1) return;
     if (days < 0 || seconds < 0)
       check_.warnings.push_back(
-          fmt::format("the certificate in {} has expired; clients will reject it", name));
+          UserMessage("the certificate in {} has expired; clients will reject it", name));
     else if (days < kCertificateDaysLeftMin)
       check_.warnings.push_back(
-          fmt::format("the certificate in {} expires soon (days left: {})", name, days));
+          UserMessage("the certificate in {} expires soon (days left: {})", name, days));
   }
 
   const NodeConfig& config_;

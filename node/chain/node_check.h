@@ -13,7 +13,7 @@ namespace circula::node {
 
 struct NodeCheck {
   std::vector<ledger::Error> faults;  // each keeps the node from starting; what may pass by itself comes last
-  std::vector<std::string> warnings;
+  std::vector<UserMessage> warnings;
 };
 [[nodiscard]] NodeCheck check_node(const ConfigReading& reading);
 

@@ -1,7 +1,5 @@
 #include "node/chain/node_files.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 
@@ -32,10 +30,10 @@ Result<ledger::Genesis> load_genesis(const std::filesystem::path& file) {
   const auto text = read_whole(file);
   if (!text)
     return error(Code::E_FILE,
-                 fmt::format("{}; use the file written by `circula genesis finish`", unreadable_file(file)),
+                 UserMessage("{}; use the file written by `circula genesis finish`", unreadable_file(file)),
                  "genesis");
   const auto named = [&](const ledger::Error& problem) {
-    return error(problem.code, file.string() + ": " + problem.detail, problem.field);
+    return error(problem.code, UserMessage("{}: {}", file.string(), problem.detail), problem.field);
   };
   auto signed_genesis = ledger::read_genesis_file(*text);
   if (!signed_genesis) return named(signed_genesis.error());
@@ -47,7 +45,8 @@ Result<ledger::Genesis> load_genesis(const std::filesystem::path& file) {
 
 Result<NodeKeys> load_node_keys(const std::filesystem::path& directory) {
   std::optional<crypto::SigningKey> keys[std::size(kNodeKeyFiles)];
-  std::string missing, unreadable;
+  std::string missing;
+  UserMessage faults;
   for (std::size_t at = 0; at < std::size(kNodeKeyFiles); ++at) {
     const std::filesystem::path file = directory / kNodeKeyFiles[at];
     std::error_code failed;
@@ -59,14 +58,13 @@ Result<NodeKeys> load_node_keys(const std::filesystem::path& directory) {
     if (key)
       keys[at].emplace(std::move(*key));
     else
-      unreadable += (unreadable.empty() ? "" : "; ") + file.string() + ": " + key.error().detail;
+      faults = faults.followed_by(UserMessage("{}: {}", file.string(), key.error().detail));
   }
   if (!missing.empty())
-    missing = fmt::format("{} lacks {}; create node keys with `circula org init` or `circula node init`",
-                          directory.string(), missing);
-  if (!missing.empty() || !unreadable.empty())
-    return error(Code::E_KEY_FILE, missing + (missing.empty() || unreadable.empty() ? "" : "; ") + unreadable,
-                 "keys_dir");
+    faults = UserMessage("{} lacks {}; create node keys with `circula org init` or `circula node init`",
+                         directory.string(), missing)
+                 .followed_by(faults);
+  if (!faults.empty()) return error(Code::E_KEY_FILE, faults, "keys_dir");
   return NodeKeys{std::move(*keys[0]), std::move(*keys[1]), std::move(*keys[2]), std::move(*keys[3])};
 }
 
@@ -85,12 +83,12 @@ Result<void> check_own_keys(const ledger::proto::Member& self, const NodeKeys& k
     if (!has_keys(member, keys)) continue;
     const std::string other = std::to_string(member.node_id());
     return error(Code::E_KEY_FILE,
-                 fmt::format("{} contains the keys of node {}, not node {}; to use them, set node_id to {}",
+                 UserMessage("{} contains the keys of node {}, not node {}; to use them, set node_id to {}",
                              directory.string(), other, id, other),
                  "keys_dir");
   }
   return error(Code::E_KEY_FILE,
-               fmt::format("a key in {} does not match the chain's key for node {}: either the keys belong "
+               UserMessage("a key in {} does not match the chain's key for node {}: either the keys belong "
                            "to another node, or the genesis to another chain",
                            directory.string(), id),
                "keys_dir");

@@ -1,7 +1,5 @@
 #include "node/chain/node_storage.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cerrno>
 
@@ -112,7 +110,7 @@ Result<void> skip_ahead(const ledger::Genesis& genesis, const StorageOptions& op
   auto begun = begin(genesis, options, "ahead", store, present);
   if (begun) return {};
   if (begun.error().code != Code::E_STORAGE_CORRUPT && begun.error().code != Code::E_DISK_FULL) return begun;
-  log_event(LogLevel::kWarn, "not_skipped_ahead", {{"reason", begun.error().detail}});
+  log_event(LogLevel::kWarn, "not_skipped_ahead", {{"reason", begun.error().detail.text()}});
   return {};
 }
 
@@ -187,7 +185,7 @@ Result<void> check_chain_is_whole(const ChainStore::Recovered& recovered, std::u
       {executed_height, "the state in state/"}};
   for (const auto& [height, what] : known) {
     if (height <= recovered.tip.height) continue;
-    return error(Code::E_STORAGE_CORRUPT, fmt::format("chain/ ends at block {}, but {} is at block {}",
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("chain/ ends at block {}, but {} is at block {}",
                                                       recovered.tip.height, what, height));
   }
   return {};
@@ -252,7 +250,7 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
   if (!kept) return kept.error();
   if (*kept == 0) return {};
   return error(Code::E_STORAGE_CORRUPT,
-               fmt::format("state/ is corrupt and cannot be rebuilt, because the blocks from {} onwards have "
+               UserMessage("state/ is corrupt and cannot be rebuilt, because the blocks from {} onwards have "
                            "not been backfilled; replace this node",
                            *kept + 1));
 }
@@ -331,7 +329,7 @@ Result<StartedStorage> start_storage(const ledger::Genesis& genesis, const Stora
   const auto open = [&] { return open_state(genesis, options, newest_rules(*recovered), storage); };
   auto opened = open();
   if (!opened && opened.error().code == Code::E_STORAGE_CORRUPT) {
-    log_event(LogLevel::kWarn, "state_rebuilt", {{"reason", opened.error().detail}});
+    log_event(LogLevel::kWarn, "state_rebuilt", {{"reason", opened.error().detail.text()}});
     if (auto good = check_can_begin_anew(*storage.store); !good) return good.error();
     // First, so that a crash in between leaves a state that is corrupt, and not a chain without one.
     auto forgotten = recovered->log ? storage.store->forget_base() : storage.store->forget();

@@ -1,7 +1,5 @@
 #include "node/chain/past_fill.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "node/runtime/fault_log.h"
 
@@ -44,7 +42,7 @@ Result<void> PastFill::check_joint() const {
   if (!own) return own.error();
   if ((*own)->frame.hash == parent_) return {};
   return error(Code::E_STORAGE_CORRUPT,
-               fmt::format("block {} is final on this node but is not part of the chain", kept_));
+               UserMessage("block {} is final on this node but is not part of the chain", kept_));
 }
 
 proto::SnapshotMessage PastFill::question() const {
@@ -100,7 +98,7 @@ Result<bool> PastFill::execute_some() {
     if (!*known || (*known)->state_root() != ledger_->state_root().text() ||
         (*known)->root_after() != ledger_->position().log.root().text()) {
       return error(Code::E_STORAGE_CORRUPT,
-                   fmt::format("the state after executing block {} differs from its snapshot", base_));
+                   UserMessage("the state after executing block {} differs from its snapshot", base_));
     }
   }
   if (auto flushed = ledger_->flush(); !flushed) return flushed.error();

@@ -1,7 +1,5 @@
 #include "node/chain/recovery.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -134,7 +132,7 @@ Result<ledger::AcceptedRecovery> applied_recovery(const ledger::Genesis& genesis
                                                   const proto::RecoveryPlan& plan) {
   if (auto good = check_chain(genesis, plan); !good) return good.error();
   if (!plan.has_block())
-    return error(Code::E_STATE, fmt::format("node {} has not applied the recovery yet", plan.survivor()));
+    return error(Code::E_STATE, UserMessage("node {} has not applied the recovery yet", plan.survivor()));
   auto frame = ledger::decode_frame(plan.block(), genesis.chain_id());
   if (!frame) return frame.error();
   if (!carries(*frame, plan))
@@ -192,7 +190,7 @@ Result<void> Recovery::check(const proto::RecoveryPlan& plan) const {
   if (!committed->survivor_may_lack_it) return {};
   const auto survivor = plan.survivor();
   return error(Code::E_STATE,
-               fmt::format("this node has executed block {}, which node {} may lack: do not apply the plan. "
+               UserMessage("this node has executed block {}, which node {} may lack: do not apply the plan. "
                            "Run node {} together with this node for a minute, then create a new plan",
                            committed->height, survivor, survivor));
 }
@@ -203,7 +201,7 @@ Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey
   if (plan.survivor() != config_.node_id)
     return error(
         Code::E_STATE,
-        fmt::format(
+        UserMessage(
             "only the surviving node {} can apply this plan; on this node, use `circula recover accept`",
             plan.survivor()));
   auto started = open_whole(genesis_, config_);
@@ -221,7 +219,7 @@ Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey
                  "again would fork the chain: restore a newer backup, or make a new plan");
   if (plan.parent() != node.tip.hash.text())
     return error(Code::E_STATE,
-                 fmt::format("the node's chain now ends at block {}; create a new plan", node.tip.height));
+                 UserMessage("the node's chain now ends at block {}; create a new plan", node.tip.height));
   auto officers =
       ledger::recovery_officers(*started->storage.ledger, plan.height(), node.tip.hash, plan.configuration());
   if (!officers) return officers.error();
@@ -275,7 +273,7 @@ Result<void> Recovery::accept(const proto::RecoveryPlan& plan) const {
   if (committed->survivor_may_lack_it) {
     const auto survivor = plan.survivor();
     return error(Code::E_STATE,
-                 fmt::format("this node has executed block {}, and node {} may have continued without it: "
+                 UserMessage("this node has executed block {}, and node {} may have continued without it: "
                              "stop node {} now. Then either create a new plan on a voter that has the block, "
                              "listing node {} as lost, or restart node {} and replace this node",
                              committed->height, survivor, survivor, survivor, survivor));

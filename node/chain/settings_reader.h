@@ -15,7 +15,7 @@ namespace circula::node {
     return toml::parse(text);
   } catch (const toml::parse_error& failed) {
     return ledger::error(ledger::Code::E_CONFIG,
-                         fmt::format("the configuration is not valid TOML: line {}: {}",
+                         UserMessage("the configuration is not valid TOML: line {}: {}",
                                      failed.source().begin.line, failed.description()));
   }
 }
@@ -27,7 +27,7 @@ class SettingsReader {
                  std::vector<ledger::Error>& faults)
       : table_(table), directory_(std::move(directory)), keys_(keys), faults_(faults) {}
 
-  void fault(std::string what, std::string_view key) {
+  void fault(UserMessage what, std::string_view key) {
     // One is enough for each key.
     if (std::ranges::find(faults_, key, &ledger::Error::field) == faults_.end())
       faults_.push_back(ledger::error(ledger::Code::E_CONFIG, std::move(what), std::string(key)));
@@ -42,9 +42,9 @@ class SettingsReader {
       const bool is_known = std::ranges::find(names, name) != names.end();
       // TOML takes "listen.http" in quotes for one word, and not for http in the section listen.
       if (key.str().find('.') != std::string_view::npos) {
-        fault(fmt::format("unknown setting \"{}\"", name) +
-                  (is_known ? "; " + fmt::format("write {} without quotes", name)
-                            : ledger::nearest_name_hint(name, names)),
+        fault(UserMessage("unknown setting \"{}\"", name)
+                  .followed_by(is_known ? UserMessage("write {} without quotes", name)
+                                        : ledger::nearest_name_hint(name, names)),
               name);
         continue;
       }
@@ -60,8 +60,8 @@ class SettingsReader {
         if (const auto dot = row.find('.'); dot != std::string::npos)
           known.push_back("[" + row.substr(0, dot) + "]");
       }
-      fault(fmt::format("unknown setting {}", name) +
-                ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known),
+      fault(UserMessage("unknown setting {}", name)
+                .followed_by(ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known)),
             name);
     }
   }
@@ -123,7 +123,7 @@ class SettingsReader {
     if (std::ranges::find(names, text) != names.end()) return text;
     std::string all;
     for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-    fault(fmt::format("invalid value \"{}\"; expected one of {}", text, all), key);
+    fault(UserMessage("invalid value \"{}\"; expected one of {}", text, all), key);
     return names.front();
   }
 

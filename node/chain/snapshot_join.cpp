@@ -60,7 +60,7 @@ Result<bool> SnapshotJoin::on_answer(const proto::SnapshotMessage& answer) {
   }
   if (taken) return true;
   if (taken.error().code != Code::E_PROOF) return taken.error();
-  refused_ = taken.error().detail;
+  refused_ = taken.error().detail.text();
   return false;
 }
 

@@ -1,7 +1,5 @@
 #include "node/chain/snapshot_proof.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "node/finality/member_proof.h"
 
@@ -12,8 +10,8 @@ using ledger::Code;
 using ledger::error;
 using ledger::Result;
 
-ledger::Error false_snapshot(std::string detail) {
-  return error(Code::E_PROOF, fmt::format("snapshot: {}", std::move(detail)));
+ledger::Error false_snapshot(UserMessage detail) {
+  return error(Code::E_PROOF, UserMessage("snapshot: {}", std::move(detail)));
 }
 
 }  // namespace

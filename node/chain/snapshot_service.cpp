@@ -1,7 +1,5 @@
 #include "node/chain/snapshot_service.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "node/chain/snapshot_proof.h"
 
@@ -33,7 +31,7 @@ std::optional<proto::SnapshotMessage> SnapshotService::answer(NodeNumber peer,
   }();
   if (!found) {
     proto::SnapshotMessage refusal;
-    refusal.mutable_unavailable()->set_reason(found.error().detail);
+    refusal.mutable_unavailable()->set_reason(found.error().detail.text());
     return refusal;
   }
   if (found->kind_case() == proto::SnapshotMessage::KIND_NOT_SET) return std::nullopt;
@@ -59,7 +57,7 @@ Result<proto::SnapshotMessage> SnapshotService::offer(std::uint64_t mono_ms) {
 
 Result<proto::SnapshotMessage> SnapshotService::rows(const proto::RowsRequest& request) const {
   if (!snapshot_ || request.height() != height_)
-    return error(Code::E_UNAVAILABLE, fmt::format("there is no snapshot of block {}", request.height()));
+    return error(Code::E_UNAVAILABLE, UserMessage("there is no snapshot of block {}", request.height()));
   const auto bytes = [](const std::string& text) {
     const ByteView view = crypto::as_bytes(text);
     return Bytes(view.begin(), view.end());
@@ -81,7 +79,7 @@ Result<proto::SnapshotMessage> SnapshotService::past(const proto::PastRequest& r
     if (!stored) return stored.error();
     if (!*stored) break;
     if (!past.add_blocks()->ParseFromArray((*stored)->data(), static_cast<int>((*stored)->size())))
-      return error(Code::E_STORAGE_CORRUPT, fmt::format("cannot parse block {}", height));
+      return error(Code::E_STORAGE_CORRUPT, UserMessage("cannot parse block {}", height));
     bytes += (*stored)->size();
   }
   if (past.blocks().empty()) return error(Code::E_UNAVAILABLE, "this node has no such blocks");

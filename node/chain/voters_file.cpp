@@ -1,7 +1,5 @@
 #include "node/chain/voters_file.h"
 
-#include <fmt/core.h>
-
 #include "ledger/format/membership.h"
 #include "node/chain/message_file.h"
 #include "node/chain/voters.pb.h"
@@ -35,7 +33,7 @@ ledger::Result<ProvenVoters> verify_voters_file(const ledger::Genesis& genesis, 
   if (!checkpoint) return checkpoint.error();
   if (!recoveries.empty() && members.members().newest_height() < recoveries.rbegin()->first)
     return ledger::proof_error(
-        fmt::format("the voters file ends before the recovery at block {}", recoveries.rbegin()->first));
+        UserMessage("the voters file ends before the recovery at block {}", recoveries.rbegin()->first));
   ProvenVoters now{{}, checkpoint->size, members.in_need()};
   for (const auto& [height, configuration] : members.by_height()) {
     if (!ledger::is_joint(configuration)) now.voters.push_back(configuration);

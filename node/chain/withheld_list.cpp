@@ -1,7 +1,5 @@
 #include "node/chain/withheld_list.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -37,19 +35,19 @@ ledger::Result<std::vector<Withholding>> read_withholdings(const std::filesystem
     return list;
   const auto text = read_whole(file);
   if (!text) return ledger::error(ledger::Code::E_CONFIG, unreadable_file(file));
-  const auto invalid = [&file](const std::string& cause) {
+  const auto invalid = [&file](const UserMessage& cause) {
     return ledger::error(ledger::Code::E_CONFIG,
-                         fmt::format("{} is not a list of withheld texts: {}; restore it from another node",
+                         UserMessage("{} is not a list of withheld texts: {}; restore it from another node",
                                      file.string(), cause));
   };
   auto parsed = ledger::parse_json(*text);
   if (!parsed) return invalid(parsed.error().detail);
   boost::json::object* top = parsed->if_object();
   if (top == nullptr || (*top)["format"] != kWithheldFormat || !(*top)["texts"].is_array())
-    return invalid(fmt::format("its format is not {}", kWithheldFormat));
+    return invalid(UserMessage("its format is not {}", kWithheldFormat));
   for (const boost::json::value& item : (*top)["texts"].get_array()) {
     auto entry = parse_withholding(item);
-    if (!entry) return invalid(fmt::format("text {} lacks a valid length or digest", list.size() + 1));
+    if (!entry) return invalid(UserMessage("text {} lacks a valid length or digest", list.size() + 1));
     list.push_back(std::move(*entry));
   }
   return list;

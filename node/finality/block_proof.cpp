@@ -1,7 +1,5 @@
 #include "node/finality/block_proof.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "node/finality/member_proof.h"
 
@@ -13,11 +11,11 @@ using ledger::error;
 ledger::Result<BlockEntryRow> find_block_entry(const ledger::LogIndex& index, std::uint64_t height) {
   auto row = index.block(height);
   if (!row) return row.error();
-  if (!*row) return error(Code::E_UNAVAILABLE, fmt::format("block {} is not indexed", height));
+  if (!*row) return error(Code::E_UNAVAILABLE, UserMessage("block {} is not indexed", height));
   const std::uint64_t at = (*row)->size_after() - 1;
   auto entry = index.entry(at);
   if (!entry) return entry.error();
-  if (!*entry) return error(Code::E_UNAVAILABLE, fmt::format("this node has no entry for block {}", height));
+  if (!*entry) return error(Code::E_UNAVAILABLE, UserMessage("this node has no entry for block {}", height));
   return BlockEntryRow{(*entry)->entry(), at};
 }
 

@@ -1,7 +1,5 @@
 #include "node/finality/member_proof.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -20,8 +18,8 @@ using ledger::Result;
 
 constexpr int kConfiguredMax = 1'000;  // a change of the voters takes two, and one for the learners before it
 
-ledger::Error lie(std::string detail) {
-  return error(Code::E_PROOF, fmt::format("members: {}", std::move(detail)));
+ledger::Error lie(UserMessage detail) {
+  return error(Code::E_PROOF, UserMessage("members: {}", std::move(detail)));
 }
 
 Result<proto::ConfiguredBlock> configured_block(std::uint64_t height, const ledger::LogIndex& index,
@@ -141,7 +139,7 @@ Result<void> MemberProof::add(const proto::ConfiguredBlock& configured) {
   if (due != recoveries_.end() &&
       (block->height > due->first ||
        (block->height == due->first && block->block_hash != due->second.block_hash)))
-    return lie(fmt::format("the recovery at block {} is missing", due->first));
+    return lie(UserMessage("the recovery at block {} is missing", due->first));
   // A change of voters that was left out shows in the next step.
   if (auto good = check_step(*frame); !good) return good;
   auto configuration = ledger::parse_canonical<MemberLog::Configuration>(frame->configuration, Code::E_PROOF);
@@ -169,7 +167,7 @@ Result<void> MemberProof::check_step(const ledger::BlockFrame& frame) const {
   }
   const auto accepted = recoveries_.find(height);
   if (accepted == recoveries_.end() || accepted->second.block_hash != frame.hash)
-    return lie(fmt::format("block {} ({}) is a recovery that this node's operator has not accepted", height,
+    return lie(UserMessage("block {} ({}) is a recovery that this node's operator has not accepted", height,
                            crypto::to_hex(frame.hash.view())));
   if (ledger::check_recovery_step(members_.newest(), frame.configuration, frame.header)) return {};
   return lie("invalid membership change in a recovery");
@@ -185,7 +183,7 @@ Result<crypto::Checkpoint> MemberProof::check_note(const std::string& text, std:
   const CosignerRules rules{origin, genesis_.message().parameters().finality_extra(), members_};
   const std::set<NodeNumber> signers = rules.signers(*note, height);
   if (!rules.is_enough(signers, height))
-    return lie(fmt::format("too few voters have signed the checkpoint of {} entries", checkpoint->size));
+    return lie(UserMessage("too few voters have signed the checkpoint of {} entries", checkpoint->size));
   if (!rules.is_quorum(signers, height)) in_need_.push_back(height);
   for (const proto::ConfiguredBlock* configured : open_) {
     if (!is_in_log(*checkpoint, configured->entry(), configured->index(), configured->inclusion()))

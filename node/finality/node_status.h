@@ -112,7 +112,7 @@ struct NodeStatus {
 struct Rejection {
   std::uint64_t wall_ms = 0;
   ledger::Code code{};
-  std::string detail;
+  UserMessage detail;
   std::string field;
   Digest envelope_id{};  // zero when the bytes did not decode
   std::string key;       // hex of the first signing key, when known

@@ -16,9 +16,9 @@ using Peer = NodeStatus::Peer;
 
 bool votes(const Peer& peer) { return peer.role == "voter"; }
 
-std::string days_text(std::uint64_t ms) {
+UserMessage days_text(std::uint64_t ms) {
   const std::uint64_t days = ms / kDayMs;
-  return days == 0 ? "less than a day" : days == 1 ? "a day" : fmt::format("{} days", days);
+  return days == 0 ? "less than a day" : days == 1 ? "a day" : UserMessage("{} days", days);
 }
 
 // As far as it is known; a member that says nothing has at least executed what it cosigned.
@@ -66,18 +66,19 @@ std::uint32_t lacks_rules(const Peer& peer, const NodeStatus& status) {
   return most > peer.rules ? most : 0;
 }
 
-std::string unreachable(const Peer& peer) {
-  return (peer.address.empty() ? fmt::format("node {} is unreachable", peer.node_id)
-                               : fmt::format("node {} is unreachable at {}", peer.node_id, peer.address)) +
-         (peer.why_unreachable.empty() ? "" : ": " + peer.why_unreachable);
+UserMessage unreachable(const Peer& peer) {
+  const UserMessage fact = peer.address.empty()
+                               ? UserMessage("node {} is unreachable", peer.node_id)
+                               : UserMessage("node {} is unreachable at {}", peer.node_id, peer.address);
+  return peer.why_unreachable.empty() ? fact : UserMessage("{}: {}", fact, peer.why_unreachable);
 }
 
 // One failed connection serves as the example.
 Finding isolation(const NodeStatus& status) {
-  std::string text = fmt::format("node {} has no contact with any voter", status.node_id);
+  UserMessage text = UserMessage("node {} has no contact with any voter", status.node_id);
   const auto failed = std::ranges::find_if(
       status.peers, [](const Peer& peer) { return !peer.up && !peer.why_unreachable.empty(); });
-  if (failed != status.peers.end()) text += "; " + unreachable(*failed);
+  if (failed != status.peers.end()) text = text.followed_by(unreachable(*failed));
   return {.kind = FindingKind::kIsolated,
           .node = status.node_id,
           .text = std::move(text),
@@ -95,7 +96,7 @@ class Judge {
       look_at_standing(peer);
       if (!peer.up) {
         add(peer, FindingKind::kUnreachable, unreachable(peer),
-            votes(peer) ? fmt::format("start it; if its disk is lost, {}", replace()) : "start it",
+            votes(peer) ? UserMessage("start it; if its disk is lost, {}", replace()) : "start it",
             "systemctl start circula");
         continue;
       }
@@ -109,7 +110,7 @@ class Judge {
   }
 
  private:
-  void add(const Peer& peer, FindingKind kind, std::string text, std::string remedy, std::string command = {},
+  void add(const Peer& peer, FindingKind kind, UserMessage text, UserMessage remedy, std::string command = {},
            std::uint64_t until_ms = 0) {
     found_.push_back({.kind = kind,
                       .node = peer.node_id,
@@ -120,7 +121,7 @@ class Judge {
   }
 
   // A replacement is a record: it has to become final.
-  [[nodiscard]] std::string replace() const {
+  [[nodiscard]] UserMessage replace() const {
     return can_replace_ ? "replace it with a new node (docs/operations/runbook.md)"
                         : "follow docs/operations/runbook.md: too few voters are left to replace it";
   }
@@ -133,54 +134,54 @@ class Judge {
     if (!votes(peer)) return;
     if (peer.is_ignored)
       add(peer, FindingKind::kVoterIgnored,
-          fmt::format("node {} is ignored: node {} lists it in ignore_voters", peer.node_id, status_.node_id),
+          UserMessage("node {} is ignored: node {} lists it in ignore_voters", peer.node_id, status_.node_id),
           "remove it from the voters (docs/operations/runbook.md), or delete the setting",
           fmt::format("circula voter remove {}", peer.node_id));
     if (!peer.has_forgotten) {
       if (peer.up && peer.condition && peer.condition->in_doubt)
         add(peer, FindingKind::kDoesNotCount,
-            fmt::format("node {} cannot vote yet: too few voters have confirmed its state-loss check",
+            UserMessage("node {} cannot vote yet: too few voters have confirmed its state-loss check",
                         peer.node_id),
             "start the other voters");
       return;
     }
     add(peer, FindingKind::kDoesNotCount,
-        fmt::format("node {} lost durable state and can no longer vote", peer.node_id), replace(),
+        UserMessage("node {} lost durable state and can no longer vote", peer.node_id), replace(),
         replacement(peer));
   }
 
   void look_at_progress(const Peer& peer) {
     if (is_behind(peer, expected_))
       add(peer, FindingKind::kBehind,
-          fmt::format("node {} is behind: it has executed block {} of {}", peer.node_id, *height_of(peer),
+          UserMessage("node {} is behind: it has executed block {} of {}", peer.node_id, *height_of(peer),
                       expected_.height),
           "wait for it to catch up; if it does not, check its log and disk");
     if (const std::int64_t ahead_ms = clock_ahead_ms(peer, status_.peers);
         std::abs(ahead_ms) > kClockToleranceMs)
       add(peer, FindingKind::kClockOff,
-          ahead_ms > 0 ? fmt::format("node {}'s clock is {} s ahead of the other voters", peer.node_id,
+          ahead_ms > 0 ? UserMessage("node {}'s clock is {} s ahead of the other voters", peer.node_id,
                                      ahead_ms / 1000)
-                       : fmt::format("node {}'s clock is {} s behind the other voters", peer.node_id,
+                       : UserMessage("node {}'s clock is {} s behind the other voters", peer.node_id,
                                      -ahead_ms / 1000),
           "synchronise its clock with NTP", "timedatectl set-ntp true");
     if (const std::uint32_t rules = lacks_rules(peer, status_); rules != 0)
       add(peer, FindingKind::kProgramTooOld,
-          fmt::format("node {}'s version is too old: it lacks rules {}", peer.node_id, rules),
+          UserMessage("node {}'s version is too old: it lacks rules {}", peer.node_id, rules),
           "install the version that the other nodes run, and restart it");
   }
 
   void look_at_certificate(const Peer& peer) {
     const std::uint64_t ends_ms = peer.condition ? peer.condition->certificate_ends_ms : 0;
     if (ends_ms == 0 || ends_ms > expected_.wall_ms + kWarnDays * kDayMs) return;
-    const std::string remedy =
+    const UserMessage remedy =
         "renew the files of http.certificate and http.private_key; the node reloads them without a restart";
     if (ends_ms <= expected_.wall_ms) {
       add(peer, FindingKind::kCertificateEnded,
-          fmt::format("node {}'s HTTPS certificate has expired: clients cannot connect", peer.node_id),
+          UserMessage("node {}'s HTTPS certificate has expired: clients cannot connect", peer.node_id),
           remedy);
     } else {
       add(peer, FindingKind::kCertificateEnds,
-          fmt::format("node {}'s HTTPS certificate expires in {}", peer.node_id,
+          UserMessage("node {}'s HTTPS certificate expires in {}", peer.node_id,
                       days_text(ends_ms - expected_.wall_ms)),
           remedy, {}, ends_ms);
     }
@@ -191,18 +192,18 @@ class Judge {
     const std::uint64_t full_ms = peer.condition->disk_full_ms;
     if (peer.condition->read_only) {
       add(peer, FindingKind::kDiskFull,
-          fmt::format("node {}'s free disk space is below the reserve: it is not accepting new blocks",
+          UserMessage("node {}'s free disk space is below the reserve: it is not accepting new blocks",
                       peer.node_id),
           "free up space under its data_dir; the node resumes automatically");
     } else if (peer.condition->disk_low) {
       add(peer, FindingKind::kDiskLow,
-          fmt::format(
+          UserMessage(
               "node {}'s free disk space is close to the reserve, below which it stops accepting blocks",
               peer.node_id),
           "free up space under its data_dir");
     } else if (full_ms != 0 && full_ms < expected_.wall_ms + kWarnDays * kDayMs) {
       add(peer, FindingKind::kDiskFullSoon,
-          fmt::format("node {}'s disk is expected to be full in {}", peer.node_id,
+          UserMessage("node {}'s disk is expected to be full in {}", peer.node_id,
                       days_text(std::max(full_ms, expected_.wall_ms) - expected_.wall_ms)),
           "free up space under its data_dir, or move it to a larger disk", {}, full_ms);
     }
@@ -212,11 +213,11 @@ class Judge {
     if (!peer.condition) return;
     if (peer.condition->chain_damaged)
       add(peer, FindingKind::kChainDamaged,
-          fmt::format("node {}'s copy of the chain is damaged", peer.node_id),
-          fmt::format("check its disk and {}", replace()), votes(peer) ? replacement(peer) : "");
+          UserMessage("node {}'s copy of the chain is damaged", peer.node_id),
+          UserMessage("check its disk and {}", replace()), votes(peer) ? replacement(peer) : "");
     if (peer.condition->store_rebuilt)
       add(peer, FindingKind::kStoreRebuilt,
-          fmt::format("node {} had to rebuild a damaged store in the last 24 hours", peer.node_id),
+          UserMessage("node {} had to rebuild a damaged store in the last 24 hours", peer.node_id),
           "check its disk; the log event storage_damaged has the details");
   }
 
@@ -226,8 +227,8 @@ class Judge {
   std::vector<Finding> found_;
 };
 
-std::string voters_text(int number) {
-  return number == 1 ? "one more voter" : fmt::format("{} more voters", number);
+UserMessage voters_text(int number) {
+  return number == 1 ? "one more voter" : UserMessage("{} more voters", number);
 }
 
 Margin margin_of(const NodeStatus& status, const Expectation& expected) {
@@ -246,18 +247,18 @@ Margin margin_of(const NodeStatus& status, const Expectation& expected) {
   Margin margin{counting - (voters / 2 + 1), counting - static_cast<int>(expected.finality_quorum), {}};
   const int least = std::min(margin.ordering, margin.finality);
   if (margin.ordering < 0) {
-    margin.text = fmt::format("ordering has stopped and requires {}", voters_text(-margin.ordering));
+    margin.text = UserMessage("ordering has stopped and requires {}", voters_text(-margin.ordering));
   } else if (margin.finality < 0) {
-    margin.text = fmt::format("finality has stopped and requires {}", voters_text(-margin.finality));
+    margin.text = UserMessage("finality has stopped and requires {}", voters_text(-margin.finality));
   } else if (least == 0) {
     margin.text = margin.ordering == 0 ? "one more voter failure would stop the chain"
                                        : "one more voter failure would stop finality";
   } else {
-    margin.text = fmt::format("tolerates the failure of {}", voters_text(least));
+    margin.text = UserMessage("tolerates the failure of {}", voters_text(least));
   }
   if (!missing.empty())
-    margin.text += "; " + (least > 0 ? fmt::format("unavailable: node {}", missing)
-                                     : fmt::format("fix first: node {}", missing));
+    margin.text = margin.text.followed_by(least > 0 ? UserMessage("unavailable: node {}", missing)
+                                                    : UserMessage("fix first: node {}", missing));
   return margin;
 }
 

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "crypto/user_message.h"
 #include "ledger/members/key_recovery.h"
 #include "node/finality/node_status.h"
 
@@ -42,8 +43,8 @@ enum class FindingKind : std::uint8_t {
 struct Finding {
   FindingKind kind{};
   std::uint16_t node = 0;      // that it is about
-  std::string text;            // a sentence
-  std::string remedy;          // what to do
+  UserMessage text;            // a sentence
+  UserMessage remedy;          // what to do
   std::string command;         // that does it, where there is one
   std::uint64_t since_ms = 0;  // when this node first saw it
   std::uint64_t until_ms = 0;  // when it comes to pass; 0: it has
@@ -55,7 +56,7 @@ struct Finding {
 struct Margin {
   int ordering = 0;
   int finality = 0;
-  std::string text;
+  UserMessage text;
 };
 
 struct Health {

@@ -33,7 +33,7 @@ constexpr Text kRecoverMajority{
     "Start or reconnect the voters whose data is intact. If a majority is permanently lost, see `circula "
     "recover` and `circula restore` in docs/operations/runbook.md",
     "请启动或重新连接数据完好的投票节点。若多数投票节点已永久丢失，"
-    "请参阅 docs/operations/runbook.md 中的 circula recover 和 circula restore"};
+    "请参阅 docs/zh/runbook.md 中的 circula recover 和 circula restore"};
 
 // That a voter does not count has another reason while its disk still knows what it signed.
 constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,
@@ -56,8 +56,7 @@ constexpr Row kRows[] = {
      {"The affected record or deadline was rolled back; the chain continues",
       "受影响的记录或到期处理已回滚，链继续运行"},
      {"The ledger's rules contain a bug", "账本规则存在缺陷"},
-     {"Report the bug, and follow docs/operations/runbook.md",
-      "请报告此缺陷，并按 docs/operations/runbook.md 处理"}},
+     {"Report the bug, and follow docs/operations/runbook.md", "请报告此缺陷，并按 docs/zh/runbook.md 处理"}},
     {FindingKind::kIsolated,
      {"has no contact with any voter", "与所有投票节点失去联系"},
      {"Its data may be out of date, and it cannot submit records", "其数据可能已过时，且无法提交记录"},

@@ -30,7 +30,8 @@ void StorageDamage::report(ledger::Instance instance, const ledger::Error& failu
   {
     const Lock lock(mutex_);
     Store& store = *std::ranges::find(stores_, instance, &Store::instance);
-    log_event(LogLevel::kError, "storage_damaged", {{"store", store.name}, {"reason", failure.detail}});
+    log_event(LogLevel::kError, "storage_damaged",
+              {{"store", store.name}, {"reason", failure.detail.text()}});
     ++store.errors;
     if (!store.is_derived) ++chain_errors_;
     if (store.marked_at && MarkerClock::now() < *store.marked_at + kMarkerRewriteInterval) return;
@@ -39,7 +40,7 @@ void StorageDamage::report(ledger::Instance instance, const ledger::Error& failu
   }
   ledger::DiskCalls& disk = ledger::system_disk();
   if (ledger::create_directory(disk, directory_.string()))
-    (void)ledger::write_file_durably(disk, marker.string(), crypto::as_bytes(failure.detail));
+    (void)ledger::write_file_durably(disk, marker.string(), crypto::as_bytes(failure.detail.text()));
 }
 
 std::uint64_t StorageDamage::chain_errors() const {

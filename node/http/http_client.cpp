@@ -3,7 +3,6 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
-#include <fmt/core.h>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
@@ -40,7 +39,7 @@ struct Address {
 ledger::Result<Address> parse_url(std::string_view url) {
   const auto bad = [&] {
     return ledger::error(Code::E_USAGE,
-                         fmt::format("\"{}\" is not of the form http://HOST:PORT", redacted_url(url)), "url");
+                         UserMessage("\"{}\" is not of the form http://HOST:PORT", redacted_url(url)), "url");
   };
   Address address;
   std::string_view rest = url;
@@ -271,14 +270,14 @@ std::unique_ptr<ResponseParser> HttpClient::State::make_parser(const Exchange& e
 ledger::Error HttpClient::State::failed(const Exchange& exchange) const {
   if (exchange.failure == Failure::kTooLarge) {
     return ledger::error(
-        Code::E_SIZE, fmt::format("the response from {} exceeds {} bytes", origin, options.body_bytes_max));
+        Code::E_SIZE, UserMessage("the response from {} exceeds {} bytes", origin, options.body_bytes_max));
   }
-  return ledger::error(Code::E_CONNECT, origin + ": " + exchange.why);
+  return ledger::error(Code::E_CONNECT, UserMessage("{}: {}", origin, exchange.why));
 }
 
 ledger::Error HttpClient::State::timed_out(std::chrono::milliseconds timeout) const {
   return ledger::error(Code::E_TIMEOUT,
-                       fmt::format("{} did not respond within {} ms", origin, timeout.count()));
+                       UserMessage("{} did not respond within {} ms", origin, timeout.count()));
 }
 
 // Sends and receives; connects first when there is no connection, and again when a kept one was closed.
@@ -290,7 +289,7 @@ ledger::Result<void> HttpClient::State::begin(Exchange& exchange, std::chrono::m
     exchange.failure = Failure::kNone;
     if (!kept) {
       if (!run(connect(exchange), options.connect_timeout)) {
-        return ledger::error(Code::E_CONNECT, fmt::format("{}: no connection within {} ms", origin,
+        return ledger::error(Code::E_CONNECT, UserMessage("{}: no connection within {} ms", origin,
                                                           options.connect_timeout.count()));
       }
       if (exchange.failure != Failure::kNone) return failed(exchange);

@@ -1,5 +1,4 @@
 // From a request that arrived to the route that may answer it, to a page, or to a refusal.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <cctype>
@@ -50,9 +49,10 @@ std::optional<ledger::Error> unknown_query(const Route& route, const Request& re
   for (const QueryParameter& parameter : route.query) known.push_back(parameter.name);
   for (const auto& [name, value] : request.query) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    return ledger::error(
-        Code::E_REQUEST,
-        fmt::format("unknown query parameter \"{}\"", name) + ledger::nearest_name_hint(name, known), name);
+    return ledger::error(Code::E_REQUEST,
+                         UserMessage("unknown query parameter \"{}\"", name)
+                             .followed_by(ledger::nearest_name_hint(name, known)),
+                         name);
   }
   return std::nullopt;
 }
@@ -62,7 +62,7 @@ std::optional<ledger::Error> missing_query(const Route& route, const Request& re
     if (!parameter.is_required || request.query.contains(parameter.name)) continue;
     return ledger::error(
         Code::E_REQUEST,
-        fmt::format("missing query parameter \"{}\" ({})", parameter.name, parameter.summary),
+        UserMessage("missing query parameter \"{}\" ({})", parameter.name, parameter.summary),
         parameter.name);
   }
   return std::nullopt;
@@ -134,13 +134,13 @@ ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connect
           : "the node operator must list the public name in http.hosts or, behind a proxy, in http.origin";
   if (request.origin.empty()) {
     return ledger::error(Code::E_EXPECTED_HOST,
-                         fmt::format("this node does not serve the host {}; {}", host, way_out));
+                         UserMessage("this node does not serve the host {}; {}", host, way_out));
   }
   const std::string_view page = request.header("origin");
   if (!from_app && !page.empty() && lower_case(page) != request.origin) {
     return ledger::error(
         Code::E_EXPECTED_HOST,
-        fmt::format("the request's origin is {}, but this node's is {}; {}", page, request.origin, way_out));
+        UserMessage("the request's origin is {}, but this node's is {}; {}", page, request.origin, way_out));
   }
   return {};
 }
@@ -153,17 +153,17 @@ ledger::Result<const Route*> HttpServer::State::find_route(const HttpConnection&
   RouteTable::Found found =
       known ? routes.find(*known, request.path, with_operator) : routes.find_any(request.path, with_operator);
   if (const auto* malformed = std::get_if<RouteTable::Malformed>(&found)) {
-    return ledger::error(Code::E_REQUEST, malformed->what);
+    return ledger::error(Code::E_REQUEST, UserMessage(malformed->what));
   }
   if (const auto* none = std::get_if<RouteTable::NoRoute>(&found)) {
     return ledger::error(Code::E_NO_ROUTE,
                          none->nearest.empty()
                              ? "unknown path"
-                             : fmt::format("unknown path; did you mean {}?", none->nearest));
+                             : UserMessage("unknown path; did you mean {}?", none->nearest));
   }
   if (const auto* other = std::get_if<RouteTable::NoMethod>(&found)) {
     allow = other->allow;
-    return ledger::error(Code::E_HTTP_METHOD, fmt::format("this path allows only {}", allow));
+    return ledger::error(Code::E_HTTP_METHOD, UserMessage("this path allows only {}", allow));
   }
   auto& match = std::get<RouteTable::Match>(found);
   const Visibility visibility = match.route->visibility.value;

@@ -8,6 +8,7 @@
 #include <cctype>
 
 #include "ledger/values/text.h"
+#include "node/messages/message_json.h"
 #include "node/runtime/event_log.h"
 
 namespace circula::node {
@@ -89,10 +90,11 @@ Response Response::problem(const ledger::Error& error, std::string_view trace,
   problem["title"] = row.english;
   problem["status"] = row.http_status;
   // It may quote the request, and JSON with a byte that is no UTF-8 is no JSON.
-  problem["detail"] = error.detail.empty() ? std::string(row.cause) : ledger::shown_text(error.detail);
+  put_detail(problem,
+             error.detail.empty() ? UserMessage(row.cause) : error.detail.filtered(ledger::shown_text));
   if (is_storage_error(error.code)) {
-    log_event(LogLevel::kError, "storage_error", {{"trace", trace}, {"reason", error.detail}});
-    problem["detail"] = "this node cannot read its storage; use another node. Its log has the details";
+    log_event(LogLevel::kError, "storage_error", {{"trace", trace}, {"reason", error.detail.text()}});
+    put_detail(problem, "this node cannot read its storage; use another node. Its log has the details");
   }
   problem["remedy"] = row.remedy;
   problem["code"] = row.name;

@@ -2,8 +2,6 @@
 
 #include <openssl/ssl.h>
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -25,18 +23,18 @@ constexpr std::chrono::milliseconds kAcceptPause{100};
 constexpr int kSweepsPerDeadline = 10;
 constexpr std::chrono::seconds kStopPatience{2};
 
-ledger::Error bad_config(std::string why) { return ledger::error(ledger::Code::E_CONFIG, std::move(why)); }
+ledger::Error bad_config(UserMessage why) { return ledger::error(ledger::Code::E_CONFIG, std::move(why)); }
 
 ledger::Result<asio::ssl::context> tls_context(const HttpTls& tls) {
   asio::ssl::context context(asio::ssl::context::tls_server);
   SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
   boost::system::error_code failed;
   context.use_certificate_chain(asio::buffer(tls.certificate_chain), failed);
-  if (failed) return bad_config(fmt::format("the TLS certificate cannot be read: {}", failed.message()));
+  if (failed) return bad_config(UserMessage("the TLS certificate cannot be read: {}", failed.message()));
   context.use_private_key(asio::buffer(tls.private_key), asio::ssl::context::pem, failed);
   if (failed)
     return bad_config(
-        fmt::format("the TLS key cannot be read, or does not match the certificate: {}", failed.message()));
+        UserMessage("the TLS key cannot be read, or does not match the certificate: {}", failed.message()));
   // A key of another type than the certificate's is taken until here.
   if (SSL_CTX_check_private_key(context.native_handle()) != 1)
     return bad_config("the TLS key does not match the certificate");
@@ -79,17 +77,17 @@ HttpServer::State::~State() { stop(); }
 ledger::Result<void> HttpServer::State::prepare() {
   boost::system::error_code failed;
   const auto address = asio::ip::make_address(options.public_listener.address, failed);
-  if (failed) return bad_config(fmt::format("\"{}\" is not an IP address", options.public_listener.address));
+  if (failed) return bad_config(UserMessage("\"{}\" is not an IP address", options.public_listener.address));
   if (!address.is_loopback() && !options.tls) {
     return bad_config(
-        fmt::format("HTTP on the non-loopback address {} requires a TLS certificate; set http.certificate "
+        UserMessage("HTTP on the non-loopback address {} requires a TLS certificate; set http.certificate "
                     "and http.private_key, or listen on 127.0.0.1 behind a local TLS proxy",
                     options.public_listener.address));
   }
   if (options.operator_listener) {
     const auto inner = asio::ip::make_address(options.operator_listener->address, failed);
     if (failed || !inner.is_loopback()) {
-      return bad_config(fmt::format("the operator's listener must be on loopback, not on \"{}\"",
+      return bad_config(UserMessage("the operator's listener must be on loopback, not on \"{}\"",
                                     options.operator_listener->address));
     }
   }
@@ -116,7 +114,7 @@ ledger::Result<void> HttpServer::State::listen(tcp::acceptor& acceptor, const Ht
   if (!failed) acceptor.bind(endpoint, failed);
   if (!failed) acceptor.listen(asio::socket_base::max_listen_connections, failed);
   if (!failed) return {};
-  return ledger::error(ledger::Code::E_CONNECT, fmt::format("cannot listen for HTTP on {}:{}: {}",
+  return ledger::error(ledger::Code::E_CONNECT, UserMessage("cannot listen for HTTP on {}:{}: {}",
                                                             where.address, where.port, failed.message()));
 }
 

@@ -1,6 +1,5 @@
 #include "node/http/public_origin.h"
 
-#include <fmt/core.h>
 #include <boost/url/parse.hpp>
 #include <boost/url/url_view.hpp>
 
@@ -44,7 +43,7 @@ ledger::Result<PublicOrigin> PublicOrigin::parse(std::string_view text) {
   if (!is_origin || !port || *port == 0 || *port > UINT16_MAX)
     return ledger::error(
         ledger::Code::E_CONFIG,
-        fmt::format("\"{}\" is not of the form https://HOST or https://HOST:PORT", redacted_url(text)));
+        UserMessage("\"{}\" is not of the form https://HOST or https://HOST:PORT", redacted_url(text)));
   PublicOrigin origin;
   origin.host_ = std::string(url->encoded_host());
   origin.port_ = std::to_string(*port);

@@ -82,7 +82,7 @@ ledger::Result<RouteTable> RouteTable::make(std::vector<Route> routes) {
   std::map<std::string, const Route*> meanings;
   for (const Route& route : table.routes_) {
     const auto bad = [&](const std::string& why) {
-      return ledger::error(ledger::Code::E_CONFIG, "route " + route.pattern + ": " + why);
+      return ledger::error(ledger::Code::E_CONFIG, UserMessage("{}: {}", "route " + route.pattern, why));
     };
     if (!route.pattern.starts_with('/')) return bad("does not begin with a slash");
     if (!route.handler) return bad("has no handler");

@@ -1,7 +1,5 @@
 #include "node/http/session.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "crypto/ed25519.h"
@@ -63,7 +61,7 @@ ledger::Result<SessionTable::Session> SessionTable::open(const Claim& claim, std
   }
   if (claim.origin != our_origin || claim.origin.size() > kOriginBytesMax) {
     return ledger::error(Code::E_SESSION,
-                         fmt::format("the signed origin does not match the requested origin, {}; behind a "
+                         UserMessage("the signed origin does not match the requested origin, {}; behind a "
                                      "proxy, set the node's http.origin to its public URL",
                                      our_origin),
                          "origin");

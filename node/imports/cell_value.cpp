@@ -374,6 +374,8 @@ void add_problem(std::vector<Problem>& problems, Problem problem) {
   if (std::ranges::any_of(problems, is_same)) return;
   problem.value = shortened(problem.value, kExcerptBytes);
   problem.detail = shortened(problem.detail, kDetailBytes);
+  problem.refusal = problem.refusal.filtered(
+      [](std::string_view text) { return shortened(std::string(text), kDetailBytes); });
   problems.push_back(std::move(problem));
 }
 

@@ -37,7 +37,7 @@ void check_entry(Row& row, const proto::CatalogueContent& content) {
     if (column == "conditions" || column == "legal_basis") {
       row.report(column, "grounds", "", column == "conditions" ? "conditional" : "not_shared");
     } else {
-      row.report(column, "refused", std::string(ledger::name(fault.code)), fault.detail);
+      row.report(refused_problem(column, ledger::name(fault.code), fault.detail));
     }
   }
 }

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "crypto/bytes.h"
+#include "crypto/user_message.h"
 #include "node/imports/definition.h"
 
 namespace circula::node::imports {
@@ -48,9 +49,17 @@ inline constexpr std::uint64_t kImportLifetimeMs = 8ULL * 24 * 3'600'000;
 struct Problem {
   std::string column, problem;
   std::string value = {}, detail = {};
-  std::string fix = {};    // the automatic remedy, if there is one
-  std::string cause = {};  // if set, it explains the problem more precisely
+  std::string fix = {};      // the automatic remedy, if there is one
+  std::string cause = {};    // if set, it explains the problem more precisely
+  UserMessage refusal = {};  // of the problem "refused", instead of `detail`
 };
+
+[[nodiscard]] inline Problem refused_problem(std::string column, std::string_view code, UserMessage why) {
+  return {.column = std::move(column),
+          .problem = "refused",
+          .value = std::string(code),
+          .refusal = std::move(why)};
+}
 
 struct Step {
   std::string stage;

@@ -143,7 +143,7 @@ void Row::fill(std::string_view part, google::protobuf::Message& message, bool i
   }
   message.Clear();
   if (const auto filled = ledger::message_from_json(fields, message); !filled)
-    report("", "refused", std::string(ledger::name(filled.error().code)), filled.error().detail);
+    report(refused_problem("", ledger::name(filled.error().code), filled.error().detail));
 }
 
 void Row::check_unchanged(const google::protobuf::Message& before, const google::protobuf::Message& after,

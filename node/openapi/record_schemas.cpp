@@ -35,7 +35,9 @@ Schema record_schema() {
 
 Members outcome() { return {{"outcome", number()}, {"code", text()}, {"retryable", flag()}}; }
 
-Members details() { return {{"detail", text(), false}, {"field", text(), false}}; }
+Members details() {
+  return {{"detail", text(), false}, {"message", named("UserMessage"), false}, {"field", text(), false}};
+}
 
 Schemas record_schemas() {
   return {

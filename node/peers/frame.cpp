@@ -1,7 +1,5 @@
 #include "node/peers/frame.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -24,7 +22,7 @@ crypto::Result<EncodedFrame> encode_frame(std::uint8_t kind, crypto::ByteView pa
   if (payload.size() > kFramePayloadMax) {
     return crypto::Error{
         crypto::Fault::kOutOfRange,
-        fmt::format("the frame payload has {} bytes; the limit is {}", payload.size(), kFramePayloadMax)};
+        UserMessage("the frame payload has {} bytes; the limit is {}", payload.size(), kFramePayloadMax)};
   }
   const auto length = static_cast<std::uint32_t>(payload.size() + 1);
   crypto::Bytes bytes;
@@ -48,7 +46,7 @@ crypto::Result<std::vector<Frame>> FrameDecoder::feed(crypto::ByteView chunk) {
           failed_ = true;
           return crypto::Error{
               crypto::Fault::kOutOfRange,
-              fmt::format("invalid frame length {}; expected 1 to {}", length, kFrameLengthMax)};
+              UserMessage("invalid frame length {}; expected 1 to {}", length, kFrameLengthMax)};
         }
         payload_bytes_ = length - 1;
       }

@@ -1,7 +1,5 @@
 #include "node/peers/host_port.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <boost/asio/ip/address.hpp>
 #include <charconv>
@@ -14,10 +12,10 @@ std::string HostPort::text() const {
 }
 
 ledger::Result<HostPort> parse_host_port(std::string_view text, std::string_view key) {
-  const auto bad = [&](const std::string& what) {
+  const auto bad = [&](const UserMessage& what) {
     return ledger::error(
         ledger::Code::E_CONFIG,
-        fmt::format("invalid address \"{}\": {}; use HOST:PORT, such as 192.0.2.7:7400 or [2001:db8::7]:7400",
+        UserMessage("invalid address \"{}\": {}; use HOST:PORT, such as 192.0.2.7:7400 or [2001:db8::7]:7400",
                     text, what),
         std::string(key));
   };

@@ -2,7 +2,6 @@
 
 #include <openssl/ssl.h>
 
-#include <fmt/core.h>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
@@ -87,7 +86,7 @@ ledger::Result<void> PeerTransport::State::listen() {
   const auto address = asio::ip::make_address(options.listen_address, failed);
   if (failed) {
     return ledger::error(ledger::Code::E_CONFIG,
-                         fmt::format("\"{}\" is not an IP address to listen on", options.listen_address));
+                         UserMessage("\"{}\" is not an IP address to listen on", options.listen_address));
   }
   const asio::ip::tcp::endpoint endpoint(address, options.listen_port);
   acceptor.open(endpoint.protocol(), failed);
@@ -96,7 +95,7 @@ ledger::Result<void> PeerTransport::State::listen() {
   if (!failed) acceptor.listen(asio::socket_base::max_listen_connections, failed);
   if (failed) {
     return ledger::error(ledger::Code::E_CONNECT,
-                         fmt::format("cannot listen for peers on {}:{}: {}", options.listen_address,
+                         UserMessage("cannot listen for peers on {}:{}: {}", options.listen_address,
                                      options.listen_port, failed.message()));
   }
   port = acceptor.local_endpoint().port();

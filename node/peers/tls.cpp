@@ -24,9 +24,10 @@ struct Deleter {
 template <class T>
 using Owned = std::unique_ptr<T, Deleter>;
 
-crypto::Error environment(std::string what) {
+crypto::Error environment(UserMessage what) {
   const unsigned long code = ERR_get_error();
-  if (code != 0) what += std::string(": ") + ERR_reason_error_string(code);
+  if (const char* reason = ERR_reason_error_string(code); code != 0 && reason != nullptr)
+    what = UserMessage("{}: {}", what, reason);
   return {crypto::Fault::kEnvironment, std::move(what)};
 }
 

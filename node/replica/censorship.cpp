@@ -169,7 +169,7 @@ bool is_signed_by(const MemberLog::Member& leader, const proto::Acknowledgement&
                         crypto::as_bytes(acknowledgement.signature()));
 }
 
-ledger::Result<std::string> check_censorship(const proto::Evidence& evidence, const Digest& chain_id,
+ledger::Result<UserMessage> check_censorship(const proto::Evidence& evidence, const Digest& chain_id,
                                              const MemberLog& members) {
   const auto nothing = [](const char* why) { return error(Code::E_PROOF, why); };
   const MemberLog::Member* leader = members.member(static_cast<NodeNumber>(evidence.signer()));
@@ -204,7 +204,7 @@ ledger::Result<std::string> check_censorship(const proto::Evidence& evidence, co
   }
   if (blocks < CensorshipWatch::kBlocks)
     return nothing("too few blocks omit the envelope to prove censorship");
-  return fmt::format("acknowledged the body {} and left it out of the next {} blocks of term {}",
+  return UserMessage("acknowledged the body {} and left it out of the next {} blocks of term {}",
                      crypto::to_hex(hash.view()), blocks, acknowledged.term());
 }
 

@@ -102,7 +102,7 @@ class CensorshipWatch {
 
 // What evidence of the kind "censorship" shows of its signer, as the rest of a sentence; or why it shows
 // nothing.
-[[nodiscard]] ledger::Result<std::string> check_censorship(const proto::Evidence& evidence,
+[[nodiscard]] ledger::Result<UserMessage> check_censorship(const proto::Evidence& evidence,
                                                            const Digest& chain_id, const MemberLog& members);
 
 }  // namespace circula::node

@@ -1,7 +1,5 @@
 #include "node/replica/evidence_book.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "node/replica/censorship.h"
@@ -62,7 +60,7 @@ std::optional<EvidenceBook::Crime> EvidenceBook::two_headers_in(const proto::Evi
                      is_signed_by_proposer(frames[1], *members_);
   if (!shown) return std::nullopt;
   return Crime{{one.height, one.term},
-               fmt::format("signed two blocks for height {} and term {}", one.height, one.term)};
+               UserMessage("signed two blocks for height {} and term {}", one.height, one.term).text()};
 }
 
 std::optional<EvidenceBook::Crime> EvidenceBook::censorship_in(const proto::Evidence& found) const {
@@ -70,7 +68,7 @@ std::optional<EvidenceBook::Crime> EvidenceBook::censorship_in(const proto::Evid
   if (!shown) return std::nullopt;
   proto::Acknowledgement acknowledgement;
   (void)acknowledgement.ParseFromString(found.statements(0));
-  return Crime{{0, acknowledgement.term()}, *shown};
+  return Crime{{0, acknowledgement.term()}, shown->text()};
 }
 
 std::optional<EvidenceBook::Crime> EvidenceBook::invalid_block_in(const proto::Evidence& found) const {
@@ -81,7 +79,7 @@ std::optional<EvidenceBook::Crime> EvidenceBook::invalid_block_in(const proto::E
   if (has_invalid_block(block_hash)) return std::nullopt;
   const auto shown = check_invalid_block(found, genesis_, *members_);
   if (!shown) return std::nullopt;
-  return Crime{{0, number_of(block_hash)}, *shown};
+  return Crime{{0, number_of(block_hash)}, shown->text()};
 }
 
 bool EvidenceBook::is_new(const Place& place) {

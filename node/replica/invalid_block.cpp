@@ -1,7 +1,5 @@
 #include "node/replica/invalid_block.h"
 
-#include <fmt/core.h>
-
 #include "crypto/encoding.h"
 #include "node/finality/peer_message.h"
 
@@ -10,12 +8,12 @@ namespace {
 
 using ledger::Result;
 
-ledger::Error not_shown(std::string detail) { return error(ledger::Code::E_PROOF, std::move(detail)); }
+ledger::Error not_shown(UserMessage detail) { return error(ledger::Code::E_PROOF, std::move(detail)); }
 
 // Header, signature and configuration; what the block lists may be missing.
 Result<ledger::BlockFrame> read_header(const ledger::proto::BlockFrame& message, const Digest& chain_id) {
   auto frame = ledger::decode_signed_header(message, chain_id);
-  if (!frame) return not_shown(fmt::format("cannot parse the block: {}", frame.error().detail));
+  if (!frame) return not_shown(UserMessage("cannot parse the block: {}", frame.error().detail));
   const crypto::ByteView configuration = crypto::as_bytes(message.configuration());
   frame->configuration.assign(configuration.begin(), configuration.end());
   if (frame->header.config_hash != (configuration.empty() ? Digest{} : crypto::sha256(configuration)))
@@ -30,7 +28,7 @@ Result<ledger::Block> read_whole_block(const proto::Evidence& evidence,
   ledger::Block block{std::move(*frame), {}};
   for (int at = 1; at < evidence.statements_size(); ++at) {
     auto envelope = read_envelope(evidence.statements(at), chain_id);
-    if (!envelope) return not_shown(fmt::format("cannot parse a body: {}", envelope.error().detail));
+    if (!envelope) return not_shown(UserMessage("cannot parse a body: {}", envelope.error().detail));
     block.bodies.push_back(std::move(*envelope));
   }
   if (!has_its_bodies(block)) return not_shown("the bodies are missing or do not match the block");
@@ -62,11 +60,11 @@ proto::Evidence invalid_block(const ledger::Block& block, const ledger::BlockFra
     evidence.add_statements(header.SerializeAsString());
   }
   if (parent != nullptr) *evidence.mutable_parent() = parent->signed_header();
-  evidence.set_reason(std::string(ledger::name(reason.code)) + ": " + reason.detail);
+  evidence.set_reason(std::string(ledger::name(reason.code)) + ": " + reason.detail.text());
   return evidence;
 }
 
-Result<std::string> check_invalid_block(const proto::Evidence& evidence, const ledger::Genesis& genesis,
+Result<UserMessage> check_invalid_block(const proto::Evidence& evidence, const ledger::Genesis& genesis,
                                         const MemberLog& members) {
   ledger::proto::BlockFrame message;
   if (evidence.statements().empty() || !message.ParseFromString(evidence.statements(0)))
@@ -93,7 +91,7 @@ Result<std::string> check_invalid_block(const proto::Evidence& evidence, const l
   if (field == "header.proposer" || field == "members" || field == "suite" ||
       (recovers && field == "configuration"))
     return not_shown("the membership at this block is not proven");
-  return fmt::format("signed an invalid block {}: {}", header.height, valid.error().detail);
+  return UserMessage("signed an invalid block {}: {}", header.height, valid.error().detail);
 }
 
 }  // namespace circula::node

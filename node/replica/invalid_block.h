@@ -19,7 +19,7 @@ enum class ShownBy : std::uint8_t { kHeader, kBodies };
 
 // What the evidence shows, of its signer. E_PROOF when it shows nothing, or only with members that may not
 // have been those of then.
-[[nodiscard]] ledger::Result<std::string> check_invalid_block(const proto::Evidence& evidence,
+[[nodiscard]] ledger::Result<UserMessage> check_invalid_block(const proto::Evidence& evidence,
                                                               const ledger::Genesis& genesis,
                                                               const MemberLog& members);
 

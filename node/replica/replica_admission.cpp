@@ -103,13 +103,13 @@ std::optional<ledger::Error> Replica::judge_orderable(const ledger::Envelope& en
     const std::uint64_t expires = record.fields.expires_at_ms();
     if (expires <= created || expires - created > lifetime_max_ms) {
       return ledger::error(Code::E_TIME,
-                           fmt::format("a record's lifetime must be 1 to {} ms", lifetime_max_ms),
+                           UserMessage("a record's lifetime must be 1 to {} ms", lifetime_max_ms),
                            "expires_at_ms");
     }
     if (created > now_ms + ahead_ms) {
       return ledger::error(
           Code::E_EARLY,
-          fmt::format("the record's creation time, {} ms, is ahead of the current time, {} ms", created,
+          UserMessage("the record's creation time, {} ms, is ahead of the current time, {} ms", created,
                       now_ms),
           "created_at_ms");
     }
@@ -117,7 +117,7 @@ std::optional<ledger::Error> Replica::judge_orderable(const ledger::Envelope& en
   }
   if (all_expired) {
     return ledger::error(Code::E_EXPIRED,
-                         fmt::format("the record expired at {} ms; the current time is {} ms",
+                         UserMessage("the record expired at {} ms; the current time is {} ms",
                                      envelope.earliest_expiry_ms(), block_ms),
                          "expires_at_ms");
   }

@@ -54,7 +54,7 @@ Result<void> Replica::take_plan(ledger::proto::RulesInForce rules) {
     } else if (agreed_rules_->from_ms() >= rules.from_ms()) {
       return ledger::error(
           Code::E_STATE,
-          fmt::format("{} are already scheduled for {}; only a plan with a later time can replace that plan",
+          UserMessage("{} are already scheduled for {}; only a plan with a later time can replace that plan",
                       name_of(*agreed_rules_), ledger::format_time_ms(agreed_rules_->from_ms())));
     }
   }
@@ -65,7 +65,7 @@ Result<void> Replica::take_plan(ledger::proto::RulesInForce rules) {
   if (rules.from_ms() > now_ms + lifetime_ms)
     return ledger::error(
         Code::E_TIME,
-        fmt::format("{} would take effect at {}; choose a time within the next {} days", name_of(rules),
+        UserMessage("{} would take effect at {}; choose a time within the next {} days", name_of(rules),
                     ledger::format_time_ms(rules.from_ms()), lifetime_ms / kDayMs));
   if (auto judged = options_.judge_rules(rules, std::max(log_.executed_time_ms(), rules.from_ms())); !judged)
     return judged;
@@ -141,7 +141,7 @@ bool Replica::is_still_agreed(const MemberLog::Configuration& step) {
   const auto judged = options_.judge_rules(step.rules(), time_of_step_ms());
   if (judged) return true;
   effects_.alarms.push_back("the plan for " + name_of(step.rules()) +
-                            " has failed: " + judged.error().detail);
+                            " has failed: " + judged.error().detail.text());
   agreed_rules_.reset();
   return false;
 }
@@ -158,7 +158,7 @@ void Replica::warn_of_unapproved_rules() {
   const std::uint32_t decided = ledger::rules_of(*members_->next());
   if (!ledger::are_rules_approved(genesis_.message(), decided))
     effects_.alarms.push_back("the members' decision to upgrade is on hold: " +
-                              ledger::unapproved_rules_text(decided));
+                              ledger::unapproved_rules_text(decided).text());
 }
 
 // The next held block, if this binary lacks its rules or does not approve them for this chain. Such a block is

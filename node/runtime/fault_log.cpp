@@ -170,7 +170,7 @@ ledger::Result<ledger::ExecutedBlock> execute_logged(ledger::Ledger& ledger, con
   running_block = {&ledger, block.frame.header.height};
   auto executed = ledger.execute(block, stopwatch);
   if (!executed) {
-    log_failed_execution(executed.error().detail);
+    log_failed_execution(executed.error().detail.text());
     return executed;
   }
   running_block = {};

@@ -4,8 +4,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <fmt/core.h>
-
 #include <cerrno>
 #include <cstring>
 #include <optional>
@@ -38,7 +36,7 @@ ledger::Result<bool> LogFile::reopen() const {
   const int file = open(path_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, old->st_mode & 0777);
   if (file < 0)
     return ledger::error(ledger::Code::E_FILE,
-                         fmt::format("cannot open {}: {}", path_.string(), std::strerror(errno)));
+                         UserMessage("cannot open {}: {}", path_.string(), std::strerror(errno)));
   // `>>node.log 2>&1`: the old file would stay on the disk for as long as one of both has it.
   const auto output = status_of(STDOUT_FILENO);
   if (output && is_same_file(*output, *old)) dup2(file, STDOUT_FILENO);

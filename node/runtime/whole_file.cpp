@@ -1,7 +1,5 @@
 #include "node/runtime/whole_file.h"
 
-#include <fmt/core.h>
-
 #include <cerrno>
 #include <fstream>
 #include <system_error>
@@ -20,10 +18,10 @@ std::optional<std::string> read_whole(const std::filesystem::path& path) {
   return text;
 }
 
-std::string unreadable_file(const std::filesystem::path& path) {
+UserMessage unreadable_file(const std::filesystem::path& path) {
   if (!std::ifstream(path).is_open())
-    return fmt::format("cannot read {}: {}", path.string(), std::generic_category().message(errno));
-  return fmt::format("cannot read {} (larger than {} MiB)", path.string(), kWholeFileBytesMax >> 20);
+    return UserMessage("cannot read {}: {}", path.string(), std::generic_category().message(errno));
+  return UserMessage("cannot read {} (larger than {} MiB)", path.string(), kWholeFileBytesMax >> 20);
 }
 
 }  // namespace circula::node

@@ -132,7 +132,7 @@ Result<void> Follower::follow() {
 
 // The store is opened again, and what was not written is read again. REQUIRES: mutex_ is locked.
 ledger::Error Follower::close_after(const ledger::Error& failure) {
-  log_event(LogLevel::kWarn, "views_fail", {{"reason", failure.detail}});
+  log_event(LogLevel::kWarn, "views_fail", {{"reason", failure.detail.text()}});
   store_.reset();
   return error(Code::E_UNAVAILABLE, "this node cannot update its views; its log has the details");
 }

@@ -1,7 +1,5 @@
 #include "node/views/view_store.h"
 
-#include <fmt/core.h>
-
 #include <filesystem>
 
 #include "ledger/runs/open_store.h"
@@ -27,7 +25,7 @@ Result<std::unique_ptr<ViewStore>> ViewStore::open(const std::string& directory,
   if (opened) return std::unique_ptr<ViewStore>(new ViewStore(std::move(*opened)));
   const Code code = opened.error().code;
   if (code != Code::E_STORAGE_CORRUPT && code != Code::E_FORMAT_VERSION) return opened.error();
-  return make_again(directory, opened.error().detail, on_failure);
+  return make_again(directory, opened.error().detail.text(), on_failure);
 }
 
 Result<std::unique_ptr<ViewStore>> ViewStore::make_again(const std::string& directory,
@@ -38,7 +36,7 @@ Result<std::unique_ptr<ViewStore>> ViewStore::make_again(const std::string& dire
   std::error_code failed;
   std::filesystem::remove_all(directory, failed);
   if (failed)
-    return ledger::error(Code::E_FILE, fmt::format("cannot remove {}: {}", directory, failed.message()));
+    return ledger::error(Code::E_FILE, UserMessage("cannot remove {}: {}", directory, failed.message()));
   return open(directory, on_failure);
 }
 

@@ -17,7 +17,7 @@ WitnessResponse read_cosignature(const std::string& text, const std::string& lin
   if (!note || note->text != text)
     return {WitnessResult::kInvalid, "the response is not a list of signature lines"};
   if (const auto signers = crypto::verify_note(*note, {&witness, 1}); !signers)
-    return {WitnessResult::kInvalid, signers.error().detail};
+    return {WitnessResult::kInvalid, signers.error().detail.text()};
   const auto line = std::ranges::find_if(note->signatures, [&](const crypto::NoteSignature& one) {
     return one.name == witness.name && one.key_id == witness.id();
   });
@@ -70,7 +70,8 @@ WitnessResponse AddCheckpoint::interpret(const ledger::Result<HttpReply>& reply,
                                          const crypto::VerifierKey& witness, std::int64_t now_s) const {
   if (!reply) {
     const bool is_oversized = reply.error().code == ledger::Code::E_SIZE;
-    return {is_oversized ? WitnessResult::kInvalid : WitnessResult::kUnreachable, reply.error().detail};
+    return {is_oversized ? WitnessResult::kInvalid : WitnessResult::kUnreachable,
+            reply.error().detail.text()};
   }
   switch (reply->status) {
     case 200:

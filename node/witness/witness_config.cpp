@@ -1,7 +1,5 @@
 #include "node/witness/witness_config.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "crypto/try.h"
@@ -16,13 +14,13 @@ ledger::Result<crypto::VerifierKey> parse_witness_key(std::string_view text) {
   if (key->type != crypto::SignatureType::kCosignature)
     return ledger::error(
         ledger::Code::E_CONFIG,
-        fmt::format(
+        UserMessage(
             "the key of {} has type 0x01; ask the witness's operator for its cosignature key, of type 0x04",
             key->name));
   if (key->name == kAllWitnesses || key->name.find(',') != std::string::npos)
     return ledger::error(
         ledger::Code::E_CONFIG,
-        fmt::format("invalid witness name \"{}\": it must not be \"all\" or contain a comma", key->name));
+        UserMessage("invalid witness name \"{}\": it must not be \"all\" or contain a comma", key->name));
   return std::move(*key);
 }
 
@@ -36,7 +34,7 @@ ledger::Result<WitnessConfig> parse_witness(std::string_view key, const std::str
   if (!is_path || !HttpClient::make({.url = witness.server}))
     return ledger::error(
         ledger::Code::E_CONFIG,
-        fmt::format(
+        UserMessage(
             "invalid witness URL \"{}\"; expected https://HOST[:PORT][/PATH], without credentials or a query",
             redacted_url(url)));
   return witness;

@@ -193,11 +193,11 @@ ledger::Error WitnessService::timeout_error(const Waiter& waiter) const {
   std::ranges::sort(due_ms);
   const std::uint64_t now_ms = mono_ms();
   const std::uint64_t wait_s = (std::max(due_ms.at(waiter.quorum.threshold - 1), now_ms) - now_ms) / 1000 + 1;
-  ledger::Error behind =
-      ledger::error(ledger::Code::E_UNAVAILABLE,
-                    fmt::format("the proof requires {} of the witnesses to cosign log size {}, but they are "
-                                "behind ({}); retry in {} s",
-                                waiter.quorum.threshold, waiter.size, fmt::join(sizes, ", "), wait_s));
+  ledger::Error behind = ledger::error(
+      ledger::Code::E_UNAVAILABLE,
+      UserMessage("the proof requires {} of the witnesses to cosign log size {}, but they are "
+                  "behind ({}); retry in {} s",
+                  waiter.quorum.threshold, waiter.size, fmt::to_string(fmt::join(sizes, ", ")), wait_s));
   behind.retry_after_s = static_cast<std::uint32_t>(wait_s);
   return behind;
 }
@@ -222,7 +222,8 @@ void WitnessService::save() {
   const auto written =
       ledger::write_file_durably(ledger::system_disk(), file_.string(), crypto::as_bytes(notes_.serialise()));
   is_saved_ = written.has_value();
-  if (!written) log_event(LogLevel::kWarn, "cosignatures_not_saved", {{"reason", written.error().detail}});
+  if (!written)
+    log_event(LogLevel::kWarn, "cosignatures_not_saved", {{"reason", written.error().detail.text()}});
 }
 
 }  // namespace circula::node

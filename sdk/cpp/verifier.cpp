@@ -22,9 +22,10 @@ Verification told(const ledger::Verdict& verdict, std::string kind, const std::o
   Verification out;
   out.verified = verdict.good();
   out.kind = std::move(kind);
-  for (const ledger::VerifyStep& step : verdict.steps) out.steps.push_back({step.name, step.ok, step.text});
+  for (const ledger::VerifyStep& step : verdict.steps)
+    out.steps.push_back({step.name, step.ok, step.text.text()});
   if (out.verified && proof) {
-    out.shows = proof->shows();
+    out.shows = proof->shows().text();
     out.does_not_show = proof->does_not_show();
   }
   return out;
@@ -33,9 +34,9 @@ Verification told(const ledger::Verdict& verdict, std::string kind, const std::o
 }  // namespace
 
 Verification verify(std::string_view file, std::string_view policy) {
-  if (auto ready = crypto::init(); !ready) return failed("library", ready.error().detail);
+  if (auto ready = crypto::init(); !ready) return failed("library", ready.error().detail.text());
   const auto trusted = crypto::Policy::parse(policy);
-  if (!trusted) return failed("policy", trusted.error().detail);
+  if (!trusted) return failed("policy", trusted.error().detail.text());
   if (ledger::looks_like_bundle(file)) {
     const auto verdict = ledger::verify_bundle(file, *trusted);
     return told(verdict, "bundle", verdict.bundle);

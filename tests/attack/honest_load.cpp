@@ -43,7 +43,7 @@ void HonestLoad::start(std::uint64_t seconds, unsigned nodes) {
     if (ended) {
       result_ = std::move(*ended);
     } else {
-      failure_ = ended.error().detail;
+      failure_ = ended.error().detail.text();
     }
   });
 }

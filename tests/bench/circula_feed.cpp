@@ -74,7 +74,7 @@ Milliseconds order(node::HttpClient& node, const ledger::Bytes& envelope) {
     const auto reply =
         node.post("/v1/records?wait=ordered", "application/octet-stream", crypto::as_text(envelope));
     const Milliseconds wait = Clock::now() - sent;
-    if (!reply) throw std::runtime_error(reply.error().detail);
+    if (!reply) throw std::runtime_error(reply.error().detail.text());
     if (reply->status != kTooMany) {
       require_accepted(reply->body);
       return wait;
@@ -85,7 +85,8 @@ Milliseconds order(node::HttpClient& node, const ledger::Bytes& envelope) {
 
 boost::json::value fetch(node::HttpClient& node, const std::string& target) {
   const auto reply = node.get(target);
-  if (!reply || reply->status != kOk) throw std::runtime_error(reply ? reply->body : reply.error().detail);
+  if (!reply || reply->status != kOk)
+    throw std::runtime_error(reply ? reply->body : reply.error().detail.text());
   return boost::json::parse(reply->body);
 }
 
@@ -108,7 +109,7 @@ void add_assets_of(node::HttpClient& node, TradeMix& mix) {
 
 void feed(const std::string& directory, std::uint64_t records) {
   const auto cluster = cli::read_cluster(directory);
-  if (!cluster) throw std::runtime_error(cluster.error().detail);
+  if (!cluster) throw std::runtime_error(cluster.error().detail.text());
   std::vector<node::HttpClient> nodes;
   for (const cli::ClusterNode& node : cluster->nodes)
     nodes.push_back(node::HttpClient::make({.url = node.url()}).value());

@@ -80,7 +80,8 @@ void GrownChain::execute(const ledger::BlockPtr& block) {
   (void)storage_.ledger->next_due_ms().value();  // each block asks for it
   for (const ledger::RecordOutcome& outcome : executed.outcomes) {
     if (outcome.error.code != ledger::Code::E_OK)
-      throw std::logic_error(std::string(ledger::name(outcome.error.code)) + ": " + outcome.error.detail);
+      throw std::logic_error(std::string(ledger::name(outcome.error.code)) + ": " +
+                             outcome.error.detail.text());
   }
 }
 

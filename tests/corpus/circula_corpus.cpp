@@ -107,7 +107,7 @@ bool passes_audit(const Candidate& candidate, const Chain& chain) {
   ChainBlocks blocks(chain);
   const auto report = ledger::audit_chain({chain.genesis, blocks, ""});
   if (report && report->good()) return true;
-  const std::string reason = report ? report->findings.kept().at(0).text : report.error().detail;
+  const std::string reason = report ? report->findings.kept().at(0).text : report.error().detail.text();
   std::printf("left out %s: %s\n", candidate.path.c_str(), reason.c_str());
   return false;
 }

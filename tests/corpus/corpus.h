@@ -42,7 +42,7 @@ class Execution {
   // The cases that the chain has exercised so far, while these rules were in force.
   [[nodiscard]] const Cases& covered(std::uint32_t rules) { return covered_[rules]; }
   // The error messages of the records rejected so far.
-  [[nodiscard]] const std::vector<std::string>& rejections() const { return rejections_; }
+  [[nodiscard]] const std::vector<UserMessage>& rejections() const { return rejections_; }
 
  private:
   ledger::Genesis genesis_;
@@ -50,7 +50,7 @@ class Execution {
   ledger::MemoryStorage index_;
   std::unique_ptr<ledger::Ledger> ledger_;
   std::map<std::uint32_t, Cases> covered_;
-  std::vector<std::string> rejections_;
+  std::vector<UserMessage> rejections_;
 };
 
 }  // namespace circula::corpus

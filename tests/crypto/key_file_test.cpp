@@ -80,7 +80,7 @@ TEST_F(KeyFiles, a_key_that_others_can_read_is_refused_with_advice) {
     ASSERT_EQ(chmod(path.c_str(), mode), 0);
     const auto refused = read_key_file(path);
     ASSERT_FALSE(refused);
-    EXPECT_NE(refused.error().detail.find("chmod 600"), std::string::npos) << refused.error().detail;
+    EXPECT_NE(refused.error().detail.text().find("chmod 600"), std::string::npos) << refused.error().detail;
   }
   ASSERT_EQ(chmod(path.c_str(), 0400), 0);
   EXPECT_TRUE(read_key_file(path));

@@ -97,7 +97,8 @@ TEST_F(Policies, the_error_names_who_is_missing) {
   const Policy three = policy("group voters 3 x1 x2 x3 y1\nquorum voters\n");
   const auto refused = three.accept(signed_by(0, {0, 3}));
   EXPECT_EQ(refused.error().fault, Fault::kQuorum);
-  EXPECT_NE(refused.error().detail.find("voters needs 3 of 4, found 2; missing: x2, x3"), std::string::npos)
+  EXPECT_NE(refused.error().detail.text().find("voters needs 3 of 4, found 2; missing: x2, x3"),
+            std::string::npos)
       << refused.error().detail;
 }
 
@@ -161,7 +162,7 @@ TEST_F(Policies, broken_policies_are_refused_with_the_line) {
   for (const auto& [rules, expected] : broken) {
     const auto parsed = Policy::parse(head + rules);
     ASSERT_FALSE(parsed) << rules;
-    EXPECT_NE(parsed.error().detail.find(expected), std::string::npos) << parsed.error().detail;
+    EXPECT_NE(parsed.error().detail.text().find(expected), std::string::npos) << parsed.error().detail;
   }
 }
 

@@ -75,14 +75,15 @@ inline Result<const Bytes*> TiledSource::tile(unsigned level, std::uint64_t inde
   const bool full = index < full_tiles(size_, level);
   const TileName name{level, index, full ? kTileWidth : partial_tile_width(size_, level)};
   if (!tile_exists(name, size_) || name.width == 0) {
-    return Error{Fault::kOutOfRange, "a tree of " + std::to_string(size_) + " leaves has no tile " +
-                                         TileName{level, index, kTileWidth}.path()};
+    return Error{Fault::kOutOfRange, UserMessage("a tree of {} leaves has no tile {}", size_,
+                                                 TileName{level, index, kTileWidth}.path())};
   }
   auto known = read_.find(name);
   if (known == read_.end()) {
     Result<Bytes> bytes = store_.hash_tile(name);
     if (!bytes) return bytes.error();
-    if (bytes->size() < name.width * Digest::kSize) return malformed("tile " + name.path() + ": cut short");
+    if (bytes->size() < name.width * Digest::kSize)
+      return malformed(UserMessage("tile {}: cut short", name.path()));
     known = read_.emplace(name, std::move(*bytes)).first;
   }
   return &known->second;
@@ -95,9 +96,8 @@ inline Result<Digest> TiledSource::subtree(unsigned level, std::uint64_t index) 
   const std::uint64_t count = std::uint64_t{1} << height;
   const std::uint64_t hashes = tile_hashes(size_, tile_level);
   if (index > (hashes >> height) || first > hashes || count > hashes - first) {
-    return Error{Fault::kOutOfRange, "a tree of " + std::to_string(size_) +
-                                         " leaves has no perfect subtree " + std::to_string(index) +
-                                         " at level " + std::to_string(level)};
+    return Error{Fault::kOutOfRange, UserMessage("a tree of {} leaves has no perfect subtree {} at level {}",
+                                                 size_, index, level)};
   }
   const Result<const Bytes*> bytes = tile(tile_level, first / kTileWidth);
   if (!bytes) return bytes.error();

@@ -96,7 +96,7 @@ class ClientLoad::Client {
     if (!http_) {
       auto made = node::HttpClient::make({.url = load_.urls_[node_], .timeout = kAnswerTimeout});
       if (!made) {
-        load_.problem(made.error().detail);
+        load_.problem(made.error().detail.text());
         return Answer::kRefused;
       }
       http_.emplace(std::move(*made));

@@ -18,7 +18,7 @@ using SteadyClock = std::chrono::steady_clock;
 
 node::HttpClient client_of(const std::string& url) {
   auto made = node::HttpClient::make({.url = url});
-  if (!made) throw std::runtime_error(made.error().detail);
+  if (!made) throw std::runtime_error(made.error().detail.text());
   return std::move(*made);
 }
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Founds a production chain with 0.1.0 and takes it to rules 3 under load, as docs/operations/upgrades.md describes.
+"""Founds a production chain with 0.1.0 and takes it to rules 4 under load, as docs/operations/upgrades.md describes.
 
-Two voters and a learner miss the upgrade with released binaries, and one voter follows it with 0.3.0. The argument is
-the shifted_clock library, which bridges the activation lead.
+Two voters and a learner miss the upgrade with released binaries. The argument is the shifted_clock library, which
+bridges the activation lead.
 """
 import contextlib
 import os
@@ -103,7 +103,7 @@ class ProductionChain(upgrade.Cluster):
         eventually(f"it waits for {reason}", lambda: reason in self.ask(1, "/v1/rules")["agreed"]["waits_for"])
 
     def expect_outdated(self, node: int) -> None:
-        assert self.nodes[node].wait(PATIENCE) == 9 and "install circula 0.3.0" in self.log(node).read_text()
+        assert self.nodes[node].wait(PATIENCE) == 9 and "install circula 0.4.0" in self.log(node).read_text()
         print(f"ok    node {node} exits and names the release to install", flush=True)
 
 
@@ -131,13 +131,13 @@ def activate(chain: ProductionChain, writers: list[Writer], first: str, second: 
     leader = chain.leader()
     for node in (LEARNER, ABSENT):
         chain.stop(node)
-    eventually("the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == 3)
+    eventually("the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == 4)
     chain.install(leader, circula)
     assert chain.upgrade_rules()["status"] == "complete"
     chain.expect_outdated(CONNECTED)
 
 
-def return_late(chain: ProductionChain, writers: list[Writer], node: int, first: str, second: str) -> None:
+def return_late(chain: ProductionChain, writers: list[Writer], node: int, first: str, *later: str) -> None:
     chain.start(node, first)
     eventually(
         f"node {node} connects with 0.1.0", lambda: (chain.ask(node, "/v1/status") or {}).get("voters_up", 0) >= 5
@@ -146,8 +146,9 @@ def return_late(chain: ProductionChain, writers: list[Writer], node: int, first:
     records_go_on(writers)
     assert chain.nodes[node].poll() is None
     chain.stop(node)
-    chain.start(node, second)
-    chain.expect_outdated(node)
+    for program in later:
+        chain.start(node, program)
+        chain.expect_outdated(node)
 
 
 def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: str) -> None:
@@ -160,14 +161,13 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
         chain.install(CONNECTED, second)
         for node in PUNCTUAL:
             records_go_on(writers)
-            program = third if node == PUNCTUAL[-1] else circula
-            chain.install(node, program, signal.SIGKILL if node % 2 else signal.SIGTERM)
+            chain.install(node, circula, signal.SIGKILL if node % 2 else signal.SIGTERM)
         schedule(chain)
         for program in (third, second, first, circula):  # rollback is possible while the plan is pending
             chain.install(1, program)
         activate(chain, writers, first, second)
         for node in (ABSENT, LEARNER):
-            return_late(chain, writers, node, first, second)
+            return_late(chain, writers, node, first, second, third)
         missed = len(writers[0].acknowledged) + 50  # a snapshot requires a lag of 100 entries
         eventually("the learner is far behind", lambda: len(writers[0].acknowledged) > missed)
         with chain.config(LEARNER).open("a") as config:
@@ -188,7 +188,7 @@ def main() -> None:
         chain = ProductionChain(scratch, first)
         try:
             upgrade_under_load(chain, first, second, third)
-            chain.expect_rules_of_blocks([1, 3])
+            chain.expect_rules_of_blocks([1, 4])
         except Exception:
             for node in chain.nodes:
                 print(f"node {node}:", *chain.log(node).read_text().splitlines()[-6:], sep="\n")

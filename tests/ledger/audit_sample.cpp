@@ -46,7 +46,7 @@ Result<AuditReport> audit_of(TestChain& chain) {
 
 std::string findings_in(TestChain& chain) {
   const auto report = audit_of(chain);
-  if (!report) return report.error().detail;
+  if (!report) return report.error().detail.text();
   std::string out;
   for (const AuditFinding& finding : report->findings.kept())
     out += finding.rule + ", block " + std::to_string(finding.height) + ": " + finding.text + "\n";

@@ -20,7 +20,7 @@ void enact_unanimously(TestChain& chain, const proto::Proposal& proposal) {
   others.erase(record.author);
   record.signers.assign(others.begin(), others.end());
   if (const Error outcome = chain.submit(record); outcome.code != Code::E_OK)
-    throw std::runtime_error("resolution: " + outcome.detail);
+    throw std::runtime_error("resolution: " + outcome.detail.text());
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
+#include <boost/algorithm/string/replace.hpp>
 
 #include "tests/ledger/kept_text.h"
 #include "tests/paths.h"
@@ -17,7 +18,10 @@ TEST(Features, are_listed_in_the_manual) {
 #include "ledger/values/features.inc"
 #undef CIRCULA_FEATURE
 
-  const std::string path = paths::source("docs/reference/records/README.md");
+  boost::algorithm::replace_all(table, "](#", "](README.md#");
+  boost::algorithm::replace_all(table, "](", "](records/");
+
+  const std::string path = paths::source("docs/reference/older-rules.md");
   std::string page = test::read_text(path);
   const std::size_t start = page.find(heading);
   ASSERT_NE(start, std::string::npos);

@@ -191,7 +191,7 @@ std::set<std::string> expect_golden_messages(const Golden& list, const std::stri
       EXPECT_EQ(hex(serialise_canonical(*made)), samples[variant].text()) << name << " " << variant;
       const auto read = new_message(*type);
       const auto good = parse_canonical_into(samples[variant].bytes(), *read);
-      EXPECT_TRUE(good) << name << " " << variant << ": " << (good ? "" : good.error().detail);
+      EXPECT_TRUE(good) << name << " " << variant << ": " << (good ? "" : good.error().detail.text());
       EXPECT_EQ(hex(serialise_canonical(*read)), samples[variant].text()) << name << " " << variant;
     }
   }

@@ -78,7 +78,7 @@ proto::Key revocation(TestChain& chain, const std::string& key) {
 
 void admit(TestChain& chain, const std::string& name, const std::string& oid) {
   const Error outcome = chain.submit(spec("exchange", kOrg, registration(chain, name, oid)));
-  if (outcome.code != Code::E_OK) throw std::runtime_error(outcome.field + ": " + outcome.detail);
+  if (outcome.code != Code::E_OK) throw std::runtime_error(outcome.field + ": " + outcome.detail.text());
 }
 
 }  // namespace circula::ledger::testing

@@ -20,6 +20,7 @@
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/counted_reads.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/rules_with_bugs.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/ledger/trade_chain.h"
@@ -135,6 +136,7 @@ TEST_F(RuleFaults, fail_only_their_own_record) {
   const ExecutedBlock block = chain.execute({body});
   const RecordOutcome& failed = block.outcomes.at(1);
   EXPECT_EQ(name(failed.error.code), "E_RULE_FAULT");
+  test::expect_provoked_error(failed.error);
   EXPECT_EQ(name_of("provider") + ", " + name_of("buyer") + ", " + name_of("vendor-b"),
             "first, " + before + ", third");
   EXPECT_EQ(changed_by(failed.log_index), "config/replay/");

@@ -54,7 +54,7 @@ TEST(RulesOfBlocks, stop_a_program_that_does_not_have_them) {
   const auto refused = old->execute(chain.blocks()[1]);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().code, Code::E_FORMAT_VERSION);
-  EXPECT_NE(refused.error().detail.find("install circula 0.2.0"), std::string::npos)
+  EXPECT_NE(refused.error().detail.text().find("install circula 0.2.0"), std::string::npos)
       << refused.error().detail;
   EXPECT_EQ(old->state_root(), root) << "nothing has changed";
 

@@ -112,7 +112,8 @@ TestChain::TestChain(const Options& options)
     for (const proto::RecordVersion& active : options.active) *message.add_active() = active;
   }
   auto genesis = Genesis::decode(serialise_canonical(message));
-  if (!genesis) throw std::runtime_error("genesis: " + genesis.error().detail + " " + genesis.error().field);
+  if (!genesis)
+    throw std::runtime_error("genesis: " + genesis.error().detail.text() + " " + genesis.error().field);
   genesis_ = std::make_unique<Genesis>(*genesis);
   reopen();
 }
@@ -253,7 +254,8 @@ EnvelopePtr TestChain::envelope(const std::vector<RecordSpec>& records) {
   std::vector<const crypto::SigningKey*> ordered;
   for (const auto& [public_key, signer] : signers) ordered.push_back(signer);
   auto decoded = Envelope::decode(seal_envelope(genesis_->chain_id(), bytes, ordered), genesis_->chain_id());
-  if (!decoded) throw std::runtime_error("envelope: " + decoded.error().detail + " " + decoded.error().field);
+  if (!decoded)
+    throw std::runtime_error("envelope: " + decoded.error().detail.text() + " " + decoded.error().field);
   return *decoded;
 }
 
@@ -281,7 +283,7 @@ ExecutedBlock TestChain::execute(std::vector<EnvelopePtr> bodies, Bytes configur
   block.bodies = std::move(bodies);
   block.frame = make_frame(header, hashes, std::move(configuration), genesis_->chain_id(), key("node"));
   auto executed = ledger_->execute(block);
-  if (!executed) throw std::runtime_error("execute: " + executed.error().detail);
+  if (!executed) throw std::runtime_error("execute: " + executed.error().detail.text());
   blocks_.push_back(std::move(block));
   time_ms_ = std::max(time_ms_, header.time_ms);
   return std::move(*executed);
@@ -323,7 +325,7 @@ ExecutedBlock TestChain::step_to_rules_2() {
 void TestChain::upgrade_to(std::uint32_t number) {
   const auto must = [this](const RecordSpec& record) {
     if (const Error outcome = submit(record); outcome.code != Code::E_OK)
-      throw std::runtime_error("upgrade: " + outcome.detail);
+      throw std::runtime_error("upgrade: " + outcome.detail.text());
   };
   if (ledger_->rules().number() == 1 && number > 1) step_to_rules_2();
   while (ledger_->rules().number() < number) {
@@ -369,11 +371,11 @@ std::string TestChain::final_note(const std::vector<unsigned>& cosigners) {
 void TestChain::reopen() {
   if (ledger_) {
     auto flushed = ledger_->flush();
-    if (!flushed) throw std::runtime_error(flushed.error().detail);
+    if (!flushed) throw std::runtime_error(flushed.error().detail.text());
   }
   ledger_.reset();
   auto opened = Ledger::open(*genesis_, state_, index_, book_);
-  if (!opened) throw std::runtime_error("open: " + opened.error().detail);
+  if (!opened) throw std::runtime_error("open: " + opened.error().detail.text());
   ledger_ = std::move(*opened);
 }
 
@@ -393,17 +395,18 @@ void TestChain::rewind() {
 
 std::unique_ptr<Ledger> TestChain::replay(Storage& state, Storage& index) const {
   auto opened = Ledger::open(*genesis_, state, index, book_);
-  if (!opened) throw std::runtime_error("open: " + opened.error().detail);
+  if (!opened) throw std::runtime_error("open: " + opened.error().detail.text());
   for (const Block& block : blocks_) {
     auto executed = (*opened)->execute(block);
-    if (!executed) throw std::runtime_error("replay: " + executed.error().detail);
+    if (!executed) throw std::runtime_error("replay: " + executed.error().detail.text());
   }
   return std::move(*opened);
 }
 
 void require_ok(const Error& outcome) {
   if (outcome.code != Code::E_OK)
-    throw std::runtime_error(std::string(name(outcome.code)) + " " + outcome.field + ": " + outcome.detail);
+    throw std::runtime_error(std::string(name(outcome.code)) + " " + outcome.field + ": " +
+                             outcome.detail.text());
 }
 
 }  // namespace circula::ledger::testing

@@ -482,7 +482,7 @@ TitleDifference TitleRun::run_block(const Steps& steps) {
     if (name(found.code) == expected[item]) continue;
     return {kind_of(*steps[item]) + ": " + std::string(name(found.code)) + ", the reference says " +
                 expected[item],
-            "#" + std::to_string(steps[item]->number) + " " + found.field + ": " + found.detail};
+            "#" + std::to_string(steps[item]->number) + " " + found.field + ": " + found.detail.text()};
   }
   return check_all();
 }

@@ -318,7 +318,7 @@ std::string TradeChain::check_books(const std::string& exchange) {
   std::map<std::string, std::int64_t> sums;
   std::int64_t claims = 0, advanced = 0;
   std::string problem;
-  if (const auto flushed = ledger().flush(); !flushed) return flushed.error().detail;
+  if (const auto flushed = ledger().flush(); !flushed) return flushed.error().detail.text();
   const auto scanned =
       state().scan(KeyRange::prefix(Bytes{'s'}), Direction::kForward, [&](ByteView, ByteView bytes) {
         crypto::Reader in(bytes);
@@ -353,7 +353,7 @@ std::string TradeChain::check_books(const std::string& exchange) {
         }
         return true;
       });
-  if (!scanned) return scanned.error().detail;
+  if (!scanned) return scanned.error().detail.text();
   if (!problem.empty()) return problem;
   const std::int64_t claimed = sums["avail"] + sums["susp"] + sums["hold"] + sums["transit"] + sums["fund"];
   if (claimed != sums["bank"])

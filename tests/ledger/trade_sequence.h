@@ -132,7 +132,7 @@ class TradeSequence {
     const std::string found(name(outcome.code));
     if (seen != nullptr) ++(*seen)[step.what + " " + found];
     if (found != expected)
-      return step.what + ": " + found + " " + outcome.detail + ", the reference says " + expected;
+      return step.what + ": " + found + " " + outcome.detail.text() + ", the reference says " + expected;
     if (step.what == "payout" && found == "E_OK")
       payouts_.push_back(ShortId::from(id.view().first(ShortId::kSize)));
     if (const std::string books = books_of_chain(); books != history_.back().books)

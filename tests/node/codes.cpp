@@ -4,6 +4,7 @@
 
 #include "ledger/families.h"
 #include "ledger/format/envelope.pb.h"
+#include "tests/ledger/provoked_error.h"
 
 namespace circula::node::testing {
 
@@ -66,6 +67,7 @@ void Codes::expect_outcome(const Reply& reply, std::string_view field) {
   EXPECT_EQ(record.at("retryable").as_bool(), row().retryable);
   EXPECT_EQ(text(record, "field"), field) << reply.body;
   EXPECT_NE(text(record, "detail"), "");
+  if (refusals_ == 1) ledger::test::expect_provoked(record);
 }
 
 void Codes::expect_problem(const Reply& reply, std::string_view field) {
@@ -77,6 +79,7 @@ void Codes::expect_problem(const Reply& reply, std::string_view field) {
   EXPECT_EQ(text(problem, "title"), row().english);
   EXPECT_EQ(text(problem, "remedy"), row().remedy);
   EXPECT_NE(text(problem, "detail"), "");
+  if (refusals_ == 1) ledger::test::expect_provoked(problem);
   EXPECT_EQ(problem.at("status").to_number<std::uint16_t>(), row().http_status);
   EXPECT_EQ(problem.at("retryable").as_bool(), row().retryable);
   const json::array expected = field.empty() ? json::array() : json::array{field};

@@ -153,9 +153,11 @@ EnvelopeStatus FakeBackend::take_locked(Bytes bytes) {
   }
   const std::vector<bool> verified = crypto::verify_batch((*envelope)->signature_jobs());
   if (!std::all_of(verified.begin(), verified.end(), [](bool good) { return good; })) {
-    status.refusal = ledger::error(Code::E_SIG, "a signature does not verify", "signatures[0]");
-    rejections_.push_back({chain_.time_ms(), Code::E_SIG, "a signature does not verify", "signatures[0]",
-                           (*envelope)->id(), crypto::to_hex((*envelope)->keys().front().view())});
+    status.refusal =
+        ledger::error(Code::E_SIG, "a signature does not verify for this chain", "signatures[0]");
+    rejections_.push_back({chain_.time_ms(), Code::E_SIG, "a signature does not verify for this chain",
+                           "signatures[0]", (*envelope)->id(),
+                           crypto::to_hex((*envelope)->keys().front().view())});
     return status;
   }
   if (status_locked((*envelope)->id()).status == Status::kUnknown) {

@@ -26,7 +26,7 @@ class FakeBackend final : public Backend {
   // The rest is for the test's thread, while the server runs.
   Goes goes = Goes::kFinal;
   std::optional<ledger::Error> refuses;  // every submission
-  std::optional<std::string> why_not_ready;
+  std::optional<UserMessage> why_not_ready;
   std::string why_not_leader, why_not_final;  // of its status, as the next
   std::vector<NodeStatus::Peer> peers{
       {.node_id = 1, .role = "voter", .up = true, .program = "1.2.3", .rules = 2},
@@ -69,7 +69,7 @@ class FakeBackend final : public Backend {
   [[nodiscard]] ledger::Result<std::optional<Bytes>> stored_block(std::uint64_t height) const override;
   [[nodiscard]] std::string metrics() const override { return "circula_blocks_total 3\n"; }
   [[nodiscard]] bool alive() const override { return is_alive; }
-  [[nodiscard]] std::optional<std::string> not_ready() const override { return why_not_ready; }
+  [[nodiscard]] std::optional<UserMessage> not_ready() const override { return why_not_ready; }
   [[nodiscard]] bool is_state_damaged() const override { return state_damaged; }
   [[nodiscard]] std::uint64_t lacks_before() const override { return history_lacks_before; }
   void submit(Bytes envelope, WaitFor wait, std::chrono::milliseconds timeout,

@@ -16,7 +16,7 @@ class PersonalDataScreen : public ::testing::Test {
     const ledger::EnvelopePtr envelope = chain.envelope(records);
     if (!may_contain_personal_data(*envelope)) return "not screened";
     const auto screened = screen_personal_data(chain.ledger(), *envelope, chain.time_ms());
-    return screened ? "admitted" : screened.error().detail;
+    return screened ? "admitted" : screened.error().detail.text();
   }
   RecordSpec asset(const std::function<void(ledger::proto::AssetDescription&)>& alter = [](auto&) {}) {
     RecordSpec record = chain.asset_spec("provider", "Roads");

@@ -114,7 +114,7 @@ int main(int count, char** arguments) {
   if (options.lie != circula::sim::Lie::kNone && options.nodes < circula::sim::kVotersForLiar)
     return refuse("of three voters none may lie");
   if (auto ready = circula::crypto::init(); !ready) {
-    std::fprintf(stderr, "circula-sim: %s\n", ready.error().detail.c_str());
+    std::fprintf(stderr, "circula-sim: %s\n", ready.error().detail.text().c_str());
     return 9;
   }
   return shrunk.empty() ? run(options) : report_shrunk(options, shrunk);

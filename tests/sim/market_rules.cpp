@@ -6,7 +6,7 @@ namespace circula::sim {
 
 std::string MarketRules::executed(const ledger::Ledger& ledger, const ledger::ExecutedBlock& block) {
   auto told = ledger::testing::tell_rules(ledger, block, {money_.get(), holders_.get()}, findings_);
-  if (!told) return told.error().detail;
+  if (!told) return told.error().detail.text();
   return first_finding();
 }
 

@@ -305,7 +305,7 @@ std::string Officers::judge(ledger::Ledger& ledger, std::uint64_t now_ms, const 
   if (!is_open) return {};
   chain_.set_time_ms(now_ms);
   const auto tried = ledger.dry_run(*chain_.envelope({enactment(decision.id)}), now_ms);
-  if (!tried) return tried.error().detail;
+  if (!tried) return tried.error().detail.text();
   const ledger::Code code = tried->front().error.code;
   sometimes<"a decision has been overtaken by another">(code == ledger::Code::E_CONFLICT);
   return code == ledger::Code::E_OK ? "a decision could count, and does not" : "";

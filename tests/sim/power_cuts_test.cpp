@@ -51,7 +51,7 @@ class Trial {
         if (!write(**opened) && !disk_.is_dark()) wrong = "refuses a write on a good disk";
       }
     } else if (!disk_.is_dark()) {
-      wrong = "does not open: " + opened.error().detail;
+      wrong = "does not open: " + opened.error().detail.text();
     }
     if (opened) opened->reset();
     disk_.power_cut();
@@ -81,7 +81,7 @@ class Trial {
                                         found[{key.begin(), key.end()}] = {value.begin(), value.end()};
                                         return true;
                                       });
-    if (!scanned) return disk_.is_dark() ? "" : "cannot be read: " + scanned.error().detail;
+    if (!scanned) return disk_.is_dark() ? "" : "cannot be read: " + scanned.error().detail.text();
     if (found != acknowledged_ && found != with_last_) return "holds other rows than it acknowledged";
     acknowledged_ = with_last_ = std::move(found);
     return "";

@@ -73,7 +73,7 @@ void World::audit() {
     }
     return true;
   });
-  if (!read) throw Violation("storage", read.error().detail);
+  if (!read) throw Violation("storage", read.error().detail.text());
   for (const auto& [record, times] : decided) {
     if (times > 1)
       throw Violation("exactly-once", "a record has " + std::to_string(times) + " entries that decided");

@@ -31,13 +31,14 @@ void SimNode::start() {
   ++life_;
   if (files_) return start_from_files();
   auto opened = ledger::Ledger::open(world_.chain().genesis(), *state_, *index_);
-  if (!opened) throw Violation("recovery", "node " + std::to_string(id_) + ": " + opened.error().detail);
+  if (!opened)
+    throw Violation("recovery", "node " + std::to_string(id_) + ": " + opened.error().detail.text());
   ledger_ = std::move(*opened);
   while (ledger_->position().height < disk_.final_checkpoint.height) {
     const auto block = disk_.chain.find(ledger_->position().height + 1);
     if (block == disk_.chain.end()) throw Violation("recovery", "a final block is not in chain/");
     if (auto executed = ledger_->execute(*block->second); !executed)
-      throw Violation("recovery", executed.error().detail);
+      throw Violation("recovery", executed.error().detail.text());
   }
   recover(remember());
   drain();

@@ -146,9 +146,9 @@ void SimNode::end(const ledger::Error& why) {
   // A read in the background may have failed before the disk was healed, and shows with the next write.
   const bool was_healed = life_ > healed_life_;
   if (!files_ || !is_fault_of_disk(why.code) || was_healed)
-    throw Violation("storage", "node " + std::to_string(id_) + ": " + why.detail);
+    throw Violation("storage", "node " + std::to_string(id_) + ": " + why.detail.text());
   sometimes<"a node ends because its disk fails">();
-  world_.trace(id_, "ends", crypto::as_bytes(why.detail));
+  world_.trace(id_, "ends", crypto::as_bytes(why.detail.text()));
   forget();
   files_->is_dark() && world_.random().chance(500'000) ? files_->lose_power() : files_->end_process();
   world_.saw_end(id_);
@@ -186,7 +186,7 @@ void SimNode::replace_files(bool by_empty) {
   if (taken) {
     check_kept(*restored);
   } else if (taken.error().code != ledger::Code::E_STORAGE_CORRUPT) {
-    throw Violation("recovery", "node " + std::to_string(id_) + ": " + taken.error().detail);
+    throw Violation("recovery", "node " + std::to_string(id_) + ": " + taken.error().detail.text());
   }
   files_->end_process();
   files_->replace(by_empty);

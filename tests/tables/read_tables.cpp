@@ -102,13 +102,14 @@ json::value read_file(const json::object& request) {
   if (const json::value* kind = request.if_contains("kind")) {
     const auto sheet = importing::read_sheet(
         *node::imports::definition().find(std::string(kind->as_string())), bytes, {options});
-    return sheet ? import_json(*sheet) : json::value(sheet.error().detail);
+    return sheet ? import_json(*sheet) : json::value(sheet.error().detail.text());
   }
   const auto found = tables::read_tables(bytes, request.at("encoding").as_string());
   const auto statement = bank::read_statement(bytes, options);
   json::object result;
-  result["tables"] = found ? json::value(array_of(*found, table_json)) : json::value(found.error().detail);
-  result["statement"] = statement ? statement_json(*statement) : json::value(statement.error().detail);
+  result["tables"] =
+      found ? json::value(array_of(*found, table_json)) : json::value(found.error().detail.text());
+  result["statement"] = statement ? statement_json(*statement) : json::value(statement.error().detail.text());
   return result;
 }
 

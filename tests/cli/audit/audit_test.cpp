@@ -10,6 +10,8 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
+#include "tests/ledger/provoked_error.h"
+
 namespace circula::cli::testing {
 namespace {
 
@@ -29,6 +31,7 @@ TEST(AuditCommand, has_a_code_for_what_it_finds) {
   const CommandRun found = run({"audit", "--dir", scratch / "broken", "--json"});
   EXPECT_EQ(found.exit, 8);
   EXPECT_NE(found.err.find("\"code\":\"E_FINDINGS\""), std::string::npos) << found.err;
+  ledger::test::expect_provoked_in(found.err);
   EXPECT_EQ(found.out.find("\"findings\":0"), std::string::npos) << found.out;
 }
 

@@ -47,7 +47,7 @@ class Client : public ::testing::Test {
            if (checks_session_first_ && !was_signed_in_)
              return respond(Response::problem(error(Code::E_SESSION, ""), request.trace));
            if (++asked_ <= rejections_) {
-             Response rejected = Response::problem(error(rejection_, reason_), request.trace);
+             Response rejected = Response::problem(error(rejection_, UserMessage(reason_)), request.trace);
              rejected.headers = {{"Retry-After", "0"}};
              return respond(std::move(rejected));
            }
@@ -171,7 +171,7 @@ TEST_F(Client, stops_waiting_for_views) {
   rejections_ = 1000;
   rejection_ = Code::E_UNAVAILABLE;
   reason_ = "this node is still building its views; retry later";
-  EXPECT_EQ(ask(server_->origin()).error().detail, reason_);
+  EXPECT_EQ(ask(server_->origin()).error().detail.text(), reason_);
   EXPECT_EQ(asked_, 120);
 }
 

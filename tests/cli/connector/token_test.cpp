@@ -34,7 +34,7 @@ class Tokens : public ::testing::Test {
                                     {"exp", kNow + 60}},
                                    in_claims);
     const auto verified = verify_token(input + "." + crypto::to_base64url(key.sign(input).view()), chain);
-    return verified ? "" : verified.error().detail;
+    return verified ? "" : verified.error().detail.text();
   }
 
   const crypto::SigningKey key = ledger::testing::named_key("buyer");

@@ -69,16 +69,17 @@ TEST_F(Founding, makes_a_signed_genesis_and_its_policy) {
   EXPECT_EQ(answer.at("fingerprint").as_string(), genesis->fingerprint());
 }
 
-TEST_F(Founding, defaults_to_rules_3_and_refuses_rules_2_in_production) {
+TEST_F(Founding, defaults_to_rules_4_and_refuses_rules_2_in_production) {
   init_members();
   const auto rules = [&](const std::vector<std::string>& more) {
     assemble(more);
     const auto file = ledger::read_genesis_file(read_text(draft()));
     return ledger::Genesis::decode(file.value().genesis).value().message().rules();
   };
-  EXPECT_EQ(rules({}), 3u);
+  EXPECT_EQ(rules({}), 4u);
+  EXPECT_EQ(rules({"--rules", "3"}), 3u);
   EXPECT_EQ(rules({"--rules", "1"}), 1u);
-  EXPECT_EQ(rules({"--profile", "rehearsal"}), 3u);
+  EXPECT_EQ(rules({"--profile", "rehearsal"}), 4u);
   EXPECT_EQ(rules({"--profile", "rehearsal", "--rules", "2"}), 2u);
   EXPECT_EQ(rules({"--clock", "scripted", "--rules", "2"}), 2u);
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",

@@ -20,7 +20,7 @@ class NodeHealth : public node::testing::ApiServer {
     backend.health_now = {
         {{.kind = node::FindingKind::kDoesNotCount,
           .node = node,
-          .text = "node " + std::to_string(node) + " does not count as a voter",
+          .text = UserMessage("node {} does not count as a voter", node),
           .remedy =
               "replace it by a new node with a sentence that is longer than a terminal of eighty columns",
           .command = "circula voter replace 1 NEW.invite.json"}},

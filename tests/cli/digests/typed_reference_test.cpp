@@ -66,7 +66,7 @@ TEST(TypedReference, is_the_same_however_its_file_was_saved) {
 TEST(TypedReference, refuses_characters_that_depend_on_the_unicode_version) {
   for (const char* typed : {"T-\u019B", "T-\u0264", "T-\uA7D3", "T-\uA7D5", "T-\U00010791", "T-\U00050000"})
     EXPECT_EQ(digest(typed), "E_USAGE") << typed;
-  EXPECT_NE(reference_digest("T-\u019B").error().detail.find("U+019B"), std::string::npos);
+  EXPECT_NE(reference_digest("T-\u019B").error().detail.text().find("U+019B"), std::string::npos);
   const std::string ideograph = "\U0002EBF0";  // new in Unicode 15.1
   EXPECT_EQ(digest(ideograph), crypto::to_hex(crypto::sha256(ideograph).view()));
 }

@@ -9,6 +9,7 @@
 #include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
 #include "tests/cli/command_run.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::cli::testing {
@@ -80,7 +81,8 @@ TEST_F(Drafts, name_whose_signature_is_missing) {
   const auto sealed = draft.seal();
   ASSERT_FALSE(sealed);
   EXPECT_EQ(sealed.error().code, ledger::Code::E_DRAFT);
-  EXPECT_NE(sealed.error().detail.find(test_oid(2)), std::string::npos);
+  EXPECT_NE(sealed.error().detail.text().find(test_oid(2)), std::string::npos);
+  ledger::test::expect_provoked_error(sealed.error());
 }
 
 TEST_F(Drafts, refuse_the_signature_of_a_stranger) {
@@ -144,7 +146,8 @@ TEST_F(Drafts, have_no_key_twice) {
   const auto read = read_draft(text);
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().code, ledger::Code::E_DRAFT);
-  EXPECT_NE(read.error().detail.find("duplicate key \"records\""), std::string::npos) << read.error().detail;
+  EXPECT_NE(read.error().detail.text().find("duplicate key \"records\""), std::string::npos)
+      << read.error().detail;
 }
 
 TEST_F(Drafts, of_different_records_do_not_merge) {

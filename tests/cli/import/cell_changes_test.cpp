@@ -166,7 +166,7 @@ TEST(CellChanges, api_addresses_match_the_vectors) {
 // The cells of all rows, or the file's error.
 std::string catalogue_cells(const std::string& file) {
   const auto sheet = read_sheet(*imports::definition().find("catalogue"), file, {});
-  if (!sheet) return sheet.error().detail;
+  if (!sheet) return sheet.error().detail.text();
   std::string text;
   for (const InputRow& row : sheet->rows) text += json::serialize(row.cells);
   return text;

@@ -17,7 +17,7 @@ const imports::Kind& import_kind(std::string_view name) { return *imports::defin
 std::string column_of(std::string_view kind, const std::string& column, std::string_view file,
                       const SheetOptions& options = {}) {
   auto sheet = read_sheet(import_kind(kind), file, options);
-  if (!sheet) return sheet.error().detail;
+  if (!sheet) return sheet.error().detail.text();
   const imports::CodeLabels labels;
   const imports::PlanRequest request{import_kind(kind), labels, {}, "", 0, "zh"};
   std::string text;

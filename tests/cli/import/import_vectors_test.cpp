@@ -78,7 +78,7 @@ TEST(ImportSheet, passes_the_shared_vectors) {
     SCOPED_TRACE(vector.name);
     const auto [kind, columns] = split_once(vector.import, ' ');
     const auto sheet = read_sheet(*imports::definition().find(kind), vector.bytes, vector.options);
-    std::string result = sheet ? "" : sheet.error().detail;
+    std::string result = sheet ? "" : sheet.error().detail.text();
     if (!vector.undecided.empty()) {
       EXPECT_NE(result.find("--column " + vector.undecided + "="), std::string::npos) << result;
     } else if (!vector.error.empty()) {

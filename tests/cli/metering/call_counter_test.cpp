@@ -70,13 +70,13 @@ class GatewayLogs : public ::testing::Test {
   std::uint64_t calls(const std::string& log) {
     return count({plain(log)}).value().by_contract.at("A").calls;
   }
-  std::vector<std::string> overlaps(const std::string& one, const std::string& other = "") {
+  std::vector<UserMessage> overlaps(const std::string& one, const std::string& other = "") {
     return count({plain(one), plain(other)}).value().overlaps;
   }
   Result<CallCounts> count(const std::vector<std::string>& paths) { return count_calls(paths, rules_); }
   std::string refusal(const std::vector<std::string>& paths) {
     const auto counts = count(paths);
-    return counts ? "" : counts.error().detail;
+    return counts ? "" : counts.error().detail.text();
   }
 
   ledger::test::ScratchDirectory directory_;
@@ -230,7 +230,7 @@ TEST_F(GatewayLogs, preflights_count_only_on_request) {
 
 TEST_F(GatewayLogs, copied_lines_are_an_overlap) {
   EXPECT_THAT(overlaps(calls_between(0, 10), calls_between(8, 20)),
-              ElementsAre(fmt::format("a run of at least 2 calls at {}:1 repeats the run at {}:9",
+              ElementsAre(UserMessage("a run of at least 2 calls at {}:1 repeats the run at {}:9",
                                       directory_ / "2", directory_ / "1")));
   EXPECT_THAT(overlaps(calls_between(4, 9), calls_between(0, 20)), ElementsAre(HasSubstr("5 calls")));
   EXPECT_THAT(overlaps(calls_between(0, 10) + calls_between(5, 20)), ElementsAre(HasSubstr("5 calls")));
@@ -282,7 +282,7 @@ TEST_F(GatewayLogs, a_running_total_proves_earlier_calls) {
     logs.compare_total("A", counts.by_contract.at("A"), total,
                        kFirstOfMarch + (day - 1) * ledger::kSecondsPerDay);
     const auto checked = logs.check_complete(allows_gaps);
-    return checked ? "" : checked.error().detail;
+    return checked ? "" : checked.error().detail.text();
   };
   EXPECT_EQ(review(1, 10, false), "");
   EXPECT_EQ(review(2, 40, false), "");
@@ -314,9 +314,10 @@ TEST(KeyTable, each_key_has_one_contract) {
   const std::string one = "ct-" + std::string(26, '0'), other = "ct-1" + std::string(25, '0');
   EXPECT_EQ(read_key_table("客户;合同编号;API key\r\n甲;" + one + ";007\r\n").value(),
             (ContractsByKey{{"007", one}}));
-  EXPECT_THAT(read_key_table("key,contract\na," + one + "\na," + other).error().detail, HasSubstr("row 3"));
+  EXPECT_THAT(read_key_table("key,contract\na," + one + "\na," + other).error().detail.text(),
+              HasSubstr("row 3"));
   EXPECT_THAT(read_key_table("key,contract\na,ct-000000").error().detail, HasSubstr("full contract id"));
-  EXPECT_THAT(read_key_table("a," + one).error().detail, HasSubstr("headings"));
+  EXPECT_THAT(read_key_table("a," + one).error().detail.text(), HasSubstr("headings"));
 }
 
 }  // namespace

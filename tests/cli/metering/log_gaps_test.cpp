@@ -46,7 +46,7 @@ std::vector<LogTimes> dated_logs(const Schedule& schedule, const std::set<int>& 
   return logs;
 }
 
-std::vector<std::string> gaps_in(const std::vector<LogTimes>& logs) { return find_log_gaps(logs, kMarch); }
+std::vector<UserMessage> gaps_in(const std::vector<LogTimes>& logs) { return find_log_gaps(logs, kMarch); }
 
 TEST(LogGaps, complete_logs_have_none) {
   for (const Schedule schedule : {all_day, once_a_day, office_hours}) {

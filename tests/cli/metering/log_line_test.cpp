@@ -17,7 +17,7 @@ std::string parsed_call(const std::string& line, std::string_view source = "", s
   LogLayout layout{parse_contract_key(source).value()};
   if (!format.empty()) layout.format = LogFormat::parse(format).value();
   const auto parsed = parse_log_line(line, layout);
-  if (!parsed) return parsed.error().detail;
+  if (!parsed) return parsed.error().detail.text();
   if (!*parsed) return "diagnostic";
   const LoggedCall& call = **parsed;
   return fmt::format("{}|{}|{}|{}|{}", call.time - kFirstOfMarch, call.method, call.status, call.key,

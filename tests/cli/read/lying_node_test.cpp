@@ -251,7 +251,8 @@ TEST_F(LyingNode, says_no_names_by_which_something_is_signed) {
   const auto refused = Names(client, home_).oid("@buyer 1");
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().code, Code::E_USAGE);
-  EXPECT_NE(refused.error().detail.find(chain.oid("buyer")), std::string::npos) << refused.error().detail;
+  EXPECT_NE(refused.error().detail.text().find(chain.oid("buyer")), std::string::npos)
+      << refused.error().detail;
   EXPECT_TRUE(
       cli::write_text(home_.path("aliases.json"), R"({"buyer 1": ")" + chain.oid("provider") + "\"}"));
   EXPECT_EQ(Names(client, home_).oid("@buyer 1").value(), chain.oid("provider"));

@@ -105,7 +105,7 @@ std::string described(const Comparison& comparison) {
 
 void check_vector(const Vector& vector, const std::string& bytes) {
   const auto statement = read_statement(bytes, vector.options);
-  const std::string result = !statement      ? statement.error().detail
+  const std::string result = !statement      ? statement.error().detail.text()
                              : vector.period ? described(compare(*statement, vector.account, *vector.period))
                                              : described(*statement);
   if (vector.error.empty()) {
@@ -161,7 +161,7 @@ TEST(Reconcile, a_mutated_file_is_read_or_refused_with_a_short_message) {
         for (int edit = 0; edit <= round % 3; ++edit)
           bytes[random() % bytes.size()] = kBytes[random() % kBytes.size()];
         const auto statement = read_statement(bytes, vector.options);
-        EXPECT_LT(statement ? 0 : statement.error().detail.size(), 2000U) << vector.name;
+        EXPECT_LT(statement ? 0 : statement.error().detail.text().size(), 2000U) << vector.name;
       }
     }
   }

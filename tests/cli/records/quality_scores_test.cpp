@@ -10,7 +10,7 @@ namespace {
 // The scores in the order of the file, or the error.
 std::string scores_in(const std::string& file) {
   const auto scores = read_quality_scores(file);
-  if (!scores) return scores.error().detail;
+  if (!scores) return scores.error().detail.text();
   std::string text;
   for (const auto& score : *scores) text += boost::json::serialize(score.value()) + " ";
   return text;

@@ -6,9 +6,9 @@
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
-#include "cli/shell/catalogue.h"
 #include "cli/shell/end_option.h"
 #include "cli/shell/language.h"
+#include "node/messages/catalogue.h"
 #include "tests/ledger/kept_text.h"
 #include "tests/paths.h"
 
@@ -16,7 +16,7 @@ namespace circula::cli::testing {
 namespace {
 
 boost::json::object bilingual(std::string_view english) {
-  return {{"en", english}, {"zh", chinese_catalogue().translate(english)}};
+  return {{"en", english}, {"zh", node::chinese_catalogue().translate(english)}};
 }
 
 // Empty if the kind of value follows from the descriptor.

@@ -42,7 +42,7 @@ class BodyFields : public ::testing::Test {
     EXPECT_TRUE(client);
     Names names(*client, *shell.home());
     const auto record = make_record(shell, names, kind, arguments);
-    if (!record) return std::string(ledger::name(record.error().code)) + " " + record.error().detail;
+    if (!record) return std::string(ledger::name(record.error().code)) + " " + record.error().detail.text();
     return boost::json::serialize(record->body);
   }
   std::string made(const Field& field, const std::vector<std::string>& typed,

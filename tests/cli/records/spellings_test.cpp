@@ -77,7 +77,7 @@ class Spellings : public ::testing::Test {
     auto client = NodeClient::make_for(shell, node_->origin()).value();
     Names names(client, shell.home().value());
     const auto record = make_record(shell, names, kind, arguments);
-    return record ? boost::json::serialize(record->body) : record.error().detail;
+    return record ? boost::json::serialize(record->body) : record.error().detail.text();
   }
   // The same for one row, without the others that its kind requires.
   std::string body_of(const BodyRow& row, std::string_view option, const std::string& text) {

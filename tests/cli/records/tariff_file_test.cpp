@@ -14,7 +14,7 @@ namespace {
 // "END@MICROS " for each tier, or the error.
 std::string tiers_in(std::string_view file) {
   const auto read = read_tariff(file, "CNY", "call");
-  if (!read) return read.error().detail;
+  if (!read) return read.error().detail.text();
   std::string text;
   for (const auto& tier : read->tariff.tiers())
     text += fmt::format("{}@{} ", tier.up_to_units(), tier.price_micros());

@@ -17,7 +17,7 @@ std::string last_days(const std::string& through, const std::string& monthly,
   const auto dates = contract_dates(record_arguments({{"through", through}, {"monthly", monthly}}),
                                     order_end(at_time("2026-03-02T09:00:00+08:00")), at_time(now));
   return dates ? last_valid_text(dates->licence_end) + " " + last_valid_text(dates->delivery_due)
-               : dates.error().detail;
+               : dates.error().detail.text();
 }
 
 TEST(PurchaseDates, do_not_depend_on_the_day_of_the_run) {

@@ -16,7 +16,7 @@ Result<RevenueSplit> split_of(std::vector<std::string> shares, const std::string
 }
 
 std::string steps_of(const Result<RevenueSplit>& split) {
-  return split ? boost::json::serialize(split->terms().at("steps")) : split.error().detail;
+  return split ? boost::json::serialize(split->terms().at("steps")) : split.error().detail.text();
 }
 
 TEST(RevenueSplit, pays_the_fee_first_and_the_remainder_to_the_seller) {

@@ -48,18 +48,21 @@ TEST(Amount, isRefusedWithAnExampleWhenItIsMalformed) {
     const auto amount = parse_amount(text, currency);
     ASSERT_FALSE(amount) << text;
     EXPECT_EQ(amount.error().code, ledger::Code::E_USAGE);
-    EXPECT_TRUE(amount.error().detail.ends_with(amount_text(*parse_amount("12500", currency), currency)))
+    EXPECT_TRUE(
+        amount.error().detail.text().ends_with(amount_text(*parse_amount("12500", currency), currency)))
         << amount.error().detail;
   }
-  EXPECT_TRUE(
-      parse_amount("6 000", "CNY").error().detail.starts_with(R"(invalid amount "6 000": not a number)"));
+  EXPECT_TRUE(parse_amount("6 000", "CNY")
+                  .error()
+                  .detail.text()
+                  .starts_with(R"(invalid amount "6 000": not a number)"));
 }
 
 TEST(Amount, mustBeInRangeAndInAKnownCurrency) {
-  EXPECT_EQ(parse_amount("0.00", "CNY").error().detail,
+  EXPECT_EQ(parse_amount("0.00", "CNY").error().detail.text(),
             R"(invalid amount "0.00": it must be greater than 0)");
   EXPECT_EQ(parse_amount("0", "CNY", true).value(), 0);
-  EXPECT_TRUE(parse_amount("92233720368547758.08", "CNY").error().detail.ends_with("too large"));
+  EXPECT_TRUE(parse_amount("92233720368547758.08", "CNY").error().detail.text().ends_with("too large"));
   EXPECT_EQ(parse_amount("6000", "RMB").error().code, ledger::Code::E_CURRENCY);
   EXPECT_EQ(parse_amount("6000.5", "XTS", false, 2).value(), 600'050);
 }

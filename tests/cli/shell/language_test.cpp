@@ -7,9 +7,18 @@
 #include <set>
 
 #include "cli/shell/command.h"
+#include "ledger/storage/directory.h"
+#include "ledger/storage/durable_file.h"
+#include "node/chain/config.h"
+#include "node/chain/node_files.h"
+#include "node/http/http_server.h"
+#include "node/messages/message_json.h"
+#include "node/messages/stored_text.h"
 #include "tests/cli/command_run.h"
 #include "tests/corpus/corpus.h"
-#include "tests/paths.h"
+#include "tests/corpus/released_rules.h"
+#include "tests/ledger/provoked_error.h"
+#include "tests/ledger/scratch_directory.h"
 
 namespace circula::cli::testing {
 namespace {
@@ -20,15 +29,17 @@ bool help_is_chinese(std::string_view line, const Variables& variables = {}) {
   return help.out.find("用法") != std::string::npos;
 }
 
-// Whether the translation is Chinese and has no two English words in a row, outside quotes, commands and
-// the reason for a veto, which is user text.
-::testing::AssertionResult translates_fully(std::string_view english) {
+// Two English words in a row, outside quotes, commands and the reason for a veto, which is user text.
+bool has_english_prose(const std::string& text) {
   static const std::regex literal(R"(`[^`]*`|"[^"]*"|“.*?”|否决该决议：.*|circula[ -~]*|--[a-z-]+)");
   static const std::regex prose("\\b[A-Za-z][a-z]+ [a-z]{2,}\\b");
+  return std::regex_search(std::regex_replace(text, literal, "_"), prose);
+}
+
+::testing::AssertionResult translates_fully(const UserMessage& english) {
   const LanguageScope chinese(Language::kChinese);
   const std::string text = translated(english);
-  if (english.empty() ||
-      (text != english && !std::regex_search(std::regex_replace(text, literal, "_"), prose)))
+  if (english.empty() || (text != english.text() && !has_english_prose(text)))
     return ::testing::AssertionSuccess();
   return ::testing::AssertionFailure() << english << " => " << text;
 }
@@ -55,28 +66,80 @@ TEST(Language, changes_only_the_title_of_a_json_error) {
 }
 
 TEST(Language, covers_all_help_and_explanations) {
-  std::set<std::string_view> texts;
-  for (const Option& option : global_options()) texts.insert(option.help);
+  std::set<std::string_view> seen;
+  const auto check = [&](std::string_view text, const UserMessage* composed = nullptr) {
+    if (!seen.insert(text).second) return;
+    EXPECT_TRUE(translates_fully(composed != nullptr ? *composed : text));
+  };
+  for (const Option& option : global_options()) check(option.help);
   for (const Command& command : all_commands()) {
-    texts.insert({command.summary, command.details, command.heading});
-    for (const Option& option : command.options) texts.insert(option.help);
+    check(command.summary);
+    check(command.heading);
+    check(command.details, command.details_message);
+    for (const Option& option : command.options) check(option.help, option.help_message);
   }
-  for (const ledger::OutcomeRow& row : ledger::outcome_table()) texts.insert({row.cause, row.remedy});
-  for (const std::string_view text : texts) EXPECT_TRUE(translates_fully(text));
+  for (const ledger::OutcomeRow& row : ledger::outcome_table()) {
+    check(row.cause);
+    check(row.remedy);
+  }
 }
 
-// These are real errors, with their values and nested messages, for every code that a rule can return.
+// Real errors with their arguments, as a dry run returns them and as the node recovers them from index/.
 TEST(Language, covers_every_rejection_in_the_corpora) {
-  std::set<std::string> details;
-  for (const char* file : {"tests/corpus/rules-1.pb", "tests/corpus/rules-2.pb"}) {
-    for (const corpus::Chain& chain : corpus::read_corpus(paths::source(file))) {
+  std::map<std::string, UserMessage> details;
+  for (const std::uint32_t rules : corpus::kReleasedVersions) {
+    for (const corpus::Chain& chain : corpus::read_corpus(corpus::corpus_file(rules))) {
       corpus::Execution execution(chain.genesis);
       for (const auto& block : chain.blocks) (void)execution.execute(block.stored());
-      details.insert(execution.rejections().begin(), execution.rejections().end());
+      for (const UserMessage& detail : execution.rejections()) details.emplace(detail.text(), detail);
     }
   }
   ASSERT_GT(details.size(), 100U);
-  for (const std::string& detail : details) EXPECT_TRUE(translates_fully(detail));
+  for (const auto& [stored, detail] : details) {
+    EXPECT_TRUE(translates_fully(detail));
+    EXPECT_TRUE(translates_fully(node::identify_stored(stored)));
+  }
+}
+
+// The other codes are recorded by the tests that ledger/values/outcome_tests.inc names.
+TEST(Language, records_the_errors_of_local_files_and_options) {
+  for (const char* line : {"explain --jsno", "draft show missing.draft"})
+    ledger::test::expect_provoked_in(run(words_of_line(std::string(line) + " --json")).err);
+  ledger::test::expect_provoked_error(node::parse_config("node_id = 1\nveiws = true", "/").error());
+  for (const int number : {ENOSPC, EIO}) {
+    errno = number;
+    ledger::test::expect_provoked_error(ledger::disk_error("cannot open {}", "chain/LOG"));
+  }
+  const ledger::test::ScratchDirectory scratch;
+  ledger::test::expect_provoked_error(node::load_node_keys("keys").error());
+  std::ofstream(scratch / "VERSION") << "garbage";
+  ledger::test::expect_provoked_error(
+      ledger::claim_directory(ledger::system_disk(), scratch.path().string(), {1, 1}).error());
+  // A node exits with this code, and gives no detail.
+  ledger::test::expect_provoked_in(node::Response::problem(error(Code::E_OUT_OF_MEMORY, ""), "").body);
+}
+
+TEST(Language, prints_every_error_code_without_english) {
+  const auto errors = ledger::test::provoked_errors();
+  std::atomic<const boost::json::object*> served = nullptr;
+  const auto refuse = [&](const node::Request&, const node::Respond& respond) {
+    respond(node::Response::json(400, boost::json::serialize(*served.load())));
+  };
+  std::vector<node::Route> routes;
+  routes.push_back({node::Method::get, "/v1/status", node::Visibility::public_, "", refuse});
+  const auto server = node::HttpServer::start({}, node::RouteTable::make(std::move(routes)).value()).value();
+  const ledger::test::ScratchDirectory scratch;
+  for (const ledger::OutcomeRow& row : ledger::outcome_table()) {
+    if (row.reserved() || row.code == Code::E_OK) continue;
+    SCOPED_TRACE(row.name);
+    ASSERT_TRUE(errors.contains(std::string(row.name)));
+    served = &errors.at(std::string(row.name));
+    EXPECT_TRUE(translates_fully(node::detail_at(*served.load())));
+    const CommandRun shown =
+        run({"status", "--url", server->origin(), "--lang", "zh"}, {{"HOME", scratch / "home"}});
+    EXPECT_NE(shown.err.find(row.chinese), std::string::npos) << shown.err;
+    EXPECT_FALSE(has_english_prose(shown.err)) << shown.err;
+  }
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ using ledger::Code;
 using ::testing::HasSubstr;
 
 std::string remedy_for(Code code, const std::string& detail, std::string_view command = "submit refund") {
-  return fitting_remedy(ledger::error(code, detail), command);
+  return fitting_remedy(ledger::error(code, UserMessage(detail)), command).text();
 }
 
 TEST(Remedy, is_omitted_if_the_detail_has_its_own_fix) {

@@ -126,5 +126,10 @@ TEST(QuotedText, folds_wide_characters_in_time) {
             "\"公交车位置数据公\"\n  + \"交车位置数据\"");
 }
 
+TEST(QuotedText, keeps_numbers_whole_and_punctuation_off_the_start_of_a_row) {
+  EXPECT_EQ(sentence_rows("合同终止后3650天内", {0, 0, 13}), "合同终止后\n+ 3650天内");
+  EXPECT_EQ(sentence_rows("合同终止日期：今天", {0, 0, 13}), "合同终止日\n+ 期：今天");
+}
+
 }  // namespace
 }  // namespace circula::cli::testing

@@ -16,7 +16,7 @@ std::string asked(const std::map<std::string, std::string>& options) {
   const auto now = [] { return *ledger::parse_time("2023-05-17T12:00:00+08:00"); };
   const auto period = statement_period(arguments, [&now] { return Result<ledger::Seconds>(now()); });
   return period ? period_name(*period)
-                : std::string(ledger::name(period.error().code)) + ": " + period.error().detail;
+                : std::string(ledger::name(period.error().code)) + ": " + period.error().detail.text();
 }
 
 TEST(StatementPeriod, is_what_people_call_it) {

@@ -120,7 +120,7 @@ TEST_F(Outbox, names_a_damaged_file_and_gives_the_others) {
   ASSERT_EQ(outbox.entries.size(), 1u);
   EXPECT_EQ(outbox.entries.front().path, good->path);
   ASSERT_EQ(outbox.damaged.size(), 1u);
-  EXPECT_TRUE(outbox.damaged.front().detail.starts_with(damaged)) << outbox.damaged.front().detail;
+  EXPECT_TRUE(outbox.damaged.front().detail.text().starts_with(damaged)) << outbox.damaged.front().detail;
   EXPECT_TRUE(std::filesystem::exists(damaged));
 }
 

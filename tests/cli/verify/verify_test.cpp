@@ -221,7 +221,7 @@ TEST_F(VerifiedFiles, accuse_only_by_what_reads_well) {
     if (!verdict.contradicts) continue;
     ++accusations;
     EXPECT_TRUE(ledger::read_receipt(changed)) << at;
-    EXPECT_EQ(verdict.steps.back().text.find("that the trust policy lists"), std::string::npos) << at;
+    EXPECT_EQ(verdict.steps.back().text.text().find("that the trust policy lists"), std::string::npos) << at;
   }
   EXPECT_GT(accusations, 500U) << "records, effects, signatures and paths";
 }

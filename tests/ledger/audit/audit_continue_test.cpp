@@ -103,7 +103,7 @@ TEST_F(Continued, is_of_one_chain_and_of_a_whole_file) {
   EXPECT_EQ(read_audit_point(path).error().code, Code::E_FILE);
   // A sparse file above the size limit: only a reader that checks the first line first reports its kind.
   std::filesystem::resize_file(path, std::uintmax_t{65} << 30);
-  EXPECT_NE(read_audit_point(path).error().detail.find("was not written by"), std::string::npos);
+  EXPECT_NE(read_audit_point(path).error().detail.text().find("was not written by"), std::string::npos);
 
   const auto of_another = audit(AuditSample(1, {.voters = 3}), 1, first->end);
   ASSERT_FALSE(of_another);

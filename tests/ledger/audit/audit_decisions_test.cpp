@@ -103,7 +103,7 @@ class PlantedDecisions : public ::testing::Test {
   // What the audit says, without the subjects.
   std::string findings() {
     const auto report = testing::audit_of(chain_);
-    if (!report) return report.error().detail;
+    if (!report) return report.error().detail.text();
     std::string out;
     for (const AuditFinding& one : report->findings.kept())
       out += (out.empty() ? "" : "; ") + (one.rule == "I36" ? "" : one.rule + " ") +

@@ -6,6 +6,7 @@
 
 #include "ledger/storage/leveldb_storage.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::ledger {
@@ -32,6 +33,7 @@ TEST(AuditDirectory, of_an_empty_directory_has_nothing_to_audit_and_leaves_it_em
   EXPECT_FALSE(holds_a_chain(scratch.path().string()));
   EXPECT_EQ(name(audit_directory(scratch.path().string(), sample.genesis).error().code), "E_NOTHING");
   EXPECT_EQ(name(audit_directory(scratch / "nowhere", sample.genesis).error().code), "E_NOTHING");
+  test::expect_provoked_error(audit_directory("nowhere", sample.genesis).error());
   EXPECT_TRUE(std::filesystem::is_empty(scratch.path()));
 }
 

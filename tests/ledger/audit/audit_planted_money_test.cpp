@@ -106,7 +106,7 @@ class PlantedMoney : public ::testing::Test {
   // Their rules and texts, without the subjects.
   std::string findings() {
     const auto report = audit_of(chain_);
-    if (!report) return report.error().detail;
+    if (!report) return report.error().detail.text();
     std::string out;
     for (const AuditFinding& one : report->findings.kept())
       out += (out.empty() ? "" : "; ") + one.rule + one.text.substr(one.text.find(' '));

@@ -86,7 +86,7 @@ void PlantedChain::plant(Deed deed, std::vector<std::string> signers) {
 
 std::string PlantedChain::findings() {
   const auto whole = audit_of(*this);
-  if (!whole) return whole.error().detail;
+  if (!whole) return whole.error().detail.text();
   const std::string found = without_names(whole->findings.kept());
 
   const test::ScratchDirectory scratch;
@@ -99,7 +99,7 @@ std::string PlantedChain::findings() {
     for (std::size_t at = 0; at < count; ++at) file->block(encode_block(blocks()[at])).value();
     file->finish().value();
     auto part = audit_file(path, options);
-    if (!part) return part.error().detail;
+    if (!part) return part.error().detail.text();
     std::vector<AuditFinding> all = part->earlier.kept;
     all.insert(all.end(), part->findings.kept().begin(), part->findings.kept().end());
     if (count == blocks().size()) {

@@ -434,7 +434,9 @@ TEST_F(Clearing, stops_new_deals_but_not_signed_ones_when_either_exchange_leaves
 
 TEST_F(Clearing, delays_an_exchanges_release_until_it_has_settled) {
   add_exchange("successor");
-  const auto refusal = [&] { return decide(release(kHost, "successor"), {kHost, "successor"}).detail; };
+  const auto refusal = [&] {
+    return decide(release(kHost, "successor"), {kHost, "successor"}).detail.text();
+  };
   member("local", kHost);
   deposit("local", kHost, 700);
   must(move(kHost, kHome, 700, "local"));

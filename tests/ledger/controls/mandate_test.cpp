@@ -16,7 +16,7 @@ class Mandates : public ControlledDeals {
   std::string refusal(const RecordSpec& record) {
     const Error outcome = chain.submit(record);
     EXPECT_EQ(name(outcome.code), "E_DELEGATION");
-    return outcome.detail;
+    return outcome.detail.text();
   }
   std::int64_t used() { return chain.read<proto::MandateState>(mandate_key(mandate))->used_minor(); }
   RecordSpec report(const ShortId& product, std::int64_t total_minor) {

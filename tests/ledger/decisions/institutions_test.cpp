@@ -224,7 +224,7 @@ TEST_F(Standing, of_a_bank_stays_while_it_serves_an_exchange) {
   decided(bank("exchange", "bank", "bank-2"), {"bank-2"});
   const Error refused = drop();
   EXPECT_EQ(refused.code, Code::E_IN_USE);
-  EXPECT_NE(refused.detail.find("appoint another bank"), std::string::npos) << refused.detail;
+  EXPECT_NE(refused.detail.text().find("appoint another bank"), std::string::npos) << refused.detail;
   decided(bank("exchange", "bank-2", "bank"));
   EXPECT_EQ(drop().code, Code::E_OK);
 }

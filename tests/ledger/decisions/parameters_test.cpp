@@ -43,7 +43,7 @@ TEST(Parameters, that_nodes_and_proofs_have_from_genesis_stay_as_they_are) {
   const auto refusal = [&](const std::string& name) {
     const Error refused = chain.decide(parameter(name, 0, 1));
     EXPECT_EQ(refused.code, Code::E_FORMAT);
-    return refused.detail;
+    return refused.detail.text();
   };
   EXPECT_EQ(refusal("finality_extra"), "finality_extra is fixed at genesis and cannot be changed");
   EXPECT_EQ(refusal("record_lifetime_max_ms"),

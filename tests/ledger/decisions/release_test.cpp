@@ -42,7 +42,7 @@ class Leaving : public Institutions {
   // What keeps it; empty: nothing does.
   std::string refusal(const proto::Proposal& proposal, const std::vector<std::string>& also = {}) {
     const Error outcome = decide(proposal, also);
-    return outcome.code == Code::E_OK ? "" : std::string(name(outcome.code)) + ": " + outcome.detail;
+    return outcome.code == Code::E_OK ? "" : std::string(name(outcome.code)) + ": " + outcome.detail.text();
   }
   RecordSpec funds(const std::string& name, const std::string& exchange, std::int64_t amount_minor) {
     proto::FundsIn body = chain_.funds_body(name, amount_minor);
@@ -337,7 +337,7 @@ TEST_F(Leaving, ends_orders_without_a_contract) {
   sign.signers = {"buyer", "exchange-2"};
   const Error refused = chain_.submit(sign);
   EXPECT_EQ(refused.code, Code::E_STATE);
-  EXPECT_SAYS(refused.detail, "is no longer a member");
+  EXPECT_SAYS(refused.detail.text(), "is no longer a member");
   EXPECT_EQ(submit(chain_.order_accept_spec("provider", open)), "E_STATE");
   move_clock(6 * kDayMs);
   for (const ShortId& one : {order, open})
@@ -365,7 +365,7 @@ TEST_F(Leaving, leaves_agreements_that_paid_it_a_fee_to_their_parties) {
       chain_.by_cdos(testing::kAgreement, chain_.version_body(sale.agreement, sale.product, 2, guaranteed),
                      {"provider", "vendor-b"}));
   EXPECT_EQ(refused.code, Code::E_STATE);
-  EXPECT_SAYS(refused.detail, "use its successor, " + oid("exchange-2"));
+  EXPECT_SAYS(refused.detail.text(), "use its successor, " + oid("exchange-2"));
   EXPECT_EQ(submit(chain_.by_cdos(testing::kAgreement, next("exchange-2"), {"provider", "exchange-2"})),
             "E_OK");
 }

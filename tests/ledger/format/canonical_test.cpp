@@ -37,7 +37,7 @@ std::string verdict(const Bytes& bytes, const google::protobuf::Descriptor& type
   const Result<void> result = check_canonical(bytes, type, limits);
   if (result) return "ok";
   EXPECT_EQ(result.error().code, Code::E_CANONICAL);
-  return result.error().field + ": " + result.error().detail;
+  return result.error().field + ": " + result.error().detail.text();
 }
 
 std::string verdict(std::string_view hex) { return verdict(wire(hex)); }

@@ -19,7 +19,8 @@ TEST(JsonText, has_no_key_twice_in_one_object) {
     const auto refused = parse_json(text);
     ASSERT_FALSE(refused) << text;
     EXPECT_EQ(refused.error().code, Code::E_FORMAT);
-    EXPECT_NE(refused.error().detail.find("duplicate key"), std::string::npos) << refused.error().detail;
+    EXPECT_NE(refused.error().detail.text().find("duplicate key"), std::string::npos)
+        << refused.error().detail;
   }
 }
 
@@ -53,7 +54,7 @@ TEST(JsonText, names_what_editors_and_people_do_to_it) {
   for (const auto& [text, cause] : causes) {
     const auto refused = parse_json(text);
     ASSERT_FALSE(refused) << text;
-    EXPECT_EQ(refused.error().detail.substr(0, cause.size()), cause) << text;
+    EXPECT_EQ(refused.error().detail.text().substr(0, cause.size()), cause) << text;
   }
 }
 

@@ -29,7 +29,7 @@ std::string read(std::string_view text, Sample& message) {
       message_from_json(json::parse(json::string_view(text.data(), text.size())), message);
   if (result) return "ok";
   EXPECT_EQ(result.error().code, Code::E_FORMAT);
-  return result.error().field + ": " + result.error().detail;
+  return result.error().field + ": " + result.error().detail.text();
 }
 
 std::string read(std::string_view text) {

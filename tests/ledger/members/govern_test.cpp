@@ -5,6 +5,7 @@
 
 #include "ledger/format/membership.h"
 #include "ledger/members/clock.pb.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/record_numbers.h"
 #include "tests/ledger/test_chain.h"
 
@@ -131,6 +132,7 @@ TEST_F(GovernNodes, a_voter_joins_with_two_thirds_after_the_veto_window) {
   EXPECT_EQ(vote("provider"), Code::E_ROLE);
   EXPECT_EQ(vote("bank"), Code::E_OK);
   EXPECT_EQ(enact("exchange"), Code::E_TOO_SOON) << outcome_.detail;
+  test::expect_provoked_error(outcome_);
   chain_.advance_ms(2 * kDayMs - 1);
   EXPECT_EQ(enact("exchange"), Code::E_TOO_SOON);
   chain_.advance_ms(1);

@@ -97,7 +97,7 @@ class AddedValues : public ::testing::TestWithParam<std::uint32_t> {
  protected:
   static void expect_unknown_before_rules_4(const Error& found, const std::string& detail) {
     EXPECT_EQ(found.code == Code::E_FORMAT, GetParam() < 4) << found.detail;
-    EXPECT_EQ(found.detail.find(detail) != std::string::npos, GetParam() < 4) << found.detail;
+    EXPECT_EQ(found.detail.text().find(detail) != std::string::npos, GetParam() < 4) << found.detail;
   }
   static Error decoded(const proto::Genesis& message) {
     const auto genesis = Genesis::decode(serialise_canonical(message));

@@ -107,7 +107,8 @@ TEST_F(Deposits, keep_their_reference_which_leads_to_them) {
   EXPECT_EQ(correct(id, "buyer", 1'000), "E_OK");
   const Error again = chain_.submit(spec("bank.finance", kFundsIn, body));
   EXPECT_EQ(again.code, Code::E_BANK_REF);
-  EXPECT_EQ(again.detail, "the bank reference is already used by " + object_text(ObjectKind::kDeposit, id));
+  EXPECT_EQ(again.detail.text(),
+            "the bank reference is already used by " + object_text(ObjectKind::kDeposit, id));
 }
 
 TEST_F(Deposits, go_into_the_guarantee_fund_and_out_of_it) {
@@ -189,7 +190,8 @@ TEST_F(Deposits, of_before_rules_2_have_no_subject_that_a_correction_could_name)
   old.step_to_rules_2();
   const Error refused = old.submit(record);
   EXPECT_EQ(refused.code, Code::E_NOT_FOUND);
-  EXPECT_TRUE(refused.detail.ends_with("deposits made before rules 2 cannot be corrected")) << refused.detail;
+  EXPECT_TRUE(refused.detail.text().ends_with("deposits made before rules 2 cannot be corrected"))
+      << refused.detail;
 }
 
 // Deposits, corrections and payouts in any order, against a few lines that know no subjects: what each has

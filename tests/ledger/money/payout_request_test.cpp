@@ -49,7 +49,7 @@ TEST_F(PayoutRequests, count_a_reference_once_for_its_payee) {
   const ShortId first = chain_.made_by(order("provider", 176'400, "rent May"));
   const Error again = chain_.submit(order("provider", 500, "rent May"));
   EXPECT_EQ(again.code, Code::E_DUPLICATE);
-  EXPECT_EQ(again.detail,
+  EXPECT_EQ(again.detail.text(),
             object_text(ObjectKind::kPayout, first) +
                 " already has this reference (1,764.00 CNY, ordered at 2023-03-28T18:40:00+08:00)");
   EXPECT_EQ(chain_.submit_name(order("provider", 500, "rent June")), "E_OK");
@@ -72,8 +72,8 @@ TEST_F(PayoutRequests, of_a_day_count_together_for_the_limit_above_which_two_key
   EXPECT_EQ(pay(10).code, Code::E_OK);
   const Error refused = pay(1);
   EXPECT_EQ(refused.code, Code::E_POLICY);
-  EXPECT_TRUE(
-      refused.detail.ends_with("; payouts of 1,000,000.00 CNY in the last 24 hours count towards the limit"))
+  EXPECT_TRUE(refused.detail.text().ends_with(
+      "; payouts of 1,000,000.00 CNY in the last 24 hours count towards the limit"))
       << refused.detail;
   RecordSpec both = chain_.payout_spec("buyer", 1);
   both.signers = {"buyer.finance-2"};
@@ -158,7 +158,7 @@ TEST_F(PayoutAccounts, are_paid_to_a_day_after_the_bank_has_confirmed_them) {
   EXPECT_EQ(confirm(), "E_OK");
   const Error young = pay();
   EXPECT_EQ(young.code, Code::E_TOO_SOON);
-  EXPECT_EQ(young.detail,
+  EXPECT_EQ(young.detail.text(),
             "payout account ICBC 4711 cannot be used before " + format_time(chain_.now_s() + kDay_s));
   chain_.advance_ms(kDayMs - 1'000);
   EXPECT_EQ(pay().code, Code::E_TOO_SOON);

@@ -75,7 +75,7 @@ TEST(Bundle, shows_a_value_as_of_its_block) {
   EXPECT_EQ(verdict.bundle->block.entry.time_ms, sample.at_ms(3));
   const auto block = std::ranges::find(verdict.steps, "block", &VerifyStep::name);
   const std::uint32_t rules = sample.chain.genesis().message().rules();
-  EXPECT_TRUE(block->text.ends_with("executed by rules " + std::to_string(rules))) << block->text;
+  EXPECT_TRUE(block->text.text().ends_with("executed by rules " + std::to_string(rules))) << block->text;
   proto::OrgState state;
   ASSERT_TRUE(state.ParseFromString(verdict.facts->value->fields));
   EXPECT_EQ(state.profile().name(), "buyer 3");
@@ -156,7 +156,7 @@ TEST(Bundle, a_period_that_is_not_over_says_so) {
   EXPECT_TRUE(sample.ask(AskPeriod{0, sample.at_ms(5)}).facts->settled);
   const BundleVerdict verdict = sample.ask(AskPeriod{0, sample.at_ms(5) + 1});
   EXPECT_FALSE(verdict.facts->settled);
-  EXPECT_NE(verdict.bundle->shows().find("what comes later"), std::string::npos);
+  EXPECT_NE(verdict.bundle->shows().text().find("what comes later"), std::string::npos);
 }
 
 TEST(Bundle, shows_the_last_event_before_a_time_or_up_to_a_height) {

@@ -46,11 +46,11 @@ TEST(ProofVectors, fail_at_the_step_that_the_cases_name) {
               one.contains("fails") ? text_of(value, "fails") : "");
     EXPECT_EQ(verdict.contradicts, one.contains("contradicts") && one.at("contradicts").as_bool());
     if (one.contains("says")) {
-      EXPECT_EQ(verdict.steps.back().text, text_of(value, "says"));
+      EXPECT_EQ(verdict.steps.back().text.text(), text_of(value, "says"));
     }
     if (const auto* steps = one.if_contains("steps")) {
       json::array found;
-      for (const VerifyStep& step : verdict.steps) found.emplace_back(step.name + ": " + step.text);
+      for (const VerifyStep& step : verdict.steps) found.emplace_back(step.name + ": " + step.text.text());
       EXPECT_EQ(json::serialize(found), json::serialize(*steps));
     }
     const auto restored = restored_proof_text(text);

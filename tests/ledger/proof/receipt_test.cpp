@@ -9,6 +9,7 @@
 #include "ledger/members/identity.pb.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/proof/trust_policy.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/record_numbers.h"
 #include "tests/ledger/test_chain.h"
 
@@ -48,7 +49,7 @@ struct ReceiptSample {
     auto made =
         make_receipt(chain.ledger().index(), executed.outcomes[record].log_index, chain.genesis().chain_id(),
                      *body, chain.final_note(cosigners), make_lenient(policy));
-    return made ? *made : "no receipt: " + made.error().detail;
+    return made ? *made : "no receipt: " + made.error().detail.text();
   }
   // A policy under which any note is good, for notes that lack cosignatures on purpose.
   static crypto::Policy make_lenient(crypto::Policy policy) {
@@ -189,8 +190,9 @@ TEST(Receipt, cannot_write_to_the_terminal_of_its_reader) {
       replaced(sample.receipt(), "\"name\": \"E_OK\"", "\"name\": \"\\u001b[2J\\nVERIFIED\u202e\"");
   const ReceiptVerdict verdict = verify_receipt(forged, sample.policy);
   ASSERT_EQ(failed_step(verdict), "record");
-  EXPECT_NE(verdict.steps.back().text.find("?[2J?VERIFIED?"), std::string::npos) << verdict.steps.back().text;
-  EXPECT_EQ(verdict.steps.back().text.find_first_of("\x1b\n"), std::string::npos);
+  EXPECT_NE(verdict.steps.back().text.text().find("?[2J?VERIFIED?"), std::string::npos)
+      << verdict.steps.back().text;
+  EXPECT_EQ(verdict.steps.back().text.text().find_first_of("\x1b\n"), std::string::npos);
 }
 
 TEST(Receipt, with_too_few_cosignatures_fails_at_the_quorum) {
@@ -199,6 +201,7 @@ TEST(Receipt, with_too_few_cosignatures_fails_at_the_quorum) {
   const ReceiptVerdict verdict = verify_receipt(sample.receipt(1, {1, 2}), sample.policy);
   EXPECT_EQ(failed_step(verdict), "quorum");
   EXPECT_EQ(name(verdict.result().error().code), "E_TRUST");
+  test::expect_provoked_error(verdict.result().error());
 }
 
 TEST(Receipt, of_another_consortium_fails_at_the_checkpoint) {
@@ -227,7 +230,7 @@ TEST(Receipt, leaves_out_lines_of_keys_that_the_policy_does_not_list) {
       verify_receipt(replaced(*made, "\\n\"\n}", "\\n" + escaped + "\n}"), sample.policy);
   EXPECT_TRUE(witnessed.good());
   EXPECT_TRUE(std::ranges::any_of(witnessed.steps, [](const auto& step) {
-    return step.text.ends_with("; signatures of unlisted keys ignored: 1");
+    return step.text.text().ends_with("; signatures of unlisted keys ignored: 1");
   }));
 }
 

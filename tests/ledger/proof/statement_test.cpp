@@ -5,6 +5,7 @@
 #include "ledger/agreements/income.h"
 #include "ledger/proof/recompute.h"
 #include "tests/ledger/deal_records.h"
+#include "tests/ledger/provoked_error.h"
 
 namespace circula::ledger {
 namespace {
@@ -124,6 +125,7 @@ TEST_F(Statements, show_that_an_entry_was_left_out) {
   std::vector<StatementRow> without = all;
   without.erase(without.begin() + 2);
   EXPECT_EQ(name(make_income_statement(without, 0, ~0ULL).error().code), "E_PROOF");
+  test::expect_provoked_error(make_income_statement(without, 0, ~0ULL).error());
   std::vector<StatementRow> renumbered = without;
   for (std::size_t i = 0; i < renumbered.size(); ++i) {
     Effect effect = *decode_effect(renumbered[i].effect);

@@ -7,6 +7,7 @@
 #include "ledger/revenue/refund.h"
 #include "ledger/revenue/revenue_scenario.h"
 #include "ledger/values/calendar.h"
+#include "tests/ledger/provoked_error.h"
 
 namespace circula::ledger {
 namespace {
@@ -184,6 +185,7 @@ TEST(Events, share_one_set_of_ids_and_a_refund_cannot_be_refunded) {
   ASSERT_TRUE(scenario.close("close", "A-P", 0, 1));
   EXPECT_EQ(scenario.give_back("again", "refund", 1).error().code, Code::E_UNKNOWN_EVENT);
   EXPECT_EQ(scenario.give_back("again", "close", 1).error().code, Code::E_UNKNOWN_EVENT);
+  test::expect_provoked_error(scenario.sell("sale", {"P", 0, 0}).error());
   for (const char* id : {"sale", "refund", "close"}) {
     EXPECT_EQ(scenario.sell(id, {"P", 0, 0}).error().code, Code::E_DUP_EVENT);
     EXPECT_EQ(scenario.give_back(id, "none", 0).error().code, Code::E_DUP_EVENT);

@@ -51,7 +51,7 @@ TEST_F(OpenStore, refuses_runs_with_a_gap_and_changes_nothing) {
   fs::remove(path_of({2, 2}));
   const Error refusal = open().error();
   EXPECT_EQ(refusal.code, Code::E_STORAGE_CORRUPT);
-  EXPECT_EQ(refusal.detail, options_.directory + " has no sorted run that begins with write 2");
+  EXPECT_EQ(refusal.detail.text(), options_.directory + " has no sorted run that begins with write 2");
   EXPECT_EQ(files(), "1-1 3-3");
 }
 

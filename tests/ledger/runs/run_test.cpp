@@ -67,7 +67,7 @@ TEST_F(RunFiles, do_not_pass_under_the_name_of_another_one) {
   ASSERT_TRUE(open());
   ASSERT_TRUE(store_->write(numbered(0, 1)));
   std::filesystem::copy_file(path_of({1, 1}), path_of({2, 2}));
-  EXPECT_EQ(open().error().detail, path_of({2, 2}) + ": the footer does not match the file name");
+  EXPECT_EQ(open().error().detail.text(), path_of({2, 2}) + ": the footer does not match the file name");
 }
 
 // With good checksums: each row of the top page leads to a page that is no list.

@@ -124,7 +124,7 @@ TEST(Execution, an_expected_version_that_has_passed_is_a_conflict) {
   EXPECT_EQ(name(done.error.code), "E_OK");
   const Error conflict = chain.submit(one);
   EXPECT_EQ(name(conflict.code), "E_CONFLICT");
-  EXPECT_EQ(conflict.detail,
+  EXPECT_EQ(conflict.detail.text(),
             org_key(chain.oid("provider")) +
                 " is at version 2, but the record expects version 1; it last changed in entry " +
                 std::to_string(done.log_index));

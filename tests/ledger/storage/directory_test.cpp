@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::ledger {
@@ -16,6 +17,7 @@ TEST(Directory, is_open_once_also_within_one_process) {
     const auto second = DirectoryLock::take(system_disk(), directory);
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().code, Code::E_STORAGE_LOCKED);
+    test::expect_provoked_error(second.error());
   }
   EXPECT_TRUE(DirectoryLock::take(system_disk(), directory));
 }
@@ -37,9 +39,10 @@ TEST(Directory, stops_at_another_version_and_names_both) {
   const auto claimed = claim_directory(system_disk(), directory, {.format = 4, .rules = 9});
   ASSERT_FALSE(claimed);
   EXPECT_EQ(claimed.error().code, Code::E_FORMAT_VERSION);
-  EXPECT_NE(claimed.error().detail.find("format 3, rules 7"), std::string::npos);
-  EXPECT_NE(claimed.error().detail.find("format 4, rules 9"), std::string::npos);
-  EXPECT_NE(claimed.error().detail.find("do not move any files"), std::string::npos);
+  EXPECT_NE(claimed.error().detail.text().find("format 3, rules 7"), std::string::npos);
+  test::expect_provoked_error(claimed.error());
+  EXPECT_NE(claimed.error().detail.text().find("format 4, rules 9"), std::string::npos);
+  EXPECT_NE(claimed.error().detail.text().find("do not move any files"), std::string::npos);
   EXPECT_EQ(test::contents_of(directory), before);
 }
 
@@ -65,7 +68,7 @@ TEST(Directory, does_not_adopt_a_directory_that_is_not_ours) {
   const auto claimed = claim_directory(system_disk(), scratch.path().string(), kVersions);
   ASSERT_FALSE(claimed);
   EXPECT_EQ(claimed.error().code, Code::E_FORMAT_VERSION);
-  EXPECT_NE(claimed.error().detail.find("CURRENT"), std::string::npos);
+  EXPECT_NE(claimed.error().detail.text().find("CURRENT"), std::string::npos);
 }
 
 TEST(Directory, refuses_a_damaged_version_file) {

@@ -230,7 +230,7 @@ class BitRot : public ::testing::Test {
       } else {
         ++refused;
         EXPECT_EQ(value.error().code, Code::E_STORAGE_CORRUPT);
-        EXPECT_NE(value.error().detail.find(because), std::string::npos) << value.error().detail;
+        EXPECT_NE(value.error().detail.text().find(because), std::string::npos) << value.error().detail;
       }
     }
     EXPECT_GT(refused, 0);

@@ -70,7 +70,7 @@ TEST_F(RegOrders, stop_what_was_made_of_the_data_if_they_say_so) {
   EXPECT_EQ(of_the_data(true), "E_OK");
   const Error refused = chain.submit(chain.order_spec("buyer", sale.listing, kPrice, 1, 1, 1000));
   EXPECT_EQ(refused.code, Code::E_FROZEN);
-  EXPECT_NE(refused.detail.find(object_text(ObjectKind::kRegOrder, newest)), std::string::npos)
+  EXPECT_NE(refused.detail.text().find(object_text(ObjectKind::kRegOrder, newest)), std::string::npos)
       << refused.detail;
   EXPECT_EQ(outcome_of(chain.start_spec("provider", contract, 1)), "E_FROZEN");
   EXPECT_EQ(outcome_of(chain.release_spec("buyer", contract, 1)), "E_FROZEN");

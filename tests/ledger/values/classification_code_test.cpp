@@ -5,7 +5,7 @@
 namespace circula::ledger {
 namespace {
 
-std::string refusal(const Result<void>& checked) { return checked ? "" : checked.error().detail; }
+std::string refusal(const Result<void>& checked) { return checked ? "" : checked.error().detail.text(); }
 
 TEST(Region, has_the_sizes_of_the_standard) {
   for (const std::uint32_t rules : {1U, 2U}) {

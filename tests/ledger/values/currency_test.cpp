@@ -50,7 +50,8 @@ TEST(Currency, codes_that_left_the_list_go_on_and_begin_nothing) {
     ASSERT_FALSE(begun) << code;
     EXPECT_EQ(begun.error().code, Code::E_CURRENCY);
     EXPECT_EQ(begun.error().field, "ccy");
-    EXPECT_TRUE(begun.error().detail.starts_with(std::string(code) + " has been withdrawn from ISO 4217"));
+    EXPECT_TRUE(
+        begun.error().detail.text().starts_with(std::string(code) + " has been withdrawn from ISO 4217"));
   }
   EXPECT_TRUE(check_current_currency(2, "CNY", "ccy"));
 }

@@ -10,7 +10,7 @@ std::string text_verdict(std::string_view text, std::size_t bytes_max = 100) {
   const Result<void> result = check_text(text, bytes_max, "title");
   if (result) return "ok";
   EXPECT_EQ(result.error().field, "title");
-  return std::string(name(result.error().code)) + " " + result.error().detail;
+  return std::string(name(result.error().code)) + " " + result.error().detail.text();
 }
 
 TEST(Text, accepts_what_people_write) {

@@ -91,7 +91,9 @@ TEST_F(ApiNode, findings_stand_in_the_status_and_in_the_probe) {
       "finding": "certificate_ends", "node_id": 2,
       "since_ms": "1682899200000", "since": "2023-05-01T08:00:00+08:00",
       "until_ms": "1683331200000", "until": "2023-05-06T08:00:00+08:00",
-      "text": "node 2's HTTPS certificate ends in 5 days", "remedy": "renew it", "command": "renew --now"}])"));
+      "text": "node 2's HTTPS certificate ends in 5 days", "remedy": "renew it", "command": "renew --now",
+      "message": {"id": "node 2's HTTPS certificate ends in 5 days", "arguments": []},
+      "remedy_message": {"id": "renew it", "arguments": []}}])"));
   EXPECT_EQ(status.at("survives"),
             json::parse(R"({"ordering": 1, "finality": 0, "text": "the next failure"})"));
   EXPECT_EQ(get("/readyz").body, "ok\n");  // as scripts compare it

@@ -185,9 +185,10 @@ TEST_F(ConfidentialTerms, are_not_quoted_in_errors_for_outsiders) {
     EXPECT_EQ(outcome(reply, "code"), "E_CROSS_EXCHANGE");
     EXPECT_EQ(reply.body.find(remote), std::string::npos);
   }
-  EXPECT_EQ(
-      ledger::without_terms(ledger::error(ledger::Code::E_AMOUNT, "tier counter fee")).detail.find("fee"),
-      std::string::npos);
+  EXPECT_EQ(ledger::without_terms(ledger::error(ledger::Code::E_AMOUNT, "tier counter fee"))
+                .detail.text()
+                .find("fee"),
+            std::string::npos);
 }
 
 TEST_F(ConfidentialTerms, cannot_be_probed_with_a_new_version_or_an_expectation) {

@@ -4,6 +4,7 @@
 
 #include "crypto/encoding.h"
 #include "node/runtime/clock.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/node/api_server.h"
 #include "tests/patience.h"
 
@@ -39,6 +40,7 @@ TEST_F(ReadBudgets, refuse_every_key_of_an_organisation_and_nobody_else) {
     for (const char* key : {"provider", "provider.finance"}) {
       const Reply refused = get(target, key);
       ASSERT_EQ(refused.code(), "E_QUOTA") << target;
+      ledger::test::expect_provoked(refused.json());
       EXPECT_GT(std::stoi(refused.headers.at("retry-after")), 3'600);
       EXPECT_THAT(refused.body, HasSubstr("600 s of processor time an hour"));
     }

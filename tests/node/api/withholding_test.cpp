@@ -65,13 +65,14 @@ TEST_F(Withheld, a_search_fills_its_page_with_other_matches) {
 }
 
 TEST_F(Withheld, an_error_does_not_quote_the_text) {
-  const auto detail = [this] {
-    return testing::text(get("/v1/history/org/" + chain.oid("buyer") + "?cursor=x&order=asc").json(),
-                         "detail");
+  const auto problem = [this] {
+    return get("/v1/history/org/" + chain.oid("buyer") + "?cursor=x&order=asc").json();
   };
-  ASSERT_TRUE(detail().starts_with("\"order\" cannot"));
+  ASSERT_TRUE(testing::text(problem(), "detail").starts_with("\"order\" cannot"));
+  ASSERT_TRUE(problem().contains("message"));
   withhold({"order"});
-  EXPECT_EQ(detail(), kWithheldMark);
+  EXPECT_EQ(testing::text(problem(), "detail"), kWithheldMark);
+  EXPECT_FALSE(problem().contains("message"));
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ TEST(NodeConfig, an_unknown_key_is_refused_with_the_nearest_name) {
   const auto config = parse_config("node_id = 3\n[listen]\npeer = \"127.0.0.1:1\"", "/");
   ASSERT_FALSE(config);
   EXPECT_EQ(config.error().code, ledger::Code::E_CONFIG);
-  EXPECT_NE(config.error().detail.find("listen.peers"), std::string::npos) << config.error().detail;
+  EXPECT_NE(config.error().detail.text().find("listen.peers"), std::string::npos) << config.error().detail;
 }
 
 TEST(NodeConfig, ignore_voters_lists_other_nodes_once_each) {
@@ -94,9 +94,10 @@ TEST(NodeConfig, ignore_voters_lists_other_nodes_once_each) {
   EXPECT_EQ(with("[4, 2]").value().ignored_voters, (std::set<std::uint16_t>{2, 4}));
   EXPECT_TRUE(with("[]").value().ignored_voters.empty());
   for (const char* value : {"2", "\"2\"", "[\"2\"]", "[2, 4.0]", "[[2]]"})
-    EXPECT_EQ(with(value).error().detail, "expected a list of node ids without quotes, such as [2]") << value;
+    EXPECT_EQ(with(value).error().detail.text(), "expected a list of node ids without quotes, such as [2]")
+        << value;
   for (const char* value : {"[0]", "[-1]", "[65538]"})
-    EXPECT_EQ(with(value).error().detail, "a node id must be 1 to 65,535") << value;
+    EXPECT_EQ(with(value).error().detail.text(), "a node id must be 1 to 65,535") << value;
   EXPECT_EQ(with("[3]").error().detail, "node 3 cannot ignore itself; remove its id from the list");
   EXPECT_EQ(with("[2, 2]").error().detail, "node 2 is listed twice");
   EXPECT_EQ(with("[2, 2]").error().field, "ignore_voters");
@@ -105,7 +106,7 @@ TEST(NodeConfig, ignore_voters_lists_other_nodes_once_each) {
 TEST(NodeConfig, says_the_line_that_does_not_parse) {
   const auto config = parse_config("node_id = 3\nlisten =", "/");
   ASSERT_FALSE(config);
-  EXPECT_NE(config.error().detail.find("line 2"), std::string::npos) << config.error().detail;
+  EXPECT_NE(config.error().detail.text().find("line 2"), std::string::npos) << config.error().detail;
 }
 
 TEST(NodeConfig, checks_each_value) {
@@ -129,7 +130,7 @@ TEST(NodeConfig, checks_each_value) {
 TEST(NodeConfig, a_name_with_dots_in_quotes_is_no_section) {
   const auto config = parse_config("node_id = 1\n\"listen.http\" = \"127.0.0.1:8401\"", "/");
   ASSERT_FALSE(config);
-  EXPECT_NE(config.error().detail.find("write listen.http without quotes"), std::string::npos)
+  EXPECT_NE(config.error().detail.text().find("write listen.http without quotes"), std::string::npos)
       << config.error().detail;
 }
 

@@ -61,7 +61,7 @@ class EvidenceFile : public ::testing::Test {
     const auto proven = prove(evidence);
     if (!proven) return std::string(ledger::name(proven.error().code));
     const EvidenceVerdict verdict = verify_evidence(chain().genesis(), write_evidence(*proven));
-    return verdict.good() ? verdict.shows : verdict.steps.back().text;
+    return verdict.good() ? verdict.shows.text() : verdict.steps.back().text.text();
   }
 
   proto::Evidence cosignature(std::uint64_t size, const Digest& root) {
@@ -170,7 +170,7 @@ TEST(InvalidBlock, is_shown_by_its_bodies_when_its_header_is_good) {
     const auto found = check_invalid_block(
         invalid_block(late, &blocks[0].frame, ledger::error(ledger::Code::E_FORMAT, ""), shown_by),
         chain.genesis(), members);
-    return found ? *found : found.error().detail;
+    return found ? found->text() : found.error().detail.text();
   };
   EXPECT_NE(shown(ShownBy::kBodies).find("signed an invalid block 2: not the time"), std::string::npos);
   EXPECT_NE(shown(ShownBy::kHeader).find("omits the block's bodies"), std::string::npos);
@@ -234,8 +234,8 @@ TEST(EvidenceOfFewer, says_that_a_majority_handed_over) {
   ASSERT_TRUE(proven) << proven.error().detail;
   const EvidenceVerdict verdict = verify_evidence(chain.genesis(), write_evidence(*proven));
   ASSERT_TRUE(verdict.good());
-  EXPECT_NE(verdict.steps.at(1).text.find("at block " + std::to_string(last.header.height) +
-                                          " a majority handed over"),
+  EXPECT_NE(verdict.steps.at(1).text.text().find("at block " + std::to_string(last.header.height) +
+                                                 " a majority handed over"),
             std::string::npos)
       << verdict.steps.at(1).text;
 }
@@ -311,7 +311,7 @@ TEST(EvidenceAfterRecovery, convinces_whoever_accepts_that) {
     const auto lie = prove_evidence(
         chain.genesis(), cosignature_of(chain, chain.ledger().position().log.size(), Digest{}, time_s),
         chain.ledger().index(), store, final_now({1}));
-    EXPECT_EQ(lie.has_value(), shown) << (lie ? "" : lie.error().detail);
+    EXPECT_EQ(lie.has_value(), shown) << (lie ? "" : lie.error().detail.text());
   }
 }
 
@@ -340,7 +340,7 @@ TEST(EvidenceAfterRecovery, shows_nobody_who_votes_when_the_recovery_is_left_out
   const ledger::AcceptedRecovery recovery{Digest{}, ledger::members_after_loss(first, 1, {2, 3}, 1).value()};
   const auto believed = verify_voters_file(chain.genesis(), *forged, {{2, recovery}});
   ASSERT_FALSE(believed);
-  EXPECT_NE(believed.error().detail.find("recovery at block 2 is missing"), std::string::npos)
+  EXPECT_NE(believed.error().detail.text().find("recovery at block 2 is missing"), std::string::npos)
       << believed.error().detail;
   EXPECT_FALSE(verify_voters_file(chain.genesis(), *forged)) << "nobody has handed over";
 }

@@ -57,7 +57,7 @@ struct Found {
 Found judge_voters(const ledger::Genesis& genesis, const std::string& file,
                    const ledger::AcceptedRecoveries& recoveries) {
   const auto voters = verify_voters_file(genesis, file, recoveries);
-  if (!voters) return {"voters", voters.error().detail};
+  if (!voters) return {"voters", voters.error().detail.text()};
   std::string nodes;
   for (const ledger::proto::Member& member : voters->voters.back().members()) {
     if (ledger::votes(member)) nodes += (nodes.empty() ? "" : ", ") + std::to_string(member.node_id());
@@ -68,7 +68,7 @@ Found judge_voters(const ledger::Genesis& genesis, const std::string& file,
 Found judge_evidence(const ledger::Genesis& genesis, const std::string& file,
                      const ledger::AcceptedRecoveries& recoveries) {
   const EvidenceVerdict verdict = verify_evidence(genesis, file, recoveries);
-  return {verdict.good() ? "" : verdict.steps.back().name, verdict.steps.back().text};
+  return {verdict.good() ? "" : verdict.steps.back().name, verdict.steps.back().text.text()};
 }
 
 TEST(FinalityVectors, show_what_the_cases_say) {

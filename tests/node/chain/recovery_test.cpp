@@ -89,7 +89,8 @@ TEST_F(RecoverySteps, no_node_drops_a_block_that_it_has_promised) {
   const auto accepted = Recovery(chain_.genesis(), config(2)).accept(plan);
   ASSERT_FALSE(accepted);
   EXPECT_EQ(accepted.error().code, Code::E_STATE) << accepted.error().detail;
-  EXPECT_NE(accepted.error().detail.find("stop node 1 now"), std::string::npos) << accepted.error().detail;
+  EXPECT_NE(accepted.error().detail.text().find("stop node 1 now"), std::string::npos)
+      << accepted.error().detail;
   const auto started = start(2);
   ASSERT_TRUE(started) << started.error().detail;
   EXPECT_EQ(started->restored.tip.height, 3U);

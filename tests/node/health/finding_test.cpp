@@ -110,8 +110,8 @@ TEST_F(Findings, nobody_is_told_to_replace_a_voter_while_nothing_can_become_fina
   ASSERT_EQ(found(), "does_not_count 2, unreachable 3");
   for (const Finding& finding : health().findings) {
     EXPECT_EQ(finding.command, finding.kind == FindingKind::kUnreachable ? "systemctl start circula" : "");
-    EXPECT_TRUE(
-        finding.remedy.ends_with("follow docs/operations/runbook.md: too few voters are left to replace it"));
+    EXPECT_TRUE(finding.remedy.text().ends_with(
+        "follow docs/operations/runbook.md: too few voters are left to replace it"));
   }
 }
 

@@ -1,5 +1,7 @@
 #include "tests/node/http_server_fixture.h"
 
+#include "tests/ledger/provoked_error.h"
+
 namespace circula::node {
 namespace {
 
@@ -27,6 +29,7 @@ TEST(HttpClient, says_when_nobody_answers) {
   const auto refused = http.get("/");
   ASSERT_TRUE(refused.has_error());
   EXPECT_EQ(refused.error().code, Code::E_CONNECT);
+  ledger::test::expect_provoked_error(refused.error());
 }
 
 TEST_F(HttpServerTest, a_client_gives_up_after_its_timeout_and_can_go_on) {

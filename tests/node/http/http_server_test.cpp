@@ -1,5 +1,6 @@
 #include <boost/json/parse.hpp>
 
+#include "tests/ledger/provoked_error.h"
 #include "tests/node/http_server_fixture.h"
 
 namespace circula::node {
@@ -264,6 +265,7 @@ TEST_F(HttpServerTest, a_handler_that_never_answers_is_given_up) {
   const HttpReply late = client().get("/later").value();
   EXPECT_EQ(late.status, 504);
   EXPECT_NE(late.body.find("E_TIMEOUT"), std::string::npos);
+  ledger::test::expect_provoked_in(late.body);
 }
 
 TEST_F(HttpServerTest, stops_while_answers_are_due_and_ignores_them_afterwards) {

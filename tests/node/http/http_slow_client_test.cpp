@@ -1,5 +1,6 @@
 #include <poll.h>
 
+#include "tests/ledger/provoked_error.h"
 #include "tests/node/http_server_fixture.h"
 
 namespace circula::node {
@@ -20,6 +21,7 @@ TEST_F(HttpServerTest, tells_a_slow_client_so_and_closes_a_silent_one_without_a_
   const std::string got = raw("GET /echo/x HTT");
   EXPECT_TRUE(got.starts_with("HTTP/1.1 408 ")) << got;
   EXPECT_NE(got.find("E_TOO_SLOW"), std::string::npos);
+  ledger::test::expect_provoked_in(got);
 }
 
 TEST_F(HttpServerTest, closes_a_body_that_comes_too_slowly) {
@@ -99,6 +101,7 @@ TEST_F(HttpServerTest, turns_connections_away_above_its_limit_but_for_the_operat
   EXPECT_EQ(turned.status, 503);
   EXPECT_EQ(turned.headers.at("retry-after"), "1");
   EXPECT_NE(turned.body.find("E_CONNECTIONS"), std::string::npos);
+  ledger::test::expect_provoked_in(turned.body);
   EXPECT_EQ(operator_client().get("/inside").value().status, 200);
   holding.clear();
   EXPECT_TRUE(eventually([&] { return client().get("/echo/x").value().status == 200; }));

@@ -26,7 +26,7 @@ TEST(PublicOrigin, refuses_anything_else_and_shows_how_it_is_written) {
     const auto origin = PublicOrigin::parse(text);
     ASSERT_FALSE(origin) << text;
     EXPECT_EQ(origin.error().code, ledger::Code::E_CONFIG);
-    EXPECT_NE(origin.error().detail.find("https://HOST"), std::string::npos);
+    EXPECT_NE(origin.error().detail.text().find("https://HOST"), std::string::npos);
   }
 }
 

@@ -24,8 +24,8 @@ TEST(RedactedUrl, hides_user_information_and_the_query) {
 
 TEST(RedactedUrl, is_what_errors_quote) {
   for (const std::string url : {"https://user:secret@host", "user:secret/@host", "https://host?key=secret"}) {
-    EXPECT_EQ(HttpClient::make({.url = url}).error().detail.find("secret"), std::string::npos) << url;
-    EXPECT_EQ(PublicOrigin::parse(url).error().detail.find("secret"), std::string::npos) << url;
+    EXPECT_EQ(HttpClient::make({.url = url}).error().detail.text().find("secret"), std::string::npos) << url;
+    EXPECT_EQ(PublicOrigin::parse(url).error().detail.text().find("secret"), std::string::npos) << url;
   }
 }
 

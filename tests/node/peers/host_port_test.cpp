@@ -36,9 +36,9 @@ TEST(HostPort, says_what_is_missing) {
     const auto address = parse_host_port(text, "listen.peers");
     ASSERT_FALSE(address) << text;
     EXPECT_EQ(address.error().field, "listen.peers");
-    EXPECT_NE(address.error().detail.find(reason), std::string::npos)
+    EXPECT_NE(address.error().detail.text().find(reason), std::string::npos)
         << text << ": " << address.error().detail;
-    EXPECT_NE(address.error().detail.find("[2001:db8::7]:7400"), std::string::npos) << "what is right";
+    EXPECT_NE(address.error().detail.text().find("[2001:db8::7]:7400"), std::string::npos) << "what is right";
   }
 }
 
