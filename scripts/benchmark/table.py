@@ -2,6 +2,7 @@
 import statistics
 
 SYSTEMS = ("etcd", "new", "default", "grown")
+RELEASED = "-0.3.0"  # ends the names of the same systems on that release
 
 
 def number(value):
@@ -45,17 +46,26 @@ def table(ways, rounds, records, etcd_version):
 
 
 def ratios(ways, rounds, trade_with_views, audits, records):
-    """`ways`: of separate records, and of batches. `trade_with_views`: pairs of rates, on the large and on a new ledger.
-    `audits`: the runs of this commit, then those of 0.2.0 if there are any."""
-    def against_etcd(way):
-        rates = {system: [answers[system, way]["records_per_second"] for answers in rounds] for system in SYSTEMS}
-        return [ratio_with_range(rates[system], rates["etcd"]) for system in ("new", "default")]
+    """`ways`: of separate records, and of batches. `trade_with_views`: by suffix, pairs of rates on the large and on a new
+    ledger. `audits`: the runs of this commit, then those of 0.3.0 if there are any."""
+    def against_etcd(way, suffix):
+        return [[(answers[system + suffix, way]["records_per_second"], answers["etcd", way]["records_per_second"])
+                 for answers in rounds] for system in ("new", "default")]
 
-    trade = [(answers["grown", "trade"], answers["new", "trade"]) for answers in rounds]
-    rows = [("Separately signed records / etcd's puts", *against_etcd(ways[0])),
-            ("Envelopes of 100 / etcd's transactions of 100", *against_etcd(ways[1])),
-            (f"Trading at {records:,} records / on a new ledger", *(ratio_with_range(*zip(*pairs)) for pairs in (trade, trade_with_views)))]
+    def cells_of(suffix):
+        """For each row and column, the rounds' pairs of rates."""
+        trade = [(answers[f"grown{suffix}", "trade"], answers[f"new{suffix}", "trade"]) for answers in rounds]
+        return [*(against_etcd(way, suffix) for way in ways), [trade, trade_with_views[suffix]]]
+
+    names = ("Separately signed records / etcd's puts", "Envelopes of 100 / etcd's transactions of 100",
+             f"Trading at {records:,} records / on a new ledger")
+    rows = []
+    for at, cells in enumerate(cells_of("")):
+        rows.append((names[at], *(ratio_with_range(*zip(*pairs)) for pairs in cells)))
+        if RELEASED in trade_with_views:
+            both = ([[upper / lower for upper, lower in pairs] for pairs in column] for column in zip(cells, cells_of(RELEASED)[at]))
+            rows.append(("That ratio / 0.3.0's", *(ratio_with_range(*column) for column in both)))
     if len(audits) == 2:
         rates = ([run.records_per_second for run in runs] for runs in audits)
-        rows.append(("Audit / the audit of 0.2.0", ratio_with_range(*rates), "the same"))
+        rows.append(("Audit / the audit of 0.3.0", ratio_with_range(*rates), "the same"))
     return "| Throughput ratio | Voters without views | Default |\n|---|---|---|\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)

@@ -31,10 +31,17 @@ class Table(unittest.TestCase):
         self.assertEqual(rows[-2], "| Trading, one client, batches of 100: records/s |  | 2,000 | 1,600 | 1,000 |")
         self.assertEqual(rows[-1], "| Memory per node, MiB | 64 | 64 | 64 | 64 |")
         audits = [[audit.Audit(300, 2, 1)], [audit.Audit(200, 1, 1)]]
-        rows = table.ratios([way, way], rounds, [(3, 4)], audits, 1_000_000).splitlines()
+        rows = table.ratios([way, way], rounds, {"": [(3, 4)]}, audits, 1_000_000).splitlines()
         self.assertEqual([row.split("|")[2:4] for row in rows[3:]], [[" 0.40 (0.30 to 0.50) ", " 0.20 (0.15 to 0.25) "],
                                                                      [" 0.50 (0.50 to 0.50) ", " 0.75 (0.75 to 0.75) "],
                                                                      [" 1.50 (1.50 to 1.50) ", " the same "]])
+        for answers in rounds:
+            for system in "new", "default", "grown":
+                answers[system + table.RELEASED, way] = answers["new", way]
+                answers[system + table.RELEASED, "trade"] = 100
+        rows = table.ratios([way, way], rounds, {"": [(3, 4)], table.RELEASED: [(1, 2)]}, audits, 1_000_000).splitlines()
+        self.assertEqual(rows[3], "| That ratio / 0.3.0's | 1.00 (1.00 to 1.00) | 0.50 (0.50 to 0.50) |")
+        self.assertEqual(rows[7], "| That ratio / 0.3.0's | 0.50 (0.50 to 0.50) | 1.50 (1.50 to 1.50) |")
 
 
 class Large(unittest.TestCase):
