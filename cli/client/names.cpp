@@ -163,13 +163,17 @@ std::string short_id(const std::string& object) {
 
 Result<std::string> subject_kind(std::string_view object) {
   const std::string_view prefix = object.substr(0, object.find('-'));
-  std::string known;
+  if (object.ends_with("-…") || object.ends_with("-……") || object.ends_with("-..."))
+    return error(Code::E_USAGE, UserMessage("\"{}\" is a placeholder; replace it with the id that an earlier "
+                                            "command printed, or search with `circula find`",
+                                            object));
   for (const ledger::ObjectKindRow& row : ledger::object_kinds()) {
     if (!ledger::find_kind(row.name)) continue;  // no record makes one yet
     if (row.prefix == prefix) return std::string(row.name);
-    known += (known.empty() ? "" : ", ") + std::string(row.prefix) + "-…";
   }
-  return error(Code::E_USAGE, UserMessage("\"{}\" is not an object id; expected one of {}", object, known));
+  return error(Code::E_USAGE, UserMessage("\"{}\" is not an object id such as as-7k2m4q; use the id that an "
+                                          "earlier command printed, or search by name with `circula find`",
+                                          object));
 }
 
 Result<std::string> Names::object(const std::string& typed) {
@@ -229,9 +233,11 @@ Result<std::string> Names::exchange_of(const std::string& text, const std::strin
   if (exchanges_.size() == 1) return exchanges_.front();
   std::string all;
   for (const std::string& exchange : exchanges_) all += (all.empty() ? "" : ", ") + described(exchange);
-  return error(Code::E_USAGE,
-               UserMessage("{} can have accounts at any exchange; use --exchange to select one of {}",
-                           described(oid), all));
+  return error(
+      Code::E_USAGE,
+      UserMessage(
+          "the chain has several exchanges, and {} has no default; use --exchange to select one of {}",
+          described(oid), all));
 }
 
 Result<void> Names::resolve_aliases(boost::json::value& document) {

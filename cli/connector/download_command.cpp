@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "cli/client/date_text.h"
 #include "cli/connector/address.h"
 #include "cli/connector/recipient.h"
 #include "cli/digests/data_digest_file.h"
@@ -214,7 +215,7 @@ std::string download_text(Shell& shell, const Deal& deal, const WantedFile& want
   if (milestone.status() != ledger::proto::CONTRACT_STATUS_DELIVERED) return text;
   return text +
          tr("  Unless you reject it before {}, it counts as accepted.\n",
-            ledger::format_time(milestone.accept_until_s())) +
+            date_text(ledger::format_time(milestone.accept_until_s()))) +
          tr("  Next: {}\n", shell.next_command({"submit", "acceptance", "accept", short_id(deal.id),
                                                 "--milestone", std::to_string(wanted.milestone)}));
 }

@@ -278,12 +278,12 @@ std::string running_text(Shell& shell, const Running& running, const std::string
   if (!context.empty())
     text += tr("Commands now act as \"{}\". List the other organisations: {}\n", context,
                shell.next_command({"context", "list"}));
-  // A file that is there wherever this is pasted.
-  const std::string content = exists("README.md") ? "README.md" : running.cluster.directory + "/policy.txt";
-  std::vector<std::string> next{"submit", "asset", "--title", tr("Bus GPS"), "--content", content};
+  std::vector<std::string> next{"sell",    "FILE",    "--title",    tr("Bus GPS"),
+                                "--price", "1000.00", "--exchange", "@exchange-a"};
+  if (!context.empty()) next.insert(next.end(), {"--with", "registrar,exchange-a"});
   // Where no context is selected it would go to the chain of whoever has a home here.
   if (context.empty()) next.insert(next.end(), {"--home", running.cluster.home("provider")});
-  return text + tr("Next, register an asset: {}\nStop the nodes: {}\n",
+  return text + tr("Next, sell a data file (replace FILE with its path): {}\nStop the nodes: {}\n",
                    context.empty() ? shell.terminal().command(next) : shell.next_command(next),
                    shell.terminal().command({"down", "--dir", running.cluster.directory}));
 }
@@ -385,7 +385,7 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
     CIRCULA_TRY(check_calendar_options(arguments));
     if (auto fit = check_founding_place(*directory); !fit) return fit.error();
     shell.terminal().note(
-        tr("Creating a {}-node test consortium in {}", plan->voters + plan->learners, *directory));
+        tr("Creating a {}-node local chain in {}", plan->voters + plan->learners, *directory));
   }
   auto lock = ledger::DirectoryLock::take(ledger::system_disk(), *directory);
   if (!lock) {
@@ -461,13 +461,13 @@ constexpr Option kUpOptions[] = {
 constexpr Option kDownOptions[] = {{"--dir", "DIR", "Directory of the consortium (default: circula-net)"}};
 
 const Command kUpCommands[] = {
-    {"up", "Create or start a test consortium on this machine", kUpOptions, &up,
+    {"up", "Create or start a local chain on this machine", kUpOptions, &up,
      "--dir D --voters 4 --learners 1",
      "Creates organisations of every kind, each with its keys in a home under DIR/homes. Exchanges run the "
      "voters, and the regulator runs the first learner. The chain is founded with the same commands that "
      "real members use: `org init`, `genesis assemble`, `sign` and `genesis finish`.\n\nIf the consortium "
      "already exists, the command starts any stopped nodes and overwrites nothing."},
-    {"down", "Stop the nodes of a test consortium", kDownOptions, &down, "--dir D"},
+    {"down", "Stop the nodes of a local chain", kDownOptions, &down, "--dir D"},
 };
 
 }  // namespace

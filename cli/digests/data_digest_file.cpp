@@ -12,6 +12,7 @@
 #include "crypto/hmac.h"
 #include "crypto/private_file.h"
 #include "crypto/try.h"
+#include "ledger/storage/durable_file.h"
 #include "node/imports/api_address.h"
 
 namespace circula::cli {
@@ -26,7 +27,7 @@ constexpr std::size_t kPartBytes = 1024 * 1024;  // data may be larger than memo
 ledger::Result<void> read_parts(const std::string& path, const std::function<void(crypto::ByteView)>& take) {
   if (std::filesystem::is_directory(path)) return error(Code::E_FILE, UserMessage("{} is a directory", path));
   std::ifstream file(path, std::ios::binary);
-  if (!file) return error(Code::E_FILE, UserMessage("cannot open {}", path));
+  if (!file) return error(Code::E_FILE, ledger::disk_error("cannot open {}", path).detail);
   std::string part(kPartBytes, '\0');
   while (file.read(part.data(), static_cast<std::streamsize>(part.size())) || file.gcount() > 0) {
     take(crypto::as_bytes(std::string_view(part).substr(0, static_cast<std::size_t>(file.gcount()))));

@@ -2,6 +2,8 @@
 #include <fmt/core.h>
 
 #include "cli/records/record_kind.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli {
 namespace {
@@ -12,10 +14,34 @@ std::uint32_t agreement_version_for(const boost::json::object& body) {
   return fields.contains("confidential") || fields.contains("guarantee_period") ? 2 : 1;
 }
 
-Result<void> default_to_bill(Making& making) {
-  if (making.body.contains("amount_minor")) return {};
-  const auto bill = making.names.fields(
-      fmt::format("bill/{}/{}", text_at(making.body, "contract"), number_at(making.body, "milestone")));
+std::string bill_subject_of(const boost::json::object& settlement) {
+  return fmt::format("bill/{}/{}", text_at(settlement, "contract"), number_at(settlement, "milestone"));
+}
+
+// Otherwise, a mistyped amount would appear only as a missing signature.
+void warn_of_reduced_settlement(Making& making) {
+  const auto contract = making.names.fields("contract/" + text_at(making.body, "contract"));
+  if (!contract) return;
+  const boost::json::array& milestones = array_at(*contract, "milestones");
+  const std::uint64_t number = number_at(making.body, "milestone");
+  if (number == 0 || number > milestones.size()) return;
+  const std::int64_t agreed = signed_at(object_in(milestones[number - 1]), "amount_minor");
+  const std::int64_t amount = signed_at(making.body, "amount_minor");
+  if (amount >= agreed || making.names.fields(bill_subject_of(making.body))) return;
+  const std::string currency = text_at(*contract, "currency");
+  Terminal& terminal = making.shell.terminal();
+  terminal.note(
+      tr("{} The amount {} is less than the milestone's {}. Check --amount: a reduction requires the "
+         "seller's signature, and the rest cannot be settled later.",
+         terminal.attention(), amount_text(amount, currency), amount_text(agreed, currency)));
+}
+
+Result<void> complete_settlement(Making& making) {
+  if (making.body.contains("amount_minor")) {
+    if (!making.shell.json()) warn_of_reduced_settlement(making);
+    return {};
+  }
+  const auto bill = making.names.fields(bill_subject_of(making.body));
   // Nodes up to 0.2.0 have no route for bills.
   if (!bill && bill.error().code != Code::E_NOT_FOUND && bill.error().code != Code::E_NO_ROUTE)
     return bill.error();
@@ -61,7 +87,7 @@ constexpr RecordKind kIncomeKinds[] = {
     {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})",
      &agreement_version_for},
     {"settle", "Settle a milestone and share its revenue", 23, "", kFinanceFirst, kSettleFields,
-     "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", &default_to_bill,
+     "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", &complete_settlement,
      "The exchange settles its own trades, using the acceptance time on the ledger. For a reported deal, "
      "both parties confirm that time with --accepted-at."},
     {"refund", "Refund all or part of a revenue event", 24, "", kFinanceFirst, kRefundFields,

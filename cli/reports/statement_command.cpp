@@ -105,7 +105,7 @@ void read_as(Shell& shell, NodeClient& client, const std::string& oid) {
 }
 
 // march.bundle.json, and for the other parts of a period that is too large for one proof march.bundle.json.2
-Result<void> write_proofs(NodeClient& client, const std::string& file,
+Result<void> write_proofs(Shell& shell, NodeClient& client, const std::string& file,
                           const std::vector<ProvenStatement>& statements) {
   if (file.empty()) return {};
   std::size_t number = 0;
@@ -113,6 +113,10 @@ Result<void> write_proofs(NodeClient& client, const std::string& file,
     for (const std::string& bundle : statement.proven.bundles) {
       const std::string path = ++number == 1 ? file : file + "." + std::to_string(number);
       if (auto written = write_proof(client, path, bundle); !written) return written.error();
+      if (!shell.json() && exists(details_path(path)))
+        shell.terminal().note(
+            tr("Saved the proof in {}, and its names and posting dates in {}. Keep both files together.",
+               path, details_path(path)));
     }
   }
   return number > 0 ? Result<void>{}
@@ -172,8 +176,9 @@ std::string text_of(const StatementAnswer& answer, const NameOf& name_of, std::s
     if (any && !statement.proven.is_there) continue;
     text += (text.empty() ? "" : "\n") + statement_text(statement, name_of, width);
     if (!answer.recomputed.empty())
-      text += tr("Recomputed {}: no differences from the revenue agreements.\n",
-                 counted_lines(answer.recomputed[at]));
+      text += answer.recomputed[at] == 0 ? tr("There are no lines to recompute.\n")
+                                         : tr("Recomputed {}: no differences from the revenue agreements.\n",
+                                              counted_lines(answer.recomputed[at]));
     if (!answer.calls.empty()) text += metered_income_text(answer.calls[at], name_of);
   }
   return text;
@@ -290,7 +295,7 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
     if (auto added = add_journal_holds(shell, *client, *policy ? &**policy : nullptr, answer); !added)
       return added.error();
   }
-  if (auto written = write_proofs(*client, arguments.text("proof"), answer.statements); !written)
+  if (auto written = write_proofs(shell, *client, arguments.text("proof"), answer.statements); !written)
     return written.error();
   if (arguments.has("account") && !shell.json()) {
     std::string frozen = reported_freezes(names, subjects->owner, shell.terminal().width());

@@ -2,7 +2,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "cli/client/date_text.h"
 #include "cli/client/subject_path.h"
+#include "cli/display/terms.h"
 #include "cli/records/deal_amount.h"
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
@@ -34,6 +36,20 @@ std::string comma_list(const std::vector<std::string>& texts) {
   std::string list;
   for (const std::string& text : texts) list += (list.empty() ? "" : ", ") + text;
   return list;
+}
+
+// `months` is "2026-03" or "2026-03..2026-05".
+std::string budget_terms(const std::string& months) {
+  const std::size_t dots = months.find("..");
+  const std::string first = date_text(months.substr(0, dots));
+  const std::string last = dots == std::string::npos ? first : date_text(months.substr(dots + 2));
+  if (first == last)
+    return tr("The budget is for {}. A bill is accepted unless you contest it within {} days.", first,
+              kAcceptanceDays);
+  return tr(
+      "The budget is divided equally among the months from {} to {}. A bill is accepted unless you contest "
+      "it within {} days.",
+      first, last, kAcceptanceDays);
 }
 
 // For an option: without separators or the currency.
@@ -213,12 +229,12 @@ class Buying {
                       total = money(order_.number("total_minor"));
     if (!is_metered()) {
       run_.plan(tr("Order {} from {} for {}, for the purpose {}.", product, run_.described(sellers_), total,
-                   code_text(purpose)));
+                   labelled_code("purposes", purpose)));
       return {};
     }
     CIRCULA_TRY(const auto tariff, run_.tariff(listing_.id, order_.number("price_version")));
     run_.plan(tr("Order {} from {} with a budget of {}, for the purpose {}. {}.", product,
-                 run_.described(sellers_), total, code_text(purpose),
+                 run_.described(sellers_), total, labelled_code("purposes", purpose),
                  summary_phrase("tariff", ledger::json_view(tariff), {}, currency_)));
     return {};
   }
@@ -278,17 +294,14 @@ class Buying {
       if (const Party* seller = seller_at_hand())
         run_.plan(tr("As {}, accept the order.", run_.described({seller->oid()})));
     }
-    run_.plan(
-        tr("Sign a contract for {}, with a non-exclusive licence through {}. Permitted acts: {}. Disputes go "
-           "to {}.",
-           total, last_valid_text(dates.licence_end), comma_list(terms_.list("acts")),
-           run_.described({arbitrator})));
-    run_.plan(is_metered()
-                  ? tr("The budget is divided equally among the months {}. A bill is accepted unless you "
-                       "contest it within {} days.",
-                       arguments_.text("monthly"), kAcceptanceDays)
-                  : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
-                       last_valid_text(dates.delivery_due), kAcceptanceDays));
+    run_.plan(tr(
+        "Sign a contract for {}, with a non-exclusive licence through {}. Permitted acts: {}. Disputes go "
+        "to {}.",
+        total, date_text(last_valid_text(dates.licence_end)),
+        summary_phrase("term", boost::json::value_from(terms_.list("acts"))), run_.described({arbitrator})));
+    run_.plan(is_metered() ? budget_terms(arguments_.text("monthly"))
+                           : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
+                                date_text(last_valid_text(dates.delivery_due)), kAcceptanceDays));
     run_.plan(arguments_.has("text")
                   ? tr("The contract document is {}.", quoted_text(arguments_.text("text")))
                   : tr("The listing's offer document, if any, applies."));
@@ -317,7 +330,7 @@ class Buying {
       run_.wait_for({"accept_order",
                      sellers_,
                      run_.advice(tr("{} must accept the order by {}:", run_.described(sellers_),
-                                    last_valid_text(order_.number("open_until_s")))),
+                                    date_text(last_valid_text(order_.number("open_until_s"))))),
                      {"submit", "order", "accept", order_.id}});
       return {};
     }
@@ -365,15 +378,17 @@ class Buying {
     const std::string exchange = listing_.text("exchange");
     CIRCULA_TRY(const auto bank, run_.names().fields(fmt::format("bank/{}/{}", exchange, currency_)));
     const std::string oid = text_at(bank, "bank");
-    run_.wait_for({"deposit",
-                   {oid},
-                   run_.advice(tr("Your balance is {} short. Transfer that amount to the account of {} at "
-                                  "its settlement bank, {}. The bank then records the deposit:",
-                                  money(missing_minor), run_.described({exchange}), run_.described({oid}))),
-                   {"submit", "funds-in", buyer_.oid(), "--exchange", exchange, "--amount",
-                    bare_amount(missing_minor, currency_), "--currency", currency_, "--reference",
-                    "REFERENCE", "--value-date", "DATE"},
-                   {{"amount_minor", std::to_string(missing_minor)}, {"currency", currency_}}});
+    run_.wait_for(
+        {"deposit",
+         {oid},
+         run_.advice(tr("Your balance is {} short. Transfer that amount to the account of {} at "
+                        "its settlement bank, {}. The bank then records the deposit with this command, "
+                        "replacing REFERENCE and DATE with the transfer's reference and value date:",
+                        money(missing_minor), run_.described({exchange}), run_.described({oid}))),
+         {"submit", "funds-in", buyer_.oid(), "--exchange", exchange, "--amount",
+          bare_amount(missing_minor, currency_), "--currency", currency_, "--reference", "REFERENCE",
+          "--value-date", "DATE"},
+         {{"amount_minor", std::to_string(missing_minor)}, {"currency", currency_}}});
     return {};
   }
 

@@ -40,7 +40,7 @@ constexpr Option kBuyOptions[] = {
 
 const Command kSaleCommands[] = {
     {"sell", "Register a file or API, and list it for sale", kSellOptions, &run_sell,
-     "buses.csv --title \"Bus arrivals\" --price 1000.00 --share @vendor-b=30%",
+     "buses.csv --title \"Bus arrivals\" --price 1000.00 --share @vendor-b=30% --exchange @exchange-a",
      "Registers an asset and a product, has both certified, copies a file into the connector's store, agrees "
      "the revenue shares and lists the product. You review the steps once. The command stops when it needs a "
      "registrar or another signature, and prints who must act. Run it again to continue; it repeats "

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/client/date_text.h"
 #include "cli/connector/config.h"
 #include "cli/connector/publish.h"
 #include "cli/records/tariff_file.h"
@@ -76,12 +77,14 @@ class Selling {
   }
 
   void answer() {
-    std::vector<std::string> buy{"buy", listing_, "--purpose", "CODE"};
-    if (arguments_.has("tariff")) buy.insert(buy.end(), {"--budget", "AMOUNT", "--monthly", "MONTHS"});
-    const std::string conclusion = run_.advice(tr("{} is for sale at {}. A buyer runs:", quoted_text(title_),
-                                                  run_.described({exchange_})),
-                                               seller_.shell.terminal().command(buy)) +
-                                   delivery_advice();
+    std::vector<std::string> buy{"buy", listing_, "--purpose", example_purpose_};
+    if (arguments_.has("tariff"))
+      buy.insert(buy.end(), {"--budget", "500.00", "--monthly", ledger::month_key(run_.now())});
+    const std::string conclusion =
+        run_.advice(tr("{} is for sale at {}. For example, a buyer runs:", quoted_text(title_),
+                       run_.described({exchange_})),
+                    seller_.shell.terminal().command(buy)) +
+        delivery_advice();
     run_.answer("sale",
                 {{"asset", tr("Asset"), asset_.id},
                  {"product", tr("Product"), product_.id},
@@ -228,6 +231,9 @@ class Selling {
     });
     if (found == listings.end()) return {};
     listing_ = found->id;
+    if (const auto& purposes = array_at(found->fields, "purposes");
+        !purposes.empty() && purposes.front().is_string())
+      example_purpose_ = purposes.front().get_string();
     if (found->text("status") == "suspended")
       return error(Code::E_STATE,
                    UserMessage("the listing {} is suspended; resume it with `circula draft listing resume`",
@@ -273,7 +279,7 @@ class Selling {
     if (Party* registrar = run_.registrar(); registrar != nullptr && product_.text("status") != "certified")
       run_.plan(
           tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
-             run_.described({registrar->oid()}), certificate_end()));
+             run_.described({registrar->oid()}), date_text(certificate_end())));
     if (needs_publication_)
       run_.plan(tr("Copy the file into the connector's store, {}, for delivery to buyers.", store_));
     if (agreement_.empty()) {
@@ -368,7 +374,7 @@ class Selling {
       const std::string text =
           is_in_notice
               ? tr("The public notice of {} lasts until {}. After that, {} must issue the certificate:",
-                   short_id(title.id), end_instant_text(notice_end), run_.described({oid}))
+                   short_id(title.id), date_text(end_instant_text(notice_end)), run_.described({oid}))
               : tr("{} must issue the certificate for {}:", run_.described({oid}), short_id(title.id));
       run_.wait_for(
           {"issue",
@@ -446,7 +452,10 @@ class Selling {
                                           {"description", arguments_.text("description", title_)},
                                           {"modes", is_api() || arguments_.has("tariff") ? "api" : "file"},
                                           {"contact-url", arguments_.text("contact-url")}});
-    if (arguments_.has("purposes")) listing.set("purposes", arguments_.list("purposes"));
+    if (const auto purposes = arguments_.list("purposes"); !purposes.empty()) {
+      listing.set("purposes", purposes);
+      example_purpose_ = purposes.front();
+    }
     CIRCULA_TRY(auto record, seller_.record("listing list", listing));
     CIRCULA_TRY(listing_, run_.submit(seller_, {"list",
                                                 tr("List the product"),
@@ -470,6 +479,7 @@ class Selling {
   boost::json::object tariff_report_;
   LedgerObject asset_, product_;
   std::string agreement_, listing_;
+  std::string example_purpose_ = "research";
 };
 
 }  // namespace

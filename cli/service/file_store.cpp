@@ -13,6 +13,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
+#include "ledger/storage/durable_file.h"
 #include "ledger/values/text.h"
 
 namespace circula::cli::service {
@@ -94,7 +95,7 @@ Result<StoredFile> FileStore::add(crypto::ByteView content) {
 
 Result<StoredFile> FileStore::copy_in(const std::string& path) {
   std::ifstream source(path, std::ios::binary);
-  if (!source) return error(Code::E_FILE, UserMessage("cannot open {}", path));
+  if (!source) return error(Code::E_FILE, disk_error("cannot open {}", path).detail);
   std::string part(std::size_t{1} << 20, '\0');
   return add_parts([&]() -> Result<crypto::ByteView> {
     source.read(part.data(), std::ssize(part));

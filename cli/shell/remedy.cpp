@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "cli/shell/language.h"
+
 namespace circula::cli {
 namespace {
 
@@ -31,6 +33,7 @@ constexpr BorrowedRemedy kBorrowedRemedies[] = {
     {Code::E_PRICE_GUIDE, "the unit of sale", Code::E_REF},
     {Code::E_PUBLIC_ASSET, "cannot combine", Code::E_REF},
     {Code::E_PUBLIC_ASSET, "only a public resource", Code::E_REF},
+    {Code::E_SCOPE_EXCEEDS, "request only the delivery modes that the entry lists", Code::E_REF},
     {Code::E_LIMIT, "ran out of memory", Code::E_OUT_OF_MEMORY},
 };
 
@@ -42,7 +45,8 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
   static const RE2 signing_command("^(submit|draft|sign|approval)");
   static const RE2 missing("must (also )?sign|as (a signer|signers)|missing a signature|the signers hold");
   return ledger::outcome_row(error.code).stage == ledger::Stage::kExecution && error.field != "approvals" &&
-         RE2::PartialMatch(command, signing_command) && RE2::PartialMatch(error.detail.text(), missing);
+         error.code != Code::E_DELEGATION && RE2::PartialMatch(command, signing_command) &&
+         RE2::PartialMatch(error.detail.text(), missing);
 }
 
 // Its options and files are the user's own work, so there is no other copy to get.
@@ -63,7 +67,6 @@ std::string fix_in_detail(std::string_view detail) {
   // A further fact, such as "the latest is 3", starts with its subject. It is advice only if it says who can act.
   static const RE2 fact(R"(^(a|an|the|they|it|its|this|that|only|ledger|expected|found)\s)");
   static const RE2 advice(R"(\s(can|must)\s)");
-  detail = detail.substr(0, detail.find("; use --anyway"));
   bool is_quoted = false;
   for (std::size_t at = 0; at < detail.size(); ++at) {
     is_quoted = is_quoted != (detail[at] == '"');
@@ -81,8 +84,15 @@ UserMessage fitting_remedy(const ledger::Error& error, std::string_view command)
   if (lacks_signer(error, command))
     return "Run `circula draft`, name any signer that it omits with --signer @ORG, and collect the "
            "signatures.";
+  if (error.code == Code::E_PROOF && error.detail.text().ends_with("not a proof file"))
+    return "Specify a receipt, a proof bundle or an HTML document that contains its proof.";
+  if (error.code == Code::E_REQUEST && error.field == "id")
+    return "Use the id that an earlier command printed, or search for it with `circula find`.";
   if (std::ranges::count(kAlwaysAdvised, error.code) == 0 && !fix_in_detail(error.detail.text()).empty())
     return {};
+  if (error.code == Code::E_ROLE)
+    return UserMessage("{} To act as another organisation, add --ctx NAME; see `circula context list`.",
+                       ledger::outcome_row(error.code).remedy);
   if (error.code == Code::E_FORMAT && takes_typed_input(command))
     return UserMessage("Correct the reported value. See `circula {} --help`.", command);
   if (error.code == Code::E_CONFIG && command.starts_with("portal"))
@@ -95,6 +105,11 @@ UserMessage fitting_remedy(const ledger::Error& error, std::string_view command)
   });
   const Code code = borrowed == std::end(kBorrowedRemedies) ? error.code : borrowed->remedy_of;
   return ledger::outcome_row(code).remedy;
+}
+
+std::string field_suffix(const std::string& field) {
+  if (field.empty()) return {};
+  return output_language() == Language::kChinese ? "（" + tr("Field: {}", field) + "）" : " (" + field + ")";
 }
 
 }  // namespace circula::cli

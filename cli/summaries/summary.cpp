@@ -8,6 +8,7 @@
 
 #include "cli/client/date_text.h"
 #include "cli/client/names.h"
+#include "cli/display/terms.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/end_text.h"
 #include "cli/shell/language.h"
@@ -55,7 +56,9 @@ std::string_view text_after(std::string_view text, std::size_t at) {
 json::value value_at_path(const json::value& scope, std::string_view path) {
   if (path.empty()) return scope;
   const std::size_t dot = path.find('.');
-  const json::value* field = object_in(scope).if_contains(path.substr(0, dot));
+  const std::string_view key = path.substr(0, dot);
+  const json::value* field =
+      scope.is_array() && key == "0" ? scope.get_array().if_contains(0) : object_in(scope).if_contains(key);
   return field == nullptr ? json::value() : value_at_path(*field, text_after(path, dot));
 }
 
@@ -144,7 +147,8 @@ struct SummaryRenderer {
     }
     if (name == "record_type") {
       const auto* type = ledger::rule_book().find_record_type(static_cast<std::uint32_t>(number), 1);
-      return type == nullptr ? std::to_string(number) : fmt::format("{} ({})", type->name, number);
+      if (type == nullptr) return std::to_string(number);
+      return fmt::format("{} ({})", term_text(type->name, "records"), number);
     }
     return phrase(name, value);
   }
@@ -282,7 +286,7 @@ Summary words_of(const ledger::proto::Record& record, const SummarySource& sourc
                                {"unverified", related.unverified}};
     text += renderer.phrase("context", context);
   }
-  return {std::move(text), std::move(key), std::move(fields), flag_at(entry, "routine") && !is_by_agent};
+  return {std::move(text), std::move(key), std::move(scope), flag_at(entry, "routine") && !is_by_agent};
 }
 
 bool has_summary_phrase(std::string_view name) { return summary_table("phrases").contains(name); }

@@ -50,6 +50,8 @@ constexpr OtherRow kOtherFormats[] = {
     {"circula-member-1", "a founding member's profile", "pass it to `circula genesis assemble`"},
     {"circula-member-2", "a founding member's profile", "pass it to `circula genesis assemble`"},
 };
+constexpr std::string_view kExportDocument =
+    "for a statement with a proof, run `circula statement` with -o statement.html";
 constexpr OtherRow kOtherBeginnings[] = {
     {"circula/v1/chain\n", "an exported chain", "audit it with `circula audit {}`"},
     {"# Trust policy of ", "a trust policy", "pass it with --policy, in addition to the file to verify"},
@@ -61,6 +63,8 @@ constexpr OtherRow kOtherBeginnings[] = {
     {"\x1F\x8B", "a gzip archive", "decompress it with `gunzip`"},
     {"%PDF", "a PDF file", "ask for the corresponding proof file"},
     {"\xFF\xFE", "text in UTF-16", "ask for the original file as an unopened attachment"},
+    {"Date,What,Amount,", "a CSV statement without a proof", kExportDocument},
+    {"<?xml", "an XML file", kExportDocument},
     {"<", "a web page", "the download may have failed, so ask for the file again"},
 };
 

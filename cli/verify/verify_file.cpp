@@ -24,6 +24,7 @@
 #include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
 #include "ledger/proof/trust_policy.h"
+#include "ledger/values/calendar.h"
 #include "node/chain/evidence_file.h"
 #include "node/chain/voters_file.h"
 #include "node/messages/catalogue.h"
@@ -48,6 +49,18 @@ boost::json::array steps_json(const ledger::Verdict& verdict) {
     steps.push_back(boost::json::object{{"step", step.name}, {"ok", step.ok}, {"text", step.text.text()}});
   }
   return steps;
+}
+
+// A period without a start begins at time 0, which would be shown as 1970.
+UserMessage without_epoch(const UserMessage& message) {
+  std::vector<UserMessage::Argument> arguments = message.arguments();
+  for (UserMessage::Argument& argument : arguments) {
+    if (const auto* nested = std::get_if<UserMessage>(&argument))
+      argument = without_epoch(*nested);
+    else if (std::get<std::string>(argument) == ledger::format_time_ms(0))
+      argument = UserMessage("the start of the chain");
+  }
+  return UserMessage::of(message.id(), std::move(arguments));
 }
 
 // Proof files and JSON keep their released sentences. The terminal prints clearer ones.
@@ -100,7 +113,7 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
                                                         : tr("VERIFIED offline with {}", finding.policy),
                                  Colour::kGreen) +
            "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
-           tr("\nProven: {}\n", proof_sentence(finding.shows)) +
+           tr("\nProven: {}\n", proof_sentence(without_epoch(finding.shows))) +
            tr("Not proven: {}\n", proof_sentence(UserMessage(finding.does_not_show)));
   } else {
     text = steps_text(terminal, verdict) +
@@ -199,7 +212,7 @@ void add_subjects(const ledger::BundleVerdict& verdict, KnownNames& names) {
 
 // What the reader's own files and FILE.details say besides; `note` is for people.
 ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_view checkpoint,
-                        const ChosenPolicy& policy, std::string& note) {
+                        const ChosenPolicy& policy, bool expects_details, std::string& note) {
   ProofDetails details;
   const std::string_view origin = checkpoint.substr(0, checkpoint.find('\n'));
   // The home is no condition: who got a file by mail has none. One of another chain has names for others.
@@ -214,7 +227,8 @@ ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_vi
   const auto text = exists(path) ? read_text(path, ledger::kProofFileBytesMax)
                                  : Result<std::string>(error(ledger::Code::E_NOTHING, ""));
   if (!text) {
-    if (!is_of_this_log) note = tr("Names, times and certificates require {}, which was not found.\n", path);
+    if (expects_details || !is_of_this_log)
+      note = tr("Names, times and certificates require {}, which was not found.\n", path);
     return details;
   }
   const std::size_t failed = add_details(
@@ -292,7 +306,10 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
   finding.policy = policy.path;
   if (verdict.good()) {
     std::string note;
-    ProofDetails details = details_of(shell, arguments, checkpoint_in(verdict), policy, note);
+    // The receipts that `submit` saves have no details file.
+    const bool expects_details = kind == "bundle";
+    ProofDetails details =
+        details_of(shell, arguments, checkpoint_in(verdict), policy, expects_details, note);
     add_subjects(verdict, details.names);
     finding.content = proven_content(verdict, details, shell.terminal().width());
     finding.content.text += note;

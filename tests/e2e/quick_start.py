@@ -24,6 +24,7 @@ PAGES = [
     "docs/quick-start.md",
     "docs/zh/quick-start.md",
     "docs/guides/selling.md",
+    "docs/zh/selling.md",
     "docs/guides/trading.md",
     "docs/guides/metered-use.md",
     "docs/guides/disputes.md",
@@ -35,6 +36,7 @@ PAGES = [
     "docs/guides/pledges.md",
     "docs/guides/security.md",
     "docs/guides/sharing.md",
+    "docs/zh/sharing.md",
     "docs/guides/operation.md",
 ]
 END = "-- end of block --"

@@ -24,8 +24,8 @@ class SellAndBuy(unittest.TestCase):
         run("up", *net, "--voters", 1, "--learners", 0, "--profile", "production", *clock, "--home", cls.directory)
         cls.oids = json.loads((cls.directory / "net/homes/provider/aliases.json").read_text())
 
-    def text(self, who: str, *words: object, expected: int = 0) -> str:
-        return run(*words, "--home", self.directory / "net/homes" / who, expected=expected)
+    def text(self, who: str, *words: object, expected: int = 0, **variables: str) -> str:
+        return run(*words, "--home", self.directory / "net/homes" / who, expected=expected, **variables)
 
     def call(self, who: str, *words: object) -> Any:
         return json.loads(self.text(who, *words, "--yes", "--json", "--quiet"))
@@ -86,7 +86,10 @@ class SellAndBuy(unittest.TestCase):
         self.call("provider", "submit", "delivery", "start", contract, *processes)
         self.call("provider", "submit", "delivery", "complete", contract, "--content", data)
         self.call("buyer", "submit", "acceptance", "accept", contract)
-        self.call("exchange-a", "submit", "settle", contract, "--amount", 1000, "--invoice", data)
+        settle = "submit", "settle", contract, "--invoice", data, "--yes", "--amount"
+        reduced = self.text("exchange-a", *settle, 100, expected=4)
+        self.assertIn("100.00 CNY is less than the milestone's 1,000.00 CNY", reduced)
+        self.assertNotIn("is less than", self.text("exchange-a", *settle, 1000))
         self.assertIn("294.00 CNY", self.text("vendor-b", "statement", "--income", "--recompute"))
         self.assertIn("This deal is complete", self.text("buyer", *buy))
 
@@ -94,6 +97,25 @@ class SellAndBuy(unittest.TestCase):
         self.assertNotEqual(order, purchase["order"])
         self.call("provider", "submit", "order", "reject", order, "--reason", "sold out")
         self.assertIn('"sold out"', self.refusal("buyer", *buy))
+
+    def test_a_missing_file_is_reported_as_missing(self) -> None:
+        sell = "sell", self.directory / "absent.csv", "--title", "Absent", "--price", 1
+        self.assertIn("No such file", self.refusal("provider", *sell, expected=9))
+
+    def test_statements_name_the_files_that_verification_requires(self) -> None:
+        statement = "buyer", "statement", "--income"
+        proof, table = self.directory / "income.json", self.directory / "income.csv"
+        printed = self.text(*statement, "--recompute", "--proof", proof)
+        self.assertIn("no lines to recompute", printed)
+        self.assertIn(f"{proof}.details", printed)
+        self.assertNotIn("was not found", self.text("buyer", "verify", proof))
+        Path(f"{proof}.details").unlink()
+        self.assertIn(".details, which was not found", self.text("buyer", "verify", proof))
+
+        self.text(*statement, "-o", table)
+        refused = self.text("buyer", "verify", table, expected=7)
+        self.assertIn("-o statement.html", refused)
+        self.assertNotIn("as evidence", refused)
 
     def test_an_api_is_bought_by_the_month(self) -> None:
         tariff = self.file("tariff.csv", "up_to,price (CNY per 100 calls)\n100,0\n,1\n")
@@ -104,9 +126,13 @@ class SellAndBuy(unittest.TestCase):
         self.assertIn("--monthly", self.refusal("merchant", *buy[:-2], expected=2))
         self.assertIn("--forum", self.refusal("merchant", *buy, "--forum", "@bank", expected=5))
         self.assertIn("--acts", self.refusal("merchant", *buy, "--acts", "eat", expected=2))
-        self.assertIn(
-            "0.01 CNY without a limit", " ".join(self.text("merchant", *buy, expected=2).replace("+", "").split())
-        )
+        self.assertIn("--purpose logistics --budget 500.00 --monthly 2026-", self.text("provider", *sell))
+        review = " ".join(self.text("merchant", *buy, expected=2).replace("+", "").split())
+        self.assertIn("0.01 CNY for further calls", review)
+        self.assertIn("from 2027-01 to 2027-02", review)
+        chinese = self.text("merchant", *buy[:-1], "2027-01", expected=2, CIRCULA_LANG="zh")
+        for phrase in "预算用于2027年1月。", "有效期至2027年1月31日", "下载、加工", "物流调度":
+            self.assertIn(phrase, "".join(chinese.replace("+", "").split()))
         self.assertNotIn(sale["listing"], self.text("provider", "tasks", "--json"))  # no order was placed
 
         # The policy requires a key in a colleague's home.

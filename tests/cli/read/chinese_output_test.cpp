@@ -51,10 +51,10 @@ class ChineseOutput : public node::testing::ApiServer {
     return done.out;
   }
 
-  // The English words outside quotes, ids and paths.
+  // The English words outside quotes, commands, ids and paths.
   static std::string english_in(const std::string& text) {
     const std::string own =
-        std::regex_replace(text, std::regex(R"("[^"\n]*"|[\w./@-]*[\d/-][\w./@-]*)"), " ");
+        std::regex_replace(text, std::regex(R"("[^"\n]*"|`circula [^`\n]*`|[\w./@-]*[\d/-][\w./@-]*)"), " ");
     const std::regex word("[A-Za-z][a-z]+");
     std::string found;
     for (std::sregex_iterator at(own.begin(), own.end(), word), end; at != end; ++at)
@@ -85,7 +85,7 @@ TEST_F(ChineseOutput, titles_and_histories_are_translated) {
   expect_chinese({"title", product_}, {name_, "数据经营权（O）", "\"provider\""});
   expect_chinese({"history", product_}, {name_, "准予登记"});
   expect_chinese({"history", product_, "--right", "U"}, {name_, "的数据使用权"});
-  expect_chinese({"show", product_}, {"状态：已登记"});
+  expect_chinese({"show", product_}, {"状态项：", "状态：已登记"});
 }
 
 TEST_F(ChineseOutput, tasks_are_filtered_and_translated) {
@@ -169,6 +169,33 @@ TEST(ChineseText, a_name_with_several_meanings_is_labelled_by_its_context) {
             "不予共享\n  共享申请：无\n状态：已发布\n");
   EXPECT_EQ(text(R"({"refuse": {"ppm": 10000}, "basis": "published"})"),
             "不予登记\n  份额：1%\n权利依据：公开数据采集\n");
+}
+
+TEST(ChineseText, special_values_are_explained) {
+  const LanguageScope chinese(Language::kChinese);
+  const auto text = [](const boost::json::object& fields) { return fields_text(fields, 80, 0, "", {}); };
+  EXPECT_EQ(text({{"grade", 0}, {"update_frequency", "unspecified"}, {"retention_days", 0}}),
+            "数据级别：未定级\n更新频率：未填写\n保存天数：未约定（无删除义务）\n");
+  EXPECT_EQ(text({{"personal_information", "personal"}, {"retention_days", 30}}),
+            "个人信息：一般个人信息\n保存天数：30（自终止或到期起算）\n");
+  EXPECT_EQ(text({{"suite", 1}, {"digest", "ab"}}), "摘要算法：SHA-256\n摘要：ab\n");
+}
+
+TEST(ChineseText, statuses_and_kinds_in_errors_are_translated) {
+  const LanguageScope chinese(Language::kChinese);
+  EXPECT_EQ(tr("this operation is not allowed while the request's status is {}", "requested"),
+            "申请的状态为“待答复”，不允许此操作");
+#define CIRCULA_OBJECT(kind, name, prefix) EXPECT_NE(translated(name), name);
+#include "ledger/values/object_kinds.inc"
+#undef CIRCULA_OBJECT
+}
+
+TEST(ChineseText, a_freeze_without_an_exchange_covers_all_accounts) {
+  const LanguageScope chinese(Language::kChinese);
+  const auto frozen = boost::json::parse(
+      R"({"accounts": [{"reg_order": "ro-1", "exchange": "", "currency": "", "regulator": "r"}]})");
+  EXPECT_EQ(fields_text(frozen.as_object(), 80, 0, "", std::identity()),
+            "账户：全部交易机构的全部币种（r 的监管命令 ro-1）\n");
 }
 
 TEST(ChineseText, dates_follow_chinese_conventions) {

@@ -48,7 +48,10 @@ export const scalarOf = (value: Value) =>
 
 export function valueAt(scope: Value, path: string): Value {
   const names = path ? path.split(".") : [];
-  return names.reduce((value, name) => (isJsonObject(value) ? value[name] : undefined), scope);
+  return names.reduce<Value>((value, name) => {
+    if (Array.isArray(value) && name === "0") return value[0];
+    return isJsonObject(value) ? value[name] : undefined;
+  }, scope);
 }
 
 export function objectIn(text: string) {
@@ -162,7 +165,9 @@ export class Renderer {
       digest: () => this.phrase("hashed", value),
       record_type: () => {
         const known = recordTypes.find(({ type }) => BigInt(type) === number);
-        return known ? `${known.name} (${number})` : `${number}`;
+        if (!known) return `${number}`;
+        const label = this.#language === "zh" ? wordOr("zh", "records", known.name, known.name) : known.name;
+        return `${label} (${number})`;
       },
     };
     const list = labelLists.find((known) => known === name);
