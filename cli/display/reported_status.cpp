@@ -20,8 +20,8 @@ std::string unverified_rows(const std::vector<std::string>& sentences, std::size
   return text;
 }
 
-// The holders of the first right that has any.
-std::string reported_holders(Names& names, const std::string& id) {
+// The letter and holders of the first right that has any.
+std::pair<char, std::string> reported_holders(Names& names, const std::string& id) {
   std::vector<std::string> holders;
   for (const char letter : {'H', 'U', 'O'}) {
     const auto right = names.fields("right/" + id + "/" + letter);
@@ -30,20 +30,20 @@ std::string reported_holders(Names& names, const std::string& id) {
       const boost::json::object& holder = object_in(item);
       holders.push_back(names.described(text_at(holder, "oid")) + " " + share_text(number_at(holder, "ppm")));
     }
-    if (!holders.empty()) break;
+    if (!holders.empty()) return {letter, enumerated(holders)};
   }
-  return enumerated(holders);
+  return {};
 }
 
 std::string reported_tenure(Names& names, const std::string& id, const boost::json::object& title) {
-  const std::string holders = reported_holders(names, id);
+  const auto [letter, holders] = reported_holders(names, id);
   if (holders.empty()) return tr("This title has no holder yet.");
   if (flag_at(title, "lapsed")) return tr("This title has LAPSED. It was last held by {}.", holders);
   const auto subject = names.fields((id.starts_with("pd-") ? "product/" : "asset/") + id);
   if (!subject) return with_label(tr("Holders"), holders);
   if (text_at(*subject, "status") == "revoked")
     return tr("This title is no longer in force. It was last held by {}.", holders);
-  return tr("This title is held by {} until {}.", holders,
+  return tr("{}: held by {} until {}.", right_heading(letter), holders,
             date_text(last_valid_text(signed_at(*subject, "valid_to_s"))));
 }
 
@@ -103,6 +103,15 @@ std::string reported_freezes(Names& names, const std::string& oid, std::size_t w
            code_text(text_at(accounts, "reg_order")), names.described(text_at(accounts, "regulator"))));
   }
   return unverified_rows(sentences, width);
+}
+
+std::string reported_share(Names& names, const boost::json::object& share, std::size_t width) {
+  const std::string status = text_at(share, "status");
+  if (status != "granted" && status != "suspended") return {};
+  const std::int64_t end_s = signed_at(object_at(share, "terms"), "to_s");
+  if (static_cast<std::int64_t>(names.time_ms() / 1000) < end_s) return {};
+  return unverified_rows(
+      {tr("This grant has EXPIRED. Its last valid day was {}.", date_text(last_valid_text(end_s)))}, width);
 }
 
 }  // namespace circula::cli

@@ -1,4 +1,5 @@
-// The current status of a title or of an organisation's funds, as reported by the node. Nothing here is proven.
+// The current status of a title, a sharing request or an organisation's funds, as reported by the node.
+// Nothing here is proven.
 #pragma once
 
 #include <string>
@@ -20,5 +21,7 @@ struct OtherTitle {
 [[nodiscard]] std::string reported_title(Names& names, const std::string& id, std::size_t width);
 // One sentence for each regulatory order that freezes the organisation's funds.
 [[nodiscard]] std::string reported_freezes(Names& names, const std::string& oid, std::size_t width);
+// Empty unless the request's grant has expired, which its stored status does not show.
+[[nodiscard]] std::string reported_share(Names& names, const boost::json::object& share, std::size_t width);
 
 }  // namespace circula::cli

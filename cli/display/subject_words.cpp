@@ -82,6 +82,25 @@ std::string account_text(const std::vector<std::string>& parts, const NameOf& na
   return with_remark(sheet_title(sheet, name_of), parts[3]);
 }
 
+// The scope of each freeze of money, in which an empty exchange means all. Empty for any other field.
+std::string frozen_accounts_text(std::string_view field, const boost::json::value& value,
+                                 const NameOf& name_of) {
+  if (field != "accounts" || !value.is_array()) return {};
+  std::vector<std::string> freezes;
+  for (const boost::json::value& item : value.get_array()) {
+    if (!object_in(item).contains("reg_order")) return {};
+    const auto code = [&item](std::string_view name) {
+      return shown_sentence(text_at(object_in(item), name));
+    };
+    const std::string scope = text_at(object_in(item), "exchange").empty()
+                                  ? tr("all exchanges and currencies")
+                                  : name_of(code("exchange")) + " " + code("currency");
+    freezes.push_back(
+        tr("{} (order {} by {})", scope, name_of(code("reg_order")), name_of(code("regulator"))));
+  }
+  return enumerated(freezes);
+}
+
 // Empty unless the field contains purposes or a category.
 std::string labelled_codes(std::string_view field, const boost::json::value& value) {
   if (field != "purpose" && field != "purposes" && field != "category") return {};
@@ -188,8 +207,15 @@ WordsFor field_words(std::string currency, NameOf name_of) {
     constexpr std::string_view kMinor = "_minor", kMicros = "_micros", kPpm = "ppm";
     if (const std::string holders = holders_in(value, name_of); !holders.empty())
       return FieldWords{std::string(name), holders};
+    if (const std::string frozen = frozen_accounts_text(name, value, name_of); !frozen.empty())
+      return FieldWords{std::string(name), frozen};
     if (const std::string labels = labelled_codes(name, value); !labels.empty())
       return FieldWords{std::string(name), labels};
+    if (name == "grade" && value == 0) return FieldWords{"grade", tr("not graded")};
+    if (name == "retention_days" && value.is_number())
+      return FieldWords{std::string(name), value == 0
+                                               ? tr("not set (no duty to erase)")
+                                               : tr("{} (after use ends)", boost::json::serialize(value))};
     if (is_point_in_time(name, value)) return FieldWords{};  // the same time stands beside it
     if (const auto ppm = ppm_of(value); ppm && name.ends_with(kPpm))
       return FieldWords{name == kPpm ? "share" : without(kPpm.size() + 1), share_text(*ppm)};

@@ -131,6 +131,8 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
       text +=
           fields_text(details, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
   }
+  if (text_at(*object, "kind") == "share")
+    text += reported_share(names, object_at(*object, "fields"), shell.terminal().width());
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,
               add_restriction(reading.client, names, text_at(*object, "subject"), *object));
@@ -201,8 +203,13 @@ Result<int> proof(Shell& shell, const Arguments& typed) {
 Result<int> market(Shell& shell, const Arguments&) {
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
-  CIRCULA_TRY(const auto report, reading.client.get("/v1/reports/market"));
-  shell.answer("market", market_json(names, report), market_text(names, report));
+  const auto report = reading.client.get("/v1/reports/market");
+  if (!report && report.error().code == Code::E_NOT_PARTY)
+    return error(Code::E_NOT_PARTY,
+                 "only national regulators, auditors, exchanges and node operators may read the market "
+                 "report; use the public statistics in the web UI");
+  if (!report) return report.error();
+  shell.answer("market", market_json(names, *report), market_text(names, *report));
   return 0;
 }
 

@@ -7,6 +7,8 @@
 
 #include "cli/digests/data_digest_file.h"
 #include "cli/digests/typed_reference.h"
+#include "cli/display/document_text.h"
+#include "cli/display/terms.h"
 #include "cli/shell/time_option.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
@@ -49,8 +51,23 @@ std::vector<std::string> names_of(const EnumDescriptor& type) {
 Result<std::string> enum_name(const EnumDescriptor& type, std::string_view option, const std::string& text) {
   const std::vector<std::string> known = names_of(type);
   if (std::ranges::find(known, text) != known.end()) return text;
-  return error(Code::E_USAGE, UserMessage("unknown value \"{}\" for --{}", text, option)
-                                  .followed_by(ledger::nearest_name_hint(text, known)));
+  UserMessage hint = ledger::nearest_name_hint(text, known);
+  if (hint.empty()) hint = UserMessage("expected one of {}", enumerated(known));
+  return error(Code::E_USAGE, UserMessage("unknown value \"{}\" for --{}", text, option).followed_by(hint));
+}
+
+// Output shows the labels of purposes, so users type them in place of the codes.
+Result<void> check_purpose_code(std::string_view option, const std::string& text) {
+  if (text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") == std::string::npos) return {};
+  const Value words = boost::json::parse(document_file("words.json"));
+  std::vector<std::string> all, matching;
+  for (const auto& [code, english] : words.at("en").at("purposes").as_object()) {
+    all.push_back(labelled_code("purposes", code));
+    if (english.as_string() == text || word(Language::kChinese, "purposes", code) == text)
+      matching.emplace_back(code);
+  }
+  return error(Code::E_FORMAT, UserMessage("--{} requires a lower-case code, not \"{}\"; use one such as {}",
+                                           option, text, enumerated(matching.empty() ? all : matching)));
 }
 
 Result<Value> share_value(Names& names, std::string_view option, const std::string& text) {
@@ -76,6 +93,9 @@ Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Ar
                         Names& names) {
   const std::string_view option = argument_name(field);
   const std::string text = arguments.text(option);
+  if (option == "purpose" || option == "purposes") {
+    CIRCULA_TRY(check_purpose_code(option, text));
+  }
   switch (field.form) {
     case Form::kText:
     case Form::kTexts:
@@ -103,6 +123,10 @@ Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Ar
     case Form::kOrganisations:
       return text_value(names.oid(text));
     case Form::kObject:
+      if (last_part(field.fills) == "reg_order" && (text.starts_with("as-") || text.starts_with("pd-")))
+        return error(Code::E_USAGE, UserMessage("{} is a title, not a regulatory order; use the order's id "
+                                                "(ro-…), which `circula title {}` shows",
+                                                text, text));
       return text_value(names.object(text, last_part(field.fills)));
     case Form::kAnyObject:
       return text_value(names.object(text));

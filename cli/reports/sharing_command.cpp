@@ -39,7 +39,7 @@ std::string sharing_table(const boost::json::array& departments, Names& names) {
                      names.described(code_text(text_at(row, "oid")))});
   }
   for (std::size_t column = 0; column + 1 < table.front().size(); ++column) right_align_column(table, column);
-  return tr("Sharing requests by providing department (reported by the node, unverified):\n") +
+  return tr("Sharing requests received by each department (reported by the node, unverified):\n") +
          aligned_rows(table) +
          tr("Answer times are in working days. `circula overdue` lists the overdue duties.\n");
 }

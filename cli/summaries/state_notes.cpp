@@ -3,10 +3,12 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "cli/display/terms.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "ledger/assets/title.h"
 #include "ledger/money/frozen.h"
+#include "ledger/sharing/catalogue_content.h"
 
 namespace circula::cli {
 namespace {
@@ -81,6 +83,39 @@ struct StateNotes {
                                                           : number_at(terms, "title_days_max")));
   }
 
+  void longest_attestation(const std::string& kind) {
+    if (signed_at(body, "to_s") != 0) return;
+    const std::string parameter = (kind == "yearly_risk" ? "risk" : kind) + "_days_max";
+    if (const std::uint64_t days = number_at(telling.reported("config/terms"), parameter); days != 0)
+      add(tr("the attestation is valid for at most {} days", days));
+  }
+
+  void cleared_fields(const json::object& published, const json::object& proposed) {
+    const auto is_unset = [](const json::value& value) {
+      return value == "" || value == "unspecified" || value == 0 || value == json::array();
+    };
+    std::vector<std::string> cleared;
+    for (const auto& [name, before] : published) {
+      const json::value* after = proposed.if_contains(name);
+      if (!is_unset(before) && (after == nullptr || is_unset(*after)))
+        cleared.push_back(term_text(name, "fields"));
+    }
+    if (!cleared.empty()) add(tr("this revision clears {}", enumerated(cleared)));
+  }
+
+  void changed_entry() {
+    const auto id = ledger::catalogue_entry_id(text_at(object_at(body, "author"), "oid"), field("code"));
+    const json::object entry =
+        telling.reported("catalogue/" + ledger::object_text(ledger::ObjectKind::kCatalogue, id));
+    cleared_fields(object_at(entry, entry.contains("content") ? "content" : "proposed"), body);
+  }
+
+  void reviewed_entry() {
+    const json::object entry = related("catalogue");
+    if (entry.contains("proposed") && number_at(entry, "revision") == number_at(body, "revision"))
+      cleared_fields(object_at(entry, "content"), object_at(entry, "proposed"));
+  }
+
   void other_titles(const std::string& asset) {
     constexpr std::size_t kNamedMax = 5;
     const json::object own = telling.reported("title/" + asset);
@@ -137,6 +172,10 @@ std::string state_notes(const Summary& summary, const Telling& telling) {
   const auto is = [&](auto... entries) { return ((summary.entry == entries) || ...); };
   const bool is_exclusive = text_at(object_at(summary.fields, "terms"), "exclusivity") != "none";
   if (is("CERTIFY/1.issue")) notes.longest_term();
+  if (summary.entry.starts_with("ATTEST/"))
+    notes.longest_attestation(summary.entry.substr(summary.entry.find('.') + 1));
+  if (is("SHARE/1.change")) notes.changed_entry();
+  if (is("SHARE/1.publish", "SHARE/1.return")) notes.reviewed_entry();
   if (is("OBJECTION/1.open")) notes.title_status();
   if (is("RIGHTS/1.transfer", "RIGHTS/1.surrender")) notes.share();
   if (is("RIGHTS/1.transfer") || (is("LICENCE/1.grant") && is_exclusive))

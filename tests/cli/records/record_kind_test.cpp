@@ -51,7 +51,7 @@ class BodyFields : public ::testing::Test {
     const Field fields[] = {field};
     kind.fields = fields;
     Arguments arguments;
-    if (!typed.empty()) arguments.set("x", typed);
+    if (!typed.empty()) arguments.set(std::string(argument_name(field)), typed);
     return made(kind, arguments);
   }
 
@@ -138,6 +138,17 @@ TEST_F(BodyFields, refuse_what_has_another_form) {
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kOrganisation}, {"7"}).starts_with("E_"));
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kAnyObject}, {"xx-7"}).starts_with("E_USAGE "));
   EXPECT_TRUE(made({"--x", "X", "", "contract", Form::kFile}, {home_ / "none"}).starts_with("E_FILE "));
+}
+
+TEST_F(BodyFields, name_the_codes_if_a_label_is_typed) {
+  const Field purposes{"--purposes", "X", "", "licence.purposes", Form::kCodes};
+  EXPECT_EQ(
+      made(purposes, {"公共治理"}),
+      R"(E_FORMAT --purposes requires a lower-case code, not "公共治理"; use one such as public-governance)");
+  EXPECT_NE(made(purposes, {"科研"}).find("Scientific research (research), "), std::string::npos);
+  EXPECT_EQ(made(purposes, {"own-code"}), R"({"sign":{"licence":{"purposes":["own-code"]}}})");
+  EXPECT_NE(made({"--x", "X", "", "licence.modes", Form::kEnums}, {"接口"}).find("one of file, api"),
+            std::string::npos);
 }
 
 TEST_F(BodyFields, have_a_default_or_are_left_out) {

@@ -131,6 +131,29 @@ TEST(Summary, omits_consequences_of_a_newer_node) {
   EXPECT_EQ(rows("irreversible", "newer") + rows("newer", "waiver"), "");
 }
 
+TEST(Summary, notes_list_the_fields_that_a_revision_clears) {
+  const boost::json::object published{
+      {"name", "A"}, {"summary", ""}, {"grade", 3}, {"attribute", "conditional"}};
+  const boost::json::object proposed{
+      {"name", "B"}, {"summary", ""}, {"grade", 0}, {"attribute", "unspecified"}};
+  Telling node;
+  node.reported = [&](const std::string&) {
+    return boost::json::object{{"revision", 2}, {"content", published}, {"proposed", proposed}};
+  };
+  const std::string note = "this revision clears grade, attribute";
+  EXPECT_EQ(state_notes(words_of(record_of(31, R"({"change": {"name": "B"}})"), node), node), note);
+  EXPECT_EQ(state_notes({"", "SHARE/1.publish", {{"revision", 2}}}, node), note);
+  EXPECT_EQ(state_notes({"", "SHARE/1.publish", {{"revision", 1}}}, node), "");
+}
+
+TEST(Summary, notes_give_the_longest_term_of_an_attestation_without_an_end) {
+  Telling node;
+  node.reported = [](const std::string&) { return boost::json::object{{"credential_days_max", 90}}; };
+  EXPECT_EQ(state_notes({"", "ATTEST/1.credential", {}}, node),
+            "the attestation is valid for at most 90 days");
+  EXPECT_EQ(state_notes({"", "ATTEST/1.credential", {{"to_s", "1800000000"}}}, node), "");
+}
+
 TEST(Summary, notes_report_the_current_state) {
   const auto notes = [](const char* entry, const boost::json::object& fields) {
     EXPECT_EQ(state_notes({"", entry, fields}, {}), "") << "offline";
