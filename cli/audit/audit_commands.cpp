@@ -172,6 +172,12 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   if (wants_document(shell, arguments)) {
     if (report->checkpoint_size == 0)
       return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
+    if (report->checkpoint.empty()) {
+      shell.terminal().note(text);
+      return error(report->good() ? Code::E_NOTHING : Code::E_FINDINGS,
+                   "cannot write the audit report: no block after the saved audit is final; try again later, "
+                   "or omit --continue");
+    }
     auto page = audit_document(shell, report->checkpoint, json);
     if (!page) return page.error();
     shell.terminal().print(*page);

@@ -1,8 +1,10 @@
 #include "cli/audit/audit_text.h"
 
+#include <re2/re2.h>
 #include <algorithm>
 #include <span>
 
+#include "cli/display/document_text.h"
 #include "cli/display/terms.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
@@ -25,6 +27,17 @@ std::string with_names(std::string text, const ledger::AuditReport& report) {
     for (auto at = text.find(oid); at != std::string::npos; at = text.find(oid, at + named.size()))
       text.replace(at, oid.size(), named);
   }
+  return text;
+}
+
+// Names an overdue duty as `circula overdue` does.
+std::string observation_text(const ledger::AuditFinding& observation) {
+  static const RE2 duty(R"( the duty ((\w+)/?(\S*)) on )");
+  std::string text = translated_report(observation.text), whole, action, occasion;
+  if (!RE2::PartialMatch(observation.text, duty, &whole, &action, &occasion)) return text;
+  const std::string label = quoted_text(word_or(output_language(), "task_actions", action, action));
+  if (const auto at = text.find(whole); at != std::string::npos)
+    text.replace(at, whole.size(), occasion.empty() ? label : with_remark(label, occasion));
   return text;
 }
 
@@ -117,13 +130,13 @@ std::string audit_text(const Terminal& terminal, const ledger::AuditReport& repo
   for (const ledger::AuditFinding& one : observed.kept) {
     if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
     ++shown;
-    text +=
-        terminal.attention() + " " +
-        sentence_rows(tr("Observation ({}): {}", one.rule, with_names(translated_report(one.text), report)),
-                      {2, 4, terminal.width()}) +
-        "\n";
+    text += terminal.attention() + " " +
+            sentence_rows(tr("Observation ({}): {}", one.rule, with_names(observation_text(one), report)),
+                          {2, 4, terminal.width()}) +
+            "\n";
   }
   if (observed.count > shown) text += tr("  Further observations: {} (see --json)\n", observed.count - shown);
+  if (observed.count > 0) text += tr("  Observations deserve a review, but do not fail the audit.\n");
   text += guarantees_text(terminal, report);
   if (report.earlier.count > 0)
     text += terminal.attention() + tr(" Findings of earlier audits: {} (see --json)\n", report.earlier.count);

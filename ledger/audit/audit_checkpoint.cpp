@@ -34,8 +34,13 @@ Result<void> CheckpointAudit::begin_at(const Position& here) {
                              here.log.size()));
   compare_known(here);
   if (!final_ || final_->size > here.log.size()) return {};
-  if (final_->size == here.log.size() && final_->root != here.log.root())
-    report_.findings.add("I37", here.height, "the log that the voters signed differs from the audited log");
+  if (final_->size == here.log.size()) {
+    if (final_->root != here.log.root()) {
+      report_.findings.add("I37", here.height, "the log that the voters signed differs from the audited log");
+    } else if (final_->size == report_.checkpoint_size) {
+      report_.checkpoint = final_note_;  // the earlier audit found this root final, but saved only its size
+    }
+  }
   final_.reset();
   return {};
 }

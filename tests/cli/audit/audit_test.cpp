@@ -1,5 +1,8 @@
 // `circula audit` of a node's directory.
+#include "cli/audit/audit_text.h"
 #include "cli/documents/audit_sheet.h"
+#include "cli/shell/language.h"
+#include "ledger/proof/trust_policy.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/scratch_directory.h"
@@ -9,6 +12,7 @@
 
 #include <boost/json.hpp>
 #include <filesystem>
+#include <sstream>
 
 #include "tests/ledger/provoked_error.h"
 
@@ -72,6 +76,34 @@ TEST(AuditCommand, resumes_a_released_audit_and_warns_that_guarantees_are_unchec
   EXPECT_EQ(audit.exit, 0) << audit.err;
   EXPECT_NE(audit.out.find("The guarantees were not checked"), std::string::npos) << audit.out;
   EXPECT_TRUE(ledger::test::read_text(scratch / "saved") == released) << "the released layout has changed";
+}
+
+TEST(AuditCommand, writes_a_report_when_it_resumes_without_new_blocks) {
+  const ledger::testing::AuditSample sample(3);
+  const ledger::test::ScratchDirectory scratch;
+  const std::string policy = scratch / "policy.txt";
+  sample.store(scratch / "node");
+  ledger::test::write_text(scratch / "genesis.json", ledger::write_genesis_file(sample.genesis));
+  ledger::test::write_text(policy, ledger::policy_file(sample.chain.genesis()));
+  for (const char* file : {"first.html", "resumed.html"}) {
+    const CommandRun audit = run({"audit", "--dir", scratch / "node", "--continue", scratch / "saved", "-o",
+                                  scratch / file, "--policy", policy});
+    ASSERT_EQ(audit.exit, 0) << file << audit.err;
+    EXPECT_EQ(run({"verify", scratch / file, "--policy", policy, "--home", scratch / "none"}).exit, 0);
+  }
+}
+
+TEST(AuditText, labels_overdue_duties_and_explains_observations) {
+  ledger::AuditReport report;
+  report.findings.observe(
+      "overdue", 1,
+      "X has not fulfilled the duty erase_after_recall/ro-1 on gr-2, which was due by 2023-05-19", 0);
+  std::stringstream stream;
+  const Terminal terminal{Streams{stream, stream, stream}};
+  const LanguageScope chinese(Language::kChinese);
+  const std::string text = audit_text(terminal, report, 0);
+  for (const char* part : {"删除", "ro-1", "不影响审计结论"})
+    EXPECT_NE(text.find(part), std::string::npos) << text;
 }
 
 TEST(AuditReportInDocument, lists_at_most_1000_findings_and_observations) {
