@@ -15,6 +15,7 @@
 #include "cli/submit/submission.h"
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/telling.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
@@ -193,6 +194,9 @@ Result<int> list_decisions(const Session& session, const Arguments& arguments) {
     session.shell.terminal().note(
         tr("Under rules 1, members decide only on nodes. Proposals about institutions, banks, holidays, "
            "parameters and emergency stops require rules 2: see `circula rules`."));
+  } else {
+    CIRCULA_TRY(const auto stops, active_stops_text(session.client, session.council.time_ms));
+    text += stops;
   }
   session.shell.answer("decisions", {{"decisions", std::move(shown)}}, text);
   return 0;

@@ -151,14 +151,18 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
   const std::string id = object ? crypto::to_hex(object->id.view()) : pasted.substr(0, kIdDigits);
   const bool is_hex =
       std::ranges::all_of(id, [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
-  if (id.size() < kDigitsMin || !is_hex)
+  const bool is_short_name = pasted.starts_with("rs-") && pasted.substr(3).size() >= kDigitsMin;
+  if (!is_short_name && (id.size() < kDigitsMin || !is_hex))
     return error(Code::E_USAGE, UserMessage("invalid decision id \"{}\"; use at least the first {} digits of "
                                             "an id from `circula decide list`",
                                             text, kDigitsMin));
   CIRCULA_TRY(auto all, all_decisions(client, council, name));
   std::vector<Decision*> found;
   for (Decision& decision : all) {
-    if (decision.id.starts_with(id)) found.push_back(&decision);
+    const auto bytes = crypto::fixed_from_hex<ledger::ObjectId>(decision.id);
+    if (decision.id.starts_with(id) ||
+        (bytes && ledger::object_text(ledger::ObjectKind::kResolution, *bytes).starts_with(pasted)))
+      found.push_back(&decision);
   }
   if (found.size() == 1) return std::move(*found.front());
   if (found.empty())
@@ -192,6 +196,21 @@ Result<void> look_whether_outdated(NodeClient& client, Names& names, const Counc
   decision.status = Status::kOutdated;
   decision.why = node::detail_at(tried);
   return {};
+}
+
+Result<std::string> active_stops_text(NodeClient& client, std::uint64_t time_ms) {
+  const auto subject = client.get("/v1/subjects/config/stops");
+  if (!subject && subject.error().code == Code::E_NOT_FOUND) return std::string();
+  if (!subject) return subject.error();
+  std::string text;
+  for (const boost::json::value& item : array_at(object_at(*subject, "fields"), "stops")) {
+    proto::Proposal proposal;
+    proposal.mutable_stop()->set_type(static_cast<std::uint32_t>(number_at(object_in(item), "type")));
+    proposal.mutable_stop()->set_until_ms(number_at(object_in(item), "until_ms"));
+    if (time_ms < proposal.stop().until_ms())
+      text += tr("Emergency stop in force: {}\n", decision_text(proposal, std::identity()).change);
+  }
+  return text;
 }
 
 std::string decision_row(const std::string& label, const std::string& text, std::size_t margin,

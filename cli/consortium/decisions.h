@@ -55,6 +55,9 @@ struct Decision {
 [[nodiscard]] boost::json::object decision_json(const Decision& decision, const Council& council,
                                                 Names& names);
 
+// One line for each emergency stop in force at this ledger time.
+[[nodiscard]] Result<std::string> active_stops_text(NodeClient& client, std::uint64_t time_ms);
+
 // A labelled row that lines up with state_rows().
 [[nodiscard]] std::string decision_row(const std::string& label, const std::string& text, std::size_t margin,
                                        std::size_t width);

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <map>
 
+#include "cli/consortium/decisions.h"
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
 #include "cli/shell/command.h"
@@ -93,7 +94,11 @@ Result<int> status(Shell& shell, const Arguments&) {
   if (!client) return client.error();
   auto answer = client->get("/v1/status");
   if (!answer) return answer.error();
-  const std::string text = status_text(shell.terminal(), *answer);
+  std::string text = status_text(shell.terminal(), *answer);
+  // A node that cannot serve the ledger must still report its health.
+  if (!shell.json() && flag_at(*answer, "ready")) {
+    if (const auto stops = active_stops_text(*client, number_at(*answer, "ledger_time_ms"))) text += *stops;
+  }
   shell.answer("status", *answer, text);
   return 0;
 }

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <filesystem>
 #include <thread>
+#include <utility>
 
 #include "cli/demo/demo_checks.h"
 #include "cli/demo/demo_directory.h"
@@ -68,7 +69,12 @@ class Cleanup {
   Cleanup(const Cleanup&) = delete;
   Cleanup& operator=(const Cleanup&) = delete;
   void stop_first(const ProcessName& up) { up_ = up; }
+  void announce() {
+    if (interrupted() && !std::exchange(has_announced_, true))
+      shell_.terminal().note(tr("Stopping the demo..."));
+  }
   ~Cleanup() {
+    announce();
     if (up_) (void)stop_processes({*up_}, kStopPatience);
     if (is_cluster(directory_)) (void)run_command({"down", "--dir", directory_, "--json"});
     if (keep_) {
@@ -83,6 +89,7 @@ class Cleanup {
   Shell& shell_;
   std::string directory_;
   bool keep_;
+  bool has_announced_ = false;
   std::optional<ProcessName> up_;
 };
 
@@ -219,6 +226,7 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   if (interrupted()) return kInterrupted;
   report.answer();
   if (!plan.once) stay(shell, *cluster, *truth, services.seller ? services.seller->product() : "");
+  cleanup.announce();  // the services stop before the cleanup runs
   return report.failed() == 0 ? 0 : 1;
 }
 

@@ -3,11 +3,13 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "cli/client/date_text.h"
 #include "cli/display/document_text.h"
 #include "cli/display/terms.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "ledger/families.h"
 #include "ledger/message_view.h"
 
 namespace circula::cli {
@@ -20,22 +22,36 @@ std::string field_label(std::string_view field) {
   // Not term_text(), for which "position" is a record's place in its envelope.
   if (field.ends_with("_minor"))
     return tr("{} (minor units)", word_or(Language::kChinese, "fields", stem, code_text(stem)));
+  if (field.ends_with("_micros")) return tr("{} (millionths of a minor unit)", term_text(stem, "fields"));
   return field.ends_with("_s") || field.ends_with("_ms") ? term_text(stem, "fields") : label;
 }
 
 // The translation of a coded value; empty for any other value.
 std::string coded_term(std::string_view field, const boost::json::value& value) {
   if (value.is_bool()) return term_text(boost::json::serialize(value));
-  if (value == "" || (field.ends_with("_s") && value == "0")) return term_text("none");
+  if (value == "" || ((field.ends_with("_s") || field == "until_ms") && value == "0"))
+    return term_text("none");
   if (field == "type_name" && value.is_string()) return term_text(value.get_string(), "records");
+  if (field == "record_type" && value.is_number()) {
+    boost::system::error_code invalid;
+    const auto* type = ledger::rule_book().find_record_type(value.to_number<std::uint32_t>(invalid), 1);
+    if (!invalid && type != nullptr) return term_text(type->name, "records");
+  }
   // These contain a code in some messages and user text in others, so the original stays visible.
   const bool is_ambiguous = field == "reason" || field == "period" || field == "profile";
   if (!value.is_string() || (!is_coded(field) && !is_ambiguous)) return {};
   const std::string_view code = value.get_string();
+  if (code == "unspecified" && !is_ambiguous) return tr("not specified");
+  if (code == "personal" && field == "personal_information") return tr("ordinary personal information");
   std::string term = term_text(term_word_key(field, code));
   if (field == "kind") term = word_or(output_language(), "subjects", code, term);
   if (term == code_text(code)) return {};
   return is_ambiguous ? with_remark(quoted_text(code), term) : term;
+}
+
+// json_view() adds "x" beside the "x_s" or "x_ms" of a point in time.
+bool is_readable_time(const boost::json::object& object, const std::string& field) {
+  return object.at(field).is_string() && (object.contains(field + "_s") || object.contains(field + "_ms"));
 }
 
 struct TranslatedFields {
@@ -44,15 +60,23 @@ struct TranslatedFields {
   const NameOf& name_of;
 
   [[nodiscard]] std::string members(const boost::json::object& object, std::size_t indent) const {
-    const TranslatedFields inner{width, currency.empty() ? text_at(object, "currency") : currency, name_of};
+    const TranslatedFields inner{
+        width, text_at(object, "currency").empty() ? currency : text_at(object, "currency"), name_of};
     const WordsFor words = field_words(inner.currency, name_of);
     const std::string margin(indent, ' ');
     std::string text;
     for (const auto& [field, value] : object) {
       const bool is_effect_name = field == "name" && object.contains("type") && object.contains("seq");
-      const auto own =
+      auto own =
           is_effect_name ? FieldWords{"name", shown_sentence(effect_term(object))} : words(field, value);
-      if (!own)
+      if (is_readable_time(object, field))
+        own = FieldWords{field, date_text(own ? own->text : shown_sentence(value.get_string()))};
+      // Elsewhere, "subject" is the title that a record concerns.
+      if (field == "subject" && text_at(object, field).find('/') != std::string::npos)
+        own = FieldWords{"subject_key", quoted_text(text_at(object, field))};
+      if (field == "suite" && value == 1 && object.contains("digest")) own = FieldWords{"suite", "SHA-256"};
+      // A time in seconds is omitted only beside its readable form, because signers must see every field.
+      if (!own || (own->text.empty() && !object.contains(field.substr(0, field.rfind('_')))))
         text += inner.rows(margin + field_label(field_word_key(object, field)), field, value, indent + 2);
       else if (!own->text.empty())
         text += margin + with_label(field_label(field_word_key(object, own->name)), own->text) + "\n";

@@ -17,17 +17,17 @@ bool prints_chinese() { return output_language() == Language::kChinese; }
 
 // Names that no document uses, mostly from the node's responses. Each is a catalogue key, "list:name".
 constexpr std::string_view kTerminalTerms[] = {
-    "fields:author",       "fields:body",      "fields:bytes",        "fields:count",
-    "fields:created_at",   "fields:detail",    "fields:effects",      "fields:effects_root",
-    "fields:envelope",     "fields:expects",   "fields:expires_at",   "fields:field",
-    "fields:fields",       "fields:final",     "fields:height",       "fields:history",
-    "fields:history_root", "fields:href",      "fields:index",        "fields:key",
-    "fields:last",         "fields:nonce",     "fields:on_behalf",    "fields:outcome",
-    "fields:paid_to",      "fields:position",  "fields:proof",        "fields:receipt",
-    "fields:record",       "fields:retryable", "fields:seq",          "fields:signers",
-    "fields:subject_hash", "fields:type_name", "fields:type_version", "fields:withheld",
-    "terms:description",   "terms:final",      "terms:objection",     "terms:record",
-    "terms:rights",        "terms:unknown",    "terms:year"};
+    "fields:author",       "fields:body",        "fields:bytes",      "fields:count",
+    "fields:created_at",   "fields:detail",      "fields:effects",    "fields:effects_root",
+    "fields:envelope",     "fields:expects",     "fields:expires_at", "fields:field",
+    "fields:fields",       "fields:final",       "fields:height",     "fields:history",
+    "fields:history_root", "fields:href",        "fields:index",      "fields:key",
+    "fields:last",         "fields:nonce",       "fields:on_behalf",  "fields:outcome",
+    "fields:paid_to",      "fields:position",    "fields:proof",      "fields:receipt",
+    "fields:record",       "fields:retryable",   "fields:seq",        "fields:signers",
+    "fields:subject_hash", "fields:subject_key", "fields:type_name",  "fields:type_version",
+    "fields:withheld",     "terms:description",  "terms:final",       "terms:objection",
+    "terms:record",        "terms:rights",       "terms:unknown",     "terms:year"};
 
 }  // namespace
 

@@ -12,6 +12,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -20,10 +21,14 @@ constexpr std::uint64_t kShownDefault = 20;
 
 // "Bus GPS"  as-7k2m4q
 //     certified as FJ-2023-000042-C, of "River"
-std::string found_rows(const boost::json::object& row) {
+std::string found_rows(Names& names, const boost::json::object& row) {
   const std::string kind = text_at(row, "kind"), id = shown_sentence(text_at(row, "id"));
   if (kind == "record") return tr("record {}\n", id);
-  if (kind == "org") return quoted_text(text_at(row, "name")) + "  " + id + "\n";
+  const auto with_alias = [&](const std::string& oid) {
+    const std::string name = quoted_text(text_at(row, "name")), alias = names.display(oid);
+    return alias == oid ? name : with_remark(name, alias);
+  };
+  if (kind == "org") return with_alias(id) + "  " + id + "\n";
   std::string text;
   if (const std::string title = text_at(row, "title"); !title.empty()) text = quoted_text(title) + "  ";
   text +=
@@ -33,7 +38,7 @@ std::string found_rows(const boost::json::object& row) {
       term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
   if (const std::string number = text_at(row, "certificate"); !number.empty())
     more += tr("  certificate {}", code_text(number));
-  if (const std::string name = text_at(row, "name"); !name.empty()) more += "  " + quoted_text(name);
+  if (!text_at(row, "name").empty()) more += "  " + with_alias(text_at(row, "oid"));
   return status.empty() ? text : text + "    " + more + "\n";
 }
 
@@ -64,8 +69,10 @@ Result<int> find(Shell& shell, const Arguments& arguments) {
   auto answer =
       client->get("/v1/search?q=" + percent_encoded(*question) + kinds + "&limit=" + std::to_string(*limit));
   if (!answer) return answer.error();
+  CIRCULA_TRY(const auto home, shell.home());
+  Names names(*client, home);
   std::string text;
-  for (const boost::json::value& row : array_at(*answer, "found")) text += found_rows(object_in(row));
+  for (const boost::json::value& row : array_at(*answer, "found")) text += found_rows(names, object_in(row));
   if (text.empty()) {
     text = arguments.has("file")
                ? tr("No title matches this file. Titles with salted digests cannot be found this way.\n")

@@ -115,11 +115,12 @@ std::string headline(const std::vector<HeldLetter>& held, const std::optional<Ce
     return tr("This title LAPSED after {}. It was last held by {}.", last_day_text(title->ends_s()), holders);
   if (!certificate->is_in_force())
     return tr("This title is no longer in force. It was last held by {}.", holders);
-  const std::string text =
-      tr("This title is held by {} until {}.", holders, last_day_text(certificate->state.valid_to_s()));
+  const std::string until = last_day_text(certificate->state.valid_to_s());
   const bool differ =
       std::ranges::any_of(held, [&](const HeldLetter& one) { return one.holders != held.front().holders; });
-  return text + (differ ? tr("\nThe holders or shares differ between its rights; see below.") : "");
+  if (!differ) return tr("This title is held by {} until {}.", holders, until);
+  return tr("{}: held by {} until {}.", right_heading(held.front().letter), holders, until) +
+         tr("\nThe holders or shares differ between its rights; see below.");
 }
 
 // Other titles to the same data with a certificate in force today.

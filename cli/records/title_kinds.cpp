@@ -55,6 +55,11 @@ Result<void> note_title(Making& making) {
   return {};
 }
 
+Result<void> check_upheld_has_document(Making& making) {
+  if (!making.arguments.has("uphold") || making.arguments.has("document")) return {};
+  return error(Code::E_USAGE, "--uphold requires the ruling or case file; specify it with --document FILE");
+}
+
 // An option that the target has no use for would stop something else than was meant.
 Result<void> check_fits(const Arguments& arguments, bool is_title) {
   for (const std::string_view option : {"all-titles", "with-products", "exchange", "currency"}) {
@@ -275,7 +280,8 @@ constexpr RecordKind kRegulationKinds[] = {
     {"objection withdraw", "Withdraw an objection", 9, "withdraw", kOfficerFirst, kObjectionFields,
      "ob-9d3k7p"},
     {"objection resolve", "Decide an objection (registrar; regulator if overdue)", 9, "resolve",
-     kOfficerFirst, kResolveFields, "ob-9d3k7p --reason \"ownership is documented\""},
+     kOfficerFirst, kResolveFields, "ob-9d3k7p --reason \"ownership is documented\"",
+     &check_upheld_has_document},
     {"freeze", "Freeze a title or a member's money (regulator)", 33, "freeze", kOfficerFirst, kFreezeFields,
      "as-7k2m4q --with-products --reason inquiry --document order.pdf", &name_target},
     {"unfreeze", "Lift a freeze (regulator)", 33, "unfreeze", kOfficerFirst, kUnfreezeFields,

@@ -11,6 +11,25 @@
 namespace circula::cli {
 namespace {
 
+// GB/T 2260
+constexpr std::pair<std::string_view, const char*> kProvinceNames[] = {
+    {"11", "Beijing"},        {"12", "Tianjin"},   {"13", "Hebei"},     {"14", "Shanxi"},
+    {"15", "Inner Mongolia"}, {"21", "Liaoning"},  {"22", "Jilin"},     {"23", "Heilongjiang"},
+    {"31", "Shanghai"},       {"32", "Jiangsu"},   {"33", "Zhejiang"},  {"34", "Anhui"},
+    {"35", "Fujian"},         {"36", "Jiangxi"},   {"37", "Shandong"},  {"41", "Henan"},
+    {"42", "Hubei"},          {"43", "Hunan"},     {"44", "Guangdong"}, {"45", "Guangxi"},
+    {"46", "Hainan"},         {"50", "Chongqing"}, {"51", "Sichuan"},   {"52", "Guizhou"},
+    {"53", "Yunnan"},         {"54", "Xizang"},    {"61", "Shaanxi"},   {"62", "Gansu"},
+    {"63", "Qinghai"},        {"64", "Ningxia"},   {"65", "Xinjiang"},  {"71", "Taiwan"},
+    {"81", "Hong Kong"},      {"82", "Macao"}};
+
+std::string province_text(std::string_view code) {
+  for (const auto& [known, name] : kProvinceNames) {
+    if (known == code) return translated(name);
+  }
+  return std::string(code);
+}
+
 std::string amounts_text(const boost::json::object& amounts) {
   std::vector<std::string> items;
   for (const auto& row : amounts)
@@ -40,12 +59,19 @@ std::string registrations_section(const boost::json::object& report) {
     const boost::json::object& assets = object_in(province.value());
     certified += number_at(assets, "certified");
     dormant += number_at(assets, "dormant");
-    if (number_at(assets, "dormant") == number_at(assets, "certified")) idle.emplace_back(province.key());
+    if (number_at(assets, "dormant") == number_at(assets, "certified"))
+      idle.push_back(province_text(province.key()));
   }
   return market_section(tr("Registrations"), {{tr("Products"), std::to_string(number_at(report, "products"))},
                                               {tr("Certified assets"), std::to_string(certified)},
                                               {tr("  of which dormant"), std::to_string(dormant)}}) +
          (idle.empty() ? "" : tr("  Provinces with only dormant assets: {}\n", enumerated(idle)));
+}
+
+bool venue_has_funds(const boost::json::object& sums) {
+  return std::ranges::any_of(sums, [&](const auto& sum) {
+    return sum.key().ends_with("_minor") && signed_at(sums, sum.key()) != 0;
+  });
 }
 
 std::string venue_section(Names& names, const std::string& venue, const boost::json::object& sums) {
@@ -98,8 +124,14 @@ std::string market_text(Names& names, const boost::json::object& report) {
   for (const auto& row : object_at(report, "income_minor"))
     income.push_back({term(row.key()), amounts_text(object_in(row.value()))});
   text += market_section(tr("Income by role"), std::move(income));
-  for (const auto& row : object_at(report, "venues"))
-    text += venue_section(names, row.key(), object_in(row.value()));
+  std::size_t omitted = 0;
+  for (const auto& row : object_at(report, "venues")) {
+    if (venue_has_funds(object_in(row.value())))
+      text += venue_section(names, row.key(), object_in(row.value()));
+    else
+      ++omitted;
+  }
+  if (omitted > 0) text += tr("\nExchange accounts without funds: {} (see --json)\n", omitted);
   return text;
 }
 

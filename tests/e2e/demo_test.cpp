@@ -84,6 +84,7 @@ TEST_P(StoppedDemo, leaves_no_process_and_no_directory) {
   ASSERT_EQ(nodes.size(), std::size_t{kNodes}) << read_text(log("stopped"));
   kill(demo, GetParam());
   EXPECT_EQ(wait_for(demo), 130);
+  EXPECT_NE(read_text(log("stopped")).find("Stopping the demo"), std::string::npos);
   for (const cli::ProcessName& node : nodes) EXPECT_FALSE(cli::is_running(node)) << node.pid;
   EXPECT_FALSE(std::filesystem::exists(directory("stopped")));
 }

@@ -340,6 +340,52 @@ TEST_F(Deciding, prefers_other_voters_to_the_institution_that_is_changed) {
   EXPECT_NE(text.find("officers @exchange, @bank\n"), std::string::npos) << text;
 }
 
+TEST_F(Deciding, shows_a_stop_while_it_is_in_force) {
+  decide("stop HOLD --for 12h", {"exchange", "bank", "regulator"});
+  for (const char* line : {"status", "decide list"})
+    EXPECT_NE(told("bank", line).find("stop in force: Suspend records of type HOLD"), std::string::npos)
+        << line;
+  decide("resume HOLD", {"exchange", "bank", "regulator"});
+  EXPECT_EQ(told("bank", "decide list"), "No proposals are open.\n");
+}
+
+TEST_F(Deciding, accepts_the_short_object_id_of_a_proposal) {
+  decide("parameter notice 7", {"exchange"});
+  const auto id = crypto::fixed_from_hex<ledger::ObjectId>(only_id()).value();
+  const std::string name = ledger::object_text(ledger::ObjectKind::kResolution, id).substr(0, 9);
+  EXPECT_NE(told("bank", "decide show " + name).find(only_id()), std::string::npos);
+}
+
+using RegulatorCommands = Deciding;
+
+TEST_F(RegulatorCommands, explain_their_refusals) {
+  for (const auto& [line, advice] : {
+           std::pair("market", "may read the market report"),
+           std::pair("submit unfreeze as-7k2m4q --reason closed", "`circula title as-7k2m4q`"),
+           std::pair("submit objection resolve ob-b9d5mpjtb9d5mpjtb9d5mpjtb8 --uphold --reason copied",
+                     "--document FILE"),
+       }) {
+    const std::string text = flat(refused("arbitrator", line));
+    EXPECT_NE(text.find(advice), std::string::npos) << text;
+  }
+}
+
+TEST_F(RegulatorCommands, market_names_provinces_and_omits_exchanges_without_funds) {
+  lie_ = [](const std::string& path, node::Response& response) {
+    if (path == "/v1/reports/market")
+      response.body = R"({"provinces": {"46": {"certified": 1, "dormant": 1}},
+                          "venues": {"A/CNY": {"bank_minor": "0"}, "B/CNY": {"clearing_minor": "-5"}}})";
+  };
+  const std::string text = told("regulator", "market");
+  EXPECT_EQ(text.find("Funds at A"), std::string::npos) << text;
+  for (const char* part : {"Hainan", "Funds at B", "without funds: 1"})
+    EXPECT_NE(text.find(part), std::string::npos) << text;
+}
+
+TEST_F(RegulatorCommands, find_shows_aliases) {
+  EXPECT_NE(told("regulator", "find arbitrator").find("(@arbitrator)"), std::string::npos);
+}
+
 TEST_F(Deciding, lifts_a_stop_that_it_made) {
   decide("stop HOLD --for 12h", {"exchange", "bank", "regulator"});
   const std::string text = flat(told("exchange", "decide resume hold --dry-run"));

@@ -269,6 +269,7 @@ TEST_F(DatedProofs, show_their_date_and_its_holders) {
                "As of <time>2023-06-10 24:00</time>, the right to operate <q>Clinics</q> was held by");
   EXPECT_FALSE(says(page, "<q>buyer</q>"));
   EXPECT_PRED2(says, verify(page).out, "as of 2023-06-10 24:00");
+  EXPECT_PRED2(says, verify(page).out, "posted from the start of the chain");
   EXPECT_EQ(shares_in(page), june_);
   EXPECT_EQ(shares_in(extract("2023-06-10T23:59:59+08:00")), june_);
   EXPECT_EQ(shares_in(extract("2023-06-11T00:00:00+08:00")), july_);
@@ -277,6 +278,10 @@ TEST_F(DatedProofs, show_their_date_and_its_holders) {
   keep_vector("june.en", page);
   keep_vector("height.zh", extract(june_height_, "zh"));
   keep_vector("early.en", extract("2023-04-30T10:00:00+08:00"));
+}
+
+TEST_F(DatedProofs, title_names_the_right_whose_holders_it_summarises) {
+  EXPECT_PRED2(says, output_of({"title", id_}), "Right to hold (H): held by");
 }
 
 TEST_F(DatedProofs, never_claim_a_date_after_their_block) {
