@@ -132,7 +132,7 @@ Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& a
     return with_names(good.error(), telling);
   }
   CIRCULA_TRY(show_decisions(shell, client, home, drafted.draft));
-  CIRCULA_TRY(confirm_words(shell, telling, drafted.draft, send_this(home)));
+  CIRCULA_TRY(options.reviewed, confirm_words(shell, telling, drafted.draft, send_this(home)));
   CIRCULA_TRY(sign_with_own_keys(shell, home, drafted.draft));
   return submit_draft(shell, client, drafted.draft, options);
 }
@@ -207,14 +207,14 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
   if (!draft)
     return error(draft.error().code, UserMessage("{}: {}", path, draft.error().detail), draft.error().field);
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(const auto options, submit_options(arguments));
+  CIRCULA_TRY(auto options, submit_options(arguments));
   CIRCULA_TRY(const auto home, shell.home());
   Names names(client, home);
   const Telling telling = telling_of(names);
   if (const auto sealed = draft->seal(); !sealed) return with_names(sealed.error(), telling);
   if (auto good = check_before_sending(client, *draft, options); !good)
     return with_names(good.error(), telling);
-  CIRCULA_TRY(confirm_words(shell, telling, *draft, send_this(home)));
+  CIRCULA_TRY(options.reviewed, confirm_words(shell, telling, *draft, send_this(home)));
   return submit_draft(shell, client, *draft, options);
 }
 

@@ -1,11 +1,13 @@
 #include "cli/shell/command_line.h"
 
+#include <re2/re2.h>
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <algorithm>
 #include <deque>
 #include <set>
+#include <sstream>
 
 #include "ledger/values/nearest_name.h"
 
@@ -191,6 +193,41 @@ bool names_a_place(const Option& option) {
   return option.value == "FILE" || option.value == "DIR" || find_option(global_options(), long_name(option));
 }
 
+// Rewrites amounts and dates that are typed as Chinese output prints them: 1000元, 2026年12月31日.
+std::string in_standard_notation(std::string text) {
+  static const std::pair<RE2, const char*> forms[] = {
+      {R"((\d) ?元($|@))", R"(\1 CNY\2)"},
+      {R"(年(\d)月)", R"(年0\1月)"},
+      {R"(月(\d)日)", R"(月0\1日)"},
+      {R"((\d{4})年(\d\d)月(\d\d)日 (\d\d:\d\d:[\d.]+)$)", R"(\1-\2-\3T\4+08:00)"},
+      {R"((\d{4})年(\d\d)月(\d\d)日)", R"(\1-\2-\3)"},
+      {R"((\d{4})年(\d\d)月($|\D))", R"(\1-\2\3)"},
+      {R"(^(\d{4})年第(\d)季度$)", R"(\1-Q\2)"},
+      {R"(^(20\d\d)年$)", R"(\1)"}};
+  for (const auto& [chinese, standard] : forms) RE2::GlobalReplace(&text, chinese, standard);
+  return text;
+}
+
+// The name of an option's value determines its notation. Names, paths and other free text never change.
+std::vector<std::string> standard_values(const Option& option, std::vector<std::string> typed) {
+  static const RE2 figure(R"(\b(AMOUNT|PRICE|DAY|DATES?|TIME|MONTHS?|QUARTER|YEAR|PERIOD|POINT)\b)");
+  static const RE2 codes("ACTIVITIES|ACTS|CODES|CONTEXTS|DATES|IDS|KINDS|METHODS|MODES|RIGHTS|TYPES");
+  static const RE2 chinese_comma("(，|、) ?");
+  std::vector<std::string> values;
+  for (std::string& value : typed) {
+    if (RE2::PartialMatch(option.value, figure)) value = in_standard_notation(std::move(value));
+    const bool has_items =
+        RE2::FullMatch(option.value, codes) && RE2::GlobalReplace(&value, chinese_comma, ",") > 0;
+    if (has_items && option.take == Take::kList) {
+      std::istringstream items(value);
+      for (std::string item; std::getline(items, item, ',');) values.push_back(item);
+    } else {
+      values.push_back(std::move(value));
+    }
+  }
+  return values;
+}
+
 Result<Arguments> parse_options(const Command& command, std::vector<std::string> words) {
   CLI::App app;
   app.set_help_flag();
@@ -235,7 +272,7 @@ Result<Arguments> parse_options(const Command& command, std::vector<std::string>
         return error(Code::E_USAGE, UserMessage("{} is empty", long_name(*slot.option)));
       slot.values = {slot.value};
     }
-    arguments.set(std::string(name), std::move(slot.values));
+    arguments.set(std::string(name), standard_values(*slot.option, std::move(slot.values)));
   }
   return arguments;
 }

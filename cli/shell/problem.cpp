@@ -54,7 +54,7 @@ std::string problem_row(std::string_view sentence, const Terminal& terminal) {
 
 std::string detail_rows(const ledger::Error& error, const Terminal& terminal) {
   const bool is_implied = error.field == kContext || error.field == kExternalSignerField;
-  const std::string field = error.field.empty() || is_implied ? "" : " (" + error.field + ")";
+  const std::string field = is_implied ? "" : field_suffix(error.field);
   std::istringstream lines(translated(error.detail) + field);
   std::string text;
   for (std::string line; std::getline(lines, line);) text += problem_row(line, terminal);
@@ -84,6 +84,9 @@ std::string problem_text(const ledger::Error& error, std::string_view command, c
   if (is_from_database(error))
     return text + tr("Cannot use the database\n") + problem_row(translated(error.detail), terminal) +
            problem_row(translated(remedy(row, error, command)), terminal);
+  // `submit KIND` has no draft file, which the code's title and explanation describe.
+  if (error.code == ledger::Code::E_DRAFT && error.field == "signatures" && command.starts_with("submit "))
+    return text + tr("More signatures required\n") + problem_row(translated(error.detail), terminal);
   text += outcome_title(row, output_language()) + "\n";
   if (!error.detail.empty()) {
     text += detail_rows(error, terminal);

@@ -1,6 +1,7 @@
 #include "cli/shell/program.h"
 
 #include <fmt/core.h>
+#include <re2/re2.h>
 #include <boost/json.hpp>
 #include <cstdlib>
 #include <new>
@@ -10,6 +11,7 @@
 #include "cli/shell/help.h"
 #include "cli/shell/language.h"
 #include "cli/shell/language_choice.h"
+#include "cli/shell/local_file.h"
 #include "cli/shell/passwords.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/openssl.h"
@@ -76,6 +78,18 @@ bool takes_output_itself(const Command& command) {
   return false;
 }
 
+// A shell removes only ASCII quotes, and a name on the ledger is permanent.
+void warn_of_curly_quotes(Terminal& terminal, const Arguments& arguments) {
+  static const RE2 enclosed("[“”‘].*[“”’]");
+  for (const char* option : {"title", "name"}) {
+    if (RE2::FullMatch(arguments.text(option), enclosed))
+      terminal.complain(
+          tr("{} The quotation marks in --{} {} become part of the name. To omit them, type straight quotes "
+             "(\") instead.\n",
+             terminal.attention(), option, shown_sentence(arguments.text(option))));
+  }
+}
+
 }  // namespace
 
 int run_program(const std::vector<std::string>& words, const Streams& streams,
@@ -107,9 +121,11 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
     terminal.print(help_of(*invocation));
     return 0;
   }
-  if (!takes_output_itself(*invocation->command)) {
+  if (!json) warn_of_curly_quotes(terminal, arguments);
+  const std::string output = takes_output_itself(*invocation->command) ? "" : arguments.text("output");
+  if (!output.empty()) {
     // Before the command does what cannot be taken back.
-    if (auto good = terminal.set_output_file(arguments.text("output")); !good)
+    if (auto good = terminal.set_output_file(output); !good)
       return report(good.error(), command, shell.json(), shell.language(), terminal);
   }
   auto done = run_within_memory(*invocation->command, shell, arguments);
@@ -117,6 +133,7 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
   auto finished = terminal.finish();
   if (!done) return report(redacted(done.error()), command, shell.json(), shell.language(), terminal);
   if (!finished) return report(finished.error(), command, shell.json(), shell.language(), terminal);
+  if (!json && !output.empty() && exists(output)) terminal.note(tr("Saved {}", output));
   return *done;
 }
 

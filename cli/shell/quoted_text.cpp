@@ -1,4 +1,5 @@
 #include "cli/shell/quoted_text.h"
+#include "cli/shell/language.h"
 #include "crypto/utf8.h"
 
 #include <utf8proc.h>
@@ -18,7 +19,7 @@ struct Glyph {
   bool is_blank = false;
 };
 
-constexpr std::string_view kGoesOn = "+ ";
+constexpr std::size_t kMarkerColumns = 2;
 constexpr std::size_t kColumnsMin = 12;  // of text in a row, however narrow the terminal is
 
 bool is_blank(char32_t code_point) {
@@ -118,24 +119,45 @@ std::string joined(const std::vector<Glyph>& glyphs) {
   return text;
 }
 
-// Chinese has no spaces. It must not break inside a number or a Latin word, or before closing punctuation.
-bool may_break_between(const Glyph& before, const Glyph& after) {
-  constexpr std::string_view kClosing = "，。：；、）”？！";
-  return (before.text.size() > 1 || after.text.size() > 1) && before.text != "（" && before.text != "“" &&
-         kClosing.find(after.text) == std::string_view::npos;
+constexpr std::string_view kClosingMarks = "，。：；、）》”？！";
+
+// A Han character or full-width punctuation.
+bool is_chinese_glyph(const Glyph& glyph) {
+  const auto point = crypto::decode_code_point(glyph.text, 0);
+  return point && ((point->value > 0x3000 && point->value <= 0x9FFF) ||
+                   (point->value > 0xFF00 && point->value <= 0xFF60));
 }
 
-// The end of the row that begins at `first`: behind its last blank when not all fits.
+// Chinese has no spaces. It must not break inside a number or a Latin word, or before closing punctuation.
+bool may_break_between(const Glyph& before, const Glyph& after) {
+  return (before.text.size() > 1 || after.text.size() > 1) && before.text != "（" && before.text != "“" &&
+         kClosingMarks.find(after.text) == std::string_view::npos;
+}
+
+// Whether a row reads well if it ends before `at`. A number stays with its Chinese unit, as in "1 级".
+bool is_natural_break(const std::vector<Glyph>& glyphs, std::size_t at) {
+  const Glyph &before = glyphs[at - 1], &after = glyphs[at];
+  const auto is_numeral = [](const Glyph& glyph) {
+    return glyph.text.back() >= '0' && glyph.text.back() <= '9';
+  };
+  const bool follows_number = at > 1 && is_numeral(glyphs[at - 2]);
+  if (before.is_blank) return !follows_number || !is_chinese_glyph(after);
+  return may_break_between(before, after) && is_chinese_glyph(before) &&
+         (is_chinese_glyph(after) || (is_numeral(after) && !follows_number) ||
+          kClosingMarks.find(before.text) != std::string_view::npos);
+}
+
+// The end of the row that begins at `first`: its last natural break, if the rest does not fit.
 std::size_t end_of_row(const std::vector<Glyph>& glyphs, std::size_t first, std::size_t columns) {
-  std::size_t used = 0, behind_blank = first, other_break = first;
+  std::size_t used = 0, natural_break = first, other_break = first;
   for (std::size_t at = first; at < glyphs.size(); ++at) {
     used += glyphs[at].columns;
     if (at > first && may_break_between(glyphs[at - 1], glyphs[at])) other_break = at;
+    if (at > first && is_natural_break(glyphs, at)) natural_break = at;
     if (used > columns && at > first) {
-      if (behind_blank > first) return behind_blank;
+      if (natural_break > first) return natural_break;
       return other_break > first ? other_break : at;
     }
-    if (glyphs[at].is_blank) behind_blank = at + 1;
   }
   return glyphs.size();
 }
@@ -146,15 +168,17 @@ std::string rows(const std::vector<Glyph>& glyphs, const Place& place, std::stri
     return place.width > taken + kColumnsMin ? place.width - taken : kColumnsMin;
   };
   std::string text;
+  // Chinese rows often start with an amount, where "+" would read as its sign.
+  const char* marker = output_language() == Language::kChinese ? "↳ " : "+ ";
   std::size_t first = 0;
   std::size_t columns = room(place.column);
   do {
     const std::size_t end = end_of_row(glyphs, first, columns);
-    if (first > 0) text += "\n" + std::string(place.margin, ' ') + std::string(kGoesOn);
+    if (first > 0) text += "\n" + std::string(place.margin, ' ') + marker;
     text += quote;
     for (; first < end; ++first) text += glyphs[first].text;
     text += quote;
-    columns = room(place.margin + kGoesOn.size());
+    columns = room(place.margin + kMarkerColumns);
   } while (first < glyphs.size());
   return text;
 }

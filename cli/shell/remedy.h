@@ -14,4 +14,7 @@ namespace circula::cli {
 // The English advice for an error of the command at this path. Empty if the detail already contains the fix.
 [[nodiscard]] UserMessage fitting_remedy(const ledger::Error& error, std::string_view command);
 
+// The suffix that names an error's field, in the output language. Empty without a field.
+[[nodiscard]] std::string field_suffix(const std::string& field);
+
 }  // namespace circula::cli

@@ -21,6 +21,13 @@ std::string json_line(std::string_view schema, const boost::json::object& object
   return boost::json::serialize(out) + "\n";
 }
 
+// Blames a home that was named but does not exist, which is then the real cause.
+Error unless_home_is_missing(const std::string& given, Error problem) {
+  if (!given.empty() && !exists(given))
+    problem.detail = UserMessage("the home {} does not exist; correct --home or CIRCULA_HOME", given);
+  return problem;
+}
+
 }  // namespace
 
 Shell::Shell(Terminal& terminal, Environment environment, const Arguments& globals)
@@ -64,7 +71,7 @@ std::string Shell::base_directory() const {
 Result<Home> Shell::home() {
   if (!home_) {
     auto opened = open_home(base_directory(), setting("ctx", "CIRCULA_CTX"));
-    if (!opened) return opened.error();
+    if (!opened) return unless_home_is_missing(setting("home", "CIRCULA_HOME"), opened.error());
     home_ = std::move(*opened);
   }
   return *home_;
@@ -91,10 +98,12 @@ Result<std::string> Shell::url() {
                              next_command({"context", "set", "--node", "URL", "--chain", "CHAIN-ID",
                                            "--trust", "policy.txt"})));
   }
-  return error(Code::E_USAGE,
-               UserMessage("no node to connect to, because no context is selected in {}; change to the "
-                           "directory where you ran `circula up`, or use --home DIR or --url URL",
-                           base_directory()));
+  return unless_home_is_missing(
+      setting("home", "CIRCULA_HOME"),
+      error(Code::E_USAGE,
+            UserMessage("no node to connect to, because no context is selected in {}; change to the "
+                        "directory where you ran `circula up`, or use --home DIR or --url URL",
+                        base_directory())));
 }
 
 Result<std::string> Shell::operator_url() {

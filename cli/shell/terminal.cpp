@@ -141,8 +141,8 @@ std::optional<bool> Terminal::ask(std::string_view shown, std::string_view quest
   std::string answer;
   for (int tries = 0; tries < kTries && std::getline(streams_.in, answer); ++tries) {
     if (answer.empty()) return by_default;
-    if (answer == "y" || answer == "Y" || answer == "yes") return true;
-    if (answer == "n" || answer == "N" || answer == "no") return false;
+    if (answer == "y" || answer == "Y" || answer == "yes" || answer == "是") return true;
+    if (answer == "n" || answer == "N" || answer == "no" || answer == "否") return false;
     streams_.err << tr("Answer y or n, not {}. ", quoted_text(answer)) << prompt << std::flush;
   }
   return std::nullopt;

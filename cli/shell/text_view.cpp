@@ -13,6 +13,7 @@
 #include "ledger/values/currency.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
+#include "ledger/values/unit_price.h"
 
 namespace circula::cli {
 namespace {
@@ -83,6 +84,10 @@ struct Margins {
 // The currency of an object's amounts: its own, else that of what it stands in.
 std::string_view currency_in(const boost::json::object& object, std::string_view outside) {
   const auto* own = object.if_contains("currency");
+  // A tariff is in the currency of the offer beside it.
+  if (const auto* offer = object.if_contains("offer");
+      own == nullptr && offer != nullptr && offer->is_object())
+    own = offer->get_object().if_contains("currency");
   if (own == nullptr || !own->is_string()) return outside;
   const std::string_view code = own->get_string();
   return ledger::currency_decimals(code) ? code : std::string_view{};
@@ -102,12 +107,13 @@ std::optional<std::int64_t> whole_number(const boost::json::value& value) {
                                                                          : std::nullopt;
 }
 
-// " (9,000,000.00 CNY)" behind minor units; nothing behind all else.
+// " (9,000,000.00 CNY)" behind minor units and unit prices; nothing behind all else.
 std::string readable_amount(std::string_view name, const boost::json::value& value,
                             std::string_view currency) {
-  if (!name.ends_with("_minor") || currency.empty() || !value.is_string()) return {};
-  const auto minor = whole_number(value);
-  return minor ? " (" + amount_text(*minor, currency) + ")" : std::string{};
+  const auto number = whole_number(value);
+  if (currency.empty() || !value.is_string() || !number) return {};
+  if (name.ends_with("_micros")) return " (" + ledger::unit_price_text(*number, currency) + ")";
+  return name.ends_with("_minor") ? " (" + amount_text(*number, currency) + ")" : std::string{};
 }
 
 // " (2026-05-01T00:00:00+08:00)" behind a moment in seconds or milliseconds, " (none)" behind an empty one; nothing

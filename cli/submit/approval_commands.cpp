@@ -12,7 +12,6 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
-#include "cli/shell/text_view.h"
 #include "cli/shell/typed_text.h"
 #include "cli/submit/approval_records.h"
 #include "cli/submit/drafting.h"
@@ -64,14 +63,21 @@ Result<std::vector<StoredKey>> inbox_keys(const InboxSession& session, const std
   return keys;
 }
 
-Result<void> review_inbox_draft(Shell& shell, const DraftFile& draft, std::string_view question) {
+Result<void> review_inbox_draft(Shell& shell, const DraftFile& draft, const std::vector<StoredKey>& signing,
+                                std::string_view question) {
   CIRCULA_TRY(const auto records, draft.decode());
   CIRCULA_TRY(const auto required, draft.required());
   Informant informant(shell, draft);
-  std::string shown =
-      informant.rows_of(records) + "\n" + text_view(record_view(records.front()), shell.terminal().width());
-  for (const PublicKey& key : required)
-    shown += signature_row(shell.terminal(), draft.signatures.contains(key), informant.signer(draft, key));
+  std::string shown = informant.rows_of(records) + "\n" + informant.signed_fields(records.front());
+  for (const PublicKey& key : required) {
+    const std::string signer = informant.signer(draft, key);
+    if (draft.signatures.contains(key))
+      shown += signature_row(shell.terminal(), true, signer);
+    else if (std::ranges::count(signing, key, &StoredKey::key) != 0)
+      shown += tr("  You are signing as {}\n", signer);
+    else
+      shown += tr("  Still to sign: {}\n", signer);
+  }
   CIRCULA_TRY(const bool agreed, informant.confirm(shown, question));
   if (!agreed) return declined("nothing was sent");
   return {};
@@ -102,7 +108,9 @@ Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile&
             "no key in {} is a required signer; select a signer's context with --ctx, or a key with --key",
             session.home.path("keys")));
   CIRCULA_TRY(check_before_sending(session.client, draft, session.options));
-  CIRCULA_TRY(review_inbox_draft(session.shell, draft, tr("Approve this? A signature cannot be withdrawn.")));
+  CIRCULA_TRY(
+      review_inbox_draft(session.shell, draft, keys, tr("Approve this? A signature cannot be withdrawn.")));
+  session.options.reviewed = true;
   for (const StoredKey& stored : keys) {
     if (draft.signatures.contains(stored.key)) continue;
     CIRCULA_TRY(const auto key, open_key(session.shell, stored.path));
@@ -114,8 +122,8 @@ Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile&
 // `sent` is the submission of the APPROVAL record, or empty if there was no new signature.
 Result<int> report_waiting_draft(InboxSession& session, const DraftFile& draft, boost::json::object sent) {
   const std::string id = approval_text(draft);
-  std::string text =
-      sent.empty() ? std::string() : submission_text(session.shell.terminal(), session.home, sent);
+  std::string text = sent.empty() ? tr("You have already signed this draft, so nothing was sent.\n")
+                                  : submission_text(session.shell.terminal(), session.home, sent);
   text += tr("The draft is waiting in the approval inbox as {}.\n", id);
   CIRCULA_TRY(const auto missing, draft.missing());
   const Informant informant(session.shell, draft);
@@ -124,8 +132,8 @@ Result<int> report_waiting_draft(InboxSession& session, const DraftFile& draft, 
     keys.emplace_back(crypto::to_hex(key.view()));
     text += tr("  Still to sign: {}\n", informant.signer(draft, key));
   }
-  text +=
-      tr("  Each remaining signer runs: {}\n", session.shell.terminal().command({"approval", "give", id}));
+  text += tr("  Each remaining signer runs, with its own --ctx or --home: {}\n",
+             session.shell.terminal().command({"approval", "give", id}));
   sent["id"] = id;
   sent["missing"] = std::move(keys);
   session.shell.answer("approval", sent, text);
@@ -166,6 +174,13 @@ Result<int> run_approval_give(Shell& shell, const Arguments& arguments) {
   if (ledger::is_submitted(found.state) && draft.seal())
     return submit_draft(shell, session.client, draft, session.options);
   CIRCULA_TRY(ledger::check_approval_open(found.state, Names(session.client, session.home).time_ms(), {}));
+  CIRCULA_TRY(const auto required, draft.required());
+  CIRCULA_TRY(const auto own, inbox_keys(session, required));
+  const auto has_signed = [&](const StoredKey& key) { return draft.signatures.contains(key.key); };
+  if (!own.empty() && std::ranges::all_of(own, has_signed) && !draft.seal()) {
+    CIRCULA_TRY(check_before_sending(session.client, draft, session.options));
+    return report_waiting_draft(session, draft, {});
+  }
   CIRCULA_TRY(review_and_sign(session, draft));
   Signatures added = draft.signatures;
   std::erase_if(added, [&](const auto& row) { return found.draft.signatures.contains(row.first); });
@@ -188,7 +203,7 @@ Result<int> run_approval_decline(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(ledger::check_approval_open(found.state, Names(session.client, session.home).time_ms(), {}));
   CIRCULA_TRY(const auto missing, found.draft.missing());
   CIRCULA_TRY(const auto keys, inbox_keys(session, missing));
-  CIRCULA_TRY(review_inbox_draft(shell, found.draft, tr("Decline this?")));
+  CIRCULA_TRY(review_inbox_draft(shell, found.draft, {}, tr("Decline this?")));
   CIRCULA_TRY(
       const auto sent,
       decline_approval(shell, session.client, keys.empty() ? arguments.text("key") : keys.front().name,

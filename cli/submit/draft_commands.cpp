@@ -91,7 +91,7 @@ Result<int> show_draft(Shell& shell, const Arguments& arguments) {
   const auto ids = draft.record_ids();
   for (std::size_t at = 0; at < records.size(); ++at) {
     boost::json::object view = record_view(records[at]);
-    text += tr("record: {}\n", crypto::to_hex(ids[at].view())) + text_view(view, shell.terminal().width(), 2);
+    text += tr("record: {}\n", crypto::to_hex(ids[at].view())) + informant.signed_fields(records[at]);
     view["record"] = crypto::to_hex(ids[at].view());
     shown.push_back(std::move(view));
   }

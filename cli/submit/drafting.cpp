@@ -263,7 +263,7 @@ std::string forecast_text(const boost::json::object& dry_run, const Telling& tel
   if (!refusal) return tr("  Dry run: the record would succeed.\n");
   const std::string sentence = tr("Dry run: the record would be refused: {} {}", ledger::name(refusal->code),
                                   with_names(*refusal, telling).detail) +
-                               (refusal->field.empty() ? "" : " (" + refusal->field + ")");
+                               field_suffix(refusal->field);
   return "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
 }
 

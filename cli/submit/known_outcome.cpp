@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <optional>
 
+#include "cli/client/date_text.h"
 #include "cli/client/subject_path.h"
 #include "cli/submit/approver.h"
 #include "cli/submit/drafting.h"
@@ -87,8 +88,7 @@ Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
     if (refusal->code == Code::E_POLICY && text_at(*dry, "code") == "E_OK") return {};
   }
   return error(refusal->code,
-               UserMessage("nothing was sent, because the ledger would refuse the record: {}; use --anyway "
-                           "to submit it regardless",
+               UserMessage("nothing was sent, because the ledger would refuse the record: {}",
                            refusal->detail.empty() ? ledger::name(refusal->code) : refusal->detail),
                refusal->field);
 }
@@ -115,7 +115,7 @@ Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
     return error(Code::E_USAGE,
                  UserMessage("nothing was sent: an identical payout was ordered at {} and is {} (`circula "
                              "show {}`); use --again to order another",
-                             text_at(fields, "ordered_at"),
+                             date_text(text_at(fields, "ordered_at")),
                              (text_at(fields, "status") == "paid" ? "already paid" : "awaiting payment"),
                              short_id(text_at(**same, "id"))));
   }

@@ -11,7 +11,6 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
-#include "cli/shell/text_view.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/genesis_view.h"
 #include "cli/summaries/recovery_view.h"
@@ -188,7 +187,7 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
   Informant informant(shell, draft);
   std::string shown = informant.rows_of(records);
   if (!shown.empty()) shown += "\n";
-  for (const auto& record : records) shown += text_view(record_view(record), shell.terminal().width());
+  for (const auto& record : records) shown += informant.signed_fields(record);
   if (has_edited_view(draft, text)) {
     CIRCULA_TRY(ask_despite_view(shell, shown, arguments.text("FILE")));
   } else {
@@ -213,7 +212,7 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
   if (missing.empty() && arguments.has("submit")) {
     CIRCULA_TRY(auto client, NodeClient::make(shell));
     CIRCULA_TRY(check_before_sending(client, draft, {}));
-    return submit_draft(shell, client, draft, {});
+    return submit_draft(shell, client, draft, {.reviewed = true});
   }
   if (next.empty()) next = tr("  Fully signed. Next: {}\n", shell.next_command({"submit", path}));
   shell.answer("signed",

@@ -373,7 +373,10 @@ Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draf
   Names names(client, home);
   Telling telling = telling_of(names);
   telling.texts = options.typed;
-  add_words(*entry.envelope, telling, sent.answer);
+  const bool is_on_screen =
+      options.reviewed && shell.terminal().folds_errors() && !shell.terminal().style().quiet;
+  if (!is_on_screen || shell.json() || !outcome_of(sent.answer))
+    add_words(*entry.envelope, telling, sent.answer);
   const std::string text = submission_text(shell.terminal(), home, sent.answer);
   sent.answer.insert(options.report.begin(), options.report.end());
   const bool told = shell.tell("submission", sent.answer, text);
@@ -404,13 +407,14 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
     if (!item.is_object()) continue;
     const boost::json::object& row = object_in(item);
     const bool good = number_at(row, "outcome") == 0;
+    const std::string outcome = text_at(row, "code") == "E_OK" ? tr("succeeded") : text_at(row, "code");
     const bool proven = text_at(row, "not_verified").empty();
     text += tr("{} {}  {}  entry {}  block {}\n",
                (!good    ? terminal.bad()
                 : proven ? terminal.good()
                          : terminal.attention()),
-               status, (text_at(row, "id").empty() ? text_at(row, "code") : text_at(row, "id")),
-               text_at(row, "index"), text_at(answer, "height"));
+               status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), text_at(row, "index"),
+               text_at(answer, "height"));
     if (const std::string says = text_at(row, "says"); !says.empty())
       text += "  " +
               sentence_rows((good ? "" : tr("Not executed: ")) + says + summary_phrase("stop"),

@@ -39,6 +39,7 @@ struct SubmitOptions {
   // For large envelopes. The receipt proves that the envelope is final; the other outcomes stay unverified.
   bool last_receipt_only = false;
   boost::json::object report = {};  // added to the JSON output
+  bool reviewed = false;            // the summary was just shown on stderr
 };
 
 struct Sent {

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/client/date_text.h"
+#include "cli/display/fields_text.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/summaries/consequences.h"
+#include "cli/summaries/decision_view.h"
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/sent_today.h"
 #include "cli/summaries/state_notes.h"
@@ -27,7 +30,7 @@ std::string sent_before(Shell& shell, const std::vector<ledger::proto::Record>& 
   for (const ledger::proto::Record& record : records) {
     if (const auto sent = find_sent_today(*home, record))
       return tr("An identical record succeeded at {} (record {}…). This would be a second one.",
-                ledger::format_time_ms(sent->created_at_ms), sent->id.substr(0, 16));
+                date_text(ledger::format_time_ms(sent->created_at_ms)), sent->id.substr(0, 16));
   }
   return {};
 }
@@ -40,7 +43,7 @@ std::string postdated_notice(const std::vector<ledger::proto::Record>& records, 
       return tr(
           "This draft is dated {}, which is in the future. Changes to the title or deal before that time "
           "will not invalidate your signature. Ask for a new draft.",
-          ledger::format_time_ms(record.created_at_ms()));
+          date_text(ledger::format_time_ms(record.created_at_ms())));
   }
   return {};
 }
@@ -112,6 +115,21 @@ std::string Informant::rows_of(const std::vector<ledger::proto::Record>& records
   return rows;
 }
 
+std::string Informant::signed_fields(const ledger::proto::Record& record) const {
+  const std::string heading = tr("All fields that a signature covers:\n");
+  const std::size_t width = shell_.terminal().width();
+  const boost::json::object view = record_view(record);
+  if (output_language() == Language::kEnglish) return heading + text_view(view, width, 2);
+  boost::json::object fields{{"record_type", record.type()}, {"type_version", record.version()}};
+  for (const auto& [name, value] : view) {
+    if (name != "type" && name != "version" && name != "name") fields[name] = value;
+  }
+  const auto with_alias = [alias_of = names_of(home_)](const std::string& id) {
+    return ledger::check_oid(id) ? alias_of(id) : id;
+  };
+  return heading + fields_text(fields, width, 2, currency_named(view), with_alias);
+}
+
 Result<bool> Informant::confirm(const std::string& shown, std::string_view question) {
   return confirm_review(shell_.terminal(), shown, dry_runs_, question);
 }
@@ -150,17 +168,18 @@ void note_words(Shell& shell, const Telling& telling, const DraftFile& draft) {
     shell.terminal().note(words);
 }
 
-Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
+Result<bool> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
                            std::string_view question) {
-  if (!shell.terminal().has_person()) {
-    note_words(shell, telling, draft);
-    return {};
-  }
+  if (!shell.terminal().has_person() && shell.json()) return false;
   const DraftWords words = draft_words(shell, telling, draft);
-  if (words.rows.empty()) return {};
+  if (words.rows.empty()) return false;
+  if (!shell.terminal().has_person()) {
+    shell.terminal().note(words.rows);
+    return true;
+  }
   CIRCULA_TRY(const bool agreed, confirm_review(shell.terminal(), words.rows, words.dry_runs, question));
   if (!agreed) return declined("nothing was sent");
-  return {};
+  return true;
 }
 
 std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer) {

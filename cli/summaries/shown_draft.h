@@ -32,6 +32,8 @@ class Informant {
   [[nodiscard]] const Telling& telling() const { return telling_; }
   // The review of the draft's records, in rows.
   [[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records);
+  // Every signed field of a record, under a heading. Uses nothing that the node reports.
+  [[nodiscard]] std::string signed_fields(const ledger::proto::Record& record) const;
   // Terminal::confirm() for that review.
   [[nodiscard]] Result<bool> confirm(const std::string& shown, std::string_view question);
   // signer_text() in the output language. The owner is marked unless a proof confirms it.
@@ -50,7 +52,8 @@ class Informant {
 void note_words(Shell& shell, const Telling& telling, const DraftFile& draft);
 
 // Shows the words of a draft that moves money or rights; a person at a terminal is asked. E_DRAFT after a no.
-[[nodiscard]] Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
+// Returns whether it showed a summary.
+[[nodiscard]] Result<bool> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
                                          std::string_view question);
 
 }  // namespace circula::cli

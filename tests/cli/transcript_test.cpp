@@ -49,7 +49,7 @@ std::string transcript_of(const std::string& command, const std::string& directo
   for (std::string error; std::getline(errors, error);) text += "2> " + error + "\n";
   if (done.exit != 0) text += "exit " + std::to_string(done.exit) + "\n";
   replace_all(text, directory, "DIR");
-  return std::regex_replace(text, std::regex("(is not an object id; expected one of ).*"), "$1KINDS");
+  return text;
 }
 
 class Transcripts : public ::testing::TestWithParam<std::string> {};

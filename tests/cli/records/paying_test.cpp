@@ -77,13 +77,14 @@ class Paying : public ::testing::Test {
     return run(words);
   }
   // At a terminal.
-  CommandRun asked(const std::string& name, const std::string& line, const std::string& answer) {
+  CommandRun asked(const std::string& name, const std::string& line, const std::string& answer,
+                   bool on_screen = false) {
     std::vector<std::string> words = words_of_line(line);
     words.insert(words.end(), {"--home", scratch_ / name});
     std::istringstream in(answer + "\n");
     std::ostringstream out, err;
-    const int exit =
-        run_program(words, Streams{in, out, err, true}, [](const std::string&) { return std::nullopt; });
+    const int exit = run_program(words, Streams{in, out, err, true, on_screen, on_screen},
+                                 [](const std::string&) { return std::nullopt; });
     return {exit, out.str(), err.str()};
   }
   std::string order(const std::string& amount) const {
@@ -230,6 +231,32 @@ TEST_F(Paying, that_the_ledger_would_refuse_is_not_sent) {
   EXPECT_EQ(sent.exit, 4) << sent.err;
   EXPECT_NE(sent.out.find("Not executed: Pay out 900,000.01 CNY"), std::string::npos) << sent.out;
   EXPECT_GT(log_size(), before);
+}
+
+TEST_F(Paying, is_reviewed_in_chinese) {
+  const std::string file = scratch_ / "payout.json";
+  ASSERT_EQ(as("buyer", "draft payout order --exchange @exchange --account 7 --amount 90元 -o " + file).exit,
+            0);
+  const CommandRun review = asked("buyer", "sign --lang zh " + file, "是");
+  EXPECT_EQ(review.exit, 0) << review.err;
+  for (const char* shown : {"签名涵盖的全部字段", "记录类型：出金", "金额：90.00", "随机数："})
+    EXPECT_NE(review.err.find(shown), std::string::npos) << review.err;
+  EXPECT_EQ(review.err.find("+08:00"), std::string::npos) << review.err;
+  EXPECT_EQ(asked("buyer", "sign --lang zh " + file, "否\ny").exit, 4);
+}
+
+TEST_F(Paying, shows_one_summary_and_no_code_on_success) {
+  const CommandRun ordered = asked("buyer", order("--amount 90"), "y", /*on_screen=*/true);
+  EXPECT_NE(ordered.err.find("Pay out"), std::string::npos) << ordered.err;
+  EXPECT_EQ(ordered.out.find("Pay out"), std::string::npos) << ordered.out;
+  const std::string id = ordered.out.substr(ordered.out.find("po-"), 29);
+  const CommandRun paid = as("bank", "submit payout paid " + id + " --reference T-9");
+  EXPECT_NE(paid.out.find("final  succeeded"), std::string::npos) << paid.out;
+}
+
+TEST_F(Paying, with_another_signer_does_not_blame_a_draft) {
+  const CommandRun refused = as("buyer", order("--amount 90 --signer @bank:finance"));
+  EXPECT_NE(refused.err.find("More signatures required"), std::string::npos) << refused.err;
 }
 
 TEST_F(Paying, takes_an_amount_in_one_way) {

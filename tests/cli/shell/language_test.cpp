@@ -6,7 +6,10 @@
 #include <regex>
 #include <set>
 
+#include "cli/display/fields_text.h"
 #include "cli/shell/command.h"
+#include "cli/shell/command_line.h"
+#include "cli/shell/quoted_text.h"
 #include "ledger/storage/directory.h"
 #include "ledger/storage/durable_file.h"
 #include "node/chain/config.h"
@@ -140,6 +143,38 @@ TEST(Language, prints_every_error_code_without_english) {
     EXPECT_NE(shown.err.find(row.chinese), std::string::npos) << shown.err;
     EXPECT_FALSE(has_english_prose(shown.err)) << shown.err;
   }
+}
+
+TEST(Language, fills_chinese_rows_and_keeps_a_number_with_its_unit) {
+  const LanguageScope chinese(Language::kChinese);
+  EXPECT_EQ(sentence_rows("将 A 登记为数据资产并公示", {0, 0, 20}), "将 A 登记为数据资产\n↳ 并公示");
+  EXPECT_EQ(sentence_rows("数据的安全级别为 1 级", {0, 0, 20}), "数据的安全级别为 \n↳ 1 级");
+}
+
+TEST(Language, accepts_chinese_notation_except_in_free_text) {
+  const auto parsed = [](const std::string& line) {
+    return parse_command_line(words_of_line(line)).value().arguments;
+  };
+  const Arguments sale = parsed("sell 1元 --price 1,000元 --with a，b、c --title 2027年1月，5元");
+  EXPECT_EQ(sale.text("price"), "1,000 CNY");
+  EXPECT_EQ(sale.list("with"), (std::vector<std::string>{"a", "b", "c"}));
+  EXPECT_EQ(sale.text("title"), "2027年1月，5元");
+  EXPECT_EQ(sale.text("DATA"), "1元");
+  for (const std::string unchanged : {"6万元", "5美元", "1元5角"})
+    EXPECT_EQ(parsed("sell a --price " + unchanged).text("price"), unchanged);
+  for (const auto& [typed, standard] :
+       {std::pair("2027年1月", "2027-01"), std::pair("2026年12月3日", "2026-12-03"),
+        std::pair("'2027年1月2日 08:30:00'", "2027-01-02T08:30:00+08:00")})
+    EXPECT_EQ(parsed(std::string("history a --through ") + typed).text("through"), standard);
+}
+
+TEST(Language, omits_no_time_and_uses_the_nearest_currency) {
+  const LanguageScope chinese(Language::kChinese);
+  const auto fields =
+      boost::json::parse(R"({"until_ms": "999999999999999999", "currency": "JPY", "amount_minor": "700"})");
+  const std::string text = fields_text(fields.as_object(), 80, 0, "CNY", std::identity());
+  for (const char* shown : {"999999999999999999", "700 JPY"})
+    EXPECT_NE(text.find(shown), std::string::npos) << text;
 }
 
 }  // namespace

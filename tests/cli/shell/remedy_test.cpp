@@ -21,13 +21,13 @@ TEST(Remedy, is_omitted_if_the_detail_has_its_own_fix) {
   EXPECT_EQ(fitting_remedy(error, "submit payout order"), "");
   EXPECT_EQ(problem_json(error, "submit payout order", Language::kEnglish).at("remedy"),
             "Retry after clearing.");
-  EXPECT_EQ(fix_in_detail("the last day has passed; the parties can still agree; use --anyway to submit it"),
+  EXPECT_EQ(fix_in_detail("the last day has passed; the parties can still agree"),
             "The parties can still agree.");
 }
 
 TEST(Remedy, stays_after_a_further_fact_or_quoted_text_and_for_a_failed_proof) {
   for (const char* detail : {"the shares must total 100%; they total 90%", "invalid title \"a; use b\"",
-                             "nothing was sent: too few shares; use --anyway to submit it regardless"})
+                             "nothing was sent: too few shares"})
     EXPECT_EQ(remedy_for(Code::E_PPM, detail), ledger::outcome_row(Code::E_PPM).remedy) << detail;
   EXPECT_THAT(remedy_for(Code::E_PROOF, "the root differs; ask again"), HasSubstr("Do not rely"));
 }
@@ -41,10 +41,19 @@ TEST(Remedy, depends_on_the_command) {
 }
 
 TEST(Remedy, depends_on_the_cause) {
+  EXPECT_EQ(remedy_for(Code::E_SCOPE_EXCEEDS, "request only the delivery modes that the entry lists"),
+            ledger::outcome_row(Code::E_REF).remedy);
   EXPECT_EQ(remedy_for(Code::E_POLICY, "there is no such object, or your organisation is not a party to it"),
             ledger::outcome_row(Code::E_NOT_PARTY).remedy);
   EXPECT_EQ(remedy_for(Code::E_EFFECTIVE, "the version must take effect within 400 days"),
             ledger::outcome_row(Code::E_TIME).remedy);
+}
+
+TEST(Remedy, suggests_only_options_and_commands_that_help) {
+  EXPECT_EQ(remedy_for(Code::E_DELEGATION, "the limit is exceeded; @buyer must sign for itself"), "");
+  EXPECT_THAT(remedy_for(Code::E_ROLE, "the author is not a bank"), HasSubstr("--ctx"));
+  EXPECT_THAT(fitting_remedy(ledger::error(Code::E_REQUEST, "invalid", "id"), "show").text(),
+              HasSubstr("circula find"));
 }
 
 }  // namespace

@@ -131,5 +131,11 @@ TEST(QuotedText, keeps_numbers_whole_and_punctuation_off_the_start_of_a_row) {
   EXPECT_EQ(sentence_rows("合同终止日期：今天", {0, 0, 13}), "合同终止日\n+ 期：今天");
 }
 
+TEST(TextView, shows_a_tariff_in_the_currency_of_its_offer) {
+  const std::string text =
+      text_view(json::parse(R"({"offer": {"currency": "CNY"}, "tariff": {"price_micros": "70000"}})"), 80);
+  EXPECT_NE(text.find("price_micros: 70000 (0.0007 CNY)"), std::string::npos) << text;
+}
+
 }  // namespace
 }  // namespace circula::cli::testing

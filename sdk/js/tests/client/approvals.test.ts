@@ -77,7 +77,7 @@ describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", ()
     expect(() => run("buyer", "approval", "give", id.slice(0, 9), "-y")).toThrow("E_USAGE");
     run("buyer", "approval", "give", id, "-y");
     expect(run("buyer", "tasks")).not.toContain(id);
-    expect(run("buyer", "approval", "give", id, "-y")).toContain("Still to sign");
+    expect(run("buyer", "approval", "give", id, "-y")).toMatch(/already signed.*Still to sign/s);
     for (const name of ["vendor-b", "provider"])
       expect(run(name, "approval", "give", id, "-y")).toContain(id.replace("ap-", "as-"));
     expect(await stateOf(id, "regulator")).toMatchObject({ status: "executed" });
