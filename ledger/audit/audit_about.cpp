@@ -122,6 +122,7 @@ std::string with_readable_ids(std::string_view text) {
 
 void add_names(std::string_view text, const Ledger& ledger, std::map<std::string, std::string>& names) {
   each_word(text, [&](std::string_view word) {
+    if (word.ends_with(':')) word.remove_suffix(1);
     if (!check_oid(word) || names.contains(std::string(word))) return;
     const auto organisation = ledger.subject(org_key(word));
     proto::OrgState state;

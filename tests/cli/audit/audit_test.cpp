@@ -14,7 +14,9 @@
 #include <filesystem>
 #include <sstream>
 
+#include "ledger/audit/audit_about.h"
 #include "tests/ledger/provoked_error.h"
+#include "tests/ledger/test_chain.h"
 
 namespace circula::cli::testing {
 namespace {
@@ -114,6 +116,13 @@ TEST(AuditReportInDocument, lists_at_most_1000_findings_and_observations) {
     EXPECT_TRUE(read_audit_report(report(1000))) << list;
     EXPECT_FALSE(read_audit_report(report(1001))) << list;
   }
+}
+
+TEST(AuditNames, include_an_organisation_before_a_colon) {
+  ledger::testing::TestChain chain;
+  std::map<std::string, std::string> names;
+  ledger::add_names("at " + chain.oid("exchange") + ": 3 deals", chain.ledger(), names);
+  EXPECT_TRUE(names.contains(chain.oid("exchange")));
 }
 
 }  // namespace
