@@ -8,8 +8,8 @@ namespace {
 constexpr std::string_view kExtra = "extra ";
 constexpr std::string_view kIndex = "index ";
 
-Error malformed_file(UserMessage detail) {
-  return {Fault::kMalformed, UserMessage("proof file: {}", std::move(detail))};
+Error malformed_file(const UserMessage& detail) {
+  return {Fault::kMalformed, UserMessage("proof file: {}", detail)};
 }
 
 // The next line without its LF, taken from the front; nothing when no line ends.

@@ -92,8 +92,8 @@ Result<void> ChainFileWriter::finish() {
   return sync_directory(disk, parent_directory(path_));
 }
 
-Error ChainFileReader::malformed(UserMessage detail) const {
-  return error(Code::E_FORMAT, UserMessage("{}: {} at byte {}", path_, std::move(detail), offset_));
+Error ChainFileReader::malformed(const UserMessage& detail) const {
+  return error(Code::E_FORMAT, UserMessage("{}: {} at byte {}", path_, detail, offset_));
 }
 
 Result<Bytes> ChainFileReader::take(std::size_t size) {

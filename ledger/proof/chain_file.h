@@ -72,7 +72,7 @@ class ChainFileReader final : public ChainSource {
   [[nodiscard]] Result<Frame> frame();
   [[nodiscard]] Result<void> read_head();
   [[nodiscard]] Result<void> check_end(const Digest& before, ByteView content);
-  [[nodiscard]] Error malformed(UserMessage detail) const;
+  [[nodiscard]] Error malformed(const UserMessage& detail) const;
 
   std::string path_;
   Descriptor file_;

@@ -10,8 +10,8 @@ using ledger::Code;
 using ledger::error;
 using ledger::Result;
 
-ledger::Error false_snapshot(UserMessage detail) {
-  return error(Code::E_PROOF, UserMessage("snapshot: {}", std::move(detail)));
+ledger::Error false_snapshot(const UserMessage& detail) {
+  return error(Code::E_PROOF, UserMessage("snapshot: {}", detail));
 }
 
 }  // namespace

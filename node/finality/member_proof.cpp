@@ -18,8 +18,8 @@ using ledger::Result;
 
 constexpr int kConfiguredMax = 1'000;  // a change of the voters takes two, and one for the learners before it
 
-ledger::Error lie(UserMessage detail) {
-  return error(Code::E_PROOF, UserMessage("members: {}", std::move(detail)));
+ledger::Error lie(const UserMessage& detail) {
+  return error(Code::E_PROOF, UserMessage("members: {}", detail));
 }
 
 Result<proto::ConfiguredBlock> configured_block(std::uint64_t height, const ledger::LogIndex& index,
