@@ -188,19 +188,20 @@ TEST(RulesUpgrades, are_each_observed_by_the_audit) {
   EXPECT_EQ(found.observed().kept[1].text, "rules 3 are in force from this block on");
 }
 
-TEST(RulesUpgrades, take_a_production_chain_from_rules_1_directly_to_rules_3) {
+TEST(RulesUpgrades, take_a_production_chain_from_rules_1_directly_to_rules_4) {
   TestChain chain({.profile = proto::PROFILE_PRODUCTION, .rules = 1});
   const auto plan = [&](std::uint32_t number) {
     return chain.signed_rules({"exchange", "regulator"}, number);
   };
-  for (const std::uint32_t number : {1U, 2U, 3U, 4U})
-    EXPECT_EQ(check_agreed_rules(chain.ledger(), plan(number), chain.time_ms()).has_value(), number == 3)
+  for (const std::uint32_t number : {1U, 2U, 3U, 4U, 5U})
+    EXPECT_EQ(check_agreed_rules(chain.ledger(), plan(number), chain.time_ms()).has_value(),
+              number == 3 || number == 4)
         << number;
   chain.execute({});
-  chain.configure(with_rules(chain.genesis().configuration(), plan(3)));
+  chain.configure(with_rules(chain.genesis().configuration(), plan(4)));
   chain.reopen();  // requires the node secret, which rules 2 introduced
   EXPECT_EQ(entry_of(chain, chain.ledger(), 1).rules, 1);
-  EXPECT_EQ(entry_of(chain, chain.ledger(), 2).rules, 3);
+  EXPECT_EQ(entry_of(chain, chain.ledger(), 2).rules, 4);
   EXPECT_TRUE(chain.ledger().subject(config_key("terms")).value());
   EXPECT_EQ(testing::audit_of(chain).value().findings.count(), 0U);
 }

@@ -295,6 +295,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
           `${high}=1,${low}=2`,
         ];
       default:
+        if (field.path.endsWith(".purpose")) return ["research"]; // the command accepts only a code
         return field.repeated ? some("b", "a") : [` ${field.path}\u3000 数据`];
     }
   }
