@@ -119,7 +119,7 @@ std::string Replica::plan_waits_for() const {
       agreed_rules_->from_ms() + genesis_.message().parameters().record_lifetime_max_ms();
   if (log_.executed_time_ms() >= ends_ms) return "a new plan, because this one has expired";
   if (members_->next() || ledger::is_joint(members_->newest())) return "a membership change in progress";
-  const std::string reason = rules_wait_for(*agreed_rules_);
+  std::string reason = rules_wait_for(*agreed_rules_);
   if (!reason.empty()) return reason;
   // Release 0.2 ignores a plan that skips a version, and so does not transfer leadership for it.
   if (leader() != 0 && rules_known_by(leader()) < agreed_rules_->number())
