@@ -109,7 +109,11 @@ describe.skipIf(!chromiumPath)(
       const policyOfCase = join(folder, "policy.txt");
       await writeFile(policyOfCase, recorded["/v1/policy"]);
       await writeFile(file, texts.join(""));
-      const page = await open([file, policyOfCase]);
+      const archive = join(folder, "case.zip");
+      await writeFile(archive, `PK\x03\x04${texts.join("")}`);
+      const page = await open([archive, policyOfCase]);
+      await page.getByText("This is an archive. Extract it").waitFor();
+      await page.setInputFiles("input[type=file]", file);
       await finding(page, /^All \d+ proofs in this file are valid/);
       expect(await barriers(page)).toEqual([]);
       await page
@@ -139,6 +143,25 @@ describe.skipIf(!chromiumPath)(
         /^\w{26}$/,
       );
       expect(await page.getByRole("columnheader").first().textContent()).toBe("Sale date");
+    });
+
+    test("explains common wrong files in Chinese", async () => {
+      const page = await open([], "zh-CN");
+      for (const [name, content, advice] of [
+        ["a.zip", "PK\x03\x04", "请先解压"],
+        ["a.xlsx", "PK\x03\x04", "电子表格"],
+        ["a.pdf", "%PDF-1.7", "PDF 和图片"],
+        ["a.pem", "-----BEGIN ", "这是密钥"],
+        ["a.txt", "\xff\xfe{", "UTF-16 文本"],
+        ["a.json", "", "此文件为空"],
+      ] as const) {
+        await page.setInputFiles("input[type=file]", {
+          name,
+          mimeType: "text/plain",
+          buffer: Buffer.from(content, "latin1"),
+        });
+        await page.locator(".banner", { hasText: advice }).waitFor();
+      }
     });
 
     test("speaks Chinese", async () => {

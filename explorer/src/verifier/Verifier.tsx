@@ -15,6 +15,7 @@ import { DraftContent } from "./DraftContent.tsx";
 import { type Given, needsGenesis, nothing, withFile } from "./given.ts";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
+import { wrongFileKind } from "./wrong_file.ts";
 
 export function Verifier() {
   const [given, setGiven] = useState<Given>(nothing);
@@ -72,6 +73,13 @@ export function Verifier() {
 function resultOf(given: Given) {
   const { draft, proof, policy, founding, collection } = given;
   if (draft) return <DraftContent key={draft} draft={draft.draft} given={given} />;
+  const wrong = proof && wrongFileKind(proof);
+  if (wrong)
+    return (
+      <Banner tone="warning" title={words().cannotVerify}>
+        {words().wrongFiles[wrong]}
+      </Banner>
+    );
   if (proof) return (needsGenesis(given) ? founding : policy) && <Verdict given={given} />;
   return collection && policy ? <Collection key={given.details} given={given} /> : undefined;
 }

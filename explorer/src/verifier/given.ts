@@ -1,4 +1,5 @@
 // What was dropped on the page: each file is known by what is in it, whatever it is called.
+
 import {
   type Draft,
   type EarlierPolicy,
@@ -10,15 +11,11 @@ import {
   readGenesis,
   recogniseFile,
 } from "circula";
-
-export interface GivenFile {
-  readonly name: string;
-  readonly bytes: Uint8Array;
-}
+import { type GivenFile, isProof, wrongFileKind } from "./wrong_file.ts";
 
 export interface Given {
   /** To be verified. */
-  readonly proof?: GivenFile;
+  readonly proof?: GivenFile | undefined;
   readonly policy?: { readonly name: string; readonly text: string };
   readonly earlier: readonly EarlierPolicy[];
   /** Names and times beside the proof. */
@@ -43,6 +40,8 @@ export function needsGenesis({ proof }: Given): boolean {
 
 /** Later files take the place of earlier ones of their kind. */
 export function withFile(given: Given, file: GivenFile): Given {
+  // An uncompressed archive contains the text of its proofs, and must not be read as them.
+  if (wrongFileKind(file)) return { ...given, proof: file };
   const text = new TextDecoder().decode(file.bytes.subarray(0, mostTextBytes));
   const { name } = file;
   try {
@@ -50,7 +49,10 @@ export function withFile(given: Given, file: GivenFile): Given {
     if (text.includes('"circula-genesis-')) return { ...given, founding: readGenesis(text) };
     if (text.includes('"circula-recovery-')) return { ...given, recoveries: [...given.recoveries, text] };
     if (name.endsWith(".details")) return { ...given, details: text };
-    if (text.includes("\n}\n{")) return { ...given, details: text, collection: name };
+    if (text.includes("\n}\n{")) {
+      const proof = given.proof && isProof(given.proof) ? given.proof : undefined;
+      return { ...given, proof, details: text, collection: name };
+    }
     // Its lines are not signed, so those of Windows will do.
     const lines = text.replaceAll("\r\n", "\n");
     if (isPolicy(lines)) return withPolicy(given, name, lines);

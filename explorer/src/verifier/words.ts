@@ -20,6 +20,17 @@ export const words = inBothLanguages(
     nameless: "To see names instead of IDs, add the proof's .details file.",
     unreadable: (name: Part): Part => ["Cannot read ", name],
     unreadableWhy: "The file is damaged or was altered. Ask its sender for a new copy.",
+    cannotVerify: "This file cannot be verified",
+    wrongFiles: {
+      archive:
+        "This is an archive. Extract it, then add the proof inside. In a case file, its name ends in .proofs.json.",
+      printout: "A PDF or image contains no proof. Ask the sender for the original HTML or JSON file.",
+      office:
+        "A spreadsheet or Word document contains no proof. Add only the HTML or JSON file from Circula.",
+      key: "This is a key or certificate file. To sign, add the draft first, then choose the key under Key file.",
+      utf16: "This file was saved again as UTF-16 text. Ask for the original file.",
+      empty: "This file is empty. Download it again, or ask for a new copy.",
+    },
 
     signDraft: "Sign a draft",
     policyForNames: "Add the trust policy (policy.txt) to verify and display the names in this draft.",
@@ -236,6 +247,15 @@ export const words = inBothLanguages(
     nameless: "添加随附的 .details 文件后，可显示名称。",
     unreadable: (name) => ["无法读取 ", name],
     unreadableWhy: "文件已损坏或被改动，请向发送方重新索取。",
+    cannotVerify: "无法验证此文件",
+    wrongFiles: {
+      archive: "这是压缩包。请先解压，再添加其中的证明；案卷中的证明是以 .proofs.json 结尾的文件。",
+      printout: "PDF 和图片不含证明，请向发送方索取原始的 HTML 或 JSON 文件。",
+      office: "电子表格和 Word 文档不含证明，请只添加 Circula 生成的 HTML 或 JSON 文件。",
+      key: "这是密钥或证书文件。如需签署，请先添加草稿，再在“密钥文件”处选择密钥。",
+      utf16: "此文件已被另存为 UTF-16 文本，请索取原始文件。",
+      empty: "此文件为空，请重新下载或索取。",
+    },
 
     signDraft: "签署草稿",
     policyForNames: "添加信任策略（policy.txt）后，可验证并显示草稿中的名称。",
@@ -261,7 +281,7 @@ export const words = inBothLanguages(
     backToAll: "返回全部证明",
 
     titles: {
-      income: "收入对账单",
+      income: "收益对账单",
       account: "账户对账单",
       right: "权属摘录",
       pledges: "质押登记",
