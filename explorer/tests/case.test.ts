@@ -51,7 +51,11 @@ describePages("a case", (pages) => {
   test("is saved as one file that is checked without a node", async () => {
     const page = await pages.open(refused, recorded);
     await page.getByRole("row", { name: /vendor-b.*ownership.*upheld/i }).waitFor();
-    await page.locator(".page-header").getByText("for verify.html").waitFor();
+    await page
+      .locator(".page-header")
+      .getByText(/private data.*for verify.html/)
+      .waitFor();
+    await page.getByRole("cell", { name: /None. Applicant: \S/ }).waitFor();
     const timeline = page.getByRole("table", { name: "Timeline" });
     expect(await timeline.count()).toBe(0);
     await page.emulateMedia({ media: "print" });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { nodes, status, subject } from "./answers.ts";
-import { barriers, describePages, problem } from "./browser.ts";
+import { barriers, describePages, problem, waitMs } from "./browser.ts";
+import { expectRows } from "./rows.ts";
 
 const payee = "919900000000000106";
 const exchange = "919900000000000018";
@@ -49,8 +50,9 @@ describePages("a payout", (pages) => {
     await page.getByText(/no more than your available balance of 9,800\.00\sCNY/).waitFor();
     await amount.fill("1,5");
     await page.getByRole("button", { name: "Review" }).click();
-    await page.getByText("such as 9800.00").waitFor();
-    await page.getByText("Enter a bank account.").waitFor();
+    await page.getByText("such as 12500").waitFor();
+    await page.getByLabel("Bank account").fill("工商银行");
+    await page.getByText("Enter the full account number.").waitFor();
     await amount.fill("0");
     await page.getByText("greater than zero").waitFor();
     await amount.fill("300万");
@@ -58,6 +60,57 @@ describePages("a payout", (pages) => {
     await amount.fill("100.00");
     await page.getByText("A second request is paid separately.").waitFor();
     expect(await barriers(page)).toEqual([]);
+  });
+
+  const other = "91990000000000002B";
+  const openAt = (at: string, given: object = {}) =>
+    pages.open(`#/sign-in/abc?next=${encodeURIComponent(at)}`, {
+      ...answers,
+      "/v1/status": { ...status, rules: { in_force: 4 } },
+      "/v1/subjects/config/chain": subject("config/chain", {}),
+      "/v1/related": (query: URLSearchParams) => ({
+        subjects: query.get("kind") === "account" ? [answers[`/v1/subjects/account/avail/${place}`]] : [],
+      }),
+      "/v1/subjects": {
+        subjects: [exchange, other].map((oid) => subject(`org/${oid}`, { kinds: ["exchange"] })),
+      },
+      ...given,
+    });
+
+  test("lists the registered bank accounts with their status", async () => {
+    const accounts = [
+      { status: "registered" },
+      { status: "confirmed", counts_from_s: String(orderedAtS + 86_400) },
+      { status: "confirmed", counts_from_s: String(orderedAtS) },
+      { status: "withdrawn" },
+    ].map((state, at) => ({ ...state, bank_name: "ICBC", last_four: `471${at}` }));
+    const key = `payout_accounts/${place}`;
+    const page = await openAt("#/payouts", { [`/v1/subjects/${key}`]: subject(key, { accounts }) });
+    await expectRows(page, "Registered bank accounts", [
+      /4710.*Awaiting/,
+      /4711.*Usable from/,
+      /4712.*Usable$/,
+    ]);
+  });
+
+  test("registering an account asks for one of the payee's exchanges, and names its salt", async () => {
+    const page = await openAt("#/new/payout-account%20register");
+    const choice = page.getByLabel("Exchange", { exact: true });
+    await choice.selectOption(exchange);
+    expect(await choice.innerText()).not.toContain(other);
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Create and download" }).click();
+    expect((await saving).suggestedFilename()).toMatch(/^bank-account-[\dT-]+\.salt$/);
+  });
+
+  test("registering an account defaults to the home exchange", async () => {
+    const org = subject(`org/${payee}`, { kinds: ["provider"], admitted_by: other });
+    const page = await openAt("#/new/payout-account%20register", { [`/v1/subjects/org/${payee}`]: org });
+    await expect
+      .poll(() => page.getByLabel("Exchange", { exact: true }).inputValue(), { timeout: waitMs })
+      .toBe(other);
+    expect(await page.getByLabel("Currency").inputValue()).toBe("CNY");
+    expect(await page.getByLabel("Currency").isVisible()).toBe(false);
   });
 
   test("requires an exchange", async () => {

@@ -160,11 +160,36 @@ describePages("tasks", (pages) => {
     const tasks = [
       task("decide_instead", [reader], "2026-05-01T00:00", { role: "regulator", overdue: true }),
     ];
-    const page = await open({}, withSubjects({ ...late, tasks }));
+    const page = await open(
+      {},
+      {
+        ...withSubjects({ ...late, tasks }),
+        [`/v1/subjects/title/${asset}`]: subject(`title/${asset}`, { applicants: [reader] }),
+      },
+    );
     await page.locator(".key-figures", { hasText: /Open tasks\s*5\s*Overdue\s*2/ }).waitFor();
     await page.getByRole("link", { name: "Decide on the overdue objection", exact: true }).click();
     await page.getByText("We collected it").waitFor();
-    await page.getByRole("radio", { name: "Reject the objection" }).waitFor();
+    await page.locator(".facts").getByText("Applicant").waitFor();
+    await page.getByRole("button", { name: "Review" }).click();
+    await page.getByText("Choose a decision.").waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole("radio", { name: "Reject the objection" }).check();
+    await page.getByLabel("Reason").waitFor();
+  });
+
+  test("a sharing request shows its conditions and the lack of erasure, and has no default answer", async () => {
+    const request = subject("share/sh-1", { catalogue: "en-1", attribute: "conditional" });
+    const given = {
+      ...withSubjects({ ...request, tasks: [task("answer_share", [reader])] }),
+      "/v1/subjects/catalogue/en-1": subject("catalogue/en-1", {
+        content: { conditions: "Tax relief only" },
+      }),
+    };
+    const page = await open({}, given);
+    await page.locator("a[href$='/answer_share']").first().click();
+    await page.locator(".facts", { hasText: /Tax relief only.*may keep the data/ }).waitFor();
+    expect(await page.getByLabel("Grant the request").isChecked()).toBe(false);
   });
 
   test.each(["loan/ln-1", "payout/po-1"])(

@@ -109,7 +109,7 @@ export const words = inBothLanguages(
     started: "已开始下载",
     fileFacts: (name, bytes) => [name, `（${bytes} 字节）`],
     retry: "重新下载",
-    salted: "文件含个人信息，其摘要已加盐。核对文件时需要盐值。",
+    salted: "文件含个人信息，其摘要已加盐。比对文件时需要盐值。",
     saveSalt: "保存盐值文件",
     linkCopied: "链接已复制",
     linkCreated: "链接已生成",

@@ -8,7 +8,7 @@ import { useAttempt } from "../identity/use_attempt.ts";
 import { AudienceChoice } from "./AudienceChoice.tsx";
 import { DocumentLink } from "./DocumentLink.tsx";
 import { fault } from "./fault.ts";
-import { defaultAudience, isPrivate } from "./fields.ts";
+import { defaultAudience } from "./fields.ts";
 import type { Listed } from "./list.ts";
 import { upload } from "./transfer.ts";
 import { words } from "./words.ts";
@@ -55,7 +55,7 @@ function LateUpload({ listed: { document, portal, subject }, owner, onUploaded }
   return (
     <div class="stack">
       <p class="quiet">
-        {say.uploadWhich} {say.uploadHint[isPrivate(audience) ? audience : "public"]}
+        {say.uploadWhich} {say.uploadHint[audience]}
       </p>
       <AudienceChoice value={audience} onChange={setAudience} />
       {isBusy ? (

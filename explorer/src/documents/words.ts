@@ -46,7 +46,9 @@ export const words = inBothLanguages(
         "The file is uploaded to the portal. The parties, their supervisors and the portal's operator can open it.",
       forum:
         "The file is uploaded to the portal. The parties, their supervisors, the portal's operator and, in a dispute, the arbitrator can open it.",
-      public:
+      restricted:
+        "The file is uploaded to the portal. This record is public, but by default only the parties, their supervisors and the portal's operator can open the file.",
+      anybody:
         "The file is uploaded to the portal. This record is public, so anybody can open the file unless you restrict it.",
     },
     whoOpens: "Who can open this file",
@@ -77,7 +79,7 @@ export const words = inBothLanguages(
   {
     documents: "文件",
     names: {
-      basis: "法定依据",
+      basis: "申请依据",
       content: "数据文件",
       document: "文书",
       evidence: "证明材料",
@@ -113,7 +115,8 @@ export const words = inBothLanguages(
     uploadHint: {
       parties: "文件将上传至门户，当事方、其监管方和门户运营方可以查看。",
       forum: "文件将上传至门户，当事方、其监管方、门户运营方及处理争议的仲裁机构可以查看。",
-      public: "文件将上传至门户。此记录是公开的，如不加限制，任何人都可以查看该文件。",
+      restricted: "文件将上传至门户。此记录是公开的，但文件默认仅限当事方、其监管方和门户运营方查看。",
+      anybody: "文件将上传至门户。此记录是公开的，如不加限制，任何人都可以查看该文件。",
     },
     whoOpens: "文件查看范围",
     audiences: {

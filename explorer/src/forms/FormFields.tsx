@@ -9,7 +9,6 @@ import { Field, FieldError } from "../components/Field.tsx";
 import { Select } from "../components/FilterBar.tsx";
 import { Option } from "../components/Form.tsx";
 import { Disclosure } from "../components/Layout.tsx";
-import { isPrivate } from "../documents/fields.ts";
 import { useHasPortal } from "../documents/with_portal.tsx";
 import { words as documentWords } from "../documents/words.ts";
 import { optionLabel } from "../ledger/labels/labels.ts";
@@ -300,8 +299,7 @@ function formatHint(input: Input, hasPortal: boolean | undefined): string | unde
   const { kind, limit, audience } = input;
   const say = words();
   if (input.isSample && hasPortal !== false) return hasPortal && sampleWords().hint;
-  if (audience && hasPortal !== false)
-    return hasPortal && documentWords().uploadHint[isPrivate(audience) ? audience : "public"];
+  if (audience && hasPortal !== false) return hasPortal && documentWords().uploadHint[audience];
   if (kind === "digest") return say.fileHint;
   if (kind === "reference" || kind === "address") return say.referenceHint;
   if (input.kind === "time")

@@ -58,6 +58,8 @@ export interface Traits {
   readonly isSample?: boolean;
   /** For a salt: the path of the file whose digest it salts. */
   readonly salts?: string;
+  /** For a new salt without such a file: its purpose, which starts its file name. */
+  readonly saltName?: string;
   /** Displayed above the control, to fill in this input and its siblings. */
   readonly Assistant?: ComponentType<AssistantProps>;
 }

@@ -144,6 +144,22 @@ export const organisations = (role?: string, includesMembersOf = (_exchange: str
   describe: async (oid) => (isOrganisationCode(oid) ? nameOf(`org/${oid}`) : undefined),
 });
 
+/** The author's home exchange and those that keep its balances or, if there are none, all exchanges. */
+export const ownExchanges: Source = {
+  ...organisations("exchange"),
+  async list(by) {
+    const [all, home, accounts] = await Promise.all([
+      organisations("exchange").list(by, []),
+      homeExchange(by),
+      firstPage(`/v1/related?to=org/${by}&kind=account&limit=${maxOrganisations}`),
+    ]);
+    const own = all.filter(
+      ([oid]) => oid === home || accounts.some(({ subject }) => subject.includes(`/${by}@${oid}/`)),
+    );
+    return own.length > 0 ? own : all;
+  },
+};
+
 /** The author's open objects come first, then its other objects, then public ones. */
 export function objects(...kinds: string[]): Source {
   const isSearchable = kinds.some((kind) => ["asset", "product", "listing", "catalogue"].includes(kind));

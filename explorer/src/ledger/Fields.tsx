@@ -59,9 +59,7 @@ export function FieldTree({ type, view, format, currency: outer }: TreeProps) {
     const show = (item: Json) => format.value?.(field, item) ?? display(field, item, context);
     return (
       <div key={field.path}>
-        <dt>
-          {type.name === "Payout" && field.path === "order" ? words().payoutOrder : format.label(field)}
-        </dt>
+        <dt>{homonymLabel(type, field) ?? format.label(field)}</dt>
         <dd>
           {Array.isArray(value) ? (
             <ol>
@@ -77,6 +75,12 @@ export function FieldTree({ type, view, format, currency: outer }: TreeProps) {
     );
   };
   return <dl class="facts field-tree">{fieldsOf(type).map(row)}</dl>;
+}
+
+/** Labels follow field names, and these names usually mean a purchase order and a document's digest. */
+function homonymLabel(type: Message["type"], { path, kind }: FieldDefinition): string | undefined {
+  if (path === "order" && type.name.startsWith("Payout")) return words().payoutOrder;
+  return path === "offer" && kind === "group" ? words().listingTerms : undefined;
 }
 
 function display(

@@ -162,7 +162,7 @@ describe.skipIf(!program || !chromiumPath)(
       asset = submit("seller", "submit asset --title Roads --content policy.txt");
       certify(asset);
       product = await makeProduct(seller, asset, "Congestion", async () => {
-        await shows(seller, "This record is public, so anybody can open the file");
+        await shows(seller, "This record is public, but by default only the parties");
         expect(await field(seller, "Only the parties and their supervisors").isChecked()).toBe(true);
         await inspect(seller, "product-form");
       });

@@ -188,7 +188,7 @@ describeChain(
         await respond("Refuse", { Reason: "Still in use" })(page);
       });
       submit("provider", `title change ${roads} --title Highways`);
-      await completeTask(registrar, "answer_request");
+      await completeTask(registrar, "answer_request", respond("Approve"));
       expect(stateOf(roads)).toMatchObject({ status: "certified", description: { title: "Highways" } });
       await openPage(registrar, "#/records?tab=objections");
       await row(registrar, /Rivers.*upheld/i);
@@ -411,7 +411,7 @@ describeChain(
       await completeTask(bank, "pay", respond("returned", { "Bank reference": "R-1" }), "50.00");
       await openBatch(bank, "pay", 2);
       for (const [amount, account] of [
-        ["100.00", "OPERATING ACCOUNT"],
+        ["100.00", "OPERATING ACCOUNT 62224711"],
         ["200.00", "main"],
       ] as const) {
         const item = bank.locator("fieldset.card", { hasText: amount });

@@ -54,7 +54,7 @@ describe.skipIf(!program || !chromiumPath)(
         await field(page, "Reason").fill("Unclear name");
       });
       await completeTask(provider, "revise_entry", (page) => field(page, "Name").fill("Marriages"));
-      await completeTask(regulator, "review_entry");
+      await completeTask(regulator, "review_entry", (page) => field(page, "Approve the revision").check());
       expect(stateOf(entry).content).toEqual({ ...proposed, name: "Marriages" });
     });
 
@@ -69,7 +69,7 @@ describe.skipIf(!program || !chromiumPath)(
         await field(page, "Missing documents").fill("Security plan");
       });
       await completeTask(receiver, "complete_share", (page) => attach(page, "plan.pdf"));
-      await completeTask(provider, "answer_share");
+      await completeTask(provider, "answer_share", (page) => field(page, "Grant the request").check());
       await completeTask(provider, "provide_share");
       submit("tax-authority", `share correct ${request} --reason Gaps`);
       await completeTask(provider, "correct_share", (page) => field(page, "Response").fill("Filled"));

@@ -7,6 +7,9 @@ export const words = inBothLanguages(
     remedies: {
       E_STATE: "Check the item's current status. Another party may have acted, or may need to act first.",
       E_CONFLICT: "Review the current state, then create or request a new draft.",
+      E_TERMS: "Go back to the form and correct this value, or ask the draft's author to do so.",
+      E_DUPLICATE:
+        "If the ledger already has what you intended, no action is needed. Otherwise, change the values in the form.",
       E_FUNDS: "Add funds at this exchange, then check again.",
       E_FROZEN: "Contact the regulator that issued the freeze.",
       E_NOT_FOUND:
@@ -48,6 +51,8 @@ export const words = inBothLanguages(
     remedies: {
       E_STATE: "请查看该事项的当前状态：其他当事方可能已经办理，或须先行办理。",
       E_CONFLICT: "请核对当前状态，再重新起草或请对方重新起草。",
+      E_TERMS: "请返回表单修改上述内容，或请起草方修改。",
+      E_DUPLICATE: "账本中的现有内容已符合需要的，无须再提交；否则请返回表单修改。",
       E_FUNDS: "请先在该交易机构入金，再重新检查。",
       E_FROZEN: "请联系作出冻结的监管机构。",
       E_NOT_FOUND: "请核对编号。如该对象由另一请求创建，须先完成该请求。",

@@ -50,6 +50,7 @@ export function Control({ input, value, siblings, by, onChange, ...control }: Pr
         onChange={onChange}
         audience={input.audience}
         offersSalt={input.file === "new salt"}
+        saltName={input.saltName}
         salted={siblings[input.salts ?? ""]}
       />
     );

@@ -8,6 +8,7 @@ import { AudienceChoice } from "../../documents/AudienceChoice.tsx";
 import type { Audience } from "../../documents/fields.ts";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { downloadText } from "../../download.ts";
+import { isoMoment } from "../../time.ts";
 import type { Value } from "../model.ts";
 import { audiences } from "../values.ts";
 import { words } from "../words.ts";
@@ -23,10 +24,20 @@ interface Props extends ControlProps {
   readonly offersSalt?: boolean;
   /** A new salt is named after this file, as the command line expects. */
   readonly salted?: Value;
+  readonly saltName?: string | undefined;
 }
 
 export function FileControl(props: Props) {
-  const { value, onChange, audience: preset, hasChoice = true, offersSalt, salted, ...control } = props;
+  const {
+    value,
+    onChange,
+    audience: preset,
+    hasChoice = true,
+    offersSalt,
+    salted,
+    saltName = "personal-data",
+    ...control
+  } = props;
   const say = words();
   const hasPortal = useHasPortal();
   const chosen = value instanceof File ? value : undefined;
@@ -39,7 +50,10 @@ export function FileControl(props: Props) {
   const name = chosen ? chosen.name : value && say.recordedFile;
   const createSalt = () => {
     const text = `${toHex(crypto.getRandomValues(new Uint8Array(32)))}\n`;
-    const stem = salted instanceof File ? salted.name : `circula-${Date.now()}`;
+    const stem =
+      salted instanceof File
+        ? salted.name
+        : `${saltName}-${isoMoment(Date.now()).slice(0, 19).replaceAll(":", "")}`;
     const file = new File([text], `${stem}.salt`);
     downloadText(file.name, "application/octet-stream", text);
     onChange(file);

@@ -1,6 +1,6 @@
 import { accountDigest, DataDigest, fromHex, referenceForm, type Shape, toView } from "circula";
 import { homeExchange, lookUp } from "../lookup.ts";
-import { payoutAccounts } from "../sources.ts";
+import { ownExchanges, payoutAccounts } from "../sources.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, prominent } from "./completion.ts";
 
@@ -9,7 +9,7 @@ const fillExchange = (body: Completion) =>
     "exchange",
     async () =>
       (await homeExchange(body.text("oid") || body.text("payee") || body.by)) ??
-      body.refuse("exchange", words().requiredChoice),
+      body.refuse("exchange", words().noHomeExchange),
   );
 
 /** The account is the digest of a registered one or, for a payout, any text. */
@@ -33,11 +33,13 @@ const withListedAccount = (operation: "order" | "withdraw"): Adapter => ({
 const withAccountDetails = (operation: "register" | "confirm"): Adapter => ({
   inputs: () => ({
     account: { kind: "reference", caption: words().accountDetails },
+    exchange: operation === "register" ? { required: true, source: ownExchanges } : prominent,
     salt: {
       caption: words().salt,
       hint: words().hints[`${operation}.salt`],
       file: operation === "register" ? "new salt" : "salt",
       required: true,
+      saltName: "bank-account",
     },
   }),
   async complete(body) {
@@ -65,7 +67,13 @@ export const moneyAdapters: Adapters = {
   "PayoutRequest.order": withListedAccount("order"),
   "payout residual": { complete: fillExchange },
   "payout repay": { complete: fillExchange },
-  "payout-account register": withAccountDetails("register"),
+  "payout-account register": {
+    ...withAccountDetails("register"),
+    async prefill(payee) {
+      const exchange = await homeExchange(payee);
+      return exchange ? { exchange } : undefined;
+    },
+  },
   "payout-account confirm": withAccountDetails("confirm"),
   "payout-account withdraw": withListedAccount("withdraw"),
 };

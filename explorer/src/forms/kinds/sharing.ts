@@ -6,24 +6,30 @@ import { type Adapter, type Adapters, prominent } from "./completion.ts";
 
 const words = inBothLanguages(
   {
+    codeLabel: "Code",
     code: "Your organisation's own identifier. It cannot be changed.",
-    attribute: "For government departments only. A regulator then reviews the entry.",
+    attribute:
+      "For government departments only. A regulator then reviews the entry. Without an attribute, the entry is published without review and cannot be requested.",
     grade: "1 to 4 for general data, 5 for important data, 6 for core data.",
     needed: "Required with this sharing attribute.",
     revision: "The number of the revision that you have reviewed.",
     asRequested: "Leave empty to grant as requested.",
+    grantedRetention:
+      "Leave empty to grant as requested. If the request sets no period either, the receiver may keep the data.",
     basis:
       "The document that establishes your department's legal duty. Unless the portal's operator admitted or supervises one of the two departments, also send it to the provider.",
     retention: "Counted from the end of sharing. Leave empty to keep the data.",
     extension: "The deadline can be extended once. Your regulator must also sign.",
   },
   {
+    codeLabel: "目录代码",
     code: "本机构自定的代码，不可更改。",
-    attribute: "仅限政府部门填写。填写后，条目须经监管机构审核。",
+    attribute: "仅限政府部门填写。填写后，条目须经监管机构审核。不填则无需审核即发布，但不能申请共享。",
     grade: "1至4级为一般数据，5级为重要数据，6级为核心数据。",
     needed: "选择此共享属性时必填。",
     revision: "填写已审阅内容的修订号。",
     asRequested: "留空则与申请一致。",
+    grantedRetention: "留空则与申请一致；申请也未设定的，需求部门可保留数据。",
     basis: "证明本部门法定职责的文件。如双方部门均不由门户运营方准入或监管，请同时另行发给提供方。",
     retention: "自共享终止时起算。留空则可保留数据。",
     extension: "只能延期一次，须由监管机构共同签署。",
@@ -40,7 +46,7 @@ function entryContent(operation: string): Adapter {
   });
   return {
     inputs: () => ({
-      code: { ...bytes(200), hint: words().code },
+      code: { ...bytes(200), caption: words().codeLabel, hint: words().code },
       data_items: { ...bytes(700), ...prominent },
       attribute: { ...prominent, hint: words().attribute },
       conditions: grounds("conditional"),
@@ -79,7 +85,7 @@ export const sharingAdapters: Adapters = {
       Object.fromEntries(
         ["purposes", "modes", "to_s", "retention_days"].map((name) => [
           `terms.${name}`,
-          { ...prominent, hint: words().asRequested },
+          { ...prominent, hint: name === "retention_days" ? words().grantedRetention : words().asRequested },
         ]),
       ),
   },

@@ -2,11 +2,14 @@ import { share } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
+import { listed } from "../../listed.ts";
 import { certificateColumn } from "../title/CertificateLink.tsx";
 import { Shares } from "../title/Holders.tsx";
+import { applicantsOf } from "../title/register.ts";
 import { TitleBadges } from "../title/TitleBadges.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, CaseTitle, Made } from "./load.ts";
@@ -20,7 +23,14 @@ export function Titles({ of: record }: { of: CaseRecord }) {
     byName(record).title(say.name, ({ register }) => register.id),
     {
       title: say.holders,
-      show: (title) => <Shares of={holders(title)} />,
+      show: (title) =>
+        holders(title).length > 0 ? (
+          <Shares of={holders(title)} />
+        ) : (
+          <span>
+            {say.appliedBy(listed(applicantsOf(title.register).map((oid) => <Organisation oid={oid} />)))}
+          </span>
+        ),
       csv: (title) =>
         holders(title)
           .map(({ oid, ppm }) => `${record.nameOf(oid)} ${share(ppm)}`)

@@ -1,4 +1,4 @@
-import { inBothLanguages } from "../../language.ts";
+import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -31,10 +31,11 @@ export const words = inBothLanguages(
       "The documents cannot be listed, so the case file contains only the proofs. See the Documents tab.",
     failedDocuments: (n: string) =>
       `Documents that could not be fetched, or do not match their digests: ${n}. documents.csv names them.`,
+    appliedBy: (names: Part): Part => ["None. Applicant: ", names],
     archiveHint:
-      "The case file contains the proofs, for verify.html, and any documents. Print gives a readable copy of all tabs, also as PDF.",
+      "The case file contains private data; share it only with authorised people. It has the proofs, for verify.html, and any documents. Extract a ZIP archive before verifying it. Print gives a readable copy of all tabs, also as PDF.",
     downloadHint:
-      "The case file contains the proofs, for verify.html. Print gives a readable copy of all tabs, also as PDF.",
+      "The case file contains private data; share it only with authorised people. It has the proofs, for verify.html. Print gives a readable copy of all tabs, also as PDF.",
     missing: (n: string) => `Proofs missing from the file: ${n}. Reload to try again.`,
     covers:
       "Each title, objection, regulatory order, contract, agreement and payment has a proof. Names, posting dates, deadlines, recipients, erasures and sale restrictions are reported by the node, and no proof shows that its lists are complete.",
@@ -162,10 +163,11 @@ export const words = inBothLanguages(
     uploadedBy: "上传方",
     noDocuments: "无法获取文件列表，案卷仅包含证明。详见“文件”标签页。",
     failedDocuments: (n) => `有 ${n} 份文件未能获取或与摘要不一致，详见 documents.csv。`,
+    appliedBy: (names) => ["无。申请人：", names],
     archiveHint:
-      "案卷包含供 verify.html 验证的证明及相关文件。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
+      "案卷含有非公开数据，请勿交给无权查阅的人员。其中有供 verify.html 验证的证明及相关文件，压缩包须先解压再验证。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
     downloadHint:
-      "案卷是供 verify.html 验证的证明文件。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
+      "案卷含有非公开数据，请勿交给无权查阅的人员。其中的证明可用 verify.html 验证。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
     missing: (n) => `案卷缺少 ${n} 项证明，请刷新后重试。`,
     covers:
       "每项产权登记、异议、监管命令、合同、协议和款项均有证明。名称、入账日期、办理期限、接收方、删除情况和交易限制由节点报告；证明不保证节点所列项目没有遗漏。",

@@ -82,7 +82,7 @@ export const words = inBothLanguages(
     award: "裁决书或和解协议",
     buyersEvidence: "买方证据",
     sellersEvidence: "卖方证据",
-    checkFile: "核对文件",
+    checkFile: "比对文件",
     messages: "争议相关消息",
     checkHint: "将收到的文件与账本记录的摘要比对。",
     matches: (step, time) => `文件一致：${step}，${time}。`,

@@ -145,7 +145,7 @@ export const words = inBothLanguages(
     ignored: "以下列未对应字段，不会导入",
     textLanguage: "多语言内容的首选语言",
     dataFiles: "数据文件",
-    dataFilesHint: "写有 file:文件名 的单元格将填入该文件的哈希值，文件本身不会上传。",
+    dataFilesHint: "写有 file:文件名 的单元格将填入该文件的摘要，文件本身不会上传。",
     chooseFiles: "选择数据文件",
     readingFiles: "正在读取…",
     howRead: "换算及跳过的行",

@@ -151,7 +151,7 @@ export const words = inBothLanguages(
     checkFileHint: "将您的文件与挂牌条款比对，文件不会上传。",
     fileMatches: "此文件与挂牌条款一致。",
     fileDiffers: "此文件与挂牌条款不一致，请向卖方索取原始文件。",
-    salted: "条款摘要已加盐，无法在本页核对文件。",
+    salted: "条款摘要已加盐，无法在本页比对文件。",
     details: "条款核对及编号",
     listingId: "挂牌编号",
     version: "产品版本",

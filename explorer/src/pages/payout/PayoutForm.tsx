@@ -11,12 +11,15 @@ import { Section } from "../../components/Layout.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { digestOf } from "../../forms/reference.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { readAmount } from "../../numbers.ts";
+import { halfWidth, readAmount } from "../../numbers.ts";
 import { moment } from "../../time.ts";
 import type { PayeeAccount, PayoutContext } from "./load.ts";
 import { words } from "./words.ts";
 
 const nameOf = ({ bank_name, last_four }: Shape<"PayoutAccount">) => `${bank_name} ${last_four}`;
+
+/** The ledger receives only a digest, so it cannot notice a missing account number. */
+const hasNumber = (account: string) => /(\d\D*){4}/.test(halfWidth(account));
 
 export function PayoutForm({ from, context }: { from: PayeeAccount; context: PayoutContext }) {
   const say = words();
@@ -48,10 +51,10 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
   const typed = readAmount(amount, currency);
   const minor = typed ?? 0n;
   const tooMuch = minor > availableMinor ? say.tooMuch(available) : undefined;
-  const invalid = typed === 0n ? say.zero : say.invalidAmount(everything);
+  const invalid = typed === 0n ? say.zero : say.invalidAmount;
   const amountError = minor > 0n ? tooMuch : invalid;
   const isListed = bankAccounts.length > 0;
-  const digest = isListed ? chosen?.account : digestOf(account);
+  const digest = isListed ? chosen?.account : hasNumber(account) && digestOf(account);
   const accountError = isListed ? say.chooseAccount : say.enterAccount;
   const duplicate = recent.find(({ amount_minor }) => amount_minor === String(minor));
   const review = () => {

@@ -3,6 +3,7 @@ import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
@@ -11,6 +12,8 @@ import { useLoaded } from "../../loaded.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
+
+const BankAccounts = lazy(() => import("./BankAccounts.tsx"));
 
 function Payouts({ who }: MemberPageProps) {
   const say = words();
@@ -59,6 +62,7 @@ function Payouts({ who }: MemberPageProps) {
             actions={new Map(pending.map(({ id, tasks }) => [id, tasks[0]?.action]))}
             allowsLateReturn={isBank && rules >= 3}
           />
+          {!isBank && rules >= 2 && <BankAccounts payee={who.oid} nowMs={nowMs} />}
           <div class="actions">
             <ObjectActions
               by={who.oid}

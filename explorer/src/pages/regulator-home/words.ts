@@ -35,7 +35,7 @@ export const words = inBothLanguages(
   {
     title: "监管概览",
     overdue: "逾期义务",
-    lateCases: (n) => `其中 ${n} 件已超期`,
+    lateCases: (n) => `其中 ${n} 件已逾期`,
 
     extract: "权属摘录",
     extractSummary: "可打印的文件，内含证明，载明某日日终的权利人。",

@@ -79,7 +79,7 @@ export const words = inBothLanguages(
     noDerived: "本产权暂无衍生产品或数据资产。",
     stayOnSale: "如不勾选，衍生产品仍可继续销售。",
     required: "必须提供。",
-    document: "书面命令",
+    document: "命令文书",
     viewTitle: "查看产权登记",
     lift: "解除冻结",
     kinds: { freeze: "冻结", recall: "召回" },
@@ -94,11 +94,11 @@ export const words = inBothLanguages(
     liftEffect: "解除召回后，尚未履行的删除义务随之终止。",
     seize: "强制划转",
     seizeEffect:
-      "将已冻结的份额或资金划转给保管方，须由本机构负责人和首席数据官共同签署。自规则 4 起，公告期满后方才划转。划转完成后，解除命令不会退回财产。",
+      "将已冻结的份额或资金划转给保管方，须由本机构管理员和首席数据官共同签署。自规则 4 起，告知期满后方才划转。划转完成后，解除命令不会退回财产。",
     announced: "强制划转已公告",
     howToStop:
-      "公告期满即划转财产，但本命令被解除或上级监管机构追加冻结的除外。被执行方如有异议，请在账本之外向上级监管机构申辩。",
-    noticeThrough: (day) => `公告期至${day}`,
+      "告知期满即划转财产，但本命令被解除或上级监管机构追加冻结的除外。被执行方如有异议，请在账本之外向上级监管机构申辩。",
+    noticeThrough: (day) => `告知期至${day}`,
     willStop: "命令已解除，不再划转",
     seizures: "强制划转",
     property: "财产",

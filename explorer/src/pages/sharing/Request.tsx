@@ -24,6 +24,7 @@ import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { Action } from "../new/offers.ts";
+import { loadConditions } from "./conditions.ts";
 import { RequestStatus } from "./Requests.tsx";
 import { requestRows, termsRows } from "./rows.tsx";
 import { type RequestFields, timeMs } from "./stage.ts";
@@ -41,7 +42,8 @@ async function load(id: string, signal: AbortSignal) {
   const { duties, ledger_time_ms } = await ask<Shape<"Duties">>(`/v1/duties?of=${request.subject}`, {
     signal,
   });
-  return { request, duties, nowMs: Number(ledger_time_ms) };
+  const conditions = await loadConditions(request.fields, signal);
+  return { request, duties, conditions, nowMs: Number(ledger_time_ms) };
 }
 
 /** The ledger permits at most one of these at a time. */
@@ -50,7 +52,7 @@ const otherSteps = ["refuse", "ask", "extend", "correct", "suspend", "resume", "
 
 type DetailsProps = Awaited<ReturnType<typeof load>> & { who: Who; reload: () => void };
 
-function Details({ request, duties, nowMs, who, reload }: DetailsProps) {
+function Details({ request, duties, conditions, nowMs, who, reload }: DetailsProps) {
   const say = words();
   const { id, fields } = request;
   const { name = "", catalogue = "", provider = "", receiver = "", decided_by } = fields;
@@ -99,7 +101,7 @@ function Details({ request, duties, nowMs, who, reload }: DetailsProps) {
               [say.entry, <TitleName id={catalogue} />],
               [say.provider, <Organisation oid={provider} />],
               [say.receiver, <Organisation oid={receiver} />],
-              ...requestRows(fields, fields.requested),
+              ...requestRows(fields, conditions, fields.requested),
               [say.decidedBy, decided_by && <Organisation oid={decided_by} />],
             ]}
           />

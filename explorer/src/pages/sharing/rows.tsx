@@ -60,19 +60,21 @@ export function termsRows(terms: RequestFields["terms"]): Row[] {
     [say.purposes, listed(purposes.map((code) => <CodeLabel list="purposes" code={code} />))],
     [say.content.modes, modes.map(choiceTitle).join(" · ")],
     [say.until, to_s && lastValid(to_s)],
-    [say.retention, retention_days > 0 && say.withinDays(retention_days)],
+    [say.retention, retention_days > 0 ? say.withinDays(retention_days) : say.noErasure],
   ];
 }
 
 /** By default, shows the granted terms if there are any. */
 export function requestRows(
   request: RequestFields,
+  conditions: string | undefined,
   terms = request.terms?.purposes?.length ? request.terms : request.requested,
 ): Row[] {
   const say = words();
   const { attribute, scenario, reason, correction, extended_working_days: days = 0 } = request;
   return [
     [say.content.attribute, <AttributeBadge of={attribute} />],
+    [say.content.conditions, text(conditions)],
     [say.scenario, text(scenario)],
     ...termsRows(terms),
     [say.extension, days > 0 && `${days} ${say.workingDays}`],

@@ -26,8 +26,15 @@ export default function tests(): void {
     ["buyer", "accept"],
     ["registrar", "issue"],
     ["bank", "pay"],
-    ["department", "answer_share"],
-    ["regulator", "decide_instead", (page) => page.getByLabel("Reason").fill("No evidence")],
+    ["department", "answer_share", (page) => page.getByLabel("Grant the request").check()],
+    [
+      "regulator",
+      "decide_instead",
+      async (page) => {
+        await page.getByLabel("Reject the objection").check();
+        await page.getByLabel("Reason").fill("No evidence");
+      },
+    ],
   ])(
     "%s completes a task with the printed link and key: %s",
     async (member, action, fill = defaultFills[action]) => {

@@ -60,6 +60,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     [dealWords().orderNumber, isDeal(item) && orderNumber(item)],
     [common.dataOrProduct, title && <TitleName id={title} />],
     [role ? common[role === "maker" ? "applicant" : role] : common.party, !item.payment && parties],
+    [common.applicant, item.applicants?.[0] && listed(item.applicants.map(organisation))],
     [say.debtor, organisation(item.payment?.from)],
     [say.creditor, organisation(item.payment?.to)],
     [
@@ -84,7 +85,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
 function sharingRows(item: Item): Row[] {
   const entry = stateOf(item, "catalogue");
   const request = stateOf(item, "share");
-  return entry ? revisionRows(entry) : request ? requestRows(request) : [];
+  return entry ? revisionRows(entry) : request ? requestRows(request, item.conditions) : [];
 }
 
 function dealRows(item: Item): Row[] {

@@ -5,6 +5,7 @@ import { readAddress, to } from "../../../address.ts";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
 import { EmptyState } from "../../../components/EmptyState.tsx";
+import { FieldError } from "../../../components/Field.tsx";
 import { Form, Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import { GetData } from "../../../delivery/GetData.tsx";
@@ -26,6 +27,7 @@ import { acceptanceOf, type Item, stateOf } from "./items.ts";
 import { Onward } from "./Onward.tsx";
 import { Proposed } from "./Proposed.tsx";
 import { Renewal } from "./Renewal.tsx";
+import { isRuling } from "./responses.ts";
 import { TaskFacts } from "./TaskFacts.tsx";
 import { documentSubjects, threadOf } from "./talk.ts";
 import { useChecks } from "./use_checks.tsx";
@@ -43,8 +45,11 @@ export function TaskForm({ items, entries: all, by }: Props) {
   const say = words();
   const names = [...new Set(all.map(({ response }) => response.name))];
   const [name, setName] = useState(
-    names.find((one) => one === readAddress(location.hash).query.get("response")) ?? names[0],
+    names.find((one) => one === readAddress(location.hash).query.get("response")) ??
+      (names.length > 1 && items.some(isRuling) ? undefined : names[0]),
   );
+  const isUndecided = names.length > 1 && !name;
+  const [isSubmitted, setSubmitted] = useState(false);
   const batch = useBatch(
     all.filter(({ response }) => response.name === name),
     say.sameReference,
@@ -99,18 +104,19 @@ export function TaskForm({ items, entries: all, by }: Props) {
   const debits = debitsOf(entries.map(({ item }) => item));
   const isShort = debits.some(({ required, available }) => required > available);
   const { responses, notes }: Record<"responses" | "notes", Partial<Record<string, string>>> = say;
-  const decision = name && (
+  const decision = (
     <>
       {names.length > 1 && (
-        <fieldset aria-label={say.decision}>
+        <fieldset aria-label={say.decision} aria-invalid={isUndecided && isSubmitted} tabIndex={-1}>
           {names.map((option) => (
             <Option key={option} group="response" checked={option === name} onChange={() => setName(option)}>
               {responses[option ?? ""]}
             </Option>
           ))}
+          <FieldError>{isUndecided && isSubmitted ? say.chooseDecision : undefined}</FieldError>
         </fieldset>
       )}
-      {notes[name] && <p class="quiet">{notes[name]}</p>}
+      {name && notes[name] && <p class="quiet">{notes[name]}</p>}
     </>
   );
   const batchItem = (entry: Entry, index: number) => (
@@ -130,13 +136,18 @@ export function TaskForm({ items, entries: all, by }: Props) {
   );
   const title = names.length > 1 ? say.decision : responses[name ?? ""];
   const form = (
-    <Section title={single ? title : say.forAll(entries.length)}>
-      {first ? (
-        <Form submit={say.review} onSubmit={batch.review} isBusy={batch.isBusy || isShort}>
+    <Section title={single ? title : say.forAll(isUndecided ? items.length : entries.length)}>
+      {first || isUndecided ? (
+        <Form
+          submit={say.review}
+          onSubmit={isUndecided ? () => setSubmitted(true) : batch.review}
+          isBusy={batch.isBusy || isShort}
+        >
           {decision}
-          {single
-            ? batch.fields(first)
-            : [batch.sharedFields(first, first.response.shared ?? []), entries.map(batchItem)]}
+          {first &&
+            (single
+              ? batch.fields(first)
+              : [batch.sharedFields(first, first.response.shared ?? []), entries.map(batchItem)])}
         </Form>
       ) : (
         <EmptyState title={say.noForm} action={<Button href={to("new")}>{words().allForms}</Button>}>

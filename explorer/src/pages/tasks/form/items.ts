@@ -6,10 +6,12 @@ import { hasTariff } from "../../../forms/kinds/metering.ts";
 import type { DisputeFields } from "../../../ledger/deal/disputed.ts";
 import { orderedProduct } from "../../../ledger/deal/quantity.ts";
 import { historyOf } from "../../../ledger/history.ts";
+import { titleSubject } from "../../../ledger/names.ts";
 import { rulesInForce, subjectFields } from "../../../ledger/queries.ts";
 import { isPersonal } from "../../../ledger/security/protection.ts";
 import { knownAgreedTotal } from "../../../messages/agreed_price.ts";
 import { availableFunds } from "../../balance/load.ts";
+import { loadConditions } from "../../sharing/conditions.ts";
 import type { Task } from "../task.ts";
 
 interface States {
@@ -39,6 +41,10 @@ export interface Item extends Task {
   readonly isPersonal?: boolean;
   /** An application made under rules 1 has none. */
   readonly registration?: Shape<"TitleState"> | undefined;
+  /** Of the title that an objection challenges. */
+  readonly applicants?: readonly string[];
+  /** The current sharing conditions of the requested entry. */
+  readonly conditions?: string | undefined;
   readonly version?: Shape<"ProductVersionState"> | undefined;
   readonly licence?: Shape<"LicenceState"> | undefined;
   readonly ordered?: Shape<"ProductDescription"> | undefined;
@@ -85,6 +91,14 @@ async function acceptsAlone({ id, next }: Task, by: string, signal: AbortSignal)
 
 export const acceptanceOf = (order: string) => ({ body: "Order", fields: { accept: { order } } }) as const;
 
+async function loadApplicants(id: string, signal: AbortSignal): Promise<readonly string[]> {
+  const title = await subjectFields<Shape<"TitleState">>(`title/${id}`, signal);
+  if (title?.applicants?.length) return title.applicants;
+  const registered = await subjectFields<{ applicant?: string; maker?: string }>(titleSubject(id), signal);
+  const sole = registered?.applicant ?? registered?.maker;
+  return sole ? [sole] : [];
+}
+
 async function extrasOf(
   task: Task,
   by: string,
@@ -105,6 +119,10 @@ async function extrasOf(
       version: product && (await subjectFields(`${subject}/${product.versions}`, signal)),
     };
   }
+  const challenged = stateOf(task, "objection")?.subject;
+  if (challenged) return { applicants: await loadApplicants(challenged, signal) };
+  const request = stateOf(task, "share");
+  if (request) return { conditions: await loadConditions(request, signal) };
   const order = stateOf(task, "order");
   if (order) {
     const [ordered, details] = await Promise.all([

@@ -329,6 +329,18 @@ const responders: Readonly<Record<string, Responder>> = {
   enact: (item) => [onProposal(item, "enact")],
 };
 
+const rulings = [
+  "decide_objection",
+  "decide_instead",
+  "answer_request",
+  "answer_share",
+  "review_entry",
+  "object",
+];
+
+/** A ruling on another organisation's case has no default response, unlike a routine step of a deal or registration. */
+export const isRuling = ({ next }: Item) => rulings.includes(next.action);
+
 /** Empty for an action that this version does not know. */
 export function responsesTo(item: Item): TaskResponse[] {
   const { action } = item.next;

@@ -19,6 +19,7 @@ export const words = inBothLanguages(
     noFormWhy: "Check its details, then choose the matching form.",
     summary: "Summary",
     decision: "Decision",
+    chooseDecision: "Choose a decision.",
     forAll: (count: number) => `For all items (${count})`,
     item: (number: number) => `Item ${number}`,
     sameReference: (number: number) => `Same as item ${number}. Each payout needs its own bank reference.`,
@@ -129,7 +130,8 @@ export const words = inBothLanguages(
       refuseShare:
         "A request for unconditionally shared data can be refused only if it can no longer be granted.",
       askShare: "You can ask only once. The time limit restarts when the documents arrive.",
-      providedShare: "Provide the data on the sharing platform first.",
+      providedShare:
+        "Submit this record before you send the data. Without it, the receiver has no duty to report its use or erase the data.",
       confirmCount:
         "If your count is lower but within the tariff's tolerance, you pay for your count. If it is lower still and costs less, a dispute opens.",
       startMetering:
@@ -171,6 +173,7 @@ export const words = inBothLanguages(
     noFormWhy: "请查看详情，再选择相应的表单。",
     summary: "概要",
     decision: "办理意见",
+    chooseDecision: "请选择办理意见。",
     forAll: (count) => `适用于全部 ${count} 项`,
     item: (number) => `第 ${number} 项`,
     sameReference: (number) => `与第 ${number} 项相同。请填写本笔出金的银行流水号。`,
@@ -200,11 +203,11 @@ export const words = inBothLanguages(
       file: "交付的文件",
       access: "交付的接入地址",
       where:
-        "请通过“获取数据”面板（交易详情页也有）取得数据，卖方直接发送的除外。账本只保存其哈希值。如未收到，请在期限前联系卖方或拒收。",
+        "请通过“获取数据”面板（交易详情页也有）取得数据，卖方直接发送的除外。账本只保存其摘要。如未收到，请在期限前联系卖方或拒收。",
       size: "大小（字节）",
       rows: "行数",
-      salted: "交付哈希值已加盐，无法在本页比对。",
-      saltHint: "个人信息的哈希值已加盐。如需比对文件，请选择随文件收到的盐值文件。",
+      salted: "交付摘要已加盐，无法在本页比对。",
+      saltHint: "个人信息的摘要已加盐。如需比对文件，请选择随文件收到的盐值文件。",
       checkFile: "比对收到的文件",
       checkFileHint: "文件不会上传。",
       fileMatches: "此文件与交付记录一致。",
@@ -217,7 +220,7 @@ export const words = inBothLanguages(
     facts: {
       agreedPrice: "商定价格",
       account: "收款账户",
-      unregistered: "申请中只有账户的哈希值（数字指纹），请向收款方的预留账户出金。",
+      unregistered: "申请中只有账户的摘要（数字指纹），请向收款方的预留账户出金。",
       withdrawn: "（申请后已撤销）",
       method: "交付方式",
       split: "收益分配",
@@ -245,7 +248,7 @@ export const words = inBothLanguages(
       reviseEntry: "修改条目",
       retireEntry: "停用条目",
       grantShare: "同意共享",
-      refuseShare: "不予共享",
+      refuseShare: "拒绝共享",
       askShare: "要求补充材料",
       extendShare: "延期答复",
       completeShare: "补充材料",
@@ -277,7 +280,7 @@ export const words = inBothLanguages(
       yearReport: "请先在授权运营页面下载报告：查看详情，再选择年度。",
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",
-      providedShare: "请先通过共享平台提供数据。",
+      providedShare: "请先提交本记录，再发送数据，否则需求部门不产生报告和删除义务。",
       confirmCount: "您的计量较低但在资费容差之内的，按您的计量计费；超出容差且费用更低的，将自动发起争议。",
       startMetering: "请在提供当月首次调用前完成。此后买方不能再释放预留款项。",
       enforcePledge:
