@@ -17,9 +17,10 @@ using std::chrono::milliseconds;
 
 class ChangingMembers : public Consortium {
  protected:
-  static constexpr std::size_t kClients = 8;
-  static constexpr milliseconds kPace{50};
-  static constexpr std::uint64_t kBetween = 300;   // acknowledged records around each change
+  // A load that saturates a busy machine keeps the new nodes from catching up.
+  static inline const std::size_t kClients = soaks() ? 8 : 3;
+  static inline const milliseconds kPace{soaks() ? 50 : 200};
+  static inline const std::uint64_t kBetween = soaks() ? 300 : 30;  // records acknowledged around each change
   static constexpr milliseconds kPauseMax{3'000};  // as after the leader's end, where speed is judged
 
   void SetUp() override {
@@ -38,7 +39,7 @@ class ChangingMembers : public Consortium {
     auto made = cli::BenchWorkload::make(std::move(keys), "asset", 1, *client);
     ASSERT_TRUE(made) << made.error().detail;
     workload_.emplace(std::move(*made));
-    load_.emplace(stays_, *workload_, scratch_.path().string(), ClientPlan{kClients, 1, kPace, true});
+    load_.emplace(stays_, *workload_, scratch_.path().string(), ClientPlan{kClients, 1, kPace, soaks()});
   }
   void TearDown() override {
     if (load_) load_->stop();
