@@ -54,7 +54,8 @@ class FirstSteps(ImportChain):
 
     def test_title_writes_a_verifiable_document(self):
         asset = self.certified_asset("Tunnels").removeprefix("asset/")
-        self.assertEqual(self.command("provider", "title", asset, "-o", "title.html", as_json=False), "")
+        printed = self.command("provider", "title", asset, "-o", "title.html", as_json=False)
+        self.assertEqual(printed, "Saved title.html\n")
         self.assertTrue(self.command("provider", "verify", "title.html")["verified"])
 
     def test_page_registers_its_key_with_an_encrypted_officer_key(self):
