@@ -71,6 +71,7 @@ describe.skipIf(!program || !chromiumPath)("sharing (needs CIRCULA_BIN)", { time
     await page.getByRole("button", { name: /^Select all/ }).click();
     await page.locator("main .primary").click();
     await page.locator("fieldset", { hasText: /Deaths.*Benefits.*date · place/ }).waitFor();
+    await page.getByLabel("Approve the revision").check();
     await regulator.sign();
     await regulator.open("#/market", "Unused data");
     await regulator.row(/department.*Catalogue entries22100%/);

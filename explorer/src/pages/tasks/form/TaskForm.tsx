@@ -134,6 +134,12 @@ export function TaskForm({ items, entries: all, by }: Props) {
       {batch.fields(entry, entry.response.each ?? [])}
     </fieldset>
   );
+  const undecidedItem = (item: Item, index: number) => (
+    <fieldset key={item.id} class="card stack" aria-label={say.item(index + 1)}>
+      <h3>{say.item(index + 1)}</h3>
+      <TaskFacts item={item} isBrief />
+    </fieldset>
+  );
   const title = names.length > 1 ? say.decision : responses[name ?? ""];
   const form = (
     <Section title={single ? title : say.forAll(isUndecided ? items.length : entries.length)}>
@@ -144,6 +150,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
           isBusy={batch.isBusy || isShort}
         >
           {decision}
+          {isUndecided && !single && items.map(undecidedItem)}
           {first &&
             (single
               ? batch.fields(first)
