@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type Answer,
-  buildRecord,
   catalogueEntryId,
+  draftRecord,
   fromView,
   type Json,
   type ObjectKind,
@@ -72,7 +72,8 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
         .split(" ")
         .flatMap((name) => ["officer", "cdo", "finance"].map((key) => market.signer(name, key))),
     );
-    session.token = (await openSession({ url: market.url }, author.seed)).token;
+    const node = await openSession({ url: market.url }, author.seed);
+    session.token = node.token;
     const spec = formSpec(kind, { by: oid(member) });
     const pathOf = (name: string) =>
       spec.inputs.some(({ path }) => path === name) ? name : spec.prefix + name;
@@ -80,10 +81,12 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
     const { record, errors } = await readForm(spec, { ...(await prefill(spec, values)), ...values });
     expect(errors, kind).toEqual({});
     const { body } = spec.form;
-    const bytes = buildRecord(body, fromView(body, record?.fields as Json), {
+    const draft = await draftRecord(node, body, fromView(body, record?.fields as Json), {
+      chainId: market.chainId,
       author: author.key,
       signers: signers.map(({ key }) => key),
     });
+    const bytes = draft.records[0]?.bytes ?? new Uint8Array();
     const { records } = await submit(
       { url: market.url },
       sealEnvelope(

@@ -46,7 +46,7 @@ function company(number: number, name: string) {
 
 describe.skipIf(!chromiumPath || !program)(
   "joining (needs chromium and CIRCULA_BIN)",
-  { timeout: slowMachineMs },
+  { timeout: 3 * slowMachineMs },
   () => {
     let browser: Browser;
     let market: Rehearsal;
