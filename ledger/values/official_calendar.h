@@ -10,7 +10,7 @@
 namespace circula::ledger {
 
 inline constexpr std::int32_t kFirstOfficialYear = 2022;
-inline constexpr std::int32_t kLastOfficialYear = 2026;
+inline constexpr std::int32_t kLastOfficialYear = 2027;
 
 struct CalendarExceptions {
   std::set<DayNumber> holidays;  // weekdays only

@@ -9,7 +9,8 @@ namespace {
 
 // Compares with the files of github.com/NateScarlet/holiday-cn, which also list the weekends within each holiday.
 TEST(OfficialCalendar, matches_the_published_notices) {
-  for (std::int32_t year = kFirstOfficialYear; year <= kLastOfficialYear; ++year) {
+  constexpr std::int32_t kLastYearWithFile = 2026;
+  for (std::int32_t year = kFirstOfficialYear; year <= kLastYearWithFile; ++year) {
     const std::string file = "../data/holiday-cn/" + std::to_string(year) + ".json";
     CIRCULA_NEEDS_VECTORS(file);
     const boost::json::value notice = crypto::vectors::read_json(file);
@@ -22,6 +23,24 @@ TEST(OfficialCalendar, matches_the_published_notices) {
     }
     EXPECT_EQ(official_year(year), expected) << year;
   }
+}
+
+// The periods of the notice 国办发明电〔2026〕10号.
+TEST(OfficialCalendar, matches_the_notice_for_2027) {
+  const auto on = [](const std::string& date) { return parse_date("2027-" + date).value(); };
+  CalendarExceptions expected{{}, {on("01-31"), on("02-14"), on("05-08"), on("09-26"), on("10-09")}};
+  for (const auto& [first, last] : {std::pair("01-01", "01-03"),
+                                    {"02-05", "02-13"},
+                                    {"04-03", "04-05"},
+                                    {"05-01", "05-05"},
+                                    {"06-09", "06-09"},
+                                    {"09-15", "09-15"},
+                                    {"10-01", "10-07"}}) {
+    for (DayNumber day = on(first); day <= on(last); ++day) {
+      if (WorkCalendar().is_working_day(day)) expected.holidays.insert(day);
+    }
+  }
+  EXPECT_EQ(official_year(2027), expected);
 }
 
 TEST(OfficialCalendar, does_not_guess_other_years) {
