@@ -87,7 +87,16 @@ void put_be(Bytes& out, T value) {
 
 }  // namespace
 
-std::string to_hex(ByteView bytes) { return encode_bits<4>(bytes, kHexDigits); }
+// Nearly every subject key contains hex, so this avoids the general loop.
+std::string to_hex(ByteView bytes) {
+  std::string text(2 * bytes.size(), '\0');
+  char* next = text.data();
+  for (const std::uint8_t byte : bytes) {
+    *next++ = kHexDigits[byte >> 4];
+    *next++ = kHexDigits[byte & 0xF];
+  }
+  return text;
+}
 Result<Bytes> from_hex(std::string_view text) { return decode_bits(text, kFromHex, 4, "hex"); }
 
 std::string to_base64(ByteView bytes) {

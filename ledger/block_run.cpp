@@ -23,6 +23,7 @@
 #include "ledger/members/quorum.h"
 #include "ledger/members/suspension.h"
 #include "ledger/state/entry_values.h"
+#include "ledger/state/parsed_fields.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -34,10 +35,12 @@ namespace {
 // Those that are suspended at one exchange are added to `restricted`, because only the effects show where a record acts.
 Result<void> check_signers(Execution& execution, const RecordType& type, ByteView body,
                            std::set<std::string>& restricted) {
-  std::string_view field = "author";
   for (const Signer& signer : execution.signers()) {
-    const auto active = active_organisation(execution, signer.oid, field);
-    field = "signers";
+    const auto member = read_cached<proto::OrgState>(execution, org_key(signer.oid));
+    if (member && member->status() == proto::ORG_STATUS_ACTIVE && !member->has_suspending_exchange())
+      continue;
+    const bool is_author = &signer == &execution.signers().front();
+    const auto active = active_organisation(execution, signer.oid, is_author ? "author" : "signers");
     if (active && active->has_suspending_exchange() && (type.defends == nullptr || !type.defends(body)))
       restricted.insert(signer.oid);
     if (active) continue;

@@ -18,6 +18,7 @@
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/state/parameters.h"
+#include "ledger/state/parsed_fields.h"
 #include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/certificate_number.h"
@@ -61,7 +62,7 @@ std::string registrar_in_charge(Execution& execution, const Registered& subject)
   std::string registrar = successor_of(execution, subject.registrar(), proto::ORG_KIND_REGISTRAR);
   if (!execution.rules().has(Feature::kTitles) || registrar.empty()) return registrar;
   // An exchange hands the vouchers that it has looked up on with its members.
-  const auto organisation = execution.read<proto::OrgState>(org_key(registrar));
+  const auto organisation = read_cached<proto::OrgState>(execution, org_key(registrar));
   const bool is_registrar = organisation && has_kind(*organisation, proto::ORG_KIND_REGISTRAR);
   return is_registrar ? registrar : successor_of(execution, registrar, proto::ORG_KIND_EXCHANGE);
 }

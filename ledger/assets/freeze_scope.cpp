@@ -9,6 +9,7 @@
 #include "ledger/assets/version_ancestors.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
+#include "ledger/state/parsed_fields.h"
 
 namespace circula::ledger {
 namespace {
@@ -234,7 +235,7 @@ std::vector<ShortId> upstream_titles(Execution& execution, const Target& target)
                                                    : ancestors_of_version(execution, target.id, newest);
   }
   if (!all_derivatives) return upstream;
-  if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))
+  if (const auto asset = read_cached<proto::AssetState>(execution, asset_key(target.id)))
     append_sources(asset->description(), upstream);
   return with_all_sources(execution, std::move(upstream));
 }

@@ -1,6 +1,7 @@
 #include "ledger/assets/registered.h"
 
 #include "ledger/members/identity.pb.h"
+#include "ledger/state/parsed_fields.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -11,7 +12,22 @@ const std::string& applicant_of(const proto::ProductState& state) { return state
 std::uint32_t grade_of(const proto::AssetState& state) { return state.description().grade(); }
 std::uint32_t grade_of(const proto::ProductState& state) { return state.grade(); }
 
+template <class Fields>
+const Fields* fields_in(const Registered::SharedState& state) {
+  const auto* shared = std::get_if<std::shared_ptr<const Fields>>(&state);
+  return shared != nullptr ? shared->get() : nullptr;
+}
+
 }  // namespace
+
+Registered::Registered(const ShortId& id, State state) : id_(id) {
+  std::visit(
+      [this]<class Fields>(Fields& fields) { state_ = std::make_shared<const Fields>(std::move(fields)); },
+      state);
+}
+
+const proto::AssetState* Registered::asset() const { return fields_in<proto::AssetState>(state_); }
+const proto::ProductState* Registered::product() const { return fields_in<proto::ProductState>(state_); }
 
 SubjectKey Registered::key() const { return product() != nullptr ? product_key(id_) : asset_key(id_); }
 
@@ -20,35 +36,35 @@ std::string Registered::text() const {
 }
 
 const std::string& Registered::applicant() const {
-  return std::visit([](const auto& state) -> const std::string& { return applicant_of(state); }, state_);
+  return std::visit([](const auto& state) -> const std::string& { return applicant_of(*state); }, state_);
 }
 std::uint32_t Registered::grade() const {
-  return std::visit([](const auto& state) { return grade_of(state); }, state_);
+  return std::visit([](const auto& state) { return grade_of(*state); }, state_);
 }
 proto::AssetStatus Registered::status() const {
-  return std::visit([](const auto& state) { return state.status(); }, state_);
+  return std::visit([](const auto& state) { return state->status(); }, state_);
 }
 const std::string& Registered::registrar() const {
-  return std::visit([](const auto& state) -> const std::string& { return state.registrar(); }, state_);
+  return std::visit([](const auto& state) -> const std::string& { return state->registrar(); }, state_);
 }
 std::int64_t Registered::notice_ends_s() const {
-  return std::visit([](const auto& state) { return state.notice_ends_s(); }, state_);
+  return std::visit([](const auto& state) { return state->notice_ends_s(); }, state_);
 }
 bool Registered::notice_over() const {
-  return std::visit([](const auto& state) { return state.notice_over(); }, state_);
+  return std::visit([](const auto& state) { return state->notice_over(); }, state_);
 }
 const std::string& Registered::certificate() const {
-  return std::visit([](const auto& state) -> const std::string& { return state.certificate(); }, state_);
+  return std::visit([](const auto& state) -> const std::string& { return state->certificate(); }, state_);
 }
 
 bool Registered::is_in_force(std::int64_t time_s) const {
-  const std::int64_t valid_to_s = std::visit([](const auto& state) { return state.valid_to_s(); }, state_);
+  const std::int64_t valid_to_s = std::visit([](const auto& state) { return state->valid_to_s(); }, state_);
   return status() == proto::ASSET_STATUS_CERTIFIED && time_s < valid_to_s;
 }
 
 void Registered::write(Execution& execution, std::uint16_t effect_type,
                        const google::protobuf::Message& effect) const {
-  std::visit([&](const auto& state) { execution.change(key(), effect_type, effect, state); }, state_);
+  std::visit([&](const auto& state) { execution.change(key(), effect_type, effect, *state); }, state_);
 }
 
 std::string title_in_error(const Execution& execution, const Registered& title) {
@@ -56,9 +72,10 @@ std::string title_in_error(const Execution& execution, const Registered& title) 
 }
 
 std::optional<Registered> read_registered(Execution& execution, const ShortId& id) {
-  if (auto asset = execution.read<proto::AssetState>(asset_key(id))) return Registered(id, *std::move(asset));
-  if (auto product = execution.read<proto::ProductState>(product_key(id)))
-    return Registered(id, *std::move(product));
+  if (auto asset = read_cached<proto::AssetState>(execution, asset_key(id)))
+    return Registered(id, std::move(asset));
+  if (auto product = read_cached<proto::ProductState>(execution, product_key(id)))
+    return Registered(id, std::move(product));
   return std::nullopt;
 }
 

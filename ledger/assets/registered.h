@@ -5,6 +5,7 @@
 // Invariant: no asset and product have one id (both registrations look), so 16 bytes name one of them.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <utility>
 #include <variant>
@@ -20,16 +21,17 @@ namespace circula::ledger {
 class Registered {
  public:
   using State = std::variant<proto::AssetState, proto::ProductState>;
-  Registered(const ShortId& id, State state) : id_(id), state_(std::move(state)) {}
+  using SharedState =
+      std::variant<std::shared_ptr<const proto::AssetState>, std::shared_ptr<const proto::ProductState>>;
+  Registered(const ShortId& id, State state);
+  Registered(const ShortId& id, SharedState state) : id_(id), state_(std::move(state)) {}
 
   [[nodiscard]] const ShortId& id() const { return id_; }
   [[nodiscard]] SubjectKey key() const;
   [[nodiscard]] std::string text() const;  // "as-…" or "pd-…"
   // Null when it is the other.
-  [[nodiscard]] const proto::AssetState* asset() const { return std::get_if<proto::AssetState>(&state_); }
-  [[nodiscard]] const proto::ProductState* product() const {
-    return std::get_if<proto::ProductState>(&state_);
-  }
+  [[nodiscard]] const proto::AssetState* asset() const;
+  [[nodiscard]] const proto::ProductState* product() const;
 
   [[nodiscard]] const std::string& applicant() const;  // of a product its maker
   [[nodiscard]] std::uint32_t grade() const;           // of a product the highest of its versions
@@ -42,17 +44,23 @@ class Registered {
   // Certified, and its certificate in force at the time.
   [[nodiscard]] bool is_in_force(std::int64_t time_s) const;
 
-  // Calls `change` with the state, of either type: for the fields that both have.
+  // Calls `change` with a copy of the state, of either type, and keeps that. Invalidates references to the old state.
   template <class Change>
   void alter(const Change& change) {
-    std::visit(change, state_);
+    std::visit(
+        [&]<class Fields>(std::shared_ptr<const Fields>& state) {
+          auto copy = std::make_shared<Fields>(*state);
+          change(*copy);
+          state = std::move(copy);
+        },
+        state_);
   }
   // One effect on its subject, whose fields are then the state.
   void write(Execution& execution, std::uint16_t effect_type, const google::protobuf::Message& effect) const;
 
  private:
   ShortId id_;
-  State state_;
+  SharedState state_;
 };
 
 // The title's id in an error that earlier rules also return. Their texts contain the subject key, and cannot change.

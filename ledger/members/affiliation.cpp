@@ -1,12 +1,14 @@
 #include "ledger/members/affiliation.h"
 
 #include "ledger/members/identity.h"
+#include "ledger/state/parsed_fields.h"
 
 namespace circula::ledger {
 namespace {
 
 std::string declared_parent(Execution& execution, const std::string& oid) {
-  return execution.read<proto::OrgState>(org_key(oid)).value_or(proto::OrgState()).profile().parent();
+  const auto organisation = read_cached<proto::OrgState>(execution, org_key(oid));
+  return organisation ? organisation->profile().parent() : "";
 }
 
 Error not_independent(const std::string& neutral, const std::string& party, const std::string& field) {

@@ -168,7 +168,8 @@ void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
                          [&](unsigned level, std::uint64_t n, const Digest& head) {
                            if (level >= kStoredLevel) history_heads_.push_back({key, level, n, head});
                          });
-  follow_due(rules().due_rows(key, before.fields), rules().due_rows(key, subject.fields, &fields));
+  follow_due(seen.before ? rules().due_rows(key, before.fields) : std::set<DueRow>(),
+             rules().due_rows(key, subject.fields, &fields));
   effects_.push_back({key, std::move(bytes), made.seq});
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "ledger/format/canonical.h"
+#include "ledger/format/genesis.h"
 
 namespace circula::ledger {
 namespace {
@@ -39,6 +40,17 @@ TEST(Registry, the_prefix_of_a_subject_is_that_of_its_kind) {
   for (const Family* family : rules_1().families()) {
     for (const SubjectFields& row : family->subjects)
       EXPECT_EQ(find_kind(row.key_prefix), row.kind) << row.key_prefix;
+  }
+}
+
+// Released binaries derive a new subject's previous deadlines from empty fields. Execution::change() assumes none.
+TEST(Registry, empty_fields_have_no_deadline) {
+  for (std::uint32_t version = 1; version <= kNewestRules; ++version) {
+    for (const Family* family : rule_book().find(version)->families()) {
+      for (const DueRule& rule : family->due_rules) {
+        for (const DueTime& time : rule.times) EXPECT_TRUE(time.of("", nullptr).first.empty()) << rule.name;
+      }
+    }
   }
 }
 
