@@ -65,6 +65,9 @@ def ratios(ways, rounds, trade_with_views, audits, records):
         if RELEASED in trade_with_views:
             both = ([[upper / lower for upper, lower in pairs] for pairs in column] for column in zip(cells, cells_of(RELEASED)[at]))
             rows.append(("That ratio / 0.3.0's", *(ratio_with_range(*column) for column in both)))
+    if RELEASED in trade_with_views:
+        on_new = ([[new for _, new in pairs] for pairs in column] for column in zip(cells_of("")[-1], cells_of(RELEASED)[-1]))
+        rows.append(("Trading on a new ledger / on 0.3.0's", *(ratio_with_range(*column) for column in on_new)))
     if len(audits) == 2:
         rates = ([run.records_per_second for run in runs] for runs in audits)
         rows.append(("Audit / the audit of 0.3.0", ratio_with_range(*rates), "the same"))
