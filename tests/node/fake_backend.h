@@ -27,7 +27,12 @@ class FakeBackend final : public Backend {
   Goes goes = Goes::kFinal;
   std::optional<ledger::Error> refuses;  // every submission
   std::optional<UserMessage> why_not_ready;
-  std::string why_not_leader, why_not_final;  // of its status, as the next
+  // The views' thread reads the status at any time, so change the next three only through this.
+  void change_status(const std::function<void()>& change) {
+    const std::lock_guard lock(mutex_);
+    change();
+  }
+  std::string why_not_leader, why_not_final;
   std::vector<NodeStatus::Peer> peers{
       {.node_id = 1, .role = "voter", .up = true, .program = "1.2.3", .rules = 2},
       {.node_id = 2, .role = "learner", .up = true, .address = "127.0.0.1:7402"}};

@@ -22,11 +22,13 @@ class NodePrograms : public node::testing::ApiServer {
 };
 
 TEST_F(NodePrograms, those_that_are_behind_stand_last_and_are_marked) {
-  backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
-                   {.node_id = 2, .role = "voter", .up = true},
-                   {.node_id = 3, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
-                   {.node_id = 4, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
-                   {.node_id = 5, .role = "voter"}};
+  backend.change_status([&] {
+    backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
+                     {.node_id = 2, .role = "voter", .up = true},
+                     {.node_id = 3, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
+                     {.node_id = 4, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
+                     {.node_id = 5, .role = "voter"}};
+  });
   const CommandRun status = ask({"status"});
   EXPECT_EQ(status.exit, 0) << status.err;
   EXPECT_NE(status.out.find("versions    0.3.0, supports rules 3: nodes 1, 3\n"
@@ -38,7 +40,9 @@ TEST_F(NodePrograms, those_that_are_behind_stand_last_and_are_marked) {
 }
 
 TEST_F(NodePrograms, one_line_is_enough_when_all_are_the_same) {
-  for (node::NodeStatus::Peer& peer : backend.peers) peer.program = "0.3.0", peer.rules = 3;
+  backend.change_status([&] {
+    for (node::NodeStatus::Peer& peer : backend.peers) peer.program = "0.3.0", peer.rules = 3;
+  });
   const CommandRun status = ask({"status"});
   EXPECT_NE(status.out.find("versions    0.3.0, supports rules 3: all nodes\n"), std::string::npos)
       << status.out;
@@ -54,14 +58,16 @@ TEST(NodeProgramsOfAGuest, are_not_taken_for_old_because_only_its_host_talks_to_
 }
 
 TEST_F(NodePrograms, an_answer_of_an_older_node_has_none) {
-  backend.peers.clear();
+  backend.change_status([&] { backend.peers.clear(); });
   EXPECT_EQ(ask({"status"}).out.find("versions"), std::string::npos);
   EXPECT_TRUE(ask({"voter", "list"}).out.starts_with("  1  voter    ")) << ask({"voter", "list"}).out;
 }
 
 TEST_F(NodePrograms, stand_in_the_list_of_voters) {
-  backend.peers[1].program = "0.3.0";
-  backend.peers[1].rules = 3;
+  backend.change_status([&] {
+    backend.peers[1].program = "0.3.0";
+    backend.peers[1].rules = 3;
+  });
   const CommandRun list = ask({"voter", "list"});
   EXPECT_EQ(list.exit, 0) << list.err;
   EXPECT_TRUE(list.out.starts_with("  1  voter  1.2.3, supports rules 2  ")) << list.out;

@@ -100,10 +100,12 @@ TEST_F(NewRules, are_not_planned_for_another_century) {
 }
 
 TEST_F(NewRules, are_planned_with_a_word_on_each_node_that_is_not_ready) {
-  backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
-                   {.node_id = 2, .role = "voter", .up = true},
-                   {.node_id = 3, .role = "voter"},
-                   {.node_id = 4, .role = "voter", .up = true, .program = "0.1.9", .rules = 1}};
+  backend.change_status([&] {
+    backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
+                     {.node_id = 2, .role = "voter", .up = true},
+                     {.node_id = 3, .role = "voter"},
+                     {.node_id = 4, .role = "voter", .up = true, .program = "0.1.9", .rules = 1}};
+  });
   const std::string text = planned();
   EXPECT_EQ(text.find("node 1"), std::string::npos) << text;
   for (const char* line :

@@ -37,7 +37,7 @@ TEST_F(ApiNode, status_names_the_chain_and_how_far_the_node_is) {
 
 // By this operators see who is behind while a consortium is upgraded.
 TEST_F(ApiNode, status_names_the_program_of_each_node) {
-  backend.peers[1].up = false;
+  backend.change_status([&] { backend.peers[1].up = false; });
   const json::object status = get("/v1/status").json();
   EXPECT_EQ(status.at("rules"), json::parse(R"({"in_force": 1, "known": 2})"));
   EXPECT_EQ(status.at("nodes"), json::parse(R"([
@@ -49,8 +49,10 @@ TEST_F(ApiNode, status_says_why_there_is_no_leader_and_what_finality_waits_for) 
   const json::object before = get("/v1/status").json();
   EXPECT_FALSE(before.contains("why_not_leader"));
   EXPECT_FALSE(before.contains("why_not_final"));
-  backend.why_not_leader = "2 of 3 votes";
-  backend.why_not_final = "1 of 3 cosignatures for block 17: nodes 1";
+  backend.change_status([&] {
+    backend.why_not_leader = "2 of 3 votes";
+    backend.why_not_final = "1 of 3 cosignatures for block 17: nodes 1";
+  });
   const json::object status = get("/v1/status").json();
   EXPECT_EQ(text(status, "why_not_leader"), backend.why_not_leader);
   EXPECT_EQ(text(status, "why_not_final"), backend.why_not_final);

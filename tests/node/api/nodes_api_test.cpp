@@ -10,8 +10,10 @@ using testing::text;
 class ApiNodes : public testing::ApiServer {
  protected:
   ApiNodes() {
-    backend.peers[1].condition = Condition{.disk_low = true, .executed_height = 0};
-    backend.peers[1].clock_ahead_ms = -40;
+    backend.change_status([&] {
+      backend.peers[1].condition = Condition{.disk_low = true, .executed_height = 0};
+      backend.peers[1].clock_ahead_ms = -40;
+    });
     backend.health_now = {{{.kind = FindingKind::kDiskLow,
                             .node = 2,
                             .text = "node 2's disk",
