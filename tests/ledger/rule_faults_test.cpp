@@ -189,7 +189,7 @@ TEST_F(RuleFaults, include_every_deterministic_exception) {
 }
 
 TEST_F(RuleFaults, close_the_approval_of_their_record) {
-  chain.upgrade_to(TestChain::rules_from(3));
+  chain.upgrade_to(3);
   RecordSpec faulty = renaming("buyer", "faulty");
   faulty.signers = {"provider"};
   const EnvelopePtr body = chain.envelope({faulty});

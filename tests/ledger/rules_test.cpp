@@ -184,7 +184,7 @@ TEST(RulesUpgrades, are_each_observed_by_the_audit) {
   chain.upgrade_to(3);
   const AuditFindings found = testing::audit_of(chain).value().findings;
   EXPECT_EQ(found.count(), 0U);
-  ASSERT_EQ(found.observed().count, 2U);
+  ASSERT_EQ(found.observed().count, TestChain::rules_from(3) - 1);
   EXPECT_EQ(found.observed().kept[1].text, "rules 3 are in force from this block on");
 }
 

@@ -327,6 +327,7 @@ void TestChain::upgrade_to(std::uint32_t number) {
     if (const Error outcome = submit(record); outcome.code != Code::E_OK)
       throw std::runtime_error("upgrade: " + outcome.detail.text());
   };
+  number = std::min<std::uint32_t>(rules_from(number), book_.newest().number());
   if (ledger_->rules().number() == 1 && number > 1) step_to_rules_2();
   while (ledger_->rules().number() < number) {
     const proto::Configuration now = ledger_->members()->now;

@@ -109,8 +109,8 @@ class TestChain {
                                                  std::uint32_t number = 2);
   // Takes it, with all who are needed.
   ExecutedBlock step_to_rules_2();
-  // From any earlier version, through resolutions of the voters' owners and the regulator. Ledger time advances by
-  // the activation lead, if the profile has one.
+  // Upgrades to rules_from(number), through resolutions of the voters' owners and the regulator. Each advances ledger
+  // time by the activation lead, if the profile has one.
   void upgrade_to(std::uint32_t number);
   // A configuration block, or a recovery.
   ExecutedBlock configure(const proto::Configuration& configuration);

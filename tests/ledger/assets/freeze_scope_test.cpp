@@ -1,6 +1,7 @@
 // Freezes, objections and revocations cannot be shed by a new version, a derived title, a twin or deregistration.
 #include "ledger/restrictions.h"
 #include "tests/ledger/control_records.h"
+#include "tests/ledger/idle.h"
 #include "tests/ledger/lending_records.h"
 #include "tests/ledger/title_safeguards.h"
 #include "tests/ledger/trade_records.h"
@@ -222,7 +223,8 @@ TEST_P(TitleEscapes, adoption_does_not_take_a_lapsed_title_from_its_last_holder)
 TEST_P(TitleEscapes, adoption_respects_a_certificate_from_rules_1) {
   TestChain old({.rules = 1});
   (void)certified(old, "provider", asset_body("roads"));
-  old.upgrade_to(guarded() ? 3 : 2);
+  old.step_to_rules_2();
+  if (guarded()) old.upgrade_to(3);
   EXPECT_EQ(outcome(old, adoption("roads")), if_guarded("E_DUP_CONTENT"));
 }
 
@@ -253,7 +255,7 @@ TEST_P(TitleEscapes, a_deregistered_source_can_be_challenged) {
   ruling.mutable_resolve()->set_reason("the data was stolen");
   *ruling.mutable_resolve()->mutable_document() = data_digest("ruling");
   EXPECT_EQ(submit(adoption("roads")), "E_DUP_CONTENT");
-  chain.advance_ms(20 * kDayMs);
+  idle_for(chain, 20 * kDayMs);
   chain.must(spec("regulator", kObjectionRecord, ruling));
   EXPECT_EQ(submit(purchase(sale)), "E_NOT_CERTIFIED");
 }

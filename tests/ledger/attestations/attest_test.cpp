@@ -113,7 +113,7 @@ TEST(AttestationUpgrade, titles_of_rules_1_can_be_assessed_from_rules_3) {
   const ShortId asset = certified(chain, "provider", asset_body("Bus GPS"));
   const RecordSpec record =
       spec("broker", kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"});
-  chain.upgrade_to(2);
+  chain.step_to_rules_2();
   EXPECT_EQ(outcome(chain, record), "E_TYPE");
   chain.upgrade_to(3);
   accredit(chain, "broker");

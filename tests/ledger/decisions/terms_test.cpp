@@ -66,8 +66,8 @@ TEST(ChainTerms, start_with_the_upgrade_and_survive_later_configurations) {
   DecidedChain chain(terms_options(2));
   EXPECT_EQ(chain.decide(parameter("risk_required", 0, 1)).detail, "unknown parameter \"risk_required\"");
   EXPECT_FALSE(chain.read<proto::Terms>(config_key("terms")));
+  const std::int64_t upgraded_s = chain_seconds(chain) + 7 * kSecondsPerDay;  // the activation lead
   chain.upgrade_to(3);
-  const std::int64_t upgraded_s = chain_seconds(chain);
   chain.move_clock(kDayMs);
   turn_on(chain, "risk_required");
 

@@ -1,6 +1,7 @@
 // Duties to erase data and assess risks. Unless a test sets a calendar, only weekends are days off.
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/duties/duty_market.h"
+#include "tests/ledger/idle.h"
 #include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
@@ -240,6 +241,7 @@ TEST_F(DutiesAfterUpgrade, start_no_earlier_clock_but_reach_earlier_recipients) 
   EXPECT_EQ(submit(recall_spec(asset)), "E_TYPE");
   go_to("2026-06-01");
   chain.upgrade_to(3);
+  idle_for(chain, 30 * kDayMs);
   go_to("2026-07-01");
   EXPECT_EQ(duties(running), "merchant erase_after_licence 2026-07-01 open");
   chain.must(recall_spec(asset));

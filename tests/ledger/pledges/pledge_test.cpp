@@ -444,21 +444,22 @@ class PledgesOfAnyTitle : public Pledges, public ::testing::WithParamInterface<s
 };
 
 TEST_P(PledgesOfAnyTitle, have_tasks_until_the_title_expires) {
-  if (GetParam() == 1) chain.upgrade_to(TestChain::usual_rules());  // no rules extend such a certificate
+  // No rules extend a certificate of rules 1.
+  const bool lasts = GetParam() > 1 && chain.ledger().rules().has(Feature::kLastingCollateral);
   const Seconds end_s = title_end();
   const RecordSpec record =
       altered(open(1), [=](proto::PledgeOpen& body) { body.set_maturity_s(end_s - 9 * kSecondsPerDay); });
   const ShortId id = chain.made_by(record), sold = chain.made_by(record);
   EXPECT_EQ(tasks(id), "");
   wait_until(end_s - 184 * kSecondsPerDay);
-  EXPECT_EQ(tasks(id), "review_pledge bank");
+  EXPECT_EQ(tasks(id), lasts ? "" : "review_pledge bank");
   mature(id);
   EXPECT_EQ(tasks(id), "enforce_pledge bank");
   EXPECT_EQ(submit(enforce(sold)), "E_OK");
   wait_until(end_s);
-  EXPECT_EQ(tasks(id), "release_pledge bank provider");
-  EXPECT_EQ(submit(release(id, "provider")), "E_OK");
-  EXPECT_EQ(tasks(id), "");
+  EXPECT_EQ(tasks(id), lasts ? "enforce_pledge bank" : "release_pledge bank provider");
+  EXPECT_EQ(submit(release(id, "provider")), lasts ? "E_POLICY" : "E_OK");
+  EXPECT_EQ(tasks(id), lasts ? "enforce_pledge bank" : "");
 }
 
 INSTANTIATE_TEST_SUITE_P(CertifiedUnderRules, PledgesOfAnyTitle, ::testing::Values(1U, 2U, 3U),

@@ -1,5 +1,6 @@
 // A freeze keeps a deal's money in place, and puts neither party in default.
 #include "tests/ledger/control_records.h"
+#include "tests/ledger/idle.h"
 #include "tests/ledger/title_safeguards.h"
 
 namespace circula::ledger::testing {
@@ -25,7 +26,7 @@ class FrozenDeals : public TitleSafeguards {
   // The milestone is due after 10 days, and its cure period is 10 days.
   void lift_after_due_date(const ShortId& order) {
     upgrade();
-    chain.advance_ms(30 * kDayMs);
+    idle_for(chain, 30 * kDayMs);
     lift(order);
   }
   RecordSpec settlement() { return chain.exchange_settle_spec("exchange", contract, 1, 1'000); }
@@ -73,7 +74,7 @@ TEST_P(FrozenDeals, a_frozen_exchanges_fund_advances_no_refund) {
 TEST_P(FrozenDeals, the_cure_period_runs_from_the_lifting) {
   chain.must(chain.start_spec("provider", contract, 1));
   lift_after_due_date(freeze(sale.product));
-  chain.advance_ms(10 * kDayMs - 1'000);
+  idle_for(chain, 10 * kDayMs - 1'000);
   const std::vector<Task> before = tasks(contract_key(contract));
   EXPECT_EQ(buyer_terminates(), if_guarded("E_POLICY"));
   if (!guarded()) return;
