@@ -6,7 +6,7 @@ circula_precompile(circula_corpus RARELY_HOT)
 add_executable(circula-corpus circula_corpus.cpp)
 target_link_libraries(circula-corpus PRIVATE circula_corpus)
 
-set(further_audits "*.two_audits_*:*FailedDeadlines.*")  # they audit each corpus again
+set(further_audits "*.two_audits_*:*FailedDeadlines.*:*AuditKeys.*")  # they replay each corpus again
 circula_test(corpus_test LABEL quick TIMEOUT 900 FILES corpus_test.cpp audit_keys_test.cpp failed_deadlines_test.cpp
              FILTER "-${further_audits}" LINK circula_corpus circula_ledger_fixtures)
 gtest_discover_tests(corpus_test TEST_PREFIX "corpus_test." TEST_FILTER "${further_audits}" TEST_LIST corpus_resumed

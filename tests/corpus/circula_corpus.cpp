@@ -2,7 +2,7 @@
 //
 // Executes the chains in FOLDER, chooses prefixes that together cover every case (coverage.h) that any of them covers
 // under these rules, and writes them to FILE with the result of each block. Chains that fail the audit are left out,
-// since no node would accept them. The output is deterministic. docs/internals/testing.md explains how to fill the folder.
+// since no node would accept them. The output is deterministic. README.md explains how to fill the folder.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -30,11 +30,21 @@ struct Candidate {
 
 std::string text_of(ledger::ByteView bytes) { return std::string(crypto::as_text(bytes)); }
 
-// Some tests upgrade their chain to rules of their own.
-bool needs_unknown_rules(const ledger::Bytes& stored, const ledger::Digest& chain_id) {
+// The rules of the block's configuration, or 1 if it has none.
+std::uint32_t rules_set_by(const ledger::Bytes& stored, const ledger::Digest& chain_id) {
   const ledger::Bytes configuration = ledger::decode_block(stored, chain_id).value().frame.configuration;
-  return ledger::rules_of(ledger::parse_canonical<ledger::proto::Configuration>(configuration).value()) >
-         ledger::kNewestRules;
+  return ledger::rules_of(ledger::parse_canonical<ledger::proto::Configuration>(configuration).value());
+}
+
+// Much quicker than executing the chain.
+bool reaches_rules(const std::string& path, std::uint32_t rules) {
+  const auto file = ledger::ChainFileReader::open(path).value();
+  const auto genesis = ledger::Genesis::decode(file->genesis().genesis).value();
+  if (ledger::rules_of(genesis.configuration()) == rules) return true;
+  while (const auto stored = file->next().value()) {
+    if (rules_set_by(*stored, genesis.chain_id()) == rules) return true;
+  }
+  return false;
 }
 
 Candidate execute(const std::string& path, std::uint32_t rules) {
@@ -44,7 +54,7 @@ Candidate execute(const std::string& path, std::uint32_t rules) {
   const ledger::Digest chain_id = ledger::Genesis::decode(file->genesis().genesis).value().chain_id();
   Cases before;
   while (const auto stored = file->next().value()) {
-    if (needs_unknown_rules(*stored, chain_id)) break;
+    if (rules_set_by(*stored, chain_id) > ledger::kNewestRules) break;  // some tests add their own rules
     candidate.chain.blocks.push_back(execution.execute(text_of(*stored)));
     std::set<std::string>& news = candidate.shown.emplace_back();
     std::set_difference(execution.covered(rules).begin(), execution.covered(rules).end(), before.begin(),
@@ -59,7 +69,8 @@ std::vector<Candidate> read_folder(const std::string& folder, std::uint32_t rule
   for (const auto& entry : std::filesystem::directory_iterator(folder)) paths.insert(entry.path());
   std::vector<Candidate> candidates;
   for (const std::string& path : paths) {
-    if (std::filesystem::file_size(path) <= kFileBytesMax) candidates.push_back(execute(path, rules));
+    if (std::filesystem::file_size(path) <= kFileBytesMax && reaches_rules(path, rules))
+      candidates.push_back(execute(path, rules));
   }
   return candidates;
 }

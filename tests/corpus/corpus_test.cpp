@@ -29,7 +29,8 @@ std::string came_of_it(const proto::ExecutedBlock& block) {
          crypto::to_hex(crypto::as_bytes(block.log_root()));
 }
 
-TEST_P(Corpus, every_block_comes_to_the_released_roots) {
+TEST_P(Corpus, replays_to_the_released_roots_and_covers_every_case) {
+  Cases covered;
   int number = 0;
   for (const Chain& chain : released_chains()) {
     ++number;
@@ -41,14 +42,6 @@ TEST_P(Corpus, every_block_comes_to_the_released_roots) {
       ASSERT_EQ(came_of_it(execution.execute(block.stored())), came_of_it(block))
           << "chain " << number << ", block " << height;
     }
-  }
-}
-
-TEST_P(Corpus, covers_everything_that_can_appear_in_a_log) {
-  Cases covered;
-  for (const Chain& chain : released_chains()) {
-    Execution execution(chain.genesis);
-    for (const proto::ExecutedBlock& block : chain.blocks) (void)execution.execute(block.stored());
     covered.insert(execution.covered(GetParam()).begin(), execution.covered(GetParam()).end());
   }
   const ledger::Rules& rules = *ledger::rule_book().find(GetParam());
