@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "crypto/encoding.h"
+#include "node/budget/envelope_work.h"
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -150,7 +151,8 @@ void Daemon::carry_out(ReplicaEffects effects) {
   for (const PayerCost& used : effects.costs) {
     budgets_.charge(used.payer, used.cost.stored_bytes,
                     used.cost.time + used.sm2_signatures * kSm2SignatureTime, mono_ms());
-    if (Pacing::excess(used.records, used.cost.time).count() > 0) budgets_.suspect(used.payer, mono_ms());
+    if (may_have_evaded_sample(Pacing::excess(used.records, used.cost.time), budgets_.envelope_accesses()))
+      budgets_.suspect(used.payer, mono_ms());
   }
   for (const Digest& envelope : effects.expired) {
     metrics_.submissions.expired(envelope);

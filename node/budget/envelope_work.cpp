@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <random>
+#include <utility>
 
 #include "crypto/try.h"
 
@@ -45,6 +46,11 @@ ledger::Result<void> check_envelope_work(const ledger::Ledger& ledger, const led
       UserMessage("the envelope's records access so many subjects that they would delay other members "
                   "(limit: budget.envelope_accesses = {}); submit at most {} of them at a time",
                   limit.accesses, std::max(kUncheckedRecordsMax, runs.size() - 1)));
+}
+
+bool may_have_evaded_sample(std::chrono::nanoseconds excess, std::uint64_t accesses) {
+  constexpr std::chrono::nanoseconds kAccessTime{500};
+  return std::cmp_greater(excess / kAccessTime, accesses);
 }
 
 }  // namespace circula::node

@@ -7,6 +7,8 @@
 // Thread rule: any thread.
 #pragma once
 
+#include <chrono>
+
 #include "ledger/ledger.h"
 
 namespace circula::node {
@@ -26,5 +28,9 @@ struct WorkLimit {
 [[nodiscard]] ledger::Result<void> check_envelope_work(const ledger::Ledger& ledger,
                                                        const ledger::Envelope& envelope,
                                                        std::uint64_t time_ms, const WorkLimit& limit);
+
+// Whether records that took `excess` longer than ordinary ones may have hidden more than `accesses` from the sample.
+// Cold caches and busy machines cause shorter delays, which a full dry run would only add to.
+[[nodiscard]] bool may_have_evaded_sample(std::chrono::nanoseconds excess, std::uint64_t accesses);
 
 }  // namespace circula::node

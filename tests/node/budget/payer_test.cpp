@@ -125,5 +125,14 @@ TEST_F(EnvelopeWork, is_found_behind_padding_if_the_payer_is_suspected_or_a_samp
   EXPECT_FALSE(check(padded, 0));
 }
 
+TEST(SampleEvasion, is_suspected_only_after_a_delay_that_the_limit_should_have_prevented) {
+  using namespace std::chrono_literals;
+  EXPECT_FALSE(may_have_evaded_sample(-30ms, 500'000));
+  EXPECT_FALSE(may_have_evaded_sample(250ms, 500'000));
+  EXPECT_TRUE(may_have_evaded_sample(251ms, 500'000));
+  EXPECT_TRUE(may_have_evaded_sample(1ms, 1'000));
+  EXPECT_FALSE(may_have_evaded_sample(1h, UINT64_MAX));
+}
+
 }  // namespace
 }  // namespace circula::node
