@@ -20,10 +20,10 @@
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/outage.h"
+#include "ledger/members/parsed_member.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/suspension.h"
 #include "ledger/state/entry_values.h"
-#include "ledger/state/parsed_fields.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -36,7 +36,8 @@ namespace {
 Result<void> check_signers(Execution& execution, const RecordType& type, ByteView body,
                            std::set<std::string>& restricted) {
   for (const Signer& signer : execution.signers()) {
-    const auto member = read_cached<proto::OrgState>(execution, org_key(signer.oid));
+    const std::string* fields = execution.read_bytes(org_key(signer.oid));
+    const auto member = fields != nullptr ? parse_member<proto::OrgState>(*fields) : nullptr;
     if (member && member->status() == proto::ORG_STATUS_ACTIVE && !member->has_suspending_exchange())
       continue;
     const bool is_author = &signer == &execution.signers().front();

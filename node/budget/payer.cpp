@@ -5,6 +5,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/parsed_member.h"
 
 namespace circula::node {
 namespace {
@@ -17,10 +18,10 @@ constexpr std::uint32_t kRegOrderType = 33;
 constexpr std::uint32_t kGovernType = 37;
 
 template <class Fields>
-Result<std::optional<Fields>> read_fields(const ledger::SubjectReader& read, const ledger::SubjectKey& key) {
+Result<std::shared_ptr<const Fields>> read_fields(const ledger::SubjectReader& read,
+                                                  const ledger::SubjectKey& key) {
   CIRCULA_TRY(const auto subject, read(key));
-  Fields fields;
-  return subject && fields.ParseFromString(subject->fields) ? std::optional(std::move(fields)) : std::nullopt;
+  return subject ? ledger::parse_member<Fields>(subject->fields) : nullptr;
 }
 
 bool is_urgent_record(const ledger::SignedRecord& record) {

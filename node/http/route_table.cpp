@@ -107,7 +107,7 @@ ledger::Result<RouteTable> RouteTable::make(std::vector<Route> routes) {
 bool RouteTable::matches(const Shape& shape, const std::vector<std::string>& path, std::size_t written) {
   const std::size_t size = shape.segments.size();
   if (shape.takes_rest ? written < size : path.size() != size || written != size) return false;
-  for (std::size_t n = 0; n < shape.segments.size(); ++n) {
+  for (std::size_t n = size; n-- > 0;) {  // backwards, because most patterns start alike
     if (is_parameter(shape.segments[n]) ? path[n].empty() : shape.segments[n] != path[n]) return false;
   }
   return true;
@@ -117,8 +117,8 @@ std::vector<std::size_t> RouteTable::candidates(const std::vector<std::string>& 
                                                 bool with_operator) const {
   std::vector<std::size_t> found;
   for (std::size_t n = 0; n < routes_.size(); ++n) {
-    if (!with_operator && routes_[n].visibility.value == Visibility::operator_) continue;
-    if (matches(shapes_[n], path, written)) found.push_back(n);
+    if (!matches(shapes_[n], path, written)) continue;  // first, because each Route is a cache miss
+    if (with_operator || routes_[n].visibility.value != Visibility::operator_) found.push_back(n);
   }
   std::stable_sort(found.begin(), found.end(), [this](std::size_t a, std::size_t b) {
     return shapes_[a].literal_mask < shapes_[b].literal_mask;
