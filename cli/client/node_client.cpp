@@ -14,6 +14,7 @@
 #include "node/chain/withheld_list.h"
 #include "node/http/session.h"
 #include "node/messages/message_json.h"
+#include "node/runtime/clock.h"
 
 namespace circula::cli {
 namespace {
@@ -25,6 +26,8 @@ constexpr std::uint16_t kNoViews = 501;
 constexpr std::uint16_t kUnavailable = 503;                        // also with a full disk
 constexpr std::uint16_t kBadGateway = 502, kGatewayTimeout = 504;  // from a node's reverse proxy
 constexpr std::size_t kPagesMax = 100'000;  // of 1,000 items; a list that never ends is a node's fault
+// Nodes up to 0.4.0 answer as to a visitor when a restart has ended the session.
+constexpr std::uint64_t kServiceRenewalMs = 300'000;
 
 Result<boost::json::object> object_of(const std::string& target, const std::string& body) {
   boost::system::error_code failed;
@@ -68,6 +71,16 @@ bool another_node_may_serve(std::string_view method, std::uint16_t status) {
 bool another_node_may_serve(const Error& failure) {
   return failure.code == Code::E_CONNECT ||
          another_node_may_serve("GET", ledger::outcome_row(failure.code).http_status);
+}
+
+bool is_read_request(std::string_view method, std::string_view target) {
+  return method == "GET" || target.starts_with("/v1/dryrun") || target.starts_with("/v1/imports/plan");
+}
+
+// An operator asks for these in order to learn why its node is stale.
+bool is_about_the_node(std::string_view target) {
+  return target.starts_with("/v1/status") || target.starts_with("/v1/nodes") ||
+         target.starts_with("/v1/evidence");
 }
 
 // Nodes report this as E_UNAVAILABLE, so only the text distinguishes it.
@@ -140,15 +153,16 @@ Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
   NodeClient client(shell, std::move(home));
   client.urls_ = split_urls(url);
   if (client.urls_.empty()) return error(Code::E_USAGE, "no node URL was specified");
-  client.tokens_.resize(client.urls_.size());
+  client.sessions_.resize(client.urls_.size());
   return client;
 }
 
 NodeClient NodeClient::for_service(Shell& shell, std::chrono::milliseconds timeout) const {
   NodeClient client(shell, home_);
   client.urls_ = urls_;
-  client.tokens_.resize(urls_.size());
+  client.sessions_.resize(urls_.size());
   client.timeout_ = timeout;
+  client.renewal_ms_ = kServiceRenewalMs;
   client.session_usages_ = {"system"};
   client.reads_signed_in_ = true;
   return client;
@@ -167,7 +181,7 @@ Result<void> NodeClient::connect() {
 Result<node::HttpReply> NodeClient::send(const Request& request) {
   CIRCULA_TRY(connect());
   node::HttpHeaders headers;
-  if (!tokens_[current_].empty()) headers["Authorization"] = "Bearer " + tokens_[current_];
+  if (!sessions_[current_].token.empty()) headers["Authorization"] = "Bearer " + sessions_[current_].token;
   if (request.freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
   if (request.method == "GET") return http_->get(request.target, headers);
   return http_->post(request.target,
@@ -176,16 +190,23 @@ Result<node::HttpReply> NodeClient::send(const Request& request) {
 }
 
 Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
-  const bool lacks_session = reads_signed_in_ && request.method == "GET" && tokens_[current_].empty();
-  if (!lacks_session) {
+  const Session& session = sessions_[current_];
+  const bool had_token = !session.token.empty();
+  const bool is_due = had_token ? node::wall_ms() >= session.opened_ms + renewal_ms_ : reads_signed_in_;
+  if (!is_due || request.method != "GET") {
     auto reply = send(request);
     // A public route does not ask for the session with which a regulator or an auditor receives a withheld text.
-    if (reply && request.method == "GET" && tokens_[current_].empty() && withholds_text(*reply) && sign_in())
+    if (reply && request.method == "GET" && !had_token && withholds_text(*reply) && sign_in())
       return send(request);
     if (!reply || reply->status != kUnauthorised) return reply;
   }
-  CIRCULA_TRY(sign_in());
-  return send(request);
+  const auto opened = sign_in();
+  if (opened) return send(request);
+  // A command that has just revoked its own key can still read what is public.
+  if (had_token && !reads_signed_in_ && opened.error().code == Code::E_KEY_UNKNOWN) {
+    if (auto reply = send(request); reply && reply->status != kUnauthorised) return reply;
+  }
+  return opened.error();
 }
 
 void NodeClient::next_node() {
@@ -203,23 +224,28 @@ Error NodeClient::with_hint(const Error& failure) const {
 
 Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
   Result<node::HttpReply> failure = error(Code::E_CONNECT, "");
+  const bool avoids_stale = urls_.size() > 1 && is_read_request(request.method, request.target) &&
+                            !is_about_the_node(request.target);
+  std::optional<node::HttpReply> stale;
   for (std::size_t tried = 0; tried < urls_.size(); ++tried, next_node()) {
     auto reply = send_signed_in(request);
-    if (reply ? !another_node_may_serve(request.method, reply->status)
-              : !another_node_may_serve(reply.error()))
-      return reply;
+    if (reply && !another_node_may_serve(request.method, reply->status)) {
+      if (!avoids_stale || !reply->headers.contains("ledger-stale")) return reply;
+      if (!stale) stale = std::move(*reply);
+      continue;
+    }
+    if (!reply && !another_node_may_serve(reply.error()) && !stale) return reply;
     // The failure of a node that has views explains more.
     if (tried > 0 && reply && reply->status == kNoViews) continue;
     if (attempts_for(reply) >= attempts_for(failure)) failure = std::move(reply);
   }
+  if (stale) return std::move(*stale);
   if (!failure) return with_hint(failure.error());
   return failure;
 }
 
 Result<node::HttpReply> NodeClient::ask(const Request& request) {
-  const bool is_read = request.method == "GET" || request.target.starts_with("/v1/dryrun") ||
-                       request.target.starts_with("/v1/imports/plan");
-  if (!is_read) return ask_each_node(request);
+  if (!is_read_request(request.method, request.target)) return ask_each_node(request);
   bool has_explained = false;
   return read_with_retries([&] {
     auto reply = ask_each_node(request);
@@ -227,6 +253,11 @@ Result<node::HttpReply> NodeClient::ask(const Request& request) {
       shell_->terminal().note(tr("Waiting for the node to update its views"));
     return reply;
   });
+}
+
+Result<void> NodeClient::choose_current_node() {
+  CIRCULA_TRY(get_text("/v1/clock", Freshness::kLatest));
+  return {};
 }
 
 Result<void> NodeClient::open_session() {
@@ -242,7 +273,7 @@ Result<void> NodeClient::open_session() {
 }
 
 Result<void> NodeClient::sign_in() {
-  tokens_[current_].clear();
+  sessions_[current_].token.clear();
   auto keys = keys_for(home_, session_usages_);
   if (!keys) return error(Code::E_SESSION, keys.error().detail);
   // All keys of an organisation grant the same access, so avoid a PIN prompt if possible.
@@ -252,7 +283,8 @@ Result<void> NodeClient::sign_in() {
   for (const StoredKey& key : *keys) {
     opened = open_session_with(key);
     const bool may_be_another =
-        !opened && (opened.error().code == Code::E_KEY_UNKNOWN || opened.error().code == Code::E_KEY_FILE);
+        !opened && (opened.error().code == Code::E_KEY_UNKNOWN || opened.error().code == Code::E_KEY_FILE ||
+                    opened.error().field == "key");
     if (!may_be_another) break;
   }
   return opened;
@@ -287,9 +319,12 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
                                   {"origin", origin},
                                   {"signature", crypto::to_hex(signature.view())}};
   CIRCULA_TRY(auto opened, send({"POST", "/v1/session", boost::json::serialize(claim)}));
+  // A stale node may not know a new key.
+  if (opened.status != 201 && urls_.size() > 1 && opened.headers.contains("ledger-stale"))
+    return error(Code::E_UNAVAILABLE, error_of_problem(opened.status, opened.body).detail, "key");
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
   CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));
-  tokens_[current_] = text_at(session, "token");
+  sessions_[current_] = {text_at(session, "token"), node::wall_ms()};
   return {};
 }
 
@@ -326,13 +361,14 @@ Result<boost::json::object> NodeClient::post_bytes(const std::string& target, cr
 Result<boost::json::array> NodeClient::get_all(const std::string& target, std::string_view list) {
   boost::json::array all;
   std::string next = target;
-  for (std::size_t pages = 0; pages < kPagesMax && !next.empty(); ++pages) {
+  const Error malformed = error(Code::E_UNAVAILABLE, "the node sent a malformed list");
+  for (std::size_t pages = 0; !next.empty(); ++pages) {
     CIRCULA_TRY(auto page, get(next));
-    if (boost::json::array* items = page[list].if_array()) {
-      for (boost::json::value& item : *items) {
-        if (!item.is_object()) return error(Code::E_UNAVAILABLE, "the node sent a malformed list");
-        all.push_back(std::move(item));
-      }
+    boost::json::array* items = page[list].if_array();
+    if (items == nullptr || pages == kPagesMax) return malformed;
+    for (boost::json::value& item : *items) {
+      if (!item.is_object()) return malformed;
+      all.push_back(std::move(item));
     }
     next = text_at(page, "next");
   }

@@ -48,6 +48,9 @@ class NodeClient {
                                                        Freshness freshness = Freshness::kAny);
   // All pages of a list: the items of `list` of each, following `next`.
   [[nodiscard]] Result<boost::json::array> get_all(const std::string& target, std::string_view list);
+  // Moves to a node that is in touch with a quorum. A partitioned or removed node keeps serving its old state, in which
+  // a service finds no work.
+  [[nodiscard]] Result<void> choose_current_node();
   // Signs in with the first of the home's keys that the ledger knows. Requests do this automatically, except to
   // routes that omit private subjects instead of asking for a session.
   [[nodiscard]] Result<void> open_session();
@@ -76,10 +79,23 @@ class NodeClient {
   std::size_t current_ = 0;
   std::chrono::milliseconds timeout_{70'000};  // above the longest wait that the API allows
   std::optional<node::HttpClient> http_;
-  std::vector<std::string> tokens_;  // one for each URL, because a session is valid on one node
+  struct Session {
+    std::string token;
+    std::uint64_t opened_ms = 0;  // by the wall clock, like its expiry
+  };
+  std::vector<Session> sessions_;         // one for each URL, because a session is valid on one node
+  std::uint64_t renewal_ms_ = 3'000'000;  // of a session's hour
   std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
   bool reads_signed_in_ = false;  // after open_session()
 };
+
+// Whether a lookup failed because there is nothing for this caller to see, as opposed to a node that could not look.
+// Older nodes have no route for newer kinds of subject.
+[[nodiscard]] inline bool is_absence(const Error& failure) {
+  return failure.code == Code::E_NOT_FOUND || failure.code == Code::E_NO_ROUTE ||
+         failure.code == Code::E_REQUEST || failure.code == Code::E_NOT_PARTY ||
+         failure.code == Code::E_SESSION || failure.code == Code::E_KEY_UNKNOWN;
+}
 
 // The error that a problem document tells of.
 [[nodiscard]] Error error_of_problem(std::uint16_t status, std::string_view body);

@@ -3,7 +3,7 @@
 import { type LedgerNode, NodeProblem, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { nodeUrl, pinnedChainId } from "./connection.ts";
-import { renewSession, sessionToken } from "./session.ts";
+import { expireSession, renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;
 // Browser defaults, which a proxy with its own login needs. The cache is revalidated because nodes up to 0.2.0 marked
@@ -46,7 +46,20 @@ export function anonymousNode(signal?: AbortSignal): LedgerNode {
 /** Call it for each operation: the token changes when the session is renewed. */
 export function thisNode(signal?: AbortSignal): LedgerNode {
   const token = sessionToken();
-  return { ...anonymousNode(signal), ...(token && { token }) };
+  const node: LedgerNode = {
+    ...anonymousNode(signal),
+    ...(token && { token }),
+    // Without an unlocked key, the page continues as a visitor's, and its header shows that.
+    async renew(rejected) {
+      if (rejected === undefined) return;
+      if (rejected === (sessionToken() ?? "")) await renewSession();
+      expireSession(rejected);
+      const current = sessionToken();
+      if (current) node.token = current;
+      else delete node.token;
+    },
+  };
+  return node;
 }
 
 /** Loads, by their signals, in which a rule fault hid some tasks or duties. */
@@ -72,20 +85,7 @@ export async function askForBytes(path: string): Promise<Uint8Array> {
   return new Uint8Array(await (await send(path, {})).arrayBuffer());
 }
 
-/** Repeats a request once with a new session, as is needed after the node has restarted. */
-async function send(path: string, options: Options): Promise<Response> {
-  const token = sessionToken();
-  try {
-    return await sendOnce(path, options);
-  } catch (fault) {
-    if (!hasCode(fault, "E_SESSION")) throw fault;
-    if (token === sessionToken()) await renewSession();
-    if (token === sessionToken()) throw fault;
-    return sendOnce(path, options);
-  }
-}
-
-async function sendOnce(path: string, { signal, ...question }: Options): Promise<Response> {
+async function send(path: string, { signal, ...question }: Options): Promise<Response> {
   const timeout = AbortSignal.timeout(answerTimeoutMs);
   const node = thisNode(signal ? AbortSignal.any([signal, timeout]) : timeout);
   return request(node, path, question).catch((fault) => {

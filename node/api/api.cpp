@@ -10,6 +10,7 @@
 #include "node/api/browse_view.h"
 #include "node/api/context.h"
 #include "node/api/coverage_view.h"
+#include "node/api/dead_tokens.h"
 #include "node/api/followed_names.h"
 #include "node/api/unused_view.h"
 #include "node/api/withholding.h"
@@ -47,6 +48,11 @@ bool has_header(const Response& response, std::string_view name) {
   return false;
 }
 
+bool is_out_of_touch(const NodeStatus& status) {
+  const bool lacks_leader = status.leader == 0 && (status.role == "follower" || status.role == "candidate");
+  return lacks_leader || status.role == "left" || status.is_isolated || status.is_far_behind;
+}
+
 void add_conventions(Response& response, const Backend& backend, const std::string& if_none_match) {
   for (auto& [name, tag] : response.headers) {
     if (name != "ETag") continue;
@@ -57,7 +63,9 @@ void add_conventions(Response& response, const Backend& backend, const std::stri
     response.body.clear();
   }
   if (!has_header(response, "Cache-Control")) response.headers.emplace_back("Cache-Control", "no-store");
-  response.headers.emplace_back("Ledger-Seq", std::to_string(backend.status().log_size));
+  const NodeStatus status = backend.status();
+  response.headers.emplace_back("Ledger-Seq", std::to_string(status.log_size));
+  if (is_out_of_touch(status)) response.headers.emplace_back("Ledger-Stale", "1");
 }
 
 // What others were told to be final may not be so here yet.
@@ -262,7 +270,10 @@ ledger::Result<RouteTable> Api::routes() const {
     if (!is_of_node) wait_for_history(context_, routes);
     all.insert(all.end(), std::make_move_iterator(routes.begin()), std::make_move_iterator(routes.end()));
   }
-  for (Route& route : all) withhold_texts(route, context_);
+  for (Route& route : all) {
+    withhold_texts(route, context_);
+    refuse_dead_tokens(route);
+  }
   all.push_back(openapi_route(context_, all));
   for (Route& route : all) {
     measure_requests(route, context_->request_metrics);

@@ -50,6 +50,7 @@ TEST_F(Members, a_voter_leaves_and_the_ledger_goes_on) {
     return eventually([&] { return status(url, "/role") == role; });
   };
   EXPECT_TRUE(role_is(url_of(4), "left")) << status(url_of(4), "/role");
+  EXPECT_TRUE(node::HttpClient::make({.url = url_of(4)})->get("/v1/clock")->headers.contains("ledger-stale"));
 
   // Though nothing else is ordered now, those who vote sign something: else nobody could check a receipt with
   // the policy of now.

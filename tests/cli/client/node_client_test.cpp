@@ -55,6 +55,9 @@ class Client : public ::testing::Test {
              return respond(Response::problem(error(Code::E_UNAVAILABLE, "not now"), request.trace));
            if (!known_key_.empty() && !is_public_ && !was_signed_in_)
              return respond(Response::problem(error(Code::E_SESSION, "who asks?"), request.trace));
+           if (asked_ <= stale_answers_)
+             return respond(
+                 {200, "application/json", R"({"ledger_time_ms":"3"})", {{"Ledger-Stale", "1"}}, nullptr});
            respond(Response::json(200, R"({"ledger_time_ms":"7"})"));
          }});
     const node::Handler clock = routes.back().handler;
@@ -91,6 +94,7 @@ class Client : public ::testing::Test {
   std::string known_key_;
   bool refuses_first_ = false;
   bool refuses_second_ = false;
+  std::atomic<int> stale_answers_ = 0;
   std::atomic<int> rejections_ = 0;
   std::atomic<Code> rejection_ = Code::E_QUOTA;
   std::string reason_;
@@ -130,6 +134,17 @@ TEST_F(Client, asks_the_next_node_when_one_has_no_views) {
   asked_ = 0;
   rejections_ = 2;
   EXPECT_EQ(ask(server_->origin() + "," + server_->origin()).error().code, Code::E_NO_VIEWS);
+}
+
+TEST_F(Client, takes_a_stale_answer_only_if_no_node_has_a_better_one) {
+  const std::string two = server_->origin() + "," + server_->origin();
+  stale_answers_ = 1;
+  EXPECT_EQ(number_at(ask(two).value(), "ledger_time_ms"), 7U);
+  stale_answers_ = 100;
+  EXPECT_EQ(number_at(ask(two).value(), "ledger_time_ms"), 3U);
+  asked_ = 0;
+  EXPECT_TRUE(ask(two, "/v1/records"));
+  EXPECT_EQ(asked_, 1) << "a submission is not repeated";
 }
 
 TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {

@@ -231,6 +231,25 @@ TEST_F(ApiVisibility, every_route_answers_each_of_them_as_the_table_says) {
   EXPECT_EQ(remove("/v1/session", "").status, 204);
 }
 
+TEST_F(ApiVisibility, a_dead_token_is_refused_unless_the_answer_is_the_same_for_all) {
+  const std::map<std::string, Row> all = rows();
+  ASSERT_EQ(remove("/v1/session", "member").status, 204);
+  std::set<std::string> answered;
+  for (const Route& route : server->routes().routes()) {
+    const std::string& target = all.at(std::string(to_string(route.method)) + " " + route.pattern).target;
+    const Reply reply = ask(route.method, target, "member");
+    if (reply.status == 401) continue;
+    answered.insert(route.pattern);
+    if (reply.status != 200 || route.pattern == "/v1/session/challenge") continue;
+    EXPECT_EQ(reply.body, get(target, "auditor").body) << target;
+  }
+  for (const char* path :
+       {"/v1/tasks", "/v1/related", "/v1/changes", "/v1/subjects", "/v1/search", "/v1/dryrun"})
+    EXPECT_FALSE(answered.contains(path)) << path;
+  for (const char* path : {"/readyz", "/v1/status", "/v1/records", "/v1/session", "/v1/session/challenge"})
+    EXPECT_TRUE(answered.contains(path)) << path;
+}
+
 // A handler that throws for an absent parameter answers 503.
 TEST_F(ApiVisibility, every_route_refuses_a_request_without_a_required_parameter) {
   const std::map<std::string, Row> all = rows();

@@ -2,5 +2,6 @@
 import { ask, type LedgerNode } from "./node.ts";
 
 export async function closeSession(session: LedgerNode): Promise<void> {
+  Reflect.deleteProperty(session, "renew");
   await ask(session, "/v1/session", { method: "DELETE" });
 }

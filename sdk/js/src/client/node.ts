@@ -1,5 +1,5 @@
-// Asks a node by its HTTP API. Only a read that was rejected with 429 is repeated. After any other failure the caller
-// decides whether to send the request again.
+// Asks a node by its HTTP API. A request is repeated only with a renewed session, or if it is a read that got 429.
+// After any other failure the caller decides whether to send the request again.
 import type { Code } from "../values/problem.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { Problem } from "./answers.ts";
@@ -10,6 +10,8 @@ export interface LedgerNode {
   url: string;
   /** Of a session: openSession(). */
   token?: string;
+  /** May replace `token`. Called before each request, and with `rejected` if the node has refused that token. */
+  renew?: (rejected?: string) => Promise<void>;
   signal?: AbortSignal;
   /** By default, requests bypass the cache, omit browser credentials and follow no redirects. */
   fetchOptions?: Pick<RequestInit, "cache" | "credentials" | "headers" | "redirect">;
@@ -66,11 +68,20 @@ export function refuseCredentials(url: string): void {
 }
 
 /** Returns a 2xx response with its body unread. Any other response becomes the `cause` of the error thrown. */
-export async function request(
-  node: LedgerNode,
-  path: string,
-  { method, body }: Question = {},
-): Promise<Response> {
+export async function request(node: LedgerNode, path: string, question: Question = {}): Promise<Response> {
+  if (node.renew) await node.renew();
+  const { token } = node;
+  try {
+    return await requestOnce(node, path, question);
+  } catch (fault) {
+    if (!(fault instanceof NodeProblem && fault.code === "E_SESSION" && node.renew)) throw fault;
+    await node.renew(token ?? "");
+    if (node.token === token) throw fault;
+    return requestOnce(node, path, question);
+  }
+}
+
+async function requestOnce(node: LedgerNode, path: string, { method, body }: Question): Promise<Response> {
   refuseCredentials(node.url);
   if (/,\s*https?:/i.test(node.url))
     throw new LedgerError("E_USAGE", `"${node.url}" lists several nodes; choose one with connect()`, "url");

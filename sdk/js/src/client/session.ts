@@ -13,9 +13,37 @@ export interface Session extends LedgerNode {
   expiresMs: bigint;
 }
 
-/** For an hour, or until the key is revoked. With `chainId`, only at a node of that chain. */
+const renewalMs = 50 * 60_000; // of a token's hour
+
+/**
+ * With `chainId`, only at a node of that chain. Until closeSession(), requests use the key to replace a token that is
+ * about to expire or that the node has lost. A copy of the session does not.
+ */
 export async function openSession(
   node: LedgerNode,
+  signingKey: SigningKey,
+  chainId?: Uint8Array,
+): Promise<Session> {
+  const session = await signIn(node, signingKey, chainId);
+  let openedMs = Date.now();
+  let renewal: Promise<void> | undefined;
+  const replaceToken = async () => {
+    // After a failure, the request reports the node's own answer.
+    const renewed = await signIn(session, signingKey, chainId).catch(() => undefined);
+    if (renewed) openedMs = Date.now();
+    Object.assign(session, renewed);
+    renewal = undefined;
+  };
+  const renew = async (rejected?: string) => {
+    if (rejected === session.token || Date.now() >= openedMs + renewalMs) renewal ??= replaceToken();
+    await renewal;
+  };
+  // Not enumerable, so that a session can be cloned and stored.
+  return Object.defineProperty(session, "renew", { value: renew, configurable: true });
+}
+
+async function signIn(
+  { renew: _, ...node }: LedgerNode,
   signingKey: SigningKey,
   chainId?: Uint8Array,
 ): Promise<Session> {

@@ -1,7 +1,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { hexToBytes } from "@noble/hashes/utils.js";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { closeSession } from "../../src/client/close_session.ts";
 import { connect } from "../../src/client/connect.ts";
 import { followEvents } from "../../src/client/events.ts";
 import { ask, askText, type LedgerNode } from "../../src/client/node.ts";
@@ -167,6 +168,43 @@ describe("a session", () => {
     expires_ms: "1682899199007",
     origin,
     chain_id: toHex(chain),
+  });
+
+  const opens = (token: string) => [
+    (response: ServerResponse, origin: string) => says(challenge(origin))(response),
+    says({ token, expires_ms: "5", oid: "919900000000000018" }, 201),
+  ];
+  const ended = says({ code: "E_SESSION", detail: "the session has ended" }, 401);
+  const tokensFor = (asked: Asked[]) =>
+    asked.filter(({ path }) => path === "/v1/tasks").map(({ headers }) => headers.authorization);
+
+  it("is renewed when the node has lost it, until it is closed", async () => {
+    const { node, asked } = await nodeThat(
+      ...opens("a"),
+      ended,
+      ...opens("b"),
+      says("tasks"),
+      says({}),
+      ended,
+    );
+    const session = await openSession(node, seed);
+    expect(await ask(session, "/v1/tasks")).toBe("tasks");
+    expect(structuredClone(session).token).toBe("b");
+    await closeSession(session);
+    await expect(ask(session, "/v1/tasks")).rejects.toMatchObject({ code: "E_SESSION" });
+    expect(tokensFor(asked)).toEqual(["Bearer a", "Bearer b", "Bearer b"]);
+    expect(asked).toHaveLength(8);
+  });
+
+  it("is renewed before its end, once for concurrent requests", async () => {
+    const { node, asked } = await nodeThat(...opens("a"), ...opens("b"), says("tasks"));
+    const session = await openSession(node, seed);
+    const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 55 * 60_000);
+    await Promise.all([ask(session, "/v1/tasks"), ask(session, "/v1/tasks")]).finally(() =>
+      clock.mockRestore(),
+    );
+    expect(tokensFor(asked)).toEqual(["Bearer b", "Bearer b"]);
+    expect(asked).toHaveLength(6);
   });
 
   it("is opened with a signature for the address that was opened", async () => {
