@@ -223,6 +223,13 @@ Result<boost::json::object> Names::fields(const std::string& path) {
   return object_at(*subject, "fields");
 }
 
+Result<std::optional<boost::json::object>> Names::find(const std::string& path) {
+  auto found = fields(path);
+  if (found) return std::optional(std::move(*found));
+  if (is_absence(found.error())) return std::optional<boost::json::object>();
+  return found.error();
+}
+
 Result<std::string> Names::exchange_of(const std::string& text, const std::string& oid) {
   if (!text.empty()) return this->oid(text);
   auto organisation = fields("org/" + oid);

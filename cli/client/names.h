@@ -50,6 +50,8 @@ class Names {
   // /v1/subjects.
   [[nodiscard]] Result<boost::json::object> subject(const std::string& path);
   [[nodiscard]] Result<boost::json::object> fields(const std::string& path);
+  // The same, but nothing where is_absence().
+  [[nodiscard]] Result<std::optional<boost::json::object>> find(const std::string& path);
   // Ledger time, or 0 when the node does not say.
   [[nodiscard]] std::uint64_t time_ms();
   // The exchange that a user named; without a name the one that admitted the organisation, or the only one that there

@@ -47,6 +47,11 @@ std::string reported_tenure(Names& names, const std::string& id, const boost::js
             date_text(last_valid_text(signed_at(*subject, "valid_to_s"))));
 }
 
+// Silence would mean that nothing is frozen.
+std::string unknown_freezes(const Error& failure) {
+  return is_absence(failure) ? std::string() : tr("Freezes are unknown ({}).\n", ledger::name(failure.code));
+}
+
 }  // namespace
 
 Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id,
@@ -76,7 +81,8 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
 
 std::string reported_title(Names& names, const std::string& id, std::size_t width) {
   const auto title = names.fields("title/" + id);
-  if (!title || title->empty()) return {};
+  if (!title) return unknown_freezes(title.error());
+  if (title->empty()) return {};
   std::vector<std::string> sentences{reported_tenure(names, id, *title)};
   if (const auto others = other_titles(names, id, {text_at(*title, "data"), text_at(*title, "grouped")})) {
     for (const OtherTitle& other : *others)
@@ -91,7 +97,7 @@ std::string reported_title(Names& names, const std::string& id, std::size_t widt
 
 std::string reported_freezes(Names& names, const std::string& oid, std::size_t width) {
   const auto frozen = names.fields("frozen/" + oid);
-  if (!frozen) return {};
+  if (!frozen) return unknown_freezes(frozen.error());
   std::vector<std::string> sentences;
   for (const boost::json::value& item : array_at(*frozen, "accounts")) {
     const boost::json::object& accounts = object_in(item);

@@ -123,7 +123,7 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home, NamesFrom::kLedgerToo);
-  // Opens a session, without which the node would silently omit private subjects.
+  CIRCULA_TRY(client.open_session());
   CIRCULA_TRY(const auto caller, client.get("/v1/whoami"));
   std::string target = "/v1/tasks?limit=1000";
   if (arguments.has("OBJECT")) {

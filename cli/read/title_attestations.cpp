@@ -54,7 +54,7 @@ std::string add_attestations(Names& names, const std::string& path, const boost:
                              ledger::Seconds now, boost::json::object& answer) {
   std::string text = claimed_standards_row(fields, answer);
   // Opens a session if there is a key. Without one, the node omits filings.
-  (void)names.client().get("/v1/whoami");
+  (void)names.client().open_session();
   auto subjects =
       names.client().get_all("/v1/related?kind=attestation,filing&limit=1000&to=" + path, "subjects");
   if (!subjects && subjects.error().code == Code::E_REQUEST) return text;  // the node predates attestations

@@ -81,8 +81,8 @@ Result<void> describe_data_in(Making& making, std::string_view name) {
 namespace {
 
 // A title has the rights that were applied for; before rules 2 all three.
-bool has_right(Making& making, std::string_view right) {
-  const auto title = making.names.fields("title/" + text_at(making.body, "subject"));
+Result<bool> has_right(Making& making, std::string_view right) {
+  CIRCULA_TRY(const auto title, making.names.find("title/" + text_at(making.body, "subject")));
   if (!title) return true;
   const boost::json::array& rights = array_at(*title, "rights");
   return std::ranges::any_of(
@@ -106,7 +106,8 @@ void add_words_of_issue(Making& making) {
 Result<void> open_tables(Making& making) {
   for (const char* right : {"holding", "use", "operation"}) {
     if (making.body.contains(right)) continue;
-    if (!has_right(making, right)) continue;
+    CIRCULA_TRY(const bool is_included, has_right(making, right));
+    if (!is_included) continue;
     CIRCULA_TRY(auto shares, shares_of(making.names, right, making.arguments.list("holders")));
     if (shares.empty()) {
       return error(

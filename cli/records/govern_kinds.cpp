@@ -53,7 +53,8 @@ Result<void> name_decision(Making& making) {
   const std::string decision = id.substr(0, kIdDigits);
   making.body["decision"] = decision;
   // All but those about nodes are of version 2.
-  if (making.names.fields("resolution/" + decision)) making.record.version = 2;
+  CIRCULA_TRY(const auto resolution, making.names.find("resolution/" + decision));
+  if (resolution) making.record.version = 2;
   return {};
 }
 

@@ -28,19 +28,19 @@ struct Input {
 };
 
 // By a share of right U, or by a licence.
-std::string basis_of(Names& names, const std::string& own, const std::string& id) {
+Result<const char*> basis_of(Names& names, const std::string& own, const std::string& id) {
   const auto is_own = [&](const boost::json::object& fields, std::string_view list, std::string_view field) {
     return std::ranges::any_of(array_at(fields, list), [&](const boost::json::value& one) {
       return text_at(object_in(one), field) == own;
     });
   };
-  const auto table = names.fields("right/" + id + "/U");
+  CIRCULA_TRY(const auto table, names.find("right/" + id + "/U"));
   if (!table) return "right";
   if (is_own(*table, "holders", "oid")) {
-    const auto operated = names.fields("operated/" + id);
+    CIRCULA_TRY(const auto operated, names.find("operated/" + id));
     return operated && is_own(*operated, "operators", "operator") ? "licence" : "right";
   }
-  const auto title = names.fields("title/" + id);
+  CIRCULA_TRY(const auto title, names.find("title/" + id));
   // Purchases are private, so the ledger decides whether a product's licence was bought.
   return id.starts_with("pd-") || (title && is_own(*title, "lent", "licensee")) ? "licence" : "right";
 }
@@ -52,8 +52,8 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
   const auto at = text.substr(0, colon).find('@');
   CIRCULA_TRY(const auto id, names.object(text.substr(0, std::min(at, colon))));
   CIRCULA_TRY(const auto kind, subject_kind(id));
-  boost::json::object row{
-      {"subject", id}, {"basis", basis_of(names, own, id)}, {"weight_ppm", weight_otherwise}};
+  CIRCULA_TRY(const auto* basis, basis_of(names, own, id));
+  boost::json::object row{{"subject", id}, {"basis", basis}, {"weight_ppm", weight_otherwise}};
   if (colon != std::string::npos) {
     const auto weight = crypto::u64_from_decimal(std::string_view(text).substr(colon + 1));
     if (!weight || *weight > kWholePpm)

@@ -50,7 +50,7 @@ Result<void> adopt(Making& making) { return describe_data_in(making, "descriptio
 // What no option says stays: a new number takes no remark away.
 Result<void> note_title(Making& making) {
   if (making.arguments.has("remark")) return {};
-  const auto title = making.names.fields("title/" + text_at(making.body, "subject"));
+  CIRCULA_TRY(const auto title, making.names.find("title/" + text_at(making.body, "subject")));
   if (title) making.body["remarks"] = array_at(*title, "remarks");
   return {};
 }

@@ -281,7 +281,9 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
   auto subjects = statement_subject(names, arguments, home->settings.oid);
   if (!subjects) return subjects.error();
   if (subjects->owner != home->settings.oid) read_as(shell, *client, subjects->owner);
-  if (!arguments.has("currency")) add_other_currencies(*client, *subjects);
+  if (!arguments.has("currency")) {
+    CIRCULA_TRY(add_other_currencies(*client, *subjects));
+  }
   const ledger::ObjectKindOf kind_of = kind_of_sold(*client);
   StatementAnswer answer;
   for (const ledger::SubjectKey& subject : subjects->keys) {

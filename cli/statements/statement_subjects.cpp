@@ -56,14 +56,14 @@ Result<StatementSubjects> statement_subject(Names& names, const Arguments& argum
   return StatementSubjects{*owner, {ledger::account_key(kind, *owner, *exchange, *currency)}};
 }
 
-void add_other_currencies(NodeClient& client, StatementSubjects& subjects) {
+Result<void> add_other_currencies(NodeClient& client, StatementSubjects& subjects) {
   const ledger::SubjectKey first = subjects.keys.front();
   const std::string prefix = first.substr(0, first.rfind('/') + 1);
   // Members cannot list what is not public, but ask for what there may be: the currencies in which exchanges
   // settle.
   auto list = client.get_all("/v1/state?limit=1000&prefix=" + prefix, "subjects");
   if (!list) list = client.get_all("/v1/subjects?limit=1000&prefix=bank/", "subjects");
-  if (!list) return;
+  if (!list) return list.error();
   std::set<ledger::SubjectKey> others;
   for (const boost::json::value& item : *list) {
     const std::string key = text_at(object_in(item), "subject");
@@ -71,6 +71,7 @@ void add_other_currencies(NodeClient& client, StatementSubjects& subjects) {
   }
   others.erase(first);
   subjects.keys.insert(subjects.keys.end(), others.begin(), others.end());
+  return {};
 }
 
 }  // namespace circula::cli

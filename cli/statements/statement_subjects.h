@@ -21,6 +21,6 @@ struct StatementSubjects {
 [[nodiscard]] Result<StatementSubjects> statement_subject(Names& names, const Arguments& arguments,
                                                           const std::string& own);
 // Those of the other currencies that the owner may have: not all of them need be there.
-void add_other_currencies(NodeClient& client, StatementSubjects& subjects);
+[[nodiscard]] Result<void> add_other_currencies(NodeClient& client, StatementSubjects& subjects);
 
 }  // namespace circula::cli
