@@ -1,5 +1,6 @@
 #include "cli/client/proven_answer.h"
 
+#include "cli/client/current_voters.h"
 #include "cli/client/date_text.h"
 #include "cli/client/subject_path.h"
 #include "cli/shell/language.h"
@@ -36,7 +37,7 @@ Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey&
                                    const ledger::BundleQuestion& question, const crypto::Policy& policy) {
   auto bundle = client.get_text("/v1/proofs/" + subject + proof_query(question));
   if (!bundle) return bundle.error();
-  auto verdict = ledger::verify_answer(*bundle, policy, subject, question);
+  auto verdict = verify_current(client, ledger::verify_answer, *bundle, policy, subject, question);
   if (auto good = verdict.result(); !good) return good.error();
   const ledger::BlockProof& block = verdict.bundle->block;
   ProvenAnswer answer{std::move(*verdict.facts), std::move(*bundle), block.entry.time_ms,

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/client/chain_feature.h"
+#include "cli/client/current_voters.h"
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/documents/document.h"
@@ -129,6 +130,8 @@ Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const
 Result<int> record_document(Shell& shell, NodeClient& client, const std::string& id) {
   auto receipt = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
   if (!receipt) return receipt.error();
+  CIRCULA_TRY(const auto policy, shell.trust_policy());
+  (void)verify_current(client, ledger::verify_receipt, *receipt, policy);  // the document reports any fault
   return print_document(shell, client, {std::move(*receipt)});
 }
 

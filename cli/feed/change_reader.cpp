@@ -4,6 +4,7 @@
 
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
 #include "crypto/try.h"
@@ -27,7 +28,7 @@ Result<boost::json::value> fetch_changes(NodeClient& client, const std::string& 
   return response;
 }
 
-// The route also serves visitors, so it does not ask for the session that a change of node has discarded.
+// Nodes up to 0.4.0 answer as to a visitor when the session has ended.
 Result<boost::json::value> fetch_changes_signed_in(NodeClient& client, const std::string& target) {
   if (auto response = fetch_changes(client, target); !response || object_in(*response).contains("reader"))
     return response;
@@ -174,7 +175,7 @@ Error lagging_node(std::uint64_t log_size, std::uint64_t required) {
                UserMessage("the node has only {} final entries, but the feed is at {}", log_size, required));
 }
 
-Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy, const FeedCursor& cursor,
+Result<FeedPage> read_feed_page(NodeClient& client, const FeedCursor& cursor,
                                 std::chrono::milliseconds wait) {
   CIRCULA_TRY(auto fetched, fetch_feed_page(client, cursor.log_size, wait, true));
   FeedPage page{std::move(fetched), cursor.log_size, cursor};
@@ -186,6 +187,7 @@ Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy
   if (const std::uint64_t size = number_at(response, "log_size"); size < cursor.log_size)
     return lagging_node(size, cursor.log_size);
   if (response.contains("proof")) {
+    CIRCULA_TRY(const auto policy, current_policy(client, text_at(page.proof(), "checkpoint")));
     CIRCULA_TRY(verify_feed_entries(page, page.proof(), policy));
   }
   CIRCULA_TRY(check_change_order(page));

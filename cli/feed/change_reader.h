@@ -50,7 +50,7 @@ struct FeedPage {
 
 // Signs in when necessary. E_PROOF, E_TRUST and E_CHAIN if the entries fail verification; E_STATE if the reader's
 // access differs from the cursor's.
-[[nodiscard]] Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy,
-                                              const FeedCursor& cursor, std::chrono::milliseconds wait);
+[[nodiscard]] Result<FeedPage> read_feed_page(NodeClient& client, const FeedCursor& cursor,
+                                              std::chrono::milliseconds wait);
 
 }  // namespace circula::cli

@@ -21,8 +21,8 @@ constexpr std::chrono::seconds kFeedRetryMin{1}, kFeedRetryMax{16};
 
 class FeedRun {
  public:
-  FeedRun(FeedNodes& nodes, Terminal& terminal, const crypto::Policy& policy, FeedSink& sink, bool once)
-      : nodes_(nodes), terminal_(terminal), policy_(policy), sink_(sink), once_(once) {}
+  FeedRun(FeedNodes& nodes, Terminal& terminal, FeedSink& sink, bool once)
+      : nodes_(nodes), terminal_(terminal), sink_(sink), once_(once) {}
 
   // Outages are retried only after the first page, so that a wrong address fails at once.
   Result<void> run() {
@@ -44,7 +44,7 @@ class FeedRun {
   // While the feed is behind, the next page is read during the write of this one.
   std::future<Result<FeedPage>> read(const FeedCursor& cursor, bool is_behind) {
     return std::async(is_behind ? std::launch::async : std::launch::deferred, &FeedNodes::read, &nodes_,
-                      std::cref(policy_), cursor, is_behind ? std::chrono::milliseconds() : kFeedPoll);
+                      cursor, is_behind ? std::chrono::milliseconds() : kFeedPoll);
   }
 
   Result<void> follow() {
@@ -91,7 +91,6 @@ class FeedRun {
 
   FeedNodes& nodes_;
   Terminal& terminal_;
-  const crypto::Policy& policy_;
   FeedSink& sink_;
   bool once_;
   bool has_started_ = false;
@@ -124,8 +123,8 @@ Result<std::unique_ptr<FeedSink>> chosen_feed_sink(Shell& shell, const Arguments
 Result<int> run_feed(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto sink, chosen_feed_sink(shell, arguments));
   CIRCULA_TRY(auto nodes, FeedNodes::connect(shell));
-  CIRCULA_TRY(const auto policy, shell.trust_policy());
-  FeedRun feed(nodes, shell.terminal(), policy, *sink, arguments.has("once"));
+  CIRCULA_TRY(shell.trust_policy());
+  FeedRun feed(nodes, shell.terminal(), *sink, arguments.has("once"));
   CIRCULA_TRY(feed.run());
   if (arguments.has("to"))
     shell.answer("feed",

@@ -17,8 +17,7 @@ class FeedNodes {
   [[nodiscard]] static Result<FeedNodes> connect(Shell& shell);
 
   // As read_feed_page(). E_PROOF also if two nodes disagree. Without a second node, the page has warnings.
-  [[nodiscard]] Result<FeedPage> read(const crypto::Policy& policy, const FeedCursor& cursor,
-                                      std::chrono::milliseconds wait);
+  [[nodiscard]] Result<FeedPage> read(const FeedCursor& cursor, std::chrono::milliseconds wait);
   [[nodiscard]] Result<boost::json::object> get(const std::string& target);
 
  private:

@@ -3,20 +3,10 @@
 
 #include <string_view>
 
+#include "cli/client/current_voters.h"
 #include "cli/proofs/policy_of_then.h"
-#include "ledger/proof/bundle.h"
-#include "ledger/proof/receipt.h"
-#include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
-
-// As far as the file could be read.
-[[nodiscard]] inline std::string_view checkpoint_in(const ledger::ReceiptVerdict& verdict) {
-  return verdict.receipt ? std::string_view(verdict.receipt->proof.checkpoint) : std::string_view{};
-}
-[[nodiscard]] inline std::string_view checkpoint_in(const ledger::BundleVerdict& verdict) {
-  return verdict.bundle ? std::string_view(verdict.bundle->checkpoint) : std::string_view{};
-}
 
 template <class FileVerdict>
 using VerifyText = FileVerdict (*)(std::string_view text, const crypto::Policy& policy);
@@ -25,10 +15,7 @@ using VerifyText = FileVerdict (*)(std::string_view text, const crypto::Policy& 
 template <class FileVerdict>
 [[nodiscard]] FileVerdict judge(VerifyText<FileVerdict> verify, std::string_view text, ChosenPolicy& policy) {
   FileVerdict verdict = verify(text, policy.policy);
-  const bool may_be_older = verdict.good()
-                                ? ledger::unlisted_signatures(policy.policy, checkpoint_in(verdict)) > 0
-                                : verdict.fault == ledger::Code::E_TRUST && !verdict.contradicts;
-  if (!may_be_older) return verdict;
+  if (!suggests_other_voters(verdict, policy.policy)) return verdict;
   ChosenPolicy of_then = policy_of_then(policy, checkpoint_in(verdict));
   if (!of_then.is_of_then) return verdict;
   policy = std::move(of_then);

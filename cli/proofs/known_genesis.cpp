@@ -1,8 +1,8 @@
 #include "cli/proofs/known_genesis.h"
 
+#include "cli/client/policy_file.h"
 #include "cli/shell/local_file.h"
 #include "ledger/format/genesis_file.h"
-#include "node/chain/recovery.h"
 
 namespace circula::cli {
 
@@ -24,17 +24,7 @@ Result<ledger::Genesis> known_genesis(Shell& shell, const Arguments& arguments) 
 
 Result<ledger::AcceptedRecoveries> read_recoveries(const ledger::Genesis& genesis,
                                                    const Arguments& arguments) {
-  ledger::AcceptedRecoveries recoveries;
-  for (const std::string& path : arguments.list("recovery")) {
-    auto text = read_text(path);
-    if (!text) return text.error();
-    auto plan = node::read_recovery(*text);
-    if (!plan) return plan.error();
-    auto recovery = node::applied_recovery(genesis, *plan);
-    if (!recovery) return recovery.error();
-    recoveries[plan->height()] = std::move(*recovery);
-  }
-  return recoveries;
+  return read_recovery_files(genesis, arguments.list("recovery"));
 }
 
 }  // namespace circula::cli

@@ -1,50 +1,20 @@
 // policy renew, policy witness: updating the voters and the outside witnesses of a trust policy.
 #include <algorithm>
 #include <boost/json.hpp>
-#include <sstream>
 
 #include "cli/client/node_client.h"
-#include "cli/client/witness_policy.h"
+#include "cli/client/policy_file.h"
 #include "cli/proofs/known_genesis.h"
 #include "cli/proofs/policy_of_then.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
-#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
-#include "node/chain/voters_file.h"
 #include "node/witness/witness_config.h"
 
 namespace circula::cli {
 namespace {
-
-// How much of the log a renewed policy was proven by, in its first line: a node that proves less is behind,
-// or wants to bring back voters who have left.
-constexpr std::string_view kAsOf = "# as of log size ";
-
-std::uint64_t log_size_of(const std::string& policy) {
-  if (!policy.starts_with(kAsOf)) return 0;
-  const auto size = crypto::u64_from_decimal(
-      std::string_view(policy).substr(kAsOf.size(), policy.find('\n') - kAsOf.size()));
-  return size ? *size : 0;
-}
-
-std::string rules_of(const ledger::Genesis& genesis, const ledger::proto::Configuration& voters,
-                     const RequiredWitnesses& witnesses) {
-  const ledger::proto::Genesis& message = genesis.message();
-  return with_witnesses(ledger::make_policy(message.origin(), voters, message.parameters().finality_extra()),
-                        witnesses)
-      .format();
-}
-
-// The comments at the top of a policy file, which name its chain.
-std::string policy_header(const std::string& text) {
-  std::istringstream lines(text);
-  std::string header;
-  for (std::string line; std::getline(lines, line) && line.starts_with('#');) header += line + "\n";
-  return header;
-}
 
 // Renewal keeps the witnesses of the file that it replaces, or else those of the policy in use.
 RequiredWitnesses witnesses_to_keep(Shell& shell, const std::string& path) {
@@ -62,67 +32,35 @@ std::string witnesses_text(const RequiredWitnesses& witnesses) {
   return text;
 }
 
-// Writes the policy in the place of the one that is there. That must be of the same voters or of earlier
-// ones, and is kept beside it: files of then are checked with it.
-Result<void> replace_policy(const std::string& path, const ledger::Genesis& genesis,
-                            const node::ProvenVoters& proven, const std::string& renewed) {
-  auto there = read_text(path, crypto::Policy::kMaxBytes);
-  if (!there) return there.error();
-  const auto policy = crypto::Policy::parse(*there);
-  if (!policy) return error(Code::E_FILE, UserMessage("{}: {}", path, policy.error().detail));
-  const std::string rules = policy->format();
-  const RequiredWitnesses witnesses = required_witnesses(*policy);
-  const bool leads_here = std::ranges::any_of(
-      proven.voters, [&](const auto& voters) { return rules_of(genesis, voters, witnesses) == rules; });
-  if (!leads_here || log_size_of(*there) > proven.log_size)
-    return error(Code::E_PROOF,
-                 UserMessage("{} does not match the voter history that the node proves: the node is behind, "
-                             "or the policy was edited. Try another node, or write to another file with -o",
-                             path));
-  if (rules != rules_of(genesis, proven.voters.back(), witnesses)) {
-    const std::string kept = kept_policy_path(path, proven.log_size);
-    if (auto written = write_text_once(kept, *there); !written) return written.error();
-  }
-  if (auto same = check_unchanged(path, *there); !same) return same.error();
-  return write_text(path, renewed);
-}
-
 Result<int> renew(Shell& shell, const Arguments& arguments) {
-  auto genesis = known_genesis(shell, arguments);
-  if (!genesis) return genesis.error();
-  auto recoveries = read_recoveries(*genesis, arguments);
-  if (!recoveries) return recoveries.error();
-  auto path = arguments.has("output") ? Result<std::string>(arguments.text("output")) : shell.policy_path();
-  if (!path) return path.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto file = client->get_text("/v1/voters");
-  if (!file) return file.error();
-  auto proven = node::verify_voters_file(*genesis, *file, *recoveries);
-  if (!proven) return proven.error();
-  const ledger::proto::Configuration& now = proven->voters.back();
-  const RequiredWitnesses witnesses = witnesses_to_keep(shell, *path);
-  const std::string renewed = std::string(kAsOf) + std::to_string(proven->log_size) + "\n" +
-                              policy_header(ledger::policy_file(*genesis, now)) +
-                              rules_of(*genesis, now, witnesses);
-  auto written = !arguments.has("output") && exists(*path) ? replace_policy(*path, *genesis, *proven, renewed)
-                                                           : write_text(*path, renewed);
-  if (!written) return written.error();
+  CIRCULA_TRY(const auto genesis, known_genesis(shell, arguments));
+  CIRCULA_TRY(const auto path,
+              arguments.has("output") ? Result<std::string>(arguments.text("output")) : shell.policy_path());
+  const bool replaces = !arguments.has("output") && exists(path);
+  std::vector<std::string> accepted = arguments.list("recovery");
+  if (replaces && accepted.empty()) accepted = kept_recoveries(path);
+  CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, accepted));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto file, client.get_text("/v1/voters"));
+  CIRCULA_TRY(const auto proven, node::verify_voters_file(genesis, file, recoveries));
+  const VoterHistory history{genesis, proven};
+  const RequiredWitnesses witnesses = witnesses_to_keep(shell, path);
+  CIRCULA_TRY(replaces ? replace_policy(path, history) : write_text(path, history.policy_text(witnesses)));
+  if (replaces) {
+    CIRCULA_TRY(keep_recoveries(path, arguments.list("recovery")));
+  }
   boost::json::array voters;
-  std::string text = *path + "\n";
-  for (const ledger::proto::Member& member : now.members()) {
+  std::string text = path + "\n";
+  for (const ledger::proto::Member& member : proven.voters.back().members()) {
     if (!ledger::votes(member)) continue;
     voters.push_back(boost::json::object{{"node", member.node_id()}, {"oid", member.oid()}});
     text += tr("  node {}", member.node_id()) + "  " + member.oid() + "\n";
   }
-  text += tr("These voters are proven from genesis up to a final log of {} entries.\n", proven->log_size);
-  for (const std::uint64_t height : proven->in_need)
-    text += tr(
-        "{} The voter change at block {} was signed by a majority only, because no quorum was available.\n",
-        shell.terminal().attention(), height);
+  text += tr("These voters are proven from genesis up to a final log of {} entries.\n", proven.log_size);
+  text += majority_handovers_text(shell.terminal(), proven);
   shell.answer(
       "policy",
-      {{"policy", *path}, {"log_size", std::to_string(proven->log_size)}, {"voters", std::move(voters)}},
+      {{"policy", path}, {"log_size", std::to_string(proven.log_size)}, {"voters", std::move(voters)}},
       text + witnesses_text(witnesses));
   return 0;
 }

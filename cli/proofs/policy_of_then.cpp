@@ -1,35 +1,13 @@
 #include "cli/proofs/policy_of_then.h"
 
-#include <filesystem>
 #include <limits>
-#include <map>
 
-#include "cli/client/witness_policy.h"
+#include "cli/client/policy_file.h"
 #include "cli/shell/local_file.h"
-#include "crypto/encoding.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
 namespace {
-
-constexpr std::string_view kUntil = ".until-";
-
-// The sizes until which policies were kept, with their files.
-std::map<std::uint64_t, std::string> kept_beside(const std::string& path) {
-  std::map<std::uint64_t, std::string> kept;
-  const std::filesystem::path file(path);
-  const std::string head = file.filename().string() + std::string(kUntil);
-  std::error_code failed;
-  const std::filesystem::path directory = file.has_parent_path() ? file.parent_path() : ".";
-  for (std::filesystem::directory_iterator entry(directory, failed), end; !failed && entry != end;
-       entry.increment(failed)) {
-    const std::string name = entry->path().filename().string();
-    if (!name.starts_with(head)) continue;
-    const auto size = crypto::u64_from_decimal(std::string_view(name).substr(head.size()));
-    if (size) kept.emplace(*size, kept_policy_path(path, *size));
-  }
-  return kept;
-}
 
 std::optional<crypto::AcceptedCheckpoint> accepted_by(const crypto::Policy& policy,
                                                       std::string_view signed_checkpoint) {
@@ -47,10 +25,6 @@ Result<ChosenPolicy> chosen_policy(Shell& shell) {
   return ChosenPolicy{std::move(*policy), std::move(*path)};
 }
 
-std::string kept_policy_path(const std::string& path, std::uint64_t log_size) {
-  return path + std::string(kUntil) + std::to_string(log_size);
-}
-
 // Documents print the time of the last cosignature, so ignoring a voter that has left could change their text.
 ChosenPolicy policy_of_then(ChosenPolicy newest, std::string_view signed_checkpoint) {
   ChosenPolicy best = std::move(newest);
@@ -59,7 +33,7 @@ ChosenPolicy policy_of_then(ChosenPolicy newest, std::string_view signed_checkpo
                            : std::numeric_limits<std::size_t>::max();
   if (fewest == 0) return best;
   const RequiredWitnesses witnesses = required_witnesses(best.policy);
-  for (const auto& [until, path] : kept_beside(best.path)) {
+  for (const auto& [until, path] : kept_beside(best.path, kEarlierPolicy)) {
     const auto text = read_text(path, crypto::Policy::kMaxBytes);
     auto policy = text ? crypto::Policy::parse(*text) : crypto::Result<crypto::Policy>(crypto::malformed(""));
     if (!policy) continue;

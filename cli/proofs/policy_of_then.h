@@ -20,9 +20,6 @@ struct ChosenPolicy {
 // The one that is named, or the context's.
 [[nodiscard]] Result<ChosenPolicy> chosen_policy(Shell& shell);
 
-// The policy of which this is the name, kept until the log had so many entries.
-[[nodiscard]] std::string kept_policy_path(const std::string& path, std::uint64_t log_size);
-
 // Among `newest` and the policies kept beside it, the one that accepts the checkpoint and lists most of its signers;
 // `newest` if none accepts it. An earlier policy applies only to checkpoints of its own time: voters that have left
 // may still have their keys.

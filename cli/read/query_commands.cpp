@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "cli/client/names.h"
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
@@ -147,8 +148,9 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
 }
 
 // Whether this is the receipt of the record, or of the only record of the envelope, whose id begins so.
-Result<void> check_receipt(const std::string& receipt, const crypto::Policy& policy, const std::string& id) {
-  const auto verdict = ledger::verify_receipt(receipt, policy);
+Result<void> check_receipt(NodeClient& client, const std::string& receipt, const crypto::Policy& policy,
+                           const std::string& id) {
+  const auto verdict = verify_current(client, ledger::verify_receipt, receipt, policy);
   CIRCULA_TRY(verdict.result());
   const crypto::Digest record = crypto::leaf_hash(verdict.receipt->record);
   const crypto::Digest envelope =
@@ -169,14 +171,17 @@ Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arg
   const std::string id = arguments.id("ID");
   if (is_record_id(id)) {
     CIRCULA_TRY(auto receipt, reading.client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
-    return Fetched{receipt, policy ? check_receipt(receipt, *policy, id) : Result<void>{}};
+    return Fetched{receipt, policy ? check_receipt(reading.client, receipt, *policy, id) : Result<void>{}};
   }
   CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
   CIRCULA_TRY(auto question, proof_question(arguments));
   CIRCULA_TRY(auto subject, subject_key(names, path));
   CIRCULA_TRY(auto bundle, reading.client.get_text("/v1/proofs/" + subject + proof_query(question)));
   return Fetched{
-      bundle, policy ? ledger::verify_answer(bundle, *policy, subject, question).result() : Result<void>{}};
+      bundle,
+      policy
+          ? verify_current(reading.client, ledger::verify_answer, bundle, *policy, subject, question).result()
+          : Result<void>{}};
 }
 
 Result<int> proof(Shell& shell, const Arguments& typed) {

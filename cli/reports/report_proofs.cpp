@@ -1,5 +1,6 @@
 #include "cli/reports/report_proofs.h"
 
+#include "cli/client/current_voters.h"
 #include "cli/client/proven_answer.h"
 #include "cli/display/document_text.h"
 #include "cli/shell/language.h"
@@ -37,7 +38,8 @@ Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& argum
 Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::SubjectKey& key,
                                                               const ledger::BundleQuestion& question) {
   CIRCULA_TRY(auto text, client_.get_text("/v1/proofs/" + key + proof_query(question)));
-  const auto& verdict = verdicts_.emplace_back(ledger::verify_answer(text, policy_, key, question));
+  const auto& verdict =
+      verdicts_.emplace_back(verify_current(client_, ledger::verify_answer, text, policy_, key, question));
   CIRCULA_TRY(verdict.result());
   texts_.push_back(std::move(text));
   return &verdict;

@@ -7,6 +7,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/passwords.h"
 #include "crypto/private_file.h"
+#include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
@@ -131,10 +132,23 @@ std::string Shell::next_command(std::vector<std::string> words) const {
   return terminal_.command(words);
 }
 
+Result<std::string> Shell::policy_text() {
+  CIRCULA_TRY(const auto path, policy_path());
+  CIRCULA_TRY(const auto text, read_text(path, crypto::Policy::kMaxBytes));
+  return text == overridden_policy_ ? policy_override_ : text;
+}
+
+Result<void> Shell::override_policy(std::string text) {
+  CIRCULA_TRY(const auto path, policy_path());
+  CIRCULA_TRY(overridden_policy_, read_text(path, crypto::Policy::kMaxBytes));
+  policy_override_ = std::move(text);
+  return {};
+}
+
 Result<crypto::Policy> Shell::trust_policy() {
   auto path = policy_path();
   if (!path) return path.error();
-  auto text = read_text(*path, crypto::Policy::kMaxBytes);
+  auto text = policy_text();
   if (!text) return text.error();
   auto policy = ledger::read_policy(*text);
   if (!policy)

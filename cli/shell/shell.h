@@ -45,6 +45,9 @@ class Shell {
   [[nodiscard]] Result<std::string> operator_url();
   [[nodiscard]] Result<std::string> policy_path();
   [[nodiscard]] Result<crypto::Policy> trust_policy();
+  [[nodiscard]] Result<std::string> policy_text();
+  // Uses this text in place of the policy's file, until that file changes.
+  [[nodiscard]] Result<void> override_policy(std::string text);
   // The passphrase of key files, asked for once.
   [[nodiscard]] Result<std::string> passphrase();
   // The same for keys that are made now: typed twice, since nothing tells of a slip later.
@@ -64,6 +67,7 @@ class Shell {
   Language language_;
   std::optional<Home> home_;
   std::optional<std::string> passphrase_;
+  std::string overridden_policy_, policy_override_;
 };
 
 }  // namespace circula::cli

@@ -9,6 +9,7 @@
 #include <optional>
 #include <thread>
 
+#include "cli/client/current_voters.h"
 #include "cli/client/proven_answer.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/key_store.h"
@@ -69,11 +70,10 @@ std::optional<Code> outcome_in(const boost::json::object& row) {
 }
 
 // Whether the receipt shows this record with the outcome that the node told. E_PROOF when it shows something
-// else or nothing; other errors when nobody here can tell, as after a change of voters that the trust policy
-// does not know.
-Result<void> check_receipt(Shell& shell, const std::string& receipt, boost::json::object& row) {
-  CIRCULA_TRY(auto policy, shell.trust_policy());
-  const auto verdict = ledger::verify_receipt(receipt, policy);
+// else or nothing; other errors when nobody here can tell, as after a recovery that the user has not accepted.
+Result<void> check_receipt(NodeClient& client, const std::string& receipt, boost::json::object& row) {
+  CIRCULA_TRY(auto policy, client.shell().trust_policy());
+  const auto verdict = verify_current(client, ledger::verify_receipt, receipt, policy);
   CIRCULA_TRY(verdict.result());
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(verdict.receipt->record).view()) != text_at(row, "record"))
@@ -118,7 +118,7 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
       continue;
     }
     CIRCULA_TRY(const auto receipt, std::move(fetched));
-    const auto proven = check_receipt(shell, receipt, row);
+    const auto proven = check_receipt(client, receipt, row);
     if (!proven && proven.error().code == Code::E_PROOF) return proven.error();
     // Others vote by now than the trust policy says, or the node makes it up.
     if (!proven && shell.policy_path()) is_settled = false;

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
 #include "ledger/proof/bundle.h"
@@ -10,7 +11,8 @@ namespace circula::cli {
 
 bool NameProofs::verify(const std::string& bundle) {
   if (!policy_) return false;
-  const auto verdict = ledger::verify_bundle(bundle, *policy_);
+  const auto verdict = client_ != nullptr ? verify_current(*client_, ledger::verify_bundle, bundle, *policy_)
+                                          : ledger::verify_bundle(bundle, *policy_);
   if (!verdict.result() || !verdict.facts->value) return false;
   const std::string& subject = verdict.bundle->subject;
   const ledger::BlockEntry& block = verdict.bundle->block.entry;

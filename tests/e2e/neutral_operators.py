@@ -157,9 +157,14 @@ def replace_voter(market, cleanup, leaving, owner):
     market.port = nodes[0].port
 
 
-def renew_policy(market):
+def commands_follow_the_voters(market, founding_policy):
+    """None of the founders votes any more."""
+    named = market.file(founding_policy)
+    market.run("buyer", "history", "@buyer", "--policy", named)
+    assert named.read_text() == founding_policy
+
     def is_renewed():
-        market.run("exchange-a", "policy", "renew", "--genesis", market.net / "genesis.json", "--yes")
+        market.run("buyer", "history", "@buyer")
         current = re.findall(rb"(?m)^witness .*", market.client().ask("GET", "/v1/policy").body)
         assert len(current) == len(nodes)
         return all(voter in (market.net / "policy.txt").read_bytes() for voter in current)
@@ -249,6 +254,7 @@ with postgres() as server, growing_market(voters=3) as market, contextlib.ExitSt
     founding_warns_only_of_other_layouts(market)
     for operator in "host-b", "host-c":
         market.admit_institution(operator, "node_operator")
+    founding_policy = (market.net / "policy.txt").read_text()
     with under_load(market):
         for leaving, owner in (3, "bank"), (2, "host-b"), (1, "host-c"):
             replace_voter(market, cleanup, leaving, owner)
@@ -256,7 +262,7 @@ with postgres() as server, growing_market(voters=3) as market, contextlib.ExitSt
         failed = nodes.pop()
         failed.process.kill()
         replace_voter(market, cleanup, failed.id, failed.owner)
-    renew_policy(market)
+    commands_follow_the_voters(market, founding_policy)
     returning = Node(market, "exchange-b", nodes[0].owner, nodes[0].config)
     assert WARNING in " ".join(market.output("bank", "voter", "add", returning.invite, "--dry-run").split())
     contract = the_exchange_does_its_job(market, server)

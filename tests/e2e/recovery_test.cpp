@@ -73,6 +73,11 @@ TEST_F(Recovery, one_voter_goes_on_and_the_others_follow_until_they_vote_again) 
   start(5);
   ASSERT_TRUE(becomes(5, "/checkpoint/size", status(1, "/checkpoint/size"))) << read_text(log(5));
 
+  // Accepting a recovery once suffices to follow the changes after it.
+  const std::string accepting = file("policy.txt");
+  fs::copy_file(net() + "/policy.txt", accepting);
+  ASSERT_EQ(as("provider", {"policy", "renew", "--recovery", plan, "--policy", accepting}).exit, 0);
+
   const std::string draft = file("promote.json");
   const Ended drafted = as("exchange-b", {"voter", "promote", "2", "-o", draft});
   ASSERT_EQ(drafted.exit, 0) << drafted.err;
@@ -84,6 +89,9 @@ TEST_F(Recovery, one_voter_goes_on_and_the_others_follow_until_they_vote_again) 
   (void)submit_asset("with two voters");
   EXPECT_EQ(as("provider", {"history", before}).exit, 7) << "by voters whom the founding does not name";
   EXPECT_EQ(as("provider", {"policy", "renew"}).exit, 7) << "people accept a recovery, no node proves it";
+  const Ended followed = as("provider", {"history", before, "--policy", accepting});
+  EXPECT_EQ(followed.exit, 0) << followed.err;
+  EXPECT_NE(followed.err.find("The voters have changed"), std::string::npos) << followed.err;
   const Ended renewed = as("provider", {"policy", "renew", "--recovery", plan});
   EXPECT_EQ(renewed.exit, 0) << renewed.err;
   for (const std::string& asset : {before, after}) {

@@ -282,6 +282,35 @@ TEST_F(LyingNode, cannot_name_the_voters_of_a_renewed_policy) {
   EXPECT_EQ(ledger::test::read_text(policy_), later);
 }
 
+TEST_F(LyingNode, cannot_make_a_command_follow_voters_to_whom_nobody_handed_over) {
+  rename("buyer", 1);
+  const ledger::testing::TestChain another({.voters = 7});
+  const std::string trusted = ledger::policy_file(chain.genesis(), another.genesis().configuration());
+  ledger::test::write_text(policy_, trusted);
+  ASSERT_EQ(ask({"context", "set", "--trust", policy_}, false).exit, 0);
+  std::atomic<bool> has_asked = false;
+  ask_instead_ = [&](Request& request) { has_asked = has_asked || request.path == "/v1/voters"; };
+  EXPECT_EQ(ask({"proof", "org/" + chain.oid("buyer")}, false).exit, 7);
+  EXPECT_TRUE(has_asked);
+  EXPECT_EQ(ledger::test::read_text(policy_), trusted);
+}
+
+TEST_F(LyingNode, that_cannot_look_is_not_taken_to_have_found_nothing) {
+  rename("buyer", 1);
+  alter("/v1/tasks", [](boost::json::object& answer) { answer.erase("subjects"); });
+  EXPECT_NE(ask({"tasks"}).err.find("malformed list"), std::string::npos);
+
+  alter_ = [](const std::string& path, Response& response) {
+    if (path.starts_with("/v1/subjects/frozen/") || path.starts_with("/v1/subjects/title/"))
+      response = Response::problem(error(Code::E_UNAVAILABLE, "the disk is busy"), "");
+  };
+  EXPECT_NE(ask({"show", "org/" + chain.oid("buyer")}).out.find("Freezes are unknown"), std::string::npos);
+  // The draft would have erased the title's remarks.
+  const CommandRun noted = ask({"draft", "certify", "note", "as-" + std::string(26, '0'), "--national-no",
+                                "1", "-o", scratch_ / "note.json"});
+  EXPECT_NE(noted.err.find("the disk is busy"), std::string::npos) << noted.err;
+}
+
 // 100 for the buyer on each of five days.
 class StatementsOfNodes : public LyingNode {
  protected:

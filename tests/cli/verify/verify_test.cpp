@@ -239,13 +239,13 @@ TEST_F(VerifiedFiles, of_before_a_change_of_voters_are_judged_by_the_policy_of_t
   EXPECT_PRED2(has, unknown.out, "This is not evidence of misconduct");
   EXPECT_PRED2(lacks, unknown.out + unknown.err, kAccusation);
 
-  write_text(kept_policy_path(policy_, 1'000), of_then);
+  write_text(policy_ + ".until-1000", of_then);
   const CommandRun known = verify(file);
   EXPECT_EQ(known.exit, 0) << known.out;
   EXPECT_PRED2(has, known.out, "VERIFIED offline with " + policy_ + ".until-1000");
 
   // Who has left may still have the keys, and sign what never was.
-  std::filesystem::rename(kept_policy_path(policy_, 1'000), kept_policy_path(policy_, 1));
+  std::filesystem::rename(policy_ + ".until-1000", policy_ + ".until-1");
   EXPECT_EQ(verify(file).exit, 7);
 }
 
@@ -256,7 +256,7 @@ TEST_F(VerifiedFiles, prefer_the_policy_that_lists_all_their_signers) {
   now.quorum = crypto::Policy::kNoQuorum;
   write_text(policy_, now.format());
   EXPECT_EQ(verify(file).exit, 0);
-  write_text(kept_policy_path(policy_, 1'000), earlier);
+  write_text(policy_ + ".until-1000", earlier);
   EXPECT_PRED2(has, verify(file).out, "VERIFIED offline with " + policy_ + ".until-1000");
 }
 

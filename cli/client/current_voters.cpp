@@ -1,0 +1,87 @@
+#include "cli/client/current_voters.h"
+
+#include <algorithm>
+
+#include "cli/client/policy_file.h"
+#include "cli/shell/language.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/genesis_file.h"
+#include "node/runtime/clock.h"
+
+namespace circula::cli {
+namespace {
+
+// An edited policy can accept every checkpoint without ever listing all its signers.
+constexpr std::uint64_t kVotersRecheckMs = 60'000;
+
+// Most members have no genesis file, but the chain id is its hash.
+Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path) {
+  CIRCULA_TRY(const auto text, client.get_text("/v1/genesis"));
+  CIRCULA_TRY(const auto file, ledger::read_genesis_file(text));
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  const std::string chain_id = crypto::to_hex(genesis.chain_id().view());
+  if (!home.settings.chain_id.empty() && home.settings.chain_id != chain_id)
+    return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}", chain_id,
+                                            home.settings.chain_id));
+  CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, kept_recoveries(path)));
+  CIRCULA_TRY(const auto voters, client.get_text("/v1/voters"));
+  CIRCULA_TRY(auto proven, node::verify_voters_file(genesis, voters, recoveries));
+  return VoterHistory{std::move(genesis), std::move(proven)};
+}
+
+// A file that the user named for one command is never changed.
+Result<void> adopt_voters(Shell& shell, const Home& home, const std::string& path,
+                          const VoterHistory& history, const RequiredWitnesses& witnesses) {
+  Terminal& terminal = shell.terminal();
+  if (!shell.json()) terminal.complain(majority_handovers_text(terminal, history.proven));
+  if (path == home.resolve(home.settings.policy) && replace_policy(path, history)) {
+    if (!shell.json()) terminal.note(tr("The voters have changed; renewed {} from their proof", path));
+    return {};
+  }
+  if (!shell.json())
+    terminal.note(tr("The voters have changed. To verify new proofs offline, update {} with `{}`", path,
+                     shell.next_command({"policy", "renew"})));
+  return shell.override_policy(history.policy_text(witnesses));
+}
+
+Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std::string_view checkpoint) {
+  Shell& shell = client.shell();
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto path, shell.policy_path());
+  CIRCULA_TRY(const auto text, shell.policy_text());
+  CIRCULA_TRY(const auto history, fetch_voter_history(client, home, path));
+  const Error outdated =
+      error(Code::E_UNAVAILABLE, "the node's checkpoint is from before a change of voters");
+  if (history.ends_before(text)) return outdated;
+  if (!history.includes(policy)) return {};
+  const RequiredWitnesses witnesses = required_witnesses(policy);
+  const auto& voters = history.proven.voters;
+  if (history.policy_of(voters.back(), witnesses).format() != policy.format()) {
+    CIRCULA_TRY(adopt_voters(shell, home, path, history, witnesses));
+  }
+  const auto have_signed = [&](const auto& some) {
+    return history.policy_of(some, {}).accept(checkpoint).has_value();
+  };
+  if (!have_signed(voters.back()) && std::ranges::any_of(voters, have_signed)) return outdated;
+  return {};
+}
+
+}  // namespace
+
+Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint) {
+  thread_local std::uint64_t next_check_ms = 0;
+  CIRCULA_TRY(auto policy, client.shell().trust_policy());
+  const bool is_accepted = policy.accept(checkpoint).has_value();
+  if (is_accepted) {
+    if (ledger::unlisted_signatures(policy, checkpoint) == 0 || node::mono_ms() < next_check_ms)
+      return policy;
+    next_check_ms = node::mono_ms() + kVotersRecheckMs;
+  }
+  const auto followed = follow_voters(client, policy, checkpoint);
+  if (followed) return client.shell().trust_policy();
+  if (!is_accepted && ledger::outcome_row(followed.error().code).retryable) return followed.error();
+  return policy;
+}
+
+}  // namespace circula::cli
