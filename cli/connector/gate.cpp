@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "crypto/try.h"
+#include "ledger/trade/monthly.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli::connector {
@@ -17,6 +18,19 @@ constexpr std::size_t kLookupsPerClientMax = ledger::kEntitlementQuestionsMax;
 constexpr std::chrono::milliseconds kLookupInterval{50};
 constexpr std::uint64_t kIdleMs = 600'000;
 constexpr std::uint64_t kProvingMsPerRefresh = 1000;
+// Requests wait for their month to start, and leave some of the gateway's connections to others.
+constexpr std::uint64_t kHoldMs = 20'000;
+constexpr std::size_t kHeldMax = 900;
+constexpr std::chrono::milliseconds kHeldRefreshInterval{250};
+
+// A month cannot be started in advance. Until the seller's first count is proven, its hold is not pinned.
+bool awaits_month(const Decision& decision) {
+  const auto* first = decision.key ? decision.deal->milestone(1) : nullptr;
+  if (first == nullptr || !ledger::is_metered(*first)) return false;
+  if (decision.api) return decision.now_s() >= decision.api->end_s;
+  return decision.api.error().code == Code::E_NOT_DELIVERED ||
+         decision.api.error().code == Code::E_UNAVAILABLE;
+}
 
 Error ledger_unreachable() { return error(Code::E_UNAVAILABLE, "the connector cannot reach the ledger"); }
 Error connector_busy() {
@@ -32,11 +46,17 @@ Gate::Gate(Site& site, std::map<std::string, Seconds> revocations)
       revocations_(std::move(revocations)),
       admitter_("admit"),
       refresher_(
-          "refresh", [this] { refresh(); }, kPollInterval) {
+          "refresh",
+          [this] {
+            refresh();
+            release_held();
+          },
+          kPollInterval) {
   refresher_.post([] {});
 }
 
 void Gate::stop() {
+  is_stopping_ = true;
   admitter_.stop();
   refresher_.stop();
 }
@@ -73,7 +93,34 @@ void Gate::admit(std::string_view text, Scope scope, const std::string& client, 
       good = enqueue(*token, client, done);
   }
   if (!good) return done(good.error());
-  if (entry) done(Pass{*token, std::move(entry)});
+  if (entry) hand_over({*token, std::move(entry)}, done);
+}
+
+// A month that cannot start delays only the requests of its first kHoldMs.
+void Gate::hand_over(const Pass& pass, const Admitted& done) {
+  {
+    const node::Lock lock(mutex_);
+    Entry& entry = *pass.entry;
+    if (!awaits_month(*entry.decision))
+      entry.hold_until_ms = 0;
+    else if (entry.hold_until_ms == 0)
+      entry.hold_until_ms = node::mono_ms() + kHoldMs;
+    if (node::mono_ms() < entry.hold_until_ms && held_.size() < kHeldMax && !is_stopping_) {
+      if (held_.empty()) refresher_.post([] { std::this_thread::sleep_for(kHeldRefreshInterval); });
+      held_.emplace_back(pass, done);
+      return;
+    }
+  }
+  done(pass);
+}
+
+void Gate::release_held() {
+  std::vector<std::pair<Pass, Admitted>> held;
+  {
+    const node::Lock lock(mutex_);
+    held.swap(held_);
+  }
+  for (const auto& [pass, done] : held) hand_over(pass, done);
 }
 
 Result<void> Gate::enqueue(const Token& token, const std::string& client, const Admitted& done) {
@@ -123,7 +170,7 @@ void Gate::look_up() {
       if (decisions) entry = remember(lookup.claimant, (*decisions)[at]);
     }
     for (const auto& [token, done] : lookup.waiting)
-      done(entry ? Result<Pass>(Pass{token, *entry}) : entry.error());
+      entry ? hand_over({token, *entry}, done) : done(entry.error());
   }
   std::this_thread::sleep_until(next);
 }

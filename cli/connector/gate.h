@@ -7,6 +7,7 @@
 // Thread rule: any thread. Only revoke() blocks.
 #pragma once
 
+#include <atomic>
 #include <deque>
 #include <unordered_map>
 
@@ -20,6 +21,7 @@ class Gate {
   struct Entry {
     DecisionPtr decision;
     std::uint64_t used_ms = 0;
+    std::uint64_t hold_until_ms = 0;  // 0 unless a request has waited for the current month to start
   };
 
  public:
@@ -33,7 +35,8 @@ class Gate {
 
   Gate(Site& site, std::map<std::string, Seconds> revocations);
 
-  // Calls back at once, or on another thread after a lookup. `client` is the address that shares a limit of lookups.
+  // Calls back at once, or on another thread after a lookup or the start of a metered month. `client` is the address
+  // that shares a limit of lookups.
   void admit(std::string_view token, Scope scope, const std::string& client, const Admitted& done);
   // The current decision, if it allows `way` now.
   [[nodiscard]] Result<DecisionPtr> check(const Pass& pass, Way way);
@@ -58,6 +61,8 @@ class Gate {
       CIRCULA_REQUIRES(mutex_);
   [[nodiscard]] Result<std::shared_ptr<Entry>> remember(const Claimant& claimant, const DecisionPtr& decision)
       CIRCULA_REQUIRES(mutex_);
+  void hand_over(const Pass& pass, const Admitted& done);
+  void release_held();
   void look_up();
   void refresh();
 
@@ -68,8 +73,10 @@ class Gate {
   std::unordered_map<std::string, Token> tokens_ CIRCULA_GUARDED_BY(mutex_);
   std::map<Claimant, std::shared_ptr<Entry>> entries_ CIRCULA_GUARDED_BY(mutex_);
   std::deque<Lookup> lookups_ CIRCULA_GUARDED_BY(mutex_);
+  std::vector<std::pair<Pass, Admitted>> held_ CIRCULA_GUARDED_BY(mutex_);
   std::map<std::string, Seconds> revocations_ CIRCULA_GUARDED_BY(mutex_);
   std::optional<std::uint64_t> answered_ms_ CIRCULA_GUARDED_BY(mutex_);
+  std::atomic<bool> is_stopping_ = false;
   node::Worker admitter_, refresher_;
 };
 

@@ -1,14 +1,14 @@
-// Counts the gateway's logs, enforces the budgets of metered contracts, and submits their totals.
+// Counts the gateway's logs, checks them against the admitted calls, and submits the totals of metered contracts.
 //
-// The logs are the only record of calls, so a kill loses no count. A count that the logs may not support is reported
-// and never submitted, because a final count cannot be changed.
-// Thread rule: allowances() from any thread; the rest runs on a thread of its own.
+// Only the logs show which calls succeeded. A final count cannot be changed, so one that they may not support is reported
+// and left to a person.
+// Thread rule: allowances() from any thread; the rest runs on threads of its own.
 #pragma once
 
 #include "cli/connector/allowances.h"
+#include "cli/connector/gateway_logs.h"
 #include "cli/connector/site.h"
 #include "cli/connector/token.h"
-#include "cli/metering/call_counter.h"
 #include "node/runtime/worker.h"
 
 namespace circula::cli::connector {
@@ -21,29 +21,36 @@ class Meter {
   [[nodiscard]] std::shared_ptr<Allowances> allowances(const std::string& title, Seconds time_s);
 
  private:
-  struct Schedule {
-    Seconds counted_s = 0;  // by the chain's clock
+  struct Api {
+    GatewayLogs logs;
+    Seconds checked_s = 0, submitted_s = 0;  // by the chain's clock
     std::uint64_t scanned_ms = 0;
     bool has_failed = false;
   };
+  struct Round {
+    const ApiConfig& api;
+    GatewayLogs& logs;
+    Seconds now_s;
+    bool submits_totals;
+    std::vector<Problem> problems = {};
+  };
 
   void poll();
-  [[nodiscard]] Result<void> count_running(const ApiConfig& api, Seconds now_s, bool submits,
-                                           std::vector<Problem>& problems);
-  [[nodiscard]] Result<void> close_previous(const ApiConfig& api, Seconds now_s,
-                                            std::vector<Problem>& problems);
-  [[nodiscard]] Result<std::vector<MeteredContract>> running_contracts(const ApiConfig& api,
-                                                                       ledger::Period month);
-  [[nodiscard]] Result<void> submit_counts(std::span<const MeteredContract> contracts, CallCounts& counts,
-                                           const CountingRules& rules, std::vector<Problem>& problems);
+  void save();
+  [[nodiscard]] Result<void> count_month(Round& round, ledger::Period month);
+  [[nodiscard]] Result<std::vector<MeteredContract>> open_contracts(Round& round, ledger::Period month);
+  [[nodiscard]] Result<CallCounts> scan(Round& round, std::span<const MeteredContract> contracts,
+                                        ledger::Period month);
+  [[nodiscard]] Result<void> submit_count_steps(Round& round, std::vector<ContractStep>& steps,
+                                                bool are_final);
 
   Site& site_;
   Uplink uplink_;
-  std::map<std::string, Schedule> schedules_;  // by title
+  std::map<std::string, Api> apis_;  // by title
   node::Mutex mutex_;
   std::map<std::pair<Seconds, std::string>, std::shared_ptr<Allowances>> allowances_
       CIRCULA_GUARDED_BY(mutex_);
-  node::Worker worker_;
+  node::Worker saver_, worker_;  // apart, because a scan can take minutes
 };
 
 }  // namespace circula::cli::connector

@@ -138,9 +138,8 @@ Result<boost::json::object> Routes::api_of(const Gate::Pass& pass) {
     return error(Code::E_NOT_DELIVERED, "the provider has not connected an API for this deal");
   boost::json::object view{{"url", api->url}};
   if (!decision->api->units_max) return view;
-  CIRCULA_TRY(const auto calls,
-              meter_.allowances(api->title, decision->time_s)->remaining(pass.token.subject, *decision->api));
-  view["remaining_calls"] = std::to_string(calls);
+  view["remaining_calls"] = std::to_string(
+      meter_.allowances(api->title, decision->time_s)->remaining(pass.token.subject, *decision->api));
   return view;
 }
 
@@ -174,21 +173,23 @@ Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& 
                  "the gateway names an API that is not in the connector's configuration");
   }
   const auto checked = gate_.check(pass, &Decision::api);
-  // Such as in the first seconds of a month, which a client should retry.
+  // The seller is about to deliver, so a client should retry.
   if (!checked && checked.error().code == Code::E_NOT_DELIVERED)
     return error(Code::E_UNAVAILABLE, checked.error().detail);
   if (!checked) return checked.error();
   const Decision& decision = **checked;
   if (decision.title != title) return error(Code::E_NOT_PARTY, "the token is for another product");
-  if (decision.api->units_max) {
-    CIRCULA_TRY(meter_.allowances(title, decision.time_s)->take(pass.token.subject, *decision.api));
-  }
+  const Seconds time_s = std::min(decision.now_s(), decision.api->end_s - 1);
   Response response;
+  if (decision.api->units_max) {
+    const auto month = meter_.allowances(title, time_s);
+    CIRCULA_TRY(month->take(pass.token.subject, *decision.api));
+    response.on_sent = [month, contract = pass.token.subject, time_s] { month->confirm(contract, time_s); };
+  }
   response.status = 204;
   response.is_bare = true;
-  response.headers = {
-      {"Circula-Contract", pass.token.subject},
-      {"Circula-Time", ledger::format_time(std::min(decision.now_s(), decision.api->end_s - 1))}};
+  response.headers = {{"Circula-Contract", pass.token.subject},
+                      {"Circula-Time", ledger::format_time(time_s)}};
   return response;
 }
 

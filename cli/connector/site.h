@@ -8,6 +8,7 @@
 #include "cli/connector/problems.h"
 #include "cli/connector/store.h"
 #include "cli/metering/contract_batch.h"
+#include "crypto/try.h"
 
 namespace circula::cli::connector {
 
@@ -31,6 +32,12 @@ struct Uplink {
       : shell(site.nodes.shell()), client(site.nodes.for_service(shell, timeout)), names(client, site.home) {}
   Uplink(const Uplink&) = delete;
   Uplink& operator=(const Uplink&) = delete;
+
+  // Starts a round of work, at a node that is up to date.
+  [[nodiscard]] Result<ledger::Seconds> now_s() {
+    CIRCULA_TRY(client.choose_current_node());
+    return billing_time(names);
+  }
 
   // Signs with the system key alone, whatever other keys the home has.
   [[nodiscard]] Result<void> submit(RecordInput record, std::span<ContractStep> steps) {

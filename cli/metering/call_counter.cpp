@@ -139,6 +139,10 @@ class CallCounter {
     const std::size_t hash = std::hash<std::string_view>()(line.text);
     files_.back().checksum += hash;
     if (!rules_.month.contains(call.time)) return note(counts_.other_months, line);
+    if (call.time >= rules_.recent_from) {
+      if (const auto [id, differs_in_case] = keys_.find(call.key); !id.empty())
+        ++counts_.recent[std::string(id)];
+    }
     if (!rules_.billable.test(call.status)) return note_unbilled(counts_.not_billable, line, call);
     if (call.method.empty() && !rules_.methods.empty())
       return error(Code::E_FORMAT, "the line has no HTTP method, so --method cannot be applied");

@@ -32,6 +32,7 @@ struct CountingRules {
   bool is_final = false;  // an incomplete last line is an error only then
   std::string selected_contract = {};
   std::ostream* extract = nullptr;  // receives the selected contract's lines
+  ledger::Seconds recent_from = ledger::kTimeMax;
 };
 
 struct ContractCalls {
@@ -50,6 +51,7 @@ struct NotedLines {
 struct CallCounts {
   std::map<std::string, ContractCalls, std::less<>> by_contract;
   std::map<std::string, std::uint64_t> unbilled;  // by contract: its calls with other statuses or methods
+  std::map<std::string, std::uint64_t> recent;  // by contract: all its calls since CountingRules::recent_from
   NotedLines other_months, not_billable, other_methods, without_key, unknown_key, unreadable, diagnostics,
       holes;
   NotedLines other_case;  // counted, unlike the above

@@ -254,7 +254,9 @@ asio::awaitable<bool> HttpServer::State::serve_one(HttpShard& shard, HttpConnect
   if (!response.is_bare) response.headers.emplace_back("Trace-Id", trace);
   // Who may not listen would otherwise wait among those who ask, and take their room.
   const bool keep_alive = arrived.keep_alive && !lacks_room && !(response.stream && arrived.http_1_0);
+  const std::function<void()> on_sent = std::move(response.on_sent);
   const bool written = co_await write_response(shard, connection, std::move(response), arrived, keep_alive);
+  if (written && on_sent) on_sent();
   co_return written&& keep_alive;
 }
 

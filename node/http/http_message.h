@@ -64,6 +64,8 @@ struct Response {
   std::function<bool()> is_withdrawn = {};
   // A 204 with `headers` alone, for a gateway that parses one for each call.
   bool is_bare = false;
+  // Called on the network thread once the kernel has the whole response.
+  std::function<void()> on_sent = {};
 
   [[nodiscard]] static Response json(std::uint16_t status, std::string text);
   [[nodiscard]] static Response text(std::uint16_t status, std::string text);

@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Metered calls through a real nginx with the guide's configuration, from the first call to the vendor's income."""
 import collections
+import contextlib
 import gzip
 import http.client
 import http.server
 import itertools
 import json
 import shutil
+import signal
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -15,6 +17,7 @@ from typing import Any
 
 from connector_market import GATEWAY, ROOT, ConnectorTest, api_setting, ask, await_value, gateway_site, is_listening
 from connector_market import bearer, selling, sha256
+from one_node import run
 from reverse_proxy import free_port, nginx
 
 CLIENTS = 32
@@ -61,6 +64,7 @@ class Gateway(ConnectorTest):
         self.log = self.logs / "calls.log"
         self.connector.configure(api_setting(self.offer.product, self.logs))
         site = gateway_site(self.connector, self.offer.product, self.port, api.server_port, self.logs)
+        site = site.replace("location / {", "location / { client_max_body_size 20m;")
         self.enterContext(nginx(self.seller.folder(), site))
         await_value(lambda: is_listening(self.port), True)
 
@@ -242,12 +246,65 @@ class Gateway(ConnectorTest):
         [bill] = self.market.run("exchange-a", "bill-run", "--invoices", self.seller.document())["contracts"]
         self.assertEqual(bill["amount_minor"], "1000")
 
-    def test_a_month_whose_calls_were_never_logged_is_not_closed_with_zero(self) -> None:
+    def test_one_unlogged_call_is_reported_and_leaves_the_final_count_to_a_person(self) -> None:
         self.begin()
+        self.make_calls(3)
         self.assertEqual(self.connector.authorise(self.offer.product, self.key), "204")
+        self.make_calls(20)
+        self.connector.restart()
+        self.seller.advance("--by", "30m")
+        self.connector.await_problem("uncounted", self.contract)
+        self.make_calls(2)
         self.seller.advance("--to", "2026-04-01T01:00:00+08:00")
+        self.await_count(25, final=False)
+        self.connector.await_problem("uncounted", self.contract)
+        self.market.run("provider", "usage", self.log, "--month", "2026-03", "--final", "--allow-gaps")
+        self.await_count(25, final=True)
+        self.seller.advance("--by", "30m")
+        await_value(self.connector.problems, [])
+
+    def test_neither_a_stray_log_nor_a_restart_nor_a_new_month_refuses_a_call(self) -> None:
+        self.begin("2026-03..2026-04", budget="20.00")
+        self.seller.fund(self.contract, 2)
+        self.make_calls(5)
+        stray = Path(shutil.copy(self.log, self.logs / "calls.log.bak"))
+        self.connector.restart()
+        self.make_calls(1)
         self.connector.await_problem("uncounted", self.offer.product)
-        self.await_count(0, final=False)
+        self.await_remaining(CALLS - 6)
+        self.connector.kill()
+        self.seller.advance("--to", "2026-04-01T00:00:00+08:00")
+        self.connector.start()
+        self.make_calls(2)
+        stray.unlink()
+        self.seller.advance("--by", "1h")
+        self.await_count(6, final=True)
+        self.await_count(2, month=2)
+
+    def test_a_buyer_cannot_keep_the_month_open_by_hanging_up(self) -> None:
+        self.begin()
+        self.connector.process.send_signal(signal.SIGSTOP)
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port)) as connection:
+            connection.request("GET", "/now", headers=bearer(self.key))
+            self.call(method="OPTIONS")  # by its answer, nginx has handled the earlier event
+        self.call(method="OPTIONS")
+        self.connector.process.send_signal(signal.SIGCONT)
+        self.await_remaining(CALLS - 1)
+        await_value(self.logged, 1)
+
+    def test_a_large_request_passes_where_the_api_allows_it(self) -> None:
+        self.begin()
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port)) as connection:
+            connection.request("POST", "/now", bytes(2 << 20), bearer(self.key))
+            self.assertEqual(connection.getresponse().status, 200)
+
+    def test_counting_continues_after_the_node_has_restarted(self) -> None:
+        self.begin()
+        self.make_calls(3)
+        for command in "down", "up":
+            run(command, "--dir", self.market.net, CIRCULA_HOME=str(self.seller.directory))
+        self.seller.advance("--to", "2026-04-01T01:00:00+08:00")
+        self.await_count(3, final=True)
 
 
 if __name__ == "__main__":

@@ -31,6 +31,7 @@ class MockNode(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), MockRequest)
         self.node, self.url, self.closed = node, f"http://127.0.0.1:{self.server_port}", threading.Event()
         self.respond: Callable[[str, bytes], Response] = self.relay
+        self.asked = threading.local()
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def relay(self, target: str, body: bytes) -> Response:
@@ -67,6 +68,7 @@ class MockRequest(http.server.BaseHTTPRequestHandler):
     server: MockNode
 
     def do_GET(self) -> None:
+        self.server.asked.wants_latest = self.headers["Ledger-Min-Seq"] == "latest"
         status, body = self.server.respond(self.path, self.rfile.read(int(self.headers["Content-Length"] or 0)))
         with contextlib.suppress(ConnectionError):
             self.send_response(status)
@@ -110,6 +112,17 @@ class Nodes(MockedTest):
                     self.connector.await_access(token, "403 E_FROZEN")
                 finally:
                     self.seller.unfreeze(order)
+
+    def test_deliveries_continue_when_the_first_node_is_cut_off_from_the_others(self) -> None:
+        def outdated(target: str, body: bytes) -> Response:
+            if self.mock.asked.wants_latest:
+                return 503, b'{"code": "E_UNAVAILABLE"}'
+            return (200, b'{"subjects": []}') if target.startswith("/v1/tasks") else self.mock.relay(target, body)
+
+        self.mock.respond = outdated
+        self.connector.configure(f'nodes = ["{self.mock.url}", "{self.mock.node.origin}"]')
+        _, contract = self.sell(self.seller.file("a.csv", b"1"))
+        self.assertEqual(self.download(contract).read_bytes(), b"1")
 
     def test_without_a_node_decisions_last_for_cache_seconds(self) -> None:
         self.connector.configure(self.only_mock, "cache_seconds = 3600")
