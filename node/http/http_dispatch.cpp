@@ -224,6 +224,7 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
                                                           ArrivedRequest& arrived) const {
   Dispatched out;
   out.request.headers = std::move(arrived.headers);
+  if (arrived.method != "GET") out.request.headers.erase("range");  // RFC 9110, 14.2
   out.request.body = std::move(arrived.body);
   out.request.remote =
       client_address(connection, out.request, options.address_header, options.origin.has_value());
