@@ -38,10 +38,10 @@ Result<void> check_file_name(std::string_view name) {
 }
 
 std::string attachment_named(std::string_view name) {
-  std::string ascii(name);
+  std::string plain(name);
   std::ranges::replace_if(
-      ascii, [](unsigned char c) { return c > '~' || c == '"' || c == '%'; }, '_');
-  return fmt::format("attachment; filename=\"{}\"; filename*=UTF-8''{}", ascii, percent_encoded(name));
+      plain, [](char c) { return c == '"' || c == '%'; }, '_');
+  return fmt::format("attachment; filename=\"{}\"; filename*=UTF-8''{}", plain, percent_encoded(name));
 }
 
 Result<void> check_own_store(const std::string& directory) {

@@ -16,7 +16,7 @@ inline constexpr std::size_t kFileNameBytesMax = 200;
 
 // E_FORMAT unless a recipient can safely save a file under this name.
 [[nodiscard]] Result<void> check_file_name(std::string_view name);
-// A Content-Disposition with the exact name, and one in ASCII for older clients (RFC 6266).
+// A Content-Disposition with the exact name, and one in raw UTF-8 for curl, which ignores `filename*` (RFC 6266).
 [[nodiscard]] std::string attachment_named(std::string_view name);
 // E_FILE if the directory is another user's, whose service could not read what this process writes there.
 [[nodiscard]] Result<void> check_own_store(const std::string& directory);

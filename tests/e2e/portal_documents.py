@@ -212,7 +212,7 @@ class Documents(PortalTest):
             self.assertEqual(response.headers["X-Content-Type-Options"], "nosniff")
             self.assertRegex(response.headers["Cache-Control"], "no-store|private")
             disposition = response.headers["Content-Disposition"]
-            self.assertRegex(disposition, r"""^attachment(; filename="[ !#-~]*")?; filename\*=UTF-8''[\w%.~-]+$""")
+            self.assertRegex(disposition, r"""^attachment(; filename="[^"\\]*")?; filename\*=UTF-8''[\w%.~-]+$""")
             self.assertEqual(unquote(disposition.split("''")[1]), name)
         self.assertRegex(self.portal.stranger.get("/circula.html").headers["Content-Disposition"], "^attachment")
 
