@@ -6,8 +6,10 @@
 #include <atomic>
 
 #include "cli/client/node_client.h"
+#include "cli/service/certificate.h"
 #include "cli/service/config.h"
 #include "node/http/http_server.h"
+#include "node/runtime/mutex.h"
 
 namespace circula::cli::service {
 
@@ -16,7 +18,10 @@ namespace circula::cli::service {
 [[nodiscard]] Result<NodeClient> prepare(Shell& shell, const Home& home, const Config& config,
                                          const std::string& key_name);
 
+// Host::listen() makes it also fail while the host's certificate is expired.
 [[nodiscard]] node::Route readiness_route(std::function<bool()> is_ready);
+// The same route, which first responds with the error of `check`, if there is one.
+[[nodiscard]] node::Route also_requiring(node::Route readiness, std::function<Result<void>()> check);
 
 void gauge(prometheus::Registry& registry, const char* name, const char* help, auto value,
            const prometheus::Labels& labels = {}) {
@@ -24,7 +29,7 @@ void gauge(prometheus::Registry& registry, const char* name, const char* help, a
       static_cast<double>(value));
 }
 
-// Thread rule: the thread that made it, except for certificate_end_ms().
+// Thread rule: the thread that made it, except for the queries about the certificate.
 class Host {
  public:
   explicit Host(const Config& config);
@@ -44,14 +49,24 @@ class Host {
     return config_.origin.empty() ? server_->origin() : config_.origin;
   }
   [[nodiscard]] std::uint64_t certificate_end_ms() const { return certificate_end_ms_; }  // 0 without TLS
+  [[nodiscard]] std::optional<Certificate> certificate() const;
+  [[nodiscard]] Result<void> check_certificate_period() const;
+  // An error if the certificate's files have changed, and remain unusable.
+  [[nodiscard]] Result<void> renewal() const;
 
  private:
+  void adopt_certificate(node::HttpTls tls);
+  [[nodiscard]] Result<void> reload_certificate();
   void renew_certificate();
 
   const Config& config_;
   std::unique_ptr<node::HttpServer> server_;
   std::optional<node::HttpTls> tls_;
   std::atomic<std::uint64_t> certificate_end_ms_ = 0;
+  int failed_reloads_ = 0;  // in a row
+  mutable node::Mutex mutex_;
+  std::optional<Certificate> certificate_ CIRCULA_GUARDED_BY(mutex_);
+  Result<void> renewal_ CIRCULA_GUARDED_BY(mutex_);
 };
 
 }  // namespace circula::cli::service
