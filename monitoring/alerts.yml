@@ -204,8 +204,16 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: The connector at {{ $labels.instance }} refuses all requests, because no node answers
-          description: Check its setting nodes, and that its system key is valid.
+          summary: The connector at {{ $labels.instance }} serves nobody
+          description: GET /v1/problems on its operator port gives the cause. Check its nodes, system key and certificate.
+
+      - alert: CirculaConnectorDeliveriesStopped
+        expr: circula_connector_problems{kind=~"certificate|wrong_server"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The connector at {{ $labels.instance }} records no deliveries, because buyers could not download
+          description: Repair the certificate or proxy at http.origin. GET /v1/problems on its operator port gives the cause.
 
       - alert: CirculaConnectorStoreDamaged
         expr: circula_connector_problems{kind="damaged_store"} > 0
@@ -215,7 +223,7 @@ groups:
           description: GET /v1/problems on its operator port names the file. Publish it again, or repair the disk.
 
       - alert: CirculaConnectorProblem
-        expr: circula_connector_problems{kind!="damaged_store"} > 0
+        expr: circula_connector_problems{kind!~"damaged_store|certificate|wrong_server"} > 0
         for: 10m
         labels: {severity: warning}
         annotations:

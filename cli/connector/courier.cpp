@@ -64,31 +64,65 @@ Result<void> add_month(std::vector<ContractStep>& months, const std::string& con
 
 bool is_metered_api(const ApiConfig* api) { return api != nullptr && !api->logs.empty(); }
 
+// The deadline is exclusive.
+Seconds last_second(const Deal& deal, std::uint32_t n) { return deal.milestone(n)->due_s() - 1; }
+
+// The same content may be published again for another period, as when the data has not changed.
+bool has_filled_another(const Deal& deal, std::uint32_t n, const Publication& file) {
+  return !file.period.empty() && std::ranges::any_of(deal.deliveries, [&](const auto& other) {
+    return other.first != n && other.second.digests.contains(std::string(file.digest.text())) &&
+           ledger::day_key(last_second(deal, other.first)).starts_with(file.period);
+  });
+}
+
 }  // namespace
+
+std::vector<std::uint32_t> milestones_to_deliver(const boost::json::object& contract) {
+  std::vector<std::uint32_t> milestones;
+  for (const boost::json::value& listed : array_at(contract, "tasks")) {
+    const boost::json::object& task = object_in(listed);
+    const std::string action = text_at(task, "action");
+    if (!task.contains("blocked") && (action == "deliver" || action == "deliver_again" || action == "finish"))
+      milestones.push_back(static_cast<std::uint32_t>(number_at(task, "milestone")));
+  }
+  return milestones;
+}
+
+bool awaits_connector(const Deal& deal, std::uint32_t n) {
+  const proto::MilestoneState* milestone = deal.milestone(n);
+  if (milestone == nullptr || milestone->status() > proto::CONTRACT_STATUS_DELIVERING ||
+      milestone->suspended())
+    return false;
+  const auto begun = deal.deliveries.find(n);
+  return begun == deal.deliveries.end() || origin_in_process(begun->second.start.provider_process());
+}
 
 std::optional<Publication> file_for_milestone(const Deal& deal, std::uint32_t n,
                                               const Publications& for_contract,
                                               const Publications& for_title) {
-  // The deadline is exclusive.
-  const std::string month = ledger::month_key(deal.milestone(n)->due_s() - 1);
-  const auto of_month = [&](std::string_view wanted) {
-    return newest_matching(for_title, [&](const Publication& one) {
-      return one.version == deal.title_version && one.month == wanted;
+  const auto of_period = [&](std::string_view period) {
+    const auto newest = newest_matching(for_title, [&](const Publication& one) {
+      return one.version == deal.title_version && one.period == period;
     });
+    return newest && has_filled_another(deal, n, *newest) ? std::nullopt : newest;
   };
   auto file = newest_matching(for_contract, [&](const Publication& one) { return one.milestone == n; });
-  if (!file) file = of_month(month);
-  if (!file && n == 1) file = of_month("");
+  if (!file) file = of_period(ledger::day_key(last_second(deal, n)));
+  if (!file) file = of_period(ledger::month_key(last_second(deal, n)));
+  if (!file && n == 1) file = of_period("");
   const auto earlier = deal.deliveries.find(n);
   const bool was_rejected = file && earlier != deal.deliveries.end() &&
                             earlier->second.complete.content().digest() == file->digest.text();
   return was_rejected ? std::nullopt : file;
 }
 
-Courier::Courier(Site& site, std::string process, std::atomic<std::uint64_t>& delivered)
+Courier::Courier(Site& site, std::function<bool()> may_deliver, std::string process,
+                 std::atomic<std::uint64_t>& delivered)
     : site_(site),
+      may_deliver_(std::move(may_deliver)),
       process_(std::move(process)),
       uplink_(site, kWorkTimeout),
+      delivery_uplink_(site, kWorkTimeout),
       delivered_(delivered),
       worker_(
           "courier", [this] { poll(); }, kPollInterval) {
@@ -100,23 +134,38 @@ void Courier::poll() {
   Round round;
   const auto done = work(round);
   site_.problems.report("courier", ProblemKind::kLedger, "", done);
-  if (!done) return;
-  site_.problems.report("deliveries", std::move(round.problems));
-  deals_ = std::move(round.deals);
+  if (done) site_.problems.report("months", std::move(round.problems));
 }
 
 Result<void> Courier::work(Round& round) {
   CIRCULA_TRY(round.now_s, billing_time(uplink_.names));
   CIRCULA_TRY(const auto jobs, find_jobs(round));
   CIRCULA_TRY(find_new_months(round));
-  CIRCULA_TRY(submit(count_record(), round.months, round));
+  CIRCULA_TRY(submit(uplink_, count_record(), round.months, round));
   started_month_s_ = ledger::month_around(round.now_s).from;
+  if (!is_delivering_.exchange(true))
+    deliverer_.post([this, jobs, now_s = round.now_s] { deliver(jobs, now_s); });
+  return {};
+}
+
+void Courier::deliver(const std::vector<Job>& jobs, Seconds now_s) {
+  Round round{now_s};
+  const auto done = record_deliveries(jobs, round);
+  site_.problems.report("deliverer", ProblemKind::kLedger, "", done);
+  if (done) {
+    site_.problems.report("deliveries", std::move(round.problems));
+    deals_ = std::move(round.deals);
+  }
+  is_delivering_ = false;
+}
+
+Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& round) {
   for (std::size_t first = 0; first < jobs.size(); first += ledger::kEntitlementQuestionsMax) {
     const auto batch =
         std::span(jobs).subspan(first, std::min(ledger::kEntitlementQuestionsMax, jobs.size() - first));
     std::vector<std::string> ids;
     for (const Job& job : batch) ids.push_back(job.contract);
-    CIRCULA_TRY(const auto answer, ask_entitlements(uplink_.client, ids, {}, Freshness::kAny));
+    CIRCULA_TRY(const auto answer, ask_entitlements(delivery_uplink_.client, ids, {}, Freshness::kAny));
     for (std::size_t at = 0; at < batch.size(); ++at) {
       const auto planned = plan(batch[at], object_in(array_at(answer, "entitlements")[at]), round);
       if (planned) continue;
@@ -125,7 +174,13 @@ Result<void> Courier::work(Round& round) {
                                 batch[at].contract, planned.error()});
     }
   }
-  return submit(delivery_record(), round.deliveries, round);
+  if (round.deliveries.empty() || !may_deliver_()) return {};
+  // If the seller has withdrawn a file meanwhile, the next round plans again.
+  for (const auto& [job, digest] : round.files) {
+    CIRCULA_TRY(const bool is_served, site_.store.serves(job.contract, job.title, digest));
+    if (!is_served) return {};
+  }
+  return submit(delivery_uplink_, delivery_record(), round.deliveries, round);
 }
 
 // Leaves alone the products of which this connector knows nothing, and what a person has suspended.
@@ -139,13 +194,13 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
   std::vector<Job> jobs;
   for (const boost::json::value& item : subjects) {
     const boost::json::object& subject = object_in(item);
-    Job job{text_at(subject, "id"), text_at(object_at(subject, "fields"), "product"), {}};
+    Job job{text_at(subject, "id"), text_at(object_at(subject, "fields"), "product"),
+            milestones_to_deliver(subject)};
     const ApiConfig* api = site_.config.api_for(job.title);
     for (const boost::json::value& listed : array_at(subject, "tasks")) {
       const boost::json::object& task = object_in(listed);
       const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
       const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
-      if (action == "deliver" || action == "deliver_again" || action == "finish") job.milestones.push_back(n);
       if (action != "start_metering" || api == nullptr) continue;
       if (!is_metered_api(api))
         round.problems.push_back(
@@ -191,18 +246,12 @@ Result<void> Courier::plan(const Job& job, const boost::json::object& entitlemen
   }
   Deal& deal = round.deals[job.contract] = deals_[job.contract];
   if (deal.version == 0 || deal.version < number_at(entitlement, "version")) {
-    CIRCULA_TRY(deal, prove_deal(uplink_.client, job.contract));
+    CIRCULA_TRY(deal, prove_deal(delivery_uplink_.client, job.contract));
   }
   CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));
   if (deal.provider != site_.home.settings.oid || deal.title != title.id) return contradicted_node();
   for (const std::uint32_t n : job.milestones) {
-    const proto::MilestoneState* milestone = deal.milestone(n);
-    if (milestone == nullptr || milestone->status() > proto::CONTRACT_STATUS_DELIVERING ||
-        milestone->suspended())
-      continue;
-    const auto begun = deal.deliveries.find(n);
-    if (begun != deal.deliveries.end() && !origin_in_process(begun->second.start.provider_process()))
-      continue;  // by a person
+    if (!awaits_connector(deal, n)) continue;
     CIRCULA_TRY(const auto complete, consignment(deal, job, n, files, api, round));
     if (!complete) continue;
     round.deliveries.push_back(delivery_step(deal, n, *complete, process_));
@@ -220,6 +269,7 @@ Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& 
   CIRCULA_TRY(const auto for_title, site_.store.publications(job.title));
   if (const auto file = files ? file_for_milestone(deal, n, for_contract, for_title) : std::nullopt) {
     CIRCULA_TRY(site_.store.open(*file));
+    round.files.emplace_back(job, file->digest);
     set_digest(*complete.emplace().mutable_content(), file->digest, file->salt.has_value());
     complete->set_size_bytes(file->size_bytes);
   } else if (api && !milestone.rejected()) {
@@ -245,8 +295,9 @@ Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& 
 }
 
 // The dry run refuses what needs a person's signature, such as important data.
-Result<void> Courier::submit(const RecordInput& record, std::vector<ContractStep>& steps, Round& round) {
-  CIRCULA_TRY(uplink_.submit(record, steps));
+Result<void> Courier::submit(Uplink& uplink, const RecordInput& record, std::vector<ContractStep>& steps,
+                             Round& round) {
+  CIRCULA_TRY(uplink.submit(record, steps));
   for (const ContractStep& step : steps) {
     if (step.refusal) {
       round.problems.push_back({ProblemKind::kRefused, step.contract.id, *step.refusal});

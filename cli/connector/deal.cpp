@@ -43,6 +43,7 @@ Result<void> take_effect(Deal& deal, const ledger::HistoryRow& row) {
   } else if (effect.type == ledger::kEffectDeliveryCompleted) {
     CIRCULA_TRY(const auto completed, ledger::parse_canonical<proto::DeliveryCompleted>(fields));
     deal.deliveries[completed.n()].complete = completed.complete();
+    deal.deliveries[completed.n()].digests.insert(completed.complete().content().digest());
     deal.deliveries[completed.n()].is_acknowledged = false;
   } else if (effect.type == ledger::kEffectDeliveryAcknowledged) {
     CIRCULA_TRY(const auto acknowledged, ledger::parse_canonical<proto::DeliveryAcknowledged>(fields));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 
 #include "cli/client/node_client.h"
@@ -21,6 +22,7 @@ inline constexpr std::string_view kContactPath = "/circula-connector";
 struct Delivery {
   ledger::proto::DeliveryStart start;        // the latest
   ledger::proto::DeliveryComplete complete;  // the latest, even if it was rejected
+  std::set<std::string> digests;             // of every file that was delivered, even if it was rejected
   bool is_acknowledged = false;
 };
 

@@ -58,7 +58,8 @@ Result<boost::json::object> offered_file(Recipient& recipient) {
         file ? proven != nullptr &&
                    crypto::to_hex(crypto::as_bytes(proven->content().digest())) != text_at(*file, "digest")
              : file.error().code == Code::E_NOT_DELIVERED || file.error().code == Code::E_NOT_FUNDED ||
-                   file.error().code == Code::E_FROZEN || is_passing(file.error());
+                   file.error().code == Code::E_FROZEN || file.error().code == Code::E_NOT_FOUND ||
+                   is_passing(file.error());
     if (!is_outdated || attempt == kAttemptsMax) return file;
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
@@ -220,11 +221,29 @@ std::string download_text(Shell& shell, const Deal& deal, const WantedFile& want
                                                 "--milestone", std::to_string(wanted.milestone)}));
 }
 
-Result<int> download_file(Shell& shell, const Arguments& arguments) {
-  CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(auto client, NodeClient::make(shell));
-  Names names(client, home);
-  CIRCULA_TRY(const auto id, named_deal(names, arguments));
+// The acceptance period also runs while the file is frozen, withdrawn or unreachable.
+void warn_of_acceptance(NodeClient& client, const Home& home, const std::string& id,
+                        const Arguments& arguments) {
+  const auto deal = prove_deal(client, id);
+  if (!deal || deal->recipient != home.settings.oid) return;
+  Shell& shell = client.shell();
+  for (std::uint32_t n = 1; const auto* milestone = deal->milestone(n); ++n) {
+    const std::string number = std::to_string(n);
+    if (milestone->status() != ledger::proto::CONTRACT_STATUS_DELIVERED ||
+        deal->delivered_file(n) == nullptr || arguments.text("milestone", number) != number)
+      continue;
+    shell.terminal().complain(
+        tr("warning: milestone {} is deemed accepted at {}. If you cannot obtain its file, reject it before "
+           "then:\n  {}\n",
+           n, date_text(ledger::format_time(milestone->accept_until_s())),
+           shell.next_command({"submit", "acceptance", "reject", short_id(id), "--milestone", number,
+                               "--findings", "FILE"})));
+  }
+}
+
+Result<int> download_deal(Names& names, const std::string& id, const Arguments& arguments) {
+  NodeClient& client = names.client();
+  Shell& shell = client.shell();
   CIRCULA_TRY(await_files(client, id, kDeliveryPatience));
   CIRCULA_TRY(auto recipient, Recipient::make(client, id, arguments));
   CIRCULA_TRY(const auto file, offered_file(recipient));
@@ -245,6 +264,17 @@ Result<int> download_file(Shell& shell, const Arguments& arguments) {
                 {"acknowledged", acknowledge(names, recipient, wanted.milestone)}},
                download_text(shell, deal, wanted));
   return 0;
+}
+
+Result<int> download_file(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home);
+  CIRCULA_TRY(const auto id, named_deal(names, arguments));
+  auto done = download_deal(names, id, arguments);
+  if (!done && !shell.json() && done.error().code != Code::E_FILE && done.error().code != Code::E_USAGE)
+    warn_of_acceptance(client, home, id, arguments);
+  return done;
 }
 
 constexpr Option kDownloadOptions[] = {

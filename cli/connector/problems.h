@@ -12,9 +12,21 @@
 
 namespace circula::cli::connector {
 
-enum class ProblemKind : std::uint8_t { kLedger, kUnproven, kNoFile, kDamagedStore, kRefused, kUncounted };
-inline constexpr std::string_view kProblemNames[] = {"ledger",        "unproven", "no_file",
-                                                     "damaged_store", "refused",  "uncounted"};
+enum class ProblemKind : std::uint8_t {
+  kLedger,
+  kUnproven,
+  kNoFile,
+  kDamagedStore,
+  kRefused,
+  kUncounted,
+  kCertificate,
+  kWrongServer,
+  kUnreachable,
+  kRenewal
+};
+inline constexpr std::string_view kProblemNames[] = {
+    "ledger",    "unproven",    "no_file",      "damaged_store", "refused",
+    "uncounted", "certificate", "wrong_server", "unreachable",   "renewal"};
 
 struct Problem {
   ProblemKind kind;
@@ -27,6 +39,12 @@ struct Problem {
 // For recipients, who must not learn the store's paths.
 [[nodiscard]] inline Error damaged_store() {
   return error(Code::E_UNAVAILABLE, "the seller's copy of the file is missing or damaged");
+}
+
+[[nodiscard]] inline Error withdrawn_file() {
+  return error(Code::E_NOT_FOUND,
+               "the provider has withdrawn this file; delete any copy, and reject the delivery to receive a "
+               "replacement, or contact the provider if you can no longer reject it");
 }
 
 [[nodiscard]] inline Error contradicted_node() {

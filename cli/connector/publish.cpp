@@ -61,6 +61,7 @@ Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) 
   const char* const misplaced = target.version != 0 && kind != ObjectKind::kProduct      ? "--product-version"
                                 : target.milestone != 0 && kind != ObjectKind::kContract ? "--milestone"
                                 : !target.month.empty() && !is_title                     ? "--month"
+                                : !target.date.empty() && !is_title                      ? "--date"
                                                                                          : nullptr;
   if (misplaced == nullptr) return {};
   return error(Code::E_USAGE, UserMessage("{} does not apply to {}; leave it out", misplaced, target.id));
@@ -68,8 +69,7 @@ Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) 
 
 }  // namespace
 
-Result<Publication> publish_file(Names& names, Store& store, const std::string& path,
-                                 const PublishTarget& target) {
+Result<Publication> plan_publication(Names& names, const std::string& path, const PublishTarget& target) {
   CIRCULA_TRY(const auto name, ledger::parse_object_name(target.id));
   CIRCULA_TRY(check_target_options(name.kind, target));
   if (std::filesystem::is_directory(path))
@@ -79,9 +79,11 @@ Result<Publication> publish_file(Names& names, Store& store, const std::string& 
   if (size_bytes == 0)
     return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
   Publication publication{std::filesystem::path(path).filename()};
+  publication.size_bytes = size_bytes;
+  publication.period = target.date;
   if (!target.month.empty()) {
     CIRCULA_TRY(const auto month, billing_month(names, target.month));
-    publication.month = ledger::month_key(month.from);
+    publication.period = ledger::month_key(month.from);
   }
   NodeClient& client = names.client();
   // The digest of shared data never reaches the ledger.
@@ -99,7 +101,7 @@ Result<Publication> publish_file(Names& names, Store& store, const std::string& 
   if (*is_personal) {
     CIRCULA_TRY(publication.salt, kept_salt(path + ".salt"));
   }
-  return store.publish(path, target.id, std::move(publication));
+  return publication;
 }
 
 }  // namespace circula::cli::connector

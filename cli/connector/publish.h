@@ -1,4 +1,4 @@
-// Publishing a file: decides from the ledger what it is for, and copies it into the store.
+// Publishing a file: decides from the ledger what it is for.
 #pragma once
 
 #include "cli/client/names.h"
@@ -11,10 +11,12 @@ struct PublishTarget {
   std::uint32_t version = 0;    // of a product; 0 for the newest
   std::string month = {};       // "2026-03"
   std::uint32_t milestone = 0;  // of a contract; 0 if it has only one
+  std::string date = {};        // "2026-03-14"
 };
 
+// The argument for Store::publish().
 // Personal data is salted with PATH.salt, which is created if missing. E_USAGE, E_FILE.
-[[nodiscard]] Result<Publication> publish_file(Names& names, Store& store, const std::string& path,
-                                               const PublishTarget& target);
+[[nodiscard]] Result<Publication> plan_publication(Names& names, const std::string& path,
+                                                   const PublishTarget& target);
 
 }  // namespace circula::cli::connector

@@ -6,6 +6,7 @@
 
 #include "cli/client/subject_path.h"
 #include "cli/connector/address.h"
+#include "cli/connector/problems.h"
 #include "cli/connector/store.h"
 #include "cli/shell/language.h"
 #include "crypto/try.h"
@@ -147,6 +148,8 @@ Result<boost::json::object> Recipient::chosen_file(const boost::json::object& ac
     CIRCULA_TRY(check_file_name(text_at(object_in(item), "name")));
     return object_in(item);
   }
+  if (std::ranges::count(array_at(access, "withdrawn"), boost::json::value(wanted)) != 0)
+    return withdrawn_file();
   return error(
       Code::E_NOT_DELIVERED,
       UserMessage(

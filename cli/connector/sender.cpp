@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 #include <sys/uio.h>
+#include <boost/algorithm/string/erase.hpp>
 #include <boost/json.hpp>
 
 #include "cli/client/subject_path.h"
@@ -15,16 +16,24 @@ namespace {
 constexpr std::size_t kDownloadsPerDealMax = 16;
 constexpr std::uint64_t kPieceBytes = std::uint64_t{256} * 1024;
 
+// 0 if the request's preconditions hold (RFC 9110, 13.2.2). If-Match compares strongly.
+std::uint16_t precondition_status(const node::Request& request, const std::string& tag) {
+  const std::string strong_tags = boost::erase_all_copy(std::string(request.header("if-match")), "W/" + tag);
+  if (request.headers.contains("if-match") && !node::matches_entity_tag(strong_tags, tag)) return 412;
+  return node::matches_entity_tag(request.header("if-none-match"), tag) ? 304 : 0;
+}
+
 }  // namespace
 
 // One response. It occupies one of its deal's downloads for as long as it exists.
 class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
  public:
-  Transfer(Sender& sender, Gate::Pass pass, OfferedFile file, ledger::Descriptor descriptor,
-           node::ByteRange range)
+  Transfer(Sender& sender, Gate::Pass pass, OfferedFile file, std::shared_ptr<const Watch> watch,
+           ledger::Descriptor descriptor, node::ByteRange range)
       : sender_(sender),
         pass_(std::move(pass)),
         file_(std::move(file)),
+        watch_(std::move(watch)),
         descriptor_(std::move(descriptor)),
         range_(range),
         read_to_(range.begin) {
@@ -41,6 +50,7 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
   }
 
   [[nodiscard]] bool is_withdrawn() const {
+    if (watch_->is_withdrawn) return true;
     const auto decision = sender_.gate_.check(pass_, &Decision::files);
     // Without a contract, a newer publication does not interrupt the older one.
     return !decision || (file_.milestone != 0 && std::ranges::count((*decision)->offered, file_.milestone,
@@ -84,6 +94,7 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
   Sender& sender_;
   const Gate::Pass pass_;
   const OfferedFile file_;
+  const std::shared_ptr<const Watch> watch_;
   const ledger::Descriptor descriptor_;
   const node::ByteRange range_;
   std::uint64_t read_to_, sent_ = 0;
@@ -92,6 +103,32 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
 void Sender::send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file,
                   Answered done) {
   opener_.post([this, request, pass, file, done = std::move(done)] { done(begin(request, pass, file)); });
+}
+
+Result<std::shared_ptr<Sender::Watch>> Sender::watch(const Gate::Pass& pass, const Publication& publication) {
+  CIRCULA_TRY(const auto decision, gate_.check(pass, &Decision::files));
+  const auto is_served = site_.store.serves(pass.token.subject, decision->title, publication.digest);
+  if (!is_served) return damaged_store();
+  if (!*is_served) return withdrawn_file();
+  std::shared_ptr<Watch> watched(new Watch{pass.token.subject, decision->title, publication.digest});
+  const node::Lock lock(mutex_);
+  watches_.push_back(watched);
+  return watched;
+}
+
+void Sender::find_withdrawals() {
+  std::vector<std::shared_ptr<Watch>> running;
+  {
+    const node::Lock lock(mutex_);
+    for (const std::weak_ptr<Watch>& one : watches_) {
+      if (auto watched = one.lock()) running.push_back(std::move(watched));
+    }
+    watches_.assign(running.begin(), running.end());
+  }
+  for (const std::shared_ptr<Watch>& one : running) {
+    const auto is_served = site_.store.serves(one->deal, one->title, one->digest);
+    if (is_served && !*is_served) one->is_withdrawn = true;
+  }
 }
 
 Result<node::Response> Sender::begin(const node::Request& request, const Gate::Pass& pass,
@@ -105,6 +142,7 @@ Result<node::Response> Sender::begin(const node::Request& request, const Gate::P
                    UserMessage("a deal can have at most {} downloads at a time", kDownloadsPerDealMax));
   }
   const std::string hex = crypto::to_hex(publication.digest.view()), tag = "\"" + hex + "\"";
+  CIRCULA_TRY(auto watched, watch(pass, publication));
   auto descriptor = site_.store.open(publication);
   site_.problems.report(hex, ProblemKind::kDamagedStore, pass.token.subject, descriptor);
   if (!descriptor) return damaged_store();
@@ -114,6 +152,10 @@ Result<node::Response> Sender::begin(const node::Request& request, const Gate::P
   const auto wanted = node::selected_range(is_same_file ? request.header("range") : "", size);
   node::Response response;
   response.headers = {{"Accept-Ranges", "bytes"}, {"ETag", tag}};
+  if (const std::uint16_t status = precondition_status(request, tag); status != 0) {
+    response.status = status;
+    return response;
+  }
   if (wanted && wanted->begin == wanted->end) {
     response.status = 416;
     response.headers.emplace_back("Content-Range", fmt::format("bytes */{}", size));
@@ -127,7 +169,8 @@ Result<node::Response> Sender::begin(const node::Request& request, const Gate::P
   }
   response.content_type = "application/octet-stream";
   response.headers.emplace_back("Content-Disposition", service::attachment_named(publication.name));
-  const auto transfer = std::make_shared<Transfer>(*this, pass, file, std::move(*descriptor), range);
+  const auto transfer =
+      std::make_shared<Transfer>(*this, pass, file, std::move(watched), std::move(*descriptor), range);
   response.stream_bytes = range.end - range.begin;
   response.stream = [transfer](const node::Deliver& deliver) { transfer->next(deliver); };
   response.is_withdrawn = [transfer] { return transfer->is_withdrawn(); };

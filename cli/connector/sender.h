@@ -16,7 +16,8 @@ class Sender {
 
   Sender(Site& site, Gate& gate) : site_(site), gate_(gate) {}
 
-  // The response is withdrawn as soon as the pass no longer entitles to this file. E_QUOTA, E_UNAVAILABLE.
+  // The response is withdrawn as soon as the pass no longer entitles to this file, or the seller withdraws the file.
+  // E_NOT_FOUND, E_QUOTA, E_UNAVAILABLE.
   void send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file, Answered done);
 
   [[nodiscard]] std::size_t downloads() const;
@@ -24,6 +25,15 @@ class Sender {
 
  private:
   class Transfer;
+  // A file that is being sent. It is checked in the store, because decisions are not refreshed without a node.
+  struct Watch {
+    std::string deal, title;
+    crypto::Digest digest;
+    std::atomic<bool> is_withdrawn = false;
+  };
+
+  [[nodiscard]] Result<std::shared_ptr<Watch>> watch(const Gate::Pass& pass, const Publication& publication);
+  void find_withdrawals();
   [[nodiscard]] Result<node::Response> begin(const node::Request& request, const Gate::Pass& pass,
                                              const OfferedFile& file);
 
@@ -31,8 +41,10 @@ class Sender {
   Gate& gate_;
   mutable node::Mutex mutex_;
   std::map<std::string, std::size_t> downloads_ CIRCULA_GUARDED_BY(mutex_);  // by deal
+  std::vector<std::weak_ptr<Watch>> watches_ CIRCULA_GUARDED_BY(mutex_);
   std::atomic<std::uint64_t> bytes_sent_ = 0;
   node::Worker logger_{"transfers"}, reader_{"read"}, opener_{"open"};
+  node::Worker watcher_{"withdrawals", [this] { find_withdrawals(); }, kPollInterval};
 };
 
 }  // namespace circula::cli::connector

@@ -4,6 +4,7 @@
 
 #include "cli/connector/address.h"
 #include "cli/connector/courier.h"
+#include "cli/connector/probe.h"
 #include "cli/connector/routes.h"
 #include "cli/service/host.h"
 #include "cli/shell/local_file.h"
@@ -32,20 +33,25 @@ class Service {
   Service& operator=(const Service&) = delete;
   // The server's and the gate's threads call the routes.
   ~Service() {
+    probe_.stop();
     host_.stop();
     gate_.stop();
   }
 
   Result<void> start() {
     std::vector<node::Route> table = routes_.table();
-    table.push_back(service::readiness_route([this] { return is_ready(); }));
+    probe_.attach(table);
+    table.push_back(service::also_requiring(service::readiness_route([this] { return has_ledger(); }),
+                                            [this] { return check_certificates(); }));
     table.push_back({node::Method::get, "/metrics", node::Visibility::operator_, "Report metrics",
                      answering(&Service::metrics)});
     table.push_back({node::Method::get, "/v1/problems", node::Visibility::operator_, "List problems",
                      answering(&Service::problems)});
     CIRCULA_TRY(host_.listen(connector_http_options(), site_.chain_id, std::move(table)));
     CIRCULA_TRY(auto process, process_of_origin(host_.origin()));
-    courier_.emplace(site_, std::move(process), delivered_);
+    probe_.start();
+    courier_.emplace(
+        site_, [this] { return probe_.check(); }, std::move(process), delivered_);
     return {};
   }
 
@@ -54,8 +60,16 @@ class Service {
     return [this, answer](const node::Request&, const node::Respond& respond) { respond((this->*answer)()); };
   }
 
-  [[nodiscard]] bool is_ready() const {
+  [[nodiscard]] bool has_ledger() const {
     return gate_.ledger_age_ms().value_or(UINT64_MAX) <= site_.config.cache_seconds * 1000;
+  }
+
+  // A wrong server is no reason to be unready: it may be a load balancer that waits for readiness.
+  [[nodiscard]] Result<void> check_certificates() const {
+    for (const Problem& problem : site_.problems.all()) {
+      if (problem.kind == ProblemKind::kCertificate) return problem.cause;
+    }
+    return host_.check_certificate_period();
   }
 
   node::Response problems() {
@@ -74,8 +88,8 @@ class Service {
     const auto counter = [&](const char* name, const char* help, std::uint64_t value) {
       node::counter_family(now, name, help).Add({}).Increment(static_cast<double>(value));
     };
-    service::gauge(now, "circula_connector_ready", "1 if a node has answered within cache_seconds",
-                   is_ready());
+    service::gauge(now, "circula_connector_ready", "1 if /readyz returns 200",
+                   has_ledger() && check_certificates().has_value());
     if (const auto age_ms = gate_.ledger_age_ms())
       service::gauge(now, "circula_connector_ledger_age_seconds",
                      "Age of the last complete refresh of decisions", static_cast<double>(*age_ms) / 1000);
@@ -107,6 +121,7 @@ class Service {
   Meter meter_{site_};
   Sender sender_{site_, gate_};
   Routes routes_{site_, gate_, meter_, sender_, responses_};
+  Probe probe_{site_, host_};
   std::optional<Courier> courier_;
 };
 

@@ -19,7 +19,7 @@ using ledger::system_disk;
 boost::json::object publication_json(const Publication& publication) {
   boost::json::object json{{"name", publication.name},
                            {"version", publication.version},
-                           {"month", publication.month},
+                           {"month", publication.period},
                            {"milestone", publication.milestone},
                            {"size_bytes", std::to_string(publication.size_bytes)},
                            {"sha256", crypto::to_hex(publication.sha256.view())},
@@ -56,32 +56,68 @@ bool Store::knows(const std::string& id) const {
   return ledger::parse_object_name(id) && exists(list_path(id));
 }
 
-Result<Publication> Store::publish(const std::string& path, const std::string& id, Publication publication) {
+Result<std::vector<std::string>> Store::ids() const {
+  const std::string lists = directory_ + "/published";
+  std::vector<std::string> names, all;
+  if (system_disk().list(lists, names) != 0 && errno != ENOENT) return disk_error("cannot list {}", lists);
+  for (const std::string& name : names) {
+    const std::string id = name.substr(0, name.find('.'));
+    if (name == id + ".json" && knows(id)) all.push_back(id);
+  }
+  return all;
+}
+
+Result<void> Store::update(const std::string& id, const std::function<Result<void>(Publications&)>& change) {
   CIRCULA_TRY(ledger::parse_object_name(id));
-  CIRCULA_TRY(check_file_name(publication.name));
   CIRCULA_TRY(service::check_own_store(directory_));
   const std::string lists = directory_ + "/published";
   CIRCULA_TRY(ledger::create_directory(system_disk(), lists));
   const Descriptor lock(system_disk(), system_disk().open(lists, O_RDONLY));
   if (!lock.is_open() || ::flock(lock.number(), LOCK_EX) != 0) return disk_error("cannot lock {}", lists);
-  CIRCULA_TRY(const auto earlier, publications(id));
-  CIRCULA_TRY(const auto file, files_.copy_in(path));
-  publication.size_bytes = file.size_bytes;
-  publication.digest = publication.sha256 = file.sha256;
-  if (publication.salt) {
-    CIRCULA_TRY(publication.digest, salted_digest(files_.path_of(file.sha256), *publication.salt));
-  }
+  CIRCULA_TRY(auto all, publications(id));
+  CIRCULA_TRY(change(all));
+  boost::json::array served, withdrawn;
+  for (const Publication& one : all) (one.is_withdrawn ? withdrawn : served).push_back(publication_json(one));
+  const std::string text = pretty(boost::json::object{{"format", "circula-publications-1"},
+                                                      {"publications", std::move(served)},
+                                                      {"withdrawn", std::move(withdrawn)}});
+  return ledger::write_file_durably(system_disk(), list_path(id), crypto::as_bytes(text));
+}
 
-  const boost::json::object added = publication_json(publication);
-  boost::json::array all;
-  for (const Publication& one : earlier) {
-    if (boost::json::object json = publication_json(one); json != added) all.push_back(std::move(json));
-  }
-  all.push_back(added);
-  const std::string text =
-      pretty(boost::json::object{{"format", "circula-publications-1"}, {"publications", std::move(all)}});
-  CIRCULA_TRY(ledger::write_file_durably(system_disk(), list_path(id), crypto::as_bytes(text)));
+Result<Publication> Store::publish(const std::string& path, const std::string& id, Publication publication) {
+  CIRCULA_TRY(check_file_name(publication.name));
+  const auto append = [&](Publications& all) -> Result<void> {
+    CIRCULA_TRY(const auto file, files_.copy_in(path));
+    publication.size_bytes = file.size_bytes;
+    publication.digest = publication.sha256 = file.sha256;
+    if (publication.salt) {
+      CIRCULA_TRY(publication.digest, salted_digest(files_.path_of(file.sha256), *publication.salt));
+    }
+    const boost::json::object added = publication_json(publication);
+    std::erase_if(all, [&](const Publication& one) { return publication_json(one) == added; });
+    all.push_back(publication);
+    return {};
+  };
+  CIRCULA_TRY(update(id, append));
   return publication;
+}
+
+Result<void> Store::withdraw(const std::string& id, const crypto::Digest& sha256) {
+  return update(id, [&](Publications& all) -> Result<void> {
+    for (Publication& one : all) {
+      if (one.sha256 == sha256) one.is_withdrawn = true;
+    }
+    return {};
+  });
+}
+
+Result<bool> Store::serves(const std::string& deal, const std::string& title,
+                           const crypto::Digest& digest) const {
+  for (const std::string& id : {deal, title}) {
+    CIRCULA_TRY(const auto all, publications(id));
+    if (newest_matching(all, [&](const Publication& one) { return one.digest == digest; })) return true;
+  }
+  return false;
 }
 
 Result<Publications> Store::publications(const std::string& id) const {
@@ -89,12 +125,16 @@ Result<Publications> Store::publications(const std::string& id) const {
   if (!knows(id)) return all;
   const std::string path = list_path(id);
   CIRCULA_TRY(const auto json, read_own_json(path));
-  for (const boost::json::value& item : array_at(json, "publications")) {
-    auto publication = publication_in(object_in(item));
-    if (!publication)
-      return error(Code::E_FILE,
-                   UserMessage("{} is damaged; restore it, or remove it and publish its files again", path));
-    all.push_back(std::move(*publication));
+  for (const std::string_view list : {"publications", "withdrawn"}) {
+    for (const boost::json::value& item : array_at(json, list)) {
+      auto publication = publication_in(object_in(item));
+      if (!publication)
+        return error(
+            Code::E_FILE,
+            UserMessage("{} is damaged; restore it, or remove it and publish its files again", path));
+      publication->is_withdrawn = list == "withdrawn";
+      all.push_back(std::move(*publication));
+    }
   }
   return all;
 }

@@ -396,8 +396,9 @@ class Selling {
 
   Result<void> publish() {
     if (!needs_publication_) return {};
-    connector::Store store(store_);
-    CIRCULA_TRY(connector::publish_file(run_.names(), store, arguments_.text("DATA"), {product_.id}));
+    const std::string path = arguments_.text("DATA");
+    CIRCULA_TRY(const auto publication, connector::plan_publication(run_.names(), path, {product_.id}));
+    CIRCULA_TRY(connector::Store(store_).publish(path, product_.id, publication));
     if (Terminal& terminal = seller_.shell.terminal(); !seller_.shell.json())
       terminal.note(terminal.good() + " " + tr("Copy the file into the connector's store"));
     return {};

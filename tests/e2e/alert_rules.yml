@@ -89,6 +89,7 @@ tests:
       - {series: 'circula_connector_ready{instance="b"}', values: 0x10 1}
       - {series: 'circula_connector_problems{instance="c", kind="damaged_store"}', values: 1x10 0}
       - {series: 'circula_connector_problems{instance="d", kind="uncounted"}', values: 2x10 0}
+      - {series: 'circula_connector_problems{instance="f", kind="wrong_server"}', values: 1x10 0}
       - {series: 'circula_connector_certificate_end_seconds{instance="e"}', values: 1200000x10 9000000}
     promql_expr_test:
       - expr: *firing
@@ -98,6 +99,7 @@ tests:
           - {labels: '{alertname="CirculaConnectorNotReady", instance="b"}', value: 1}
           - {labels: '{alertname="CirculaConnectorStoreDamaged", instance="c"}', value: 1}
           - {labels: '{alertname="CirculaConnectorProblem", instance="d"}', value: 1}
+          - {labels: '{alertname="CirculaConnectorDeliveriesStopped", instance="f"}', value: 1}
           - {labels: '{alertname="CirculaConnectorCertificateExpiring", instance="e"}', value: 1}
       - {expr: *firing, eval_time: 11m, exp_samples: []}
 

@@ -9,9 +9,8 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from api_client import KeyFile
-from connector_market import ENVIRONMENT, TLS_HOST, ConnectorTest, await_reset, await_value, base64url, sha256, tool
+from connector_market import ENVIRONMENT, ConnectorTest, await_reset, await_value, base64url, sha256, tool
 from one_node import PATIENCE, eventually
-from reverse_proxy import free_port, nginx
 
 LARGE = 64 << 20  # more than the sockets' buffers hold
 
@@ -24,19 +23,24 @@ class Downloads(ConnectorTest):
         file = self.seller.file("公交 2026#1.csv", os.urandom(5 << 20))
         _, contract = self.sell(file)
         link = self.link(contract)
-        for client in ["wget", "-q"], ["aria2c", "-q", "-x4", "-k1M"], ["curl", "-sSf", "-o", file.name]:
+        for client in ["wget", "-q"], ["aria2c", "-q", "-x4", "-k1M"], ["curl", "-sSf", "-OJ"]:
             folder = self.seller.folder()
             tool(*client, link, cwd=folder)
             self.assertEqual([(path.name, sha256(path)) for path in folder.iterdir()], [(file.name, sha256(file))])
 
         target, tag, content = urlsplit(link).path, f'"{sha256(file)}"', file.read_bytes()
-        head = self.connector.get(target, method="HEAD")
+        head = self.connector.get(target, method="HEAD", Range="bytes=0-9")
         self.assertEqual((head.headers["ETag"], head.headers["Content-Length"]), (tag, str(len(content))))
         for headers, status, body in (
             ({"Range": "bytes=-10", "If_Range": tag}, 206, content[-10:]),
             ({"Range": "bytes=0-9", "If_Range": '"other"'}, 200, content),
             ({"Range": "bytes=0-9,20-29"}, 200, content),
             ({"Range": f"bytes={len(content)}-"}, 416, b""),
+            ({"Range": "bytes=0-9", "If_Match": f'"other", {tag}'}, 206, content[:10]),
+            ({"Range": "bytes=0-9", "If_Match": '"other"'}, 412, b""),
+            ({"If_Match": f"W/{tag}"}, 412, b""),
+            ({"If_None_Match": f"W/{tag}"}, 304, b""),
+            ({"If_None_Match": '"other"', "If_Match": "*"}, 200, content),
         ):
             reply = self.connector.get(target, **headers)
             self.assertTrue((reply.status, reply.body) == (status, body), headers)
@@ -63,22 +67,6 @@ class Downloads(ConnectorTest):
         self.seller.freeze(offer.product)
         await_reset(running)
 
-    def test_behind_a_reverse_proxy(self) -> None:
-        keys, port, file = self.new_connector(tls=True).home, free_port(), self.large_file()
-        site = f"""server {{
-            listen {TLS_HOST}:{port} ssl; ssl_protocols TLSv1.3;
-            ssl_certificate {keys}/fullchain.pem; ssl_certificate_key {keys}/key.pem;
-            location / {{
-                proxy_set_header Host $http_host; proxy_set_header X-Real-IP $remote_addr; proxy_buffering off;
-                proxy_pass {self.connector.origin};
-            }}
-        }}"""
-        self.enterContext(nginx(self.seller.folder(), site))
-        self.connector.origin = f"https://{TLS_HOST}:{port}"
-        self.connector.configure(f'http.origin = "{self.connector.origin}"')
-        _, contract = self.sell(file)
-        self.assertEqual(sha256(self.download(contract, SSL_CERT_FILE=f"{keys}/fullchain.pem")), sha256(file))
-
     def test_a_freeze_interrupts_a_slow_download_which_resumes_after_it(self) -> None:
         file, saved = self.large_file(), self.seller.folder() / "data.bin"
         offer, contract = self.sell(file)
@@ -90,6 +78,7 @@ class Downloads(ConnectorTest):
         self.assertNotEqual(slow.wait(PATIENCE), 0)
         self.assertLess(saved.stat().st_size, LARGE)
         self.assertEqual(self.connector.get(urlsplit(link).path).outcome, "403 E_FROZEN")
+        self.assertIn("acceptance reject", self.seller.command("buyer", "download", contract, expected=4))
         self.seller.unfreeze(order)
         self.connector.await_access(self.seller.token(contract))
         self.assertEqual(tool("curl", "-sSf", "-C", "-", "-w", "%{http_code}", "-o", saved, link), "206")

@@ -74,7 +74,7 @@ class Service(ConnectorTest):
         (self.connector.store / "revocations").mkdir(parents=True)
         for name, content in (
             ("connector.toml", "cache_seconds = 1"),
-            ("connector.toml", 'http = {origin = "https://a.example", certificate = "none", private_key = "none"}'),
+            ("connector.toml", 'http = {origin = "https://127.0.0.2", certificate = "none", private_key = "none"}'),
             (
                 "settings.json",
                 json.dumps(settings | {"profile": "production", "clock": "wall"}),

@@ -78,7 +78,8 @@ export const words = inBothLanguages(
     },
     refused: "Access refused",
     remedies: {
-      E_FROZEN: "Access resumes when the regulator lifts its order.",
+      E_FROZEN:
+        "Access resumes when the regulator lifts its order. Any acceptance period keeps running, so reject a delivery that you have not received.",
       E_LICENCE_INACTIVE: "Check the start and end dates. After the end, you need a new licence or grant.",
       E_ORG_SUSPENDED: "Access resumes when the suspension ends.",
       E_KEY_REVOKED: "Sign in with an active key.",
@@ -153,7 +154,7 @@ export const words = inBothLanguages(
     refusals: { E_SESSION: "连接器拒绝了访问令牌", E_UNAVAILABLE: "连接器暂时不可用" },
     refused: "访问被拒绝",
     remedies: {
-      E_FROZEN: "监管机构解除命令后即可恢复访问。",
+      E_FROZEN: "监管机构解除命令后即可恢复访问。验收期不因冻结而中止，尚未收到数据的，请及时拒收。",
       E_LICENCE_INACTIVE: "请核对起止日期。期限届满后，须重新取得许可或共享授权。",
       E_ORG_SUSPENDED: "暂停结束后即可恢复访问。",
       E_KEY_REVOKED: "请使用有效的密钥登录。",

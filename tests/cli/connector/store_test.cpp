@@ -31,11 +31,11 @@ class ConnectorStore : public ::testing::Test {
 TEST_F(ConnectorStore, keeps_each_publication_once_in_order_of_its_last_publishing) {
   const crypto::Digest salt = crypto::sha256("salt");
   publish("one");
-  publish("two", {.name = "人员.csv", .version = 2, .month = "2026-03", .salt = salt});
+  publish("two", {.name = "人员.csv", .version = 2, .period = "2026-03", .salt = salt});
   publish("one");
   const Publications all = store.publications(product).value();
   ASSERT_EQ(all.size(), 2U);
-  EXPECT_EQ(std::tuple(all[0].name, all[0].version, all[0].month, all[0].size_bytes),
+  EXPECT_EQ(std::tuple(all[0].name, all[0].version, all[0].period, all[0].size_bytes),
             std::tuple("人员.csv", 2U, "2026-03", 3U));
   EXPECT_EQ(all[0].digest, crypto::hmac_sha256(salt.view(), crypto::as_bytes("two")));
   EXPECT_EQ(all[1].digest, crypto::sha256("one"));
@@ -70,7 +70,7 @@ TEST_F(ConnectorStore, takes_no_path_from_an_id_or_a_name) {
     EXPECT_FALSE(check_file_name(name)) << name;
   EXPECT_TRUE(check_file_name("公交 到站 (2026).csv.gz"));
   EXPECT_EQ(service::attachment_named("价 \"1\".csv"),
-            "attachment; filename=\"___ _1_.csv\"; filename*=UTF-8''%E4%BB%B7%20%221%22.csv");
+            "attachment; filename=\"价 _1_.csv\"; filename*=UTF-8''%E4%BB%B7%20%221%22.csv");
 }
 
 TEST_F(ConnectorStore, keeps_revocations_and_refuses_a_damaged_one) {
