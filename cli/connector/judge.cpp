@@ -105,7 +105,10 @@ Result<void> Judge::offer_files(const boost::json::object& entitlement, Decision
     const auto of_version = [&](const Publication& one) {
       return one.version == deal.title_version && is_delivered(one);
     };
-    decision.offered.push_back({n, own ? own : newest_matching(*for_title, of_version)});
+    const auto served = own ? own : newest_matching(*for_title, of_version);
+    const bool is_listed =
+        std::ranges::any_of(*for_contract, is_delivered) || std::ranges::any_of(*for_title, of_version);
+    decision.offered.push_back({n, served, is_listed && !served});
   }
   return {};
 }

@@ -21,6 +21,7 @@ struct Claimant {
 struct OfferedFile {
   std::uint32_t milestone = 0;
   std::optional<Publication> publication;  // none if the store lacks what was delivered
+  bool is_withdrawn = false;               // which is then the reason
 };
 
 struct Decision {

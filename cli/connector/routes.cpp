@@ -102,6 +102,7 @@ node::Handler Routes::admitting(const char* route, Scope scope, Serve serve) {
 }
 
 Result<Publication> Routes::stored(const Gate::Pass& pass, const OfferedFile& file) {
+  if (file.is_withdrawn) return withdrawn_file();
   const std::string& id = pass.token.subject;
   Result<Publication> found =
       error(Code::E_NOT_FOUND, UserMessage("the file delivered for milestone {} is not in the store; run "
@@ -127,7 +128,7 @@ Result<boost::json::array> Routes::files_of(const Gate::Pass& pass) {
     if (publication->salt) view["salt"] = crypto::to_hex(publication->salt->view());
     files.push_back(std::move(view));
   }
-  if (files.empty()) return damaged_store();
+  if (files.empty()) return decision->offered.back().is_withdrawn ? withdrawn_file() : damaged_store();
   return files;
 }
 
@@ -151,6 +152,13 @@ void Routes::list_access(const Request& /*request*/, const Gate::Pass& pass, con
   boost::json::object access{{"subject", pass.token.subject}};
   access["files"] = files ? *files : boost::json::array();
   if (api) access["api"] = *api;
+  if (const auto decision = gate_.check(pass, &Decision::files)) {
+    boost::json::array withdrawn;
+    for (const OfferedFile& file : (*decision)->offered) {
+      if (file.is_withdrawn) withdrawn.push_back(file.milestone);
+    }
+    if (!withdrawn.empty()) access["withdrawn"] = std::move(withdrawn);
+  }
   done(json_response(access));
 }
 
