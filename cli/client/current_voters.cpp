@@ -8,6 +8,7 @@
 #include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 #include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
 
 namespace circula::cli {
 namespace {
@@ -31,18 +32,22 @@ Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, c
 }
 
 // A file that the user named for one command is never changed.
-Result<void> adopt_voters(Shell& shell, const Home& home, const std::string& path,
+Result<void> adopt_voters(NodeClient& client, const Home& home, const std::string& path,
                           const VoterHistory& history, const RequiredWitnesses& witnesses) {
-  Terminal& terminal = shell.terminal();
-  if (!shell.json()) terminal.complain(majority_handovers_text(terminal, history.proven));
-  if (path == home.resolve(home.settings.policy) && replace_policy(path, history)) {
-    if (!shell.json()) terminal.note(tr("The voters have changed; renewed {} from their proof", path));
-    return {};
+  Shell& shell = client.shell();
+  const bool is_saved = path == home.resolve(home.settings.policy) && replace_policy(path, history);
+  if (client.is_service()) {
+    node::log_event(
+        node::LogLevel::kWarn, "policy_renewed",
+        {{"saved_in", is_saved ? path : ""}, {"majority_handovers", history.proven.in_need.size()}});
+  } else if (!shell.json()) {
+    shell.terminal().note(
+        majority_handovers_text(shell.terminal(), history.proven) +
+        (is_saved ? tr("The voters have changed; renewed {} from their proof", path)
+                  : tr("The voters have changed. To verify new proofs offline, update {} with `{}`", path,
+                       shell.next_command({"policy", "renew"}))));
   }
-  if (!shell.json())
-    terminal.note(tr("The voters have changed. To verify new proofs offline, update {} with `{}`", path,
-                     shell.next_command({"policy", "renew"})));
-  return shell.override_policy(history.policy_text(witnesses));
+  return is_saved ? Result<void>() : shell.override_policy(history.policy_text(witnesses));
 }
 
 Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std::string_view checkpoint) {
@@ -58,7 +63,7 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
   const RequiredWitnesses witnesses = required_witnesses(policy);
   const auto& voters = history.proven.voters;
   if (history.policy_of(voters.back(), witnesses).format() != policy.format()) {
-    CIRCULA_TRY(adopt_voters(shell, home, path, history, witnesses));
+    CIRCULA_TRY(adopt_voters(client, home, path, history, witnesses));
   }
   const auto have_signed = [&](const auto& some) {
     return history.policy_of(some, {}).accept(checkpoint).has_value();

@@ -25,7 +25,8 @@ constexpr std::uint16_t kStorageError = 500;
 constexpr std::uint16_t kNoViews = 501;
 constexpr std::uint16_t kUnavailable = 503;                        // also with a full disk
 constexpr std::uint16_t kBadGateway = 502, kGatewayTimeout = 504;  // from a node's reverse proxy
-constexpr std::size_t kPagesMax = 100'000;  // of 1,000 items; a list that never ends is a node's fault
+constexpr std::size_t kPagesMax = 100'000;       // of 1,000 items; a list that never ends is a node's fault
+constexpr std::uint64_t kRenewalMs = 3'000'000;  // of a session's hour
 // Nodes up to 0.4.0 answer as to a visitor when a restart has ended the session.
 constexpr std::uint64_t kServiceRenewalMs = 300'000;
 
@@ -133,6 +134,11 @@ Error error_of_problem(std::uint16_t status, std::string_view body) {
   const boost::json::object* problem = failed ? nullptr : value.if_object();
   const auto code = problem == nullptr ? std::nullopt : ledger::code_from_name(text_at(*problem, "code"));
   if (!code) {
+    // A proxy's error page.
+    if (const std::size_t title = body.find("<title>"); title != std::string_view::npos) {
+      body.remove_prefix(title + std::string_view("<title>").size());
+      body = body.substr(0, body.find('<'));
+    }
     return error(Code::E_UNAVAILABLE, UserMessage("the node returned HTTP {}: {}", status,
                                                   ledger::shown_text(body.substr(0, 200))));
   }
@@ -162,7 +168,7 @@ NodeClient NodeClient::for_service(Shell& shell, std::chrono::milliseconds timeo
   client.urls_ = urls_;
   client.sessions_.resize(urls_.size());
   client.timeout_ = timeout;
-  client.renewal_ms_ = kServiceRenewalMs;
+  client.is_service_ = true;
   client.session_usages_ = {"system"};
   client.reads_signed_in_ = true;
   return client;
@@ -192,7 +198,8 @@ Result<node::HttpReply> NodeClient::send(const Request& request) {
 Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
   const Session& session = sessions_[current_];
   const bool had_token = !session.token.empty();
-  const bool is_due = had_token ? node::wall_ms() >= session.opened_ms + renewal_ms_ : reads_signed_in_;
+  const std::uint64_t renewal_ms = is_service_ ? kServiceRenewalMs : kRenewalMs;
+  const bool is_due = had_token ? node::wall_ms() >= session.opened_ms + renewal_ms : reads_signed_in_;
   if (!is_due || request.method != "GET") {
     auto reply = send(request);
     // A public route does not ask for the session with which a regulator or an auditor receives a withheld text.
@@ -200,7 +207,12 @@ Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
       return send(request);
     if (!reply || reply->status != kUnauthorised) return reply;
   }
-  const auto opened = sign_in();
+  // A restart or a step of the node's clock can also end the challenge, or the new session.
+  auto opened = sign_in();
+  if (opened) {
+    if (auto reply = send(request); !reply || reply->status != kUnauthorised) return reply;
+  }
+  if (opened || opened.error().field == "nonce") opened = sign_in();
   if (opened) return send(request);
   // A command that has just revoked its own key can still read what is public.
   if (had_token && !reads_signed_in_ && opened.error().code == Code::E_KEY_UNKNOWN) {

@@ -39,6 +39,7 @@ class NodeClient {
   // A new client of the same nodes, which always signs in with a system key, and asks the next node after `timeout`.
   [[nodiscard]] NodeClient for_service(Shell& shell, std::chrono::milliseconds timeout) const;
   [[nodiscard]] Shell& shell() const { return *shell_; }
+  [[nodiscard]] bool is_service() const { return is_service_; }
 
   [[nodiscard]] Result<boost::json::object> get(const std::string& target,
                                                 Freshness freshness = Freshness::kAny);
@@ -83,8 +84,8 @@ class NodeClient {
     std::string token;
     std::uint64_t opened_ms = 0;  // by the wall clock, like its expiry
   };
-  std::vector<Session> sessions_;         // one for each URL, because a session is valid on one node
-  std::uint64_t renewal_ms_ = 3'000'000;  // of a session's hour
+  std::vector<Session> sessions_;  // one for each URL, because a session is valid on one node
+  bool is_service_ = false;
   std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
   bool reads_signed_in_ = false;  // after open_session()
 };

@@ -21,6 +21,8 @@ namespace proto = ledger::proto;
 constexpr Seconds kMissingFileNotice = 3 * ledger::kSecondsPerDay;
 // A seller with thousands of open contracts polls less often, to stay within its budget at the node.
 constexpr std::uint64_t kRestPerListingMs = 10;
+// Calls wait for a new month to be started, so it ends the rest between rounds.
+constexpr std::chrono::milliseconds kCourierTick{200};
 
 // Nobody must be charged for a delivery that the connector would then refuse to serve.
 bool would_serve(const boost::json::object& permission) {
@@ -125,12 +127,14 @@ Courier::Courier(Site& site, std::function<bool()> may_deliver, std::string proc
       delivery_uplink_(site, kWorkTimeout),
       delivered_(delivered),
       worker_(
-          "courier", [this] { poll(); }, kPollInterval) {
+          "courier", [this] { poll(); }, kCourierTick) {
   worker_.post([] {});
 }
 
 void Courier::poll() {
-  if (node::mono_ms() < rest_until_ms_) return;
+  const Seconds wall_month_s = ledger::month_around(wall_seconds()).from;
+  if (std::exchange(wall_month_s_, wall_month_s) == wall_month_s && node::mono_ms() < rest_until_ms_) return;
+  rest_until_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
   Round round;
   const auto done = work(round);
   site_.problems.report("courier", ProblemKind::kLedger, "", done);
@@ -138,11 +142,15 @@ void Courier::poll() {
 }
 
 Result<void> Courier::work(Round& round) {
-  CIRCULA_TRY(round.now_s, billing_time(uplink_.names));
+  CIRCULA_TRY(round.now_s, uplink_.now_s());
   CIRCULA_TRY(const auto jobs, find_jobs(round));
   CIRCULA_TRY(find_new_months(round));
   CIRCULA_TRY(submit(uplink_, count_record(), round.months, round));
-  started_month_s_ = ledger::month_around(round.now_s).from;
+  // The node's clock may still be in the previous month.
+  const auto is_early = [](const ContractStep& step) {
+    return step.refusal && step.refusal->code == Code::E_TOO_SOON;
+  };
+  if (std::ranges::none_of(round.months, is_early)) started_month_s_ = ledger::month_around(round.now_s).from;
   if (!is_delivering_.exchange(true))
     deliverer_.post([this, jobs, now_s = round.now_s] { deliver(jobs, now_s); });
   return {};
@@ -165,7 +173,7 @@ Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& rou
         std::span(jobs).subspan(first, std::min(ledger::kEntitlementQuestionsMax, jobs.size() - first));
     std::vector<std::string> ids;
     for (const Job& job : batch) ids.push_back(job.contract);
-    CIRCULA_TRY(const auto answer, ask_entitlements(delivery_uplink_.client, ids, {}, Freshness::kAny));
+    CIRCULA_TRY(const auto answer, ask_entitlements(delivery_uplink_.client, ids, {}, Freshness::kLatest));
     for (std::size_t at = 0; at < batch.size(); ++at) {
       const auto planned = plan(batch[at], object_in(array_at(answer, "entitlements")[at]), round);
       if (planned) continue;
@@ -190,7 +198,8 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
               uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + site_.home.settings.oid,
                                      "subjects"));
   rest_until_ms_ =
-      began_ms + std::min<std::uint64_t>((node::mono_ms() - began_ms) * kRestPerListingMs, 30'000);
+      std::max(rest_until_ms_,
+               began_ms + std::min<std::uint64_t>((node::mono_ms() - began_ms) * kRestPerListingMs, 30'000));
   std::vector<Job> jobs;
   for (const boost::json::value& item : subjects) {
     const boost::json::object& subject = object_in(item);

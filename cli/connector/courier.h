@@ -60,7 +60,7 @@ class Courier {
   const std::string process_;
   Uplink uplink_, delivery_uplink_;
   std::map<std::string, Deal> deals_;  // of the previous round
-  Seconds started_month_s_ = 0;
+  Seconds started_month_s_ = 0, wall_month_s_ = 0;
   std::uint64_t rest_until_ms_ = 0;
   std::atomic<std::uint64_t>& delivered_;
   std::atomic<bool> is_delivering_ = false;

@@ -5,16 +5,21 @@
 #include "cli/connector/address.h"
 #include "cli/connector/courier.h"
 #include "cli/connector/probe.h"
+#include "cli/connector/proven_fields.h"
 #include "cli/connector/routes.h"
 #include "cli/service/host.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/process.h"
 #include "crypto/try.h"
+#include "ledger/members/identity.h"
 #include "ledger/storage/directory.h"
 #include "node/messages/message_json.h"
 #include "node/runtime/metrics.h"
 
 namespace circula::cli::connector {
 namespace {
+
+constexpr std::chrono::seconds kTrustCheckInterval{15};
 
 node::HttpOptions connector_http_options() {
   node::HttpOptions options;
@@ -42,7 +47,7 @@ class Service {
     std::vector<node::Route> table = routes_.table();
     probe_.attach(table);
     table.push_back(service::also_requiring(service::readiness_route([this] { return has_ledger(); }),
-                                            [this] { return check_certificates(); }));
+                                            [this] { return check_usable_by_buyers(); }));
     table.push_back({node::Method::get, "/metrics", node::Visibility::operator_, "Report metrics",
                      answering(&Service::metrics)});
     table.push_back({node::Method::get, "/v1/problems", node::Visibility::operator_, "List problems",
@@ -50,6 +55,7 @@ class Service {
     CIRCULA_TRY(host_.listen(connector_http_options(), site_.chain_id, std::move(table)));
     CIRCULA_TRY(auto process, process_of_origin(host_.origin()));
     probe_.start();
+    trust_checker_.post([] {});
     courier_.emplace(
         site_, [this] { return probe_.check(); }, std::move(process), delivered_);
     return {};
@@ -64,10 +70,20 @@ class Service {
     return gate_.ledger_age_ms().value_or(UINT64_MAX) <= site_.config.cache_seconds * 1000;
   }
 
+  // With another chain's policy, or after a recovery, nodes answer but no buyer can be proven.
+  void check_trust() {
+    if (interrupted()) return;
+    const auto proven = proven_fields<ledger::proto::OrgState>(trust_uplink_.client,
+                                                               ledger::org_key(site_.home.settings.oid));
+    if (proven || !trust_uplink_.shell.trust_policy() || proven.error().code == Code::E_TRUST)
+      site_.problems.report("trust", ProblemKind::kUnproven, "", proven);
+  }
+
   // A wrong server is no reason to be unready: it may be a load balancer that waits for readiness.
-  [[nodiscard]] Result<void> check_certificates() const {
+  [[nodiscard]] Result<void> check_usable_by_buyers() const {
     for (const Problem& problem : site_.problems.all()) {
-      if (problem.kind == ProblemKind::kCertificate) return problem.cause;
+      const bool proves_nothing = problem.kind == ProblemKind::kUnproven && problem.subject.empty();
+      if (proves_nothing || problem.kind == ProblemKind::kCertificate) return problem.cause;
     }
     return host_.check_certificate_period();
   }
@@ -89,7 +105,7 @@ class Service {
       node::counter_family(now, name, help).Add({}).Increment(static_cast<double>(value));
     };
     service::gauge(now, "circula_connector_ready", "1 if /readyz returns 200",
-                   has_ledger() && check_certificates().has_value());
+                   has_ledger() && check_usable_by_buyers().has_value());
     if (const auto age_ms = gate_.ledger_age_ms())
       service::gauge(now, "circula_connector_ledger_age_seconds",
                      "Age of the last complete refresh of decisions", static_cast<double>(*age_ms) / 1000);
@@ -123,6 +139,8 @@ class Service {
   Routes routes_{site_, gate_, meter_, sender_, responses_};
   Probe probe_{site_, host_};
   std::optional<Courier> courier_;
+  Uplink trust_uplink_{site_, kDecisionTimeout};
+  node::Worker trust_checker_{"trust", [this] { check_trust(); }, kTrustCheckInterval};
 };
 
 }  // namespace

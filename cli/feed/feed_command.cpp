@@ -28,7 +28,9 @@ class FeedRun {
   Result<void> run() {
     for (;;) {
       auto done = follow();
-      if (done || !has_started_ || !ledger::outcome_row(done.error().code).retryable) return done;
+      if (done || !has_started_) return done;
+      const Code code = done.error().code;
+      if (!ledger::outcome_row(code).retryable && code != Code::E_SESSION) return done;
       if (once_ && retry_ == kFeedRetryMax) return done;
       terminal_.complain(
           tr("warning: {}; retrying in {} s\n", translated(done.error().detail), retry_.count()));

@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from typing import Any
 
 from api_client import Client, KeyFile
-from connector_market import ONE_MILESTONE, ConnectorTest, api_setting, ask, await_reset, await_value
+from connector_market import ONE_MILESTONE, ROOT, ConnectorTest, api_setting, ask, await_reset, await_value
 from one_node import PATIENCE
 
 Response = tuple[int, bytes]
@@ -252,6 +252,18 @@ class Nodes(MockedTest):
                 self.assertNotIn("E_OK", [outcome["code"] for outcome in outcomes])
             steps = [row["name"] for row in self.market.run("buyer", "history", contract)["rows"]]
             self.assertEqual(steps[2:], ["delivery started", "delivered", "delivery acknowledged"])
+
+    def test_a_connector_that_trusts_no_proof_is_not_ready(self) -> None:
+        settings, policy = self.connector.home / "settings.json", self.connector.home / "other.txt"
+        settings.write_text(json.dumps(json.loads(settings.read_text()) | {"policy": policy.name}))
+        correct = (self.market.net / "policy.txt").read_text()
+        policy.write_text(correct)
+        self.connector.start()
+        policy.write_text((ROOT / "tests/vectors/finality/voters.policy.txt").read_text())
+        self.connector.await_problem("unproven", "")
+        self.assertEqual(self.connector.get("/readyz").status, 503)
+        policy.write_text(correct)
+        await_value(lambda: self.connector.get("/readyz").status, 200)
 
     def test_a_revoked_system_key_closes_the_connector(self) -> None:
         self.connector.configure("cache_seconds = 10")

@@ -147,6 +147,19 @@ TEST_F(Client, takes_a_stale_answer_only_if_no_node_has_a_better_one) {
   EXPECT_EQ(asked_, 1) << "a submission is not repeated";
 }
 
+TEST_F(Client, signs_in_again_when_a_new_session_ends_at_once) {
+  known_key_ = "some";
+  rejections_ = 2;
+  rejection_ = Code::E_SESSION;
+  EXPECT_TRUE(ask(server_->origin()));
+  EXPECT_EQ(sessions_, 2);
+}
+
+TEST_F(Client, quotes_only_the_title_of_a_proxys_page) {
+  EXPECT_EQ(error_of_problem(502, "<html>\r\n<head><title>Bad Gateway</title></head>").detail.text(),
+            "the node returned HTTP 502: Bad Gateway");
+}
+
 TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {
   rejections_ = 9;
   EXPECT_TRUE(ask(server_->origin()));
