@@ -117,17 +117,17 @@ def passwords(market, server):
     assert "Sec3t" not in market.text("buyer", "context", "show")
 
 
-def publications(server):
-    """Either binary continues the other's database, and reads from a node of release 0.3.0."""
+def publications(server, release):
+    """Either binary continues the other's database, and reads from a node of the release."""
     with upgrade.scratch_directory() as scratch:
-        released = upgrade.unpack(upgrade.RULES_3_RELEASE, scratch)
+        released = upgrade.unpack(release, scratch)
         with upgrade.running(scratch / "net", "--voters", 1, "--learners", 0, program=released):
             words = "feed", "--once", "--home", scratch / "net/homes/regulator", "--to"
-            old, new = server.database("old"), server.database("new")
+            old, new = server.database(f"old_{release.name}"), server.database(f"new_{release.name}")
             upgrade.run(*words, old.url, program=released)
             for database in old, new:
                 database.execute("CREATE PUBLICATION everything FOR ALL TABLES")
-            assert "amounts are unverified" in run(*words, new.url)
+            assert ("amounts are unverified" in run(*words, new.url)) == (release == upgrade.RULES_3_RELEASE)
             run(*words, old.url)
             for database in old, new:
                 upgrade.run(*words, database.url, program=released)
@@ -141,7 +141,8 @@ def main():
             failover_behind_a_pooler(market)
             transient_errors(market, server)
             passwords(market, server)
-        publications(server)
+        for release in upgrade.RULES_3_RELEASE, upgrade.RULES_4_RELEASE:
+            publications(server, release)
 
 
 main()

@@ -151,7 +151,7 @@ def return_late(chain: ProductionChain, writers: list[Writer], node: int, first:
         chain.expect_outdated(node)
 
 
-def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: str) -> None:
+def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: str, fourth: str) -> None:
     for node in OWNERS:
         chain.start(node, first)
     eventually("the chain runs on 0.1.0", lambda: all(map(chain.is_whole, OWNERS)))
@@ -163,7 +163,7 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
             records_go_on(writers)
             chain.install(node, circula, signal.SIGKILL if node % 2 else signal.SIGTERM)
         schedule(chain)
-        for program in (third, second, first, circula):  # rollback is possible while the plan is pending
+        for program in (fourth, third, second, first, circula):  # rollback is possible while the plan is pending
             chain.install(1, program)
         activate(chain, writers, first, second)
         for node in (ABSENT, LEARNER):
@@ -172,7 +172,9 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
         eventually("the learner is far behind", lambda: len(writers[0].acknowledged) > missed)
         with chain.config(LEARNER).open("a") as config:
             config.write("[storage]\nsnapshot_blocks = 1\n")
-        for node in (CONNECTED, ABSENT, LEARNER):
+        for node in (CONNECTED, 1):  # 0.4.0 has rules 4, so it can still catch up, or take over from this binary
+            chain.install(node, fourth)
+        for node in (ABSENT, LEARNER):
             chain.install(node, circula)
         eventually("the learner backfills its snapshot", lambda: "history_complete" in chain.log(LEARNER).read_text())
         records_go_on(writers)
@@ -181,13 +183,13 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
 
 def main() -> None:
     with upgrade.scratch_directory() as scratch:
-        releases = upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE, upgrade.RULES_3_RELEASE
-        first, second, third = (upgrade.unpack(release, scratch) for release in releases)
+        releases = upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE, upgrade.RULES_3_RELEASE, upgrade.RULES_4_RELEASE
+        first, second, third, fourth = (upgrade.unpack(release, scratch) for release in releases)
         (scratch / "clock").write_bytes(bytes(8))
         os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK=str(scratch / "clock"))
         chain = ProductionChain(scratch, first)
         try:
-            upgrade_under_load(chain, first, second, third)
+            upgrade_under_load(chain, first, second, third, fourth)
             chain.expect_rules_of_blocks([1, 4])
         except Exception:
             for node in chain.nodes:

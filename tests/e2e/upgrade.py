@@ -3,7 +3,7 @@
 
 Both parts run under load and faults; without an argument, both run.
 
-    newest  a rolling upgrade of the newest release's sample market, a rollback of two nodes, then new rules
+    newest  a rolling upgrade of the newest release's sample market, and a rollback of two nodes
     older   five voters, then the sample market of each older release, including the upgrade of their rules
 
 The test is skipped unless the releases are beside the source directory. It stops only the processes that it started.
@@ -26,7 +26,7 @@ from pathlib import Path
 
 RELEASED = Path(__file__).resolve().parents[3] / "shared/released"
 RULES_1_RELEASE, RULES_2_RELEASE = RELEASED / "2e88c48", RELEASED / "42b35b3"
-RULES_3_RELEASE = RELEASED / "550f5a5"
+RULES_3_RELEASE, RULES_4_RELEASE = RELEASED / "550f5a5", RELEASED / "812d8a4"
 PATIENCE = 120  # seconds; no verdict depends on how fast the machine is
 circula = os.environ["CIRCULA_BINARY"]
 
@@ -393,9 +393,9 @@ def scratch_directory():
         shutil.rmtree(scratch)
 
 
-def upgrade_newest(scratch):
+def upgrade_with_rollback(release, rules, scratch):
     """A rollback is possible until the rules change."""
-    directory, released = unpack_market(RULES_3_RELEASE, scratch), unpack(RULES_3_RELEASE, scratch)
+    directory, released = unpack_market(release, scratch), unpack(release, scratch)
     with running(directory, program=released) as cluster:
         writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
         with writing(writers):
@@ -405,18 +405,25 @@ def upgrade_newest(scratch):
             for node in rolled_back, cluster.learners[0]:
                 cluster.stop(node, signal.SIGKILL)
                 cluster.restart(node, circula)
-            upgrade_rules_between_kills(cluster)
+            if rules < 4:
+                upgrade_rules_between_kills(cluster)
             records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks([3, 4])
+        cluster.expect_rules_of_blocks(sorted({rules, 4}))
     cluster.audit(cluster.learners[0], rolled_back)
-    refuse_old_program(cluster, released)
+    if rules < 4:
+        refuse_old_program(cluster, released)
+
+
+def upgrade_newest(scratch):
+    upgrade_with_rollback(RULES_4_RELEASE, 4, scratch)
 
 
 def upgrade_older(scratch):
     upgrade_under_load(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
     upgrade_market(RULES_1_RELEASE, 1, scratch)
     upgrade_market(RULES_2_RELEASE, 2, scratch)
+    upgrade_with_rollback(RULES_3_RELEASE, 3, scratch)
 
 
 def main():

@@ -1,16 +1,37 @@
 // A program that was written against a release finds every value that it imports.
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import * as sdk from "../src/index.ts";
 
-const released = new URL("../../../../shared/released/", import.meta.url);
+const root = new URL("../../../", import.meta.url);
+const released = new URL("../shared/released/", root);
+const readJson = (path: string) => JSON.parse(readFileSync(new URL(path, root), "utf8"));
+const entryPoints: Record<string, { default: string }> = readJson("package.json").exports;
+// The exports of 0.4.0 by subpath. A release's own list covers only the main entry point.
+const subpaths: Record<string, string[]> = readJson("sdk/js/tests/released_exports.json");
+
+const modules = new Map<string, Record<string, unknown>>();
+for (const [entryPoint, { default: built }] of Object.entries(entryPoints)) {
+  const source = new URL(built.replace("/dist/", "/src/").replace(/\.js$/, ".ts"), root);
+  modules.set(entryPoint, await import(source.href));
+}
+const missing = (entryPoint: string, names: string[]) =>
+  names.filter((name) => modules.get(entryPoint)?.[name] === undefined);
 
 it.skipIf(!existsSync(released)).each([
   ["0.2.0", "42b35b3"],
   ["0.3.0", "550f5a5"],
+  ["0.4.0", "812d8a4"],
 ])("exports everything that %s exported (needs ../shared/released)", (_version, commit) => {
   const file = new URL(`${commit}/sdk-exports.txt`, released);
   const names = readFileSync(file, "utf8").trim().split(/\s+/);
   expect(names).toContain("verify");
-  expect(names.filter((name) => Reflect.get(sdk, name) === undefined)).toEqual([]);
+  expect(missing(".", names)).toEqual([]);
+});
+
+it.each(Object.entries(subpaths))("keeps the released exports of %s", (subpath, names) => {
+  expect(missing(subpath, names)).toEqual([]);
+});
+
+it("has a list of exports for every entry point", () => {
+  expect([".", ...Object.keys(subpaths)]).toEqual(Object.keys(entryPoints));
 });
