@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/tables/cell_date.h"
 #include "cli/tables/figure_column.h"
 #include "cli/tables/row_kind.h"
 #include "cli/tables/vocabulary.h"
@@ -52,6 +53,8 @@ tables::Refusal doubt(std::string_view problem, const tables::Sheet& sheet, cons
 std::vector<std::optional<std::int64_t>> read_balances(tables::Sheet& sheet, std::size_t at,
                                                        const std::vector<Transfer>& transfers,
                                                        const tables::Options& options) {
+  // Balances are not imported, so their units must not be reported as applied.
+  const std::size_t notes = sheet.reading.notes.size();
   const tables::FigureColumn column(sheet, at, tables::FigureKind::kAmount,
                                     tables::sheet_units(sheet, options), options, /*is_strict=*/false);
   tables::AmountParser parser(transfers.front().currency, options.decimal_mark);
@@ -65,22 +68,40 @@ std::vector<std::optional<std::int64_t>> read_balances(tables::Sheet& sheet, std
       balances[index].reset();  // many banks state only each day's last balance
     }
   }
+  sheet.reading.notes.resize(notes);
   return balances;
 }
 
+bool has_descending_dates(const tables::Layout& layout, const std::vector<Transfer>& transfers,
+                          const tables::Options& options) {
+  const auto date = [&](const Transfer& one) { return layout.cell(*one.row, "value_date"); };
+  tables::DateParser parser(options.date_order);
+  for (const Transfer& one : transfers) parser.observe(date(one));
+  try {
+    return parser.parse(date(transfers.front()), {}) > parser.parse(date(transfers.back()), {});
+  } catch (const tables::Refusal&) {
+    return false;
+  }
+}
+
 // Only adjacent rows are compared, so the effect of a skipped row on the balance need not be known.
-Doubts balance_doubts(tables::Sheet& sheet, std::size_t column, const std::vector<Transfer>& transfers,
-                      const tables::Options& options) {
+Doubts balance_doubts(tables::Sheet& sheet, const tables::Layout& layout, std::size_t column,
+                      const std::vector<Transfer>& transfers, const tables::Options& options) {
   const auto balances = read_balances(sheet, column, transfers, options);
   struct Order {
     std::size_t agreeing = 0;
     Doubts doubts;
+    std::set<std::size_t> after_omitted_debits;
   } oldest_first, newest_first;
+  const bool has_debits = sheet.reading.skipped.contains("debit");
   const auto compare = [&](Order& order, const Transfer& one, std::int64_t change) {
     if (!is_deposit(sheet, one)) {
       if (change != 0 && std::abs(change) == std::abs(one.amount + one.debit)) ++order.agreeing;
     } else if (change == one.amount) {
       ++order.agreeing;
+    } else if (!has_debits && change < one.amount && change != 0 && change != -one.amount) {
+      // The two exceptions show that the row itself is unbooked or a debit.
+      order.after_omitted_debits.insert(one.row->number);
     } else {
       order.doubts.emplace(one.row->number, doubt("wrong_balance", sheet, *one.row, column));
     }
@@ -91,7 +112,14 @@ Doubts balance_doubts(tables::Sheet& sheet, std::size_t column, const std::vecto
     compare(oldest_first, transfers[at], *below - *above);
     compare(newest_first, transfers[at - 1], *above - *below);
   }
-  return newest_first.agreeing > oldest_first.agreeing ? newest_first.doubts : oldest_first.doubts;
+  const bool is_newest_first = newest_first.agreeing == oldest_first.agreeing
+                                   ? has_descending_dates(layout, transfers, options)
+                                   : newest_first.agreeing > oldest_first.agreeing;
+  const Order& order = is_newest_first ? newest_first : oldest_first;
+  if (!order.after_omitted_debits.empty())
+    sheet.reading.add(
+        {"omitted_debits", tables::row_list(order.after_omitted_debits), sheet.heading(column)});
+  return order.doubts;
 }
 
 // The normalized() titles, footnotes and totals, by row number.
@@ -109,13 +137,13 @@ std::map<std::size_t, std::string> descriptions(const tables::Sheet& sheet) {
 
 }  // namespace
 
-Doubts contradicted_deposits(tables::Sheet& sheet, const std::vector<Transfer>& transfers,
-                             const tables::Options& options) {
+Doubts contradicted_deposits(tables::Sheet& sheet, const tables::Layout& layout,
+                             const std::vector<Transfer>& transfers, const tables::Options& options) {
   Doubts doubts;
   for (std::size_t at = 0; at < sheet.headings.cells.size() && !transfers.empty(); ++at) {
     if (options.ignores(sheet.heading(at))) continue;
     if (tables::heading_role(sheet.heading(at)) == "balance")
-      doubts.merge(balance_doubts(sheet, at, transfers, options));
+      doubts.merge(balance_doubts(sheet, layout, at, transfers, options));
     for (const Transfer& one : transfers) {
       const std::string words = is_deposit(sheet, one) ? capital_amount(one.row->at(at).text) : "";
       if (!words.empty() &&

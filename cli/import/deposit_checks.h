@@ -9,7 +9,8 @@ namespace circula::cli::importing {
 // The deposits that contradict a running balance or an amount in Chinese capitals, by row number. REQUIRES that the other
 // transfers are in `sheet.reading`.
 [[nodiscard]] std::map<std::size_t, tables::Refusal> contradicted_deposits(
-    tables::Sheet& sheet, const std::vector<Transfer>& transfers, const tables::Options& options);
+    tables::Sheet& sheet, const tables::Layout& layout, const std::vector<Transfer>& transfers,
+    const tables::Options& options);
 
 // Throws Refusal if a title, footnote or total contradicts the number of rows, or says that they are not deposits.
 void check_descriptions(const tables::Sheet& sheet);

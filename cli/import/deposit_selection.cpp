@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/tables/cell_amount.h"
 #include "cli/tables/cell_date.h"
 #include "cli/tables/row_kind.h"
 #include "cli/tables/vocabulary.h"
@@ -17,6 +18,8 @@ class DepositSelector {
   }
 
   std::map<std::size_t, tables::Refusal> select(const std::vector<Transfer>& transfers) {
+    are_all_booked_ = accept_shared_term(transfers, "status", "statuses", "adverse_status");
+    are_all_credits_ = accept_shared_term(transfers, "direction", "directions", "outgoing_type");
     std::vector<const Transfer*> deposits;
     for (const Transfer& one : transfers) {
       try {
@@ -42,6 +45,20 @@ class DepositSelector {
   [[nodiscard]] ReversalKey key(const Transfer& one, std::string_view role) const {
     return {std::abs(one.amount != 0 ? one.amount : one.debit), role,
             tables::word_key(layout_.cell(*one.row, role).text)};
+  }
+
+  // In a list of deposits, an unknown term that every row has is no evidence against any of them.
+  bool accept_shared_term(const std::vector<Transfer>& transfers, std::string_view role,
+                          std::string_view table, std::string_view adverse) {
+    std::set<std::string> terms;
+    for (const Transfer& one : transfers) terms.insert(layout_.cell(*one.row, role).text);
+    if (terms.size() != 1) return false;
+    const std::string& term = *terms.begin();
+    if (tables::matches("placeholder", tables::normalized(term)) || !options_.meaning(table, term).empty() ||
+        options_.ignores(term) || tables::matches(adverse, tables::normalized(term)))
+      return false;
+    sheet_.reading.add({"unknown_terms", tables::excerpt(term), layout_.columns.find(role)->second.heading});
+    return true;
   }
 
   // A reversal leaves the original row looking like any other credit.
@@ -77,9 +94,10 @@ class DepositSelector {
     const tables::Row& row = *one.row;
     if (layout_.is_ignored(row, options_)) return "ignored";
     bool is_reversal = names_reversal(layout_.cell(row, "status")) || layout_.is_flagged_reversal(row);
-    if (!is_reversal && !layout_.is_booked(row, options_)) return "unbooked";
+    if (!is_reversal && !are_all_booked_ && !layout_.is_booked(row, options_)) return "unbooked";
     if (one.amount != 0 && one.debit != 0) throw tables::Refusal("both_sides", {row.number});
-    const bool is_debit = !is_reversal && (one.debit != 0 || layout_.is_debit(row, options_));
+    const bool is_debit =
+        !is_reversal && (one.debit != 0 || (!are_all_credits_ && layout_.is_debit(row, options_)));
     if (!is_reversal && !is_debit && one.amount >= 0) return {};
     // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
     is_reversal = is_reversal || (!is_debit && (layout_.has("direction") || layout_.has("debit"))) ||
@@ -118,8 +136,8 @@ class DepositSelector {
   void check_not_net_amount(const tables::Row& row, std::size_t column) const {
     const std::string& heading = sheet_.headings.at(column).text;
     const std::string& text = row.cells[column].text;
-    if (text != layout_.cell(row, "amount").text &&
-        tables::matches("net_amount_heading", tables::normalized(heading)) && !options_.ignores(heading))
+    if (tables::matches("net_amount_heading", tables::normalized(heading)) && !options_.ignores(heading) &&
+        tables::comparable_text(text) != tables::comparable_text(layout_.cell(row, "amount").text))
       throw tables::Refusal("net_amount", {row.number}, tables::excerpt(heading), tables::excerpt(text));
   }
 
@@ -127,6 +145,7 @@ class DepositSelector {
   const tables::Layout& layout_;
   const tables::Options& options_;
   std::set<std::size_t> used_;
+  bool are_all_booked_ = false, are_all_credits_ = false;
   std::map<ReversalKey, std::size_t> reversals_;  // their row numbers
   std::map<std::size_t, tables::Refusal> doubts_;
 };

@@ -8,6 +8,7 @@
 #include "crypto/try.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
+#include "node/imports/lost_digits.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -54,9 +55,9 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
               importer.client.post_bytes("/v1/imports/plan", crypto::as_bytes(boost::json::serialize(body)),
                                          freshness));
   plan.now_ms = number_at(answer, "now_ms");
-  const imports::PlanRequest request{
-      kind,        labels,           importer.chain_id, importer.home.settings.oid,
-      plan.now_ms, options.language, options.fixes,     options.has_exact_numbers};
+  imports::PlanRequest request{kind,        labels,           importer.chain_id, importer.home.settings.oid,
+                               plan.now_ms, options.language, options.fixes,     options.has_exact_numbers};
+  request.has_rounded_column = imports::shows_rounding(request, array_at(body, "rows"));
   KnownFacts known = facts_in(answer);
   const std::size_t supplied = known.size();
   const imports::Facts facts = [&known](const std::string& key) { return known[key]; };

@@ -39,7 +39,10 @@ class FigureReader {
       if (column.type == "percent") read_percentages(column.name);
       if (column.type == "number" || column.name == "persons") read_counts(column.name);
       for (const auto& [row, input] : rows_) check_cell(column, *row, *input);
-      report_guards(column.name);
+      report_cells("guard", column.name, &tables::Cell::was_guarded);
+      if (column.type == "reference" || column.type == "identifier")
+        report_cells("lost_digits", column.name,
+                     [](const tables::Cell& cell) { return tables::matches("lost_digits", cell.text); });
     }
     check_uniform(kind_.name == "deposits");
   }
@@ -72,12 +75,13 @@ class FigureReader {
     add_refusal(input, column.name, problem, cell.text, layout_.refusal(problem, row, column.name));
   }
 
-  void report_guards(const std::string& name) {
+  void report_cells(const std::string& note, const std::string& name,
+                    const std::function<bool(const tables::Cell&)>& applies) {
     std::set<std::size_t> rows;
     for (const auto& [row, input] : rows_) {
-      if (row->at(position(name)).was_guarded) rows.insert(row->number);
+      if (applies(row->at(position(name)))) rows.insert(row->number);
     }
-    if (!rows.empty()) sheet_.reading.add({"guard", tables::row_list(rows), sheet_.heading(position(name))});
+    if (!rows.empty()) sheet_.reading.add({note, tables::row_list(rows), sheet_.heading(position(name))});
   }
 
   // "2.5" under "Fee (%)" or "25" under "Fee (‰)".
@@ -137,15 +141,15 @@ class FigureReader {
     std::vector<Transfer> transfers;
     for (const auto& [row, input] : rows_) transfers.push_back(read_amount(name, *row, *input));
     if (!layout_.has(name)) return;
-    // The checks read figures that are not imported, whose units must not be reported as applied.
-    const std::size_t notes = sheet_.reading.notes.size();
     if (is_deposit) {
       tables::Options chosen = options_.table;
       chosen.columns.insert(options_.headings.begin(), options_.headings.end());
       add_doubts(select_deposits(sheet_, layout_, transfers, chosen));
-      add_doubts(contradicted_deposits(sheet_, transfers, options_.table));
+      add_doubts(contradicted_deposits(sheet_, layout_, transfers, options_.table));
       check_descriptions(sheet_);
     }
+    // Totals are not imported, so their units must not be reported as applied.
+    const std::size_t notes = sheet_.reading.notes.size();
     if (!has_invalid_amount(name)) check_totals(name, is_deposit);
     sheet_.reading.notes.resize(notes);
     check_unread(is_deposit);
@@ -164,13 +168,19 @@ class FigureReader {
       throw tables::Refusal("wrong_total", {*wrong.begin(), sheet_.heading(position(name))});
   }
 
-  // Whatever its words mean, a status or type that varies may exclude some of the rows.
-  void check_uniform(bool is_deposit) const {
+  // Among the differing statuses of deposits, only a known one is taken for a success.
+  [[nodiscard]] bool excludes_row(const std::string& value, bool is_status) const {
+    if (is_status && kind_.name == "deposits") return options_.table.meaning("statuses", value) != "booked";
+    return tables::matches(is_status ? "adverse_status" : "outgoing_type", tables::normalized(value));
+  }
+
+  // A status or type that varies may exclude some of the rows.
+  void check_uniform(bool is_deposit) {
     const bool lacks_direction = is_deposit && !layout_.has("direction") && !layout_.has("debit");
     for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
       const std::string heading = sheet_.heading(at), key = tables::word_key(heading);
-      const bool classifies = tables::matches("status_heading", key) ||
-                              (lacks_direction && tables::matches("transfer_type_heading", key));
+      const bool is_status = tables::matches("status_heading", key);
+      const bool classifies = is_status || (lacks_direction && tables::matches("transfer_type_heading", key));
       const auto is_here = [at](const auto& role) { return role.second.index == at; };
       if (!classifies || std::ranges::any_of(layout_.columns, is_here) || options_.table.ignores(heading) ||
           (is_deposit && !tables::heading_role(heading).empty()))
@@ -182,8 +192,11 @@ class FigureReader {
             seen.insert(row->at(at).text).second)
           values.push_back(row->at(at).text);
       }
-      if (values.size() > 1)
+      if (values.size() < 2) continue;
+      if (std::ranges::any_of(values,
+                              [&](const std::string& value) { return excludes_row(value, is_status); }))
         throw tables::Refusal("mixed_rows", {}, tables::excerpt(heading), tables::excerpts(values));
+      sheet_.reading.add({"unknown_terms", tables::excerpts(values), heading});
     }
   }
 

@@ -83,4 +83,10 @@ std::string shifted_decimal(std::string_view decimal, int exponent) {
   return digits.substr(std::min(digits.find_first_not_of('0'), point - 1));
 }
 
+std::string comparable_text(std::string text) {
+  if (!matches("plain_decimal", text)) return text;
+  std::erase(text, ',');
+  return shifted_decimal(text, 0);
+}
+
 }  // namespace circula::cli::tables

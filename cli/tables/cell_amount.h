@@ -31,4 +31,7 @@ class AmountParser {
 // Multiplies a decimal such as -0.025 by 10^`exponent`, exactly. The result has no needless zeros.
 [[nodiscard]] std::string shifted_decimal(std::string_view decimal, int exponent);
 
+// "1000" for "1,000.00". Any text other than a plain decimal is unchanged.
+[[nodiscard]] std::string comparable_text(std::string text);
+
 }  // namespace circula::cli::tables

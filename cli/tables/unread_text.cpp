@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/tables/cell_amount.h"
 #include "cli/tables/unit.h"
 #include "cli/tables/vocabulary.h"
 
@@ -50,7 +51,8 @@ std::optional<std::size_t> doubtful_column(const Sheet& sheet, const Layout& lay
     const auto repeats = [&](const auto& role) { return row.at(role.second.index).text == text; };
     if (text.empty() || std::ranges::any_of(layout.columns, repeats)) continue;
     const std::string heading = sheet.heading(at), pair = normalized(heading + ":" + text);
-    if (matches(pattern, pair) && !matches("list_price", pair) && !options.ignores(heading)) return at;
+    if (!matches(pattern, pair) || matches("list_price", pair) || options.ignores(heading)) continue;
+    if (comparable_text(text) != comparable_text(layout.cell(row, "price").text)) return at;
   }
   return std::nullopt;
 }

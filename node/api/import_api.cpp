@@ -8,6 +8,7 @@
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/views.h"
+#include "node/imports/lost_digits.h"
 #include "node/imports/plan.h"
 #include "node/messages/message_json.h"
 #include "node/runtime/clock.h"
@@ -179,6 +180,7 @@ Answer plan_import(Context& context, const imports::CodeLabels& labels, const Re
   imports::PlanRequest asked{
       *kind, labels, backend.genesis().chain_id(), caller.oid(), planning_time_ms(backend), "zh"};
   CIRCULA_TRY(read_import_options(body, asked));
+  asked.has_rounded_column = imports::shows_rounding(asked, body["rows"].get_array());
 
   ImportFacts facts(backend, caller, context.followed);
   boost::json::array plans;

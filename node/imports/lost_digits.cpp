@@ -2,7 +2,11 @@
 
 #include <fmt/core.h>
 
+#include <boost/json.hpp>
+#include <cmath>
 #include <set>
+
+#include "node/imports/cell_text.h"
 
 namespace circula::node::imports {
 namespace {
@@ -75,6 +79,21 @@ std::set<std::string> unrounded_spellings(const std::string& digits, std::size_t
   return spellings;
 }
 
+// Numbers with the same count of excess digits.
+struct LongNumbers {
+  std::size_t all = 0, with_zeros = 0;
+
+  // Bounds the probability that so many of them end in zeros by chance. A spreadsheet rounds a whole column, so intact
+  // numbers vouch for one that does.
+  [[nodiscard]] double chance(std::size_t excess) const {
+    const double expected = static_cast<double>(all) * std::pow(0.1, static_cast<double>(excess));
+    const std::size_t vouched = with_zeros < all ? 1 : 0;
+    double bound = 1;
+    for (std::size_t n = 1; n + vouched <= with_zeros; ++n) bound *= expected / static_cast<double>(n);
+    return bound;
+  }
+};
+
 }  // namespace
 
 bool may_be_rounded(std::string_view text) {
@@ -82,12 +101,31 @@ bool may_be_rounded(std::string_view text) {
   return excess != 0 && text.find_first_not_of('0', text.size() - excess) == std::string_view::npos;
 }
 
+bool shows_rounding(const PlanRequest& request, const boost::json::array& rows) {
+  // Admits a single number of 18 digits, whose original can still be looked up.
+  constexpr double kChanceMin = 0.0005;
+  std::map<std::size_t, LongNumbers> by_excess;
+  for (const boost::json::value& row : rows) {
+    for (const auto& [column, cell] : row.at("cells").as_object()) {
+      if (column != "reference" && column != "code") continue;
+      for (const std::string& text : cell_texts(cell, request.language).texts) {
+        const std::string digits = unformatted_number(clean_text(text));
+        LongNumbers& numbers = by_excess[excess_digits(digits)];
+        ++numbers.all;
+        if (may_be_rounded(digits)) ++numbers.with_zeros;
+      }
+    }
+  }
+  return std::ranges::any_of(by_excess,
+                             [](const auto& one) { return one.second.chance(one.first) < kChanceMin; });
+}
+
 void check_digits(Row& row, const std::string& column, const IsImportedAs& is_imported_as) {
   const std::string given = row.text(column), digits = unformatted_number(given);
   if (digits.empty()) return;
   std::set<std::string> spellings = spreadsheet_spellings(digits);
   if (may_be_rounded(digits)) {
-    if (!row.request.has_exact_numbers)
+    if (row.request.has_rounded_column && !row.request.has_exact_numbers)
       return row.report({column, "rounded", given, "", "", "maybe_rounded"});
     spellings.merge(unrounded_spellings(digits, row.request.spare_reads));
   }

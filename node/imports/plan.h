@@ -32,7 +32,8 @@ struct PlanRequest {
   std::uint64_t now_ms = 0;
   std::string language;  // preferred in multilingual values
   std::vector<std::string> fixes = {};
-  bool has_exact_numbers = false;  // the user has confirmed that no spreadsheet rounded the identifiers
+  bool has_exact_numbers = false;   // the user has confirmed that no spreadsheet rounded the identifiers
+  bool has_rounded_column = false;  // shows_rounding() of the request's rows
   // By titled key. Finding one can take 1,000 reads, and every row can have the same title.
   mutable std::map<std::string, std::string> registration_nonces = {};
   // Bounds the search for the originals of rounded identifiers.

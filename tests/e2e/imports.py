@@ -209,19 +209,38 @@ class NeverTwice(ImportChain):
 
         run("202603091234567891")
         for rounded in "202603091234567000", "202603091234568000":
-            self.assertEqual([cause(rounded), cause(rounded, "--exact-numbers")], ["maybe_rounded", "respelled"])
+            self.assertEqual([cause(rounded), cause(rounded, "--exact-numbers")], ["respelled"] * 2)
         self.assertEqual(cause("202,603,091,234,567,891.00"), "respelled")
 
+        self.assertEqual(cause("20260310123456700000"), "maybe_rounded")
         self.assertEqual(run("20260310123456700000", "--exact-numbers")["sent"], 1)
         self.assertEqual(run("20260310123456700000")["counts"]["done"], 1)
         self.assertEqual([cause("20260310123456712345"), cause("20260310123456698765")], ["respelled"] * 2)
         self.assertEqual(run("20260310123456712345", amount=6)["sent"], 1)
 
-        self.load("bank", "catalogue", self.table([["Code", "Name"], ["3070133502000000", "Ports"]]), "--exact-numbers")
+        self.load("bank", "catalogue", self.table([["Code", "Name"], ["3070133502000000", "Ports"]]))
         restored = self.table([["Code", "Name"], ["3070133502000001", "Ports"], ["3070133502000002", "Rail"]])
         self.assertEqual(
             problems(self.load("bank", "catalogue", restored, expected=REJECTED)), {(2, "code", "rounded")}
         )
+
+    def test_references_that_end_in_zeros_by_chance(self):
+        def run(references, **options):
+            rows = [[str(one), "@buyer", 7 + at, "2026-05-29"] for at, one in enumerate(references)]
+            file = self.table([["Reference", "Member", "Amount", "Date"], *rows])
+            return self.load("bank", "deposits", file, *AT_EXCHANGE, **options)
+
+        for references in (
+            [202604015550123000],
+            [20260402555012299999, 20260402555012300000],
+            range(2026040355501230, 2026040355501251),
+        ):
+            result = run(references)
+            self.assertEqual((result["sent"], result["notes"][0]["note"]), (len(references), "lost_digits"))
+        rounded = [202604045550123000, 202604045550456000, 202604045550789000]
+        for references in rounded, [*rounded, 202604045550999123]:
+            refused = problems(run(references, expected=REJECTED))
+            self.assertEqual(refused, {(row, "reference", "rounded") for row in (2, 3, 4)})
 
     def test_api_is_identified_by_its_address(self):
         address = "https://api.example.com/v1/roads"

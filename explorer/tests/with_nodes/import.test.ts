@@ -342,7 +342,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
 
   test("a reference that may be rounded needs a confirmation", async () => {
     const { page, check, sign, shows, sees } = await importer("bank", "deposits", { keys: ["finance"] });
-    const row = `202605291234567000,75,2026-05-29,Somebody,${oid("buyer")},${oid("exchange-a")}`;
+    const row = `20260529123456700000,75,2026-05-29,Somebody,${oid("buyer")},${oid("exchange-a")}`;
     await check(write("long.csv", "Reference,Amount,Date,Member,Member code,Exchange", row));
     await sees("may have rounded it");
     await sees("The code decides");

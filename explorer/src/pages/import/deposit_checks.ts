@@ -7,11 +7,13 @@ import {
   type Cell,
   captures,
   cellAt,
+  DateParser,
   excerpt,
   FigureColumn,
   headingAt,
   headingRole,
   ignores,
+  type Layout,
   matches,
   normalized,
   orRefusal,
@@ -19,6 +21,7 @@ import {
   type Problem,
   Refusal,
   type Row,
+  rowList,
   type Sheet,
   sheetUnits,
   shiftedDecimal,
@@ -72,31 +75,44 @@ function readBalances(
 ): (bigint | undefined)[] {
   const [first] = transfers;
   if (!first) return [];
+  // Balances are not imported, so their units must not be reported as applied.
+  const notes = sheet.reading.notes.length;
   const column = new FigureColumn(sheet, at, "amount", sheetUnits(sheet, options), options, false);
   const parser = new AmountParser(
     first.currency,
     options.decimal_mark,
     transfers.map(({ row }) => withoutUnit(cellAt(row, at))),
   );
-  return transfers.map(({ row, currency }) => {
+  const balances = transfers.map(({ row, currency }) => {
     const balance = orRefusal(() =>
       column.amount(column.read(row), parser, { column: headingAt(sheet.headings, at) }),
     );
     // Many banks state only each day's last balance.
     return balance instanceof Refusal || currency !== first.currency ? undefined : balance;
   });
+  sheet.reading.notes.splice(notes);
+  return balances;
+}
+
+function hasDescendingDates(layout: Layout, transfers: readonly Transfer[], options: TableOptions): boolean {
+  const dates = transfers.map(({ row }) => layout.cell(row, "value_date"));
+  const parser = new DateParser(options.date_order, dates);
+  const [first, last] = [dates[0], dates.at(-1)];
+  return orRefusal(() => first && last && parser.parse(first, {}) > parser.parse(last, {})) === true;
 }
 
 /** Only adjacent rows are compared, so the effect of a skipped row on the balance need not be known. */
 function balanceDoubts(
   sheet: Sheet,
+  layout: Layout,
   column: number,
   transfers: readonly Transfer[],
   options: TableOptions,
 ): Doubt[] {
   const balances = readBalances(sheet, column, transfers, options);
+  const hasDebits = [...sheet.reading.reasons.values()].includes("debit");
   const inOrder = (step: 1 | -1) => {
-    const order = { agreeing: 0, doubts: [] as Doubt[] };
+    const order = { agreeing: 0, doubts: [] as Doubt[], afterOmittedDebits: [] as number[] };
     for (const [at, one] of transfers.entries()) {
       const [before, after] = [balances[at - step], balances[at]];
       if (
@@ -109,12 +125,22 @@ function balanceDoubts(
       if (!isDeposit(sheet, one)) {
         if (change !== 0n && [change, -change].includes(one.amount + one.debit)) order.agreeing++;
       } else if (change === one.amount) order.agreeing++;
-      else order.doubts.push(doubt("wrong_balance", sheet, one.row, column));
+      else if (!hasDebits && change < one.amount && change !== 0n && change !== -one.amount) {
+        // The two exceptions show that the row itself is unbooked or a debit.
+        order.afterOmittedDebits.push(one.row.number);
+      } else order.doubts.push(doubt("wrong_balance", sheet, one.row, column));
     }
     return order;
   };
   const [oldestFirst, newestFirst] = [inOrder(1), inOrder(-1)];
-  return (newestFirst.agreeing > oldestFirst.agreeing ? newestFirst : oldestFirst).doubts;
+  const isNewestFirst =
+    newestFirst.agreeing === oldestFirst.agreeing
+      ? hasDescendingDates(layout, transfers, options)
+      : newestFirst.agreeing > oldestFirst.agreeing;
+  const { doubts, afterOmittedDebits } = isNewestFirst ? newestFirst : oldestFirst;
+  if (afterOmittedDebits.length > 0)
+    sheet.reading.add("omitted_debits", rowList(afterOmittedDebits), headingAt(sheet.headings, column));
+  return doubts;
 }
 
 /** The normalised titles, footnotes and totals, with their row numbers. */
@@ -130,6 +156,7 @@ const descriptions = (sheet: Sheet): [number, string][] =>
  */
 export function contradictedDeposits(
   sheet: Sheet,
+  layout: Layout,
   transfers: readonly Transfer[],
   options: TableOptions,
 ): Map<number, Refusal> {
@@ -141,7 +168,7 @@ export function contradictedDeposits(
       return words && words !== shiftedDecimal(plainAmount(one.amount, one.currency), 0);
     });
     return [
-      ...(headingRole(heading) === "balance" ? balanceDoubts(sheet, at, transfers, options) : []),
+      ...(headingRole(heading) === "balance" ? balanceDoubts(sheet, layout, at, transfers, options) : []),
       ...differing.map(({ row }) => doubt("wrong_capitals", sheet, row, at)),
     ];
   });

@@ -1,6 +1,7 @@
 // Selects the booked credits of a bank's list of transfers (docs/reference/tables.md#deposits).
 import {
   type Cell,
+  comparableText,
   currencyNamed,
   excerpt,
   givenMeanings,
@@ -65,6 +66,27 @@ export function selectDeposits(
     (matches("reversal", normalized(cell.text)) || matches("returned", normalized(cell.text))) &&
     !isConfirmed(cell);
 
+  // In a list of deposits, an unknown term that every row has is no evidence against any of them.
+  function acceptSharedTerm(
+    role: string,
+    table: "statuses" | "directions",
+    adverse: "adverse_status" | "outgoing_type",
+  ): boolean {
+    const [term = "", ...others] = new Set(transfers.map(({ row }) => layout.cell(row, role).text));
+    if (
+      others.length > 0 ||
+      matches("placeholder", normalized(term)) ||
+      meaningOf(options, table, term) ||
+      ignores(options, term) ||
+      matches(adverse, normalized(term))
+    )
+      return false;
+    sheet.reading.add("unknown_terms", excerpt(term), layout.columns.get(role)?.heading);
+    return true;
+  }
+  const areAllBooked = acceptSharedTerm("status", "statuses", "adverse_status");
+  const areAllCredits = acceptSharedTerm("direction", "directions", "outgoing_type");
+
   // A reversal leaves the original row looking like any other credit.
   const reversals = new Map<string, number>();
   const key = ({ row, amount, debit }: Transfer, role: string) =>
@@ -80,9 +102,9 @@ export function selectDeposits(
     const { row, amount, debit } = one;
     if (layout.isIgnored(row, options)) return "ignored";
     const isMarked = namesReversal(layout.cell(row, "status")) || layout.isFlaggedReversal(row);
-    if (!isMarked && !layout.isBooked(row, options)) return "unbooked";
+    if (!isMarked && !areAllBooked && !layout.isBooked(row, options)) return "unbooked";
     if (amount !== 0n && debit !== 0n) throw new Refusal("both_sides", { row: row.number });
-    const isDebit = !isMarked && (debit !== 0n || layout.isDebit(row, options));
+    const isDebit = !isMarked && (debit !== 0n || (!areAllCredits && layout.isDebit(row, options)));
     if (!isMarked && !isDebit && amount >= 0n) return undefined;
     // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
     const isReversal =
@@ -120,9 +142,9 @@ export function selectDeposits(
   function checkNotNetAmount(row: Row, column: number, text: string): void {
     const heading = sheet.headings.cells[column]?.text ?? "";
     if (
-      text !== layout.cell(row, "amount").text &&
       matches("net_amount_heading", normalized(heading)) &&
-      !ignores(options, heading)
+      !ignores(options, heading) &&
+      comparableText(text) !== comparableText(layout.cell(row, "amount").text)
     )
       throw new Refusal("net_amount", { row: row.number }, excerpt(heading), excerpt(text));
   }

@@ -3,6 +3,7 @@ import { type JsonObject, plainAmount } from "circula";
 import {
   type Addend,
   AmountParser,
+  type Cell,
   type Column,
   captures,
   cellAt,
@@ -98,13 +99,18 @@ export function readFigures(context: Context, inputs: readonly InputRow[]): void
       )
         problems.push(tableProblem(name, problem, text, layout.refusal(problem, row, name)));
     }
-    const guarded = rows.flatMap(([row]) => (cellAt(row, column.index).wasGuarded ? row.number : []));
-    if (guarded.length > 0) sheet.reading.add("guard", rowList(guarded), column.heading);
+    const reportCells = (note: "guard" | "lost_digits", applies: (cell: Cell) => boolean | undefined) => {
+      const found = rows.flatMap(([row]) => (applies(cellAt(row, column.index)) ? row.number : []));
+      if (found.length > 0) sheet.reading.add(note, rowList(found), column.heading);
+    };
+    reportCells("guard", ({ wasGuarded }) => wasGuarded);
+    if (type === "reference" || type === "identifier")
+      reportCells("lost_digits", ({ text }) => matches("lost_digits", text));
   }
   checkUniform(context, rows);
 }
 
-/** Whatever its words mean, a status or type that varies may exclude some of the rows. */
+/** A status or type that varies may exclude some of the rows. */
 function checkUniform({ kind, sheet, layout, options }: Context, all: readonly RowPair[]): void {
   const isDeposit = kind === "deposits";
   const lacksDirection = isDeposit && !layout.has("direction") && !layout.has("debit");
@@ -124,7 +130,15 @@ function checkUniform({ kind, sheet, layout, options }: Context, all: readonly R
     )
       continue;
     const values = [...new Set(rows.flatMap(([row]) => cellAt(row, at).text || []))];
-    if (values.length > 1) throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
+    if (values.length < 2) continue;
+    const isStatus = matches("status_heading", wordKey(heading));
+    // Among the differing statuses of deposits, only a known one is taken for a success.
+    const excludesRow = (value: string) =>
+      isStatus && isDeposit
+        ? meaningOf(options, "statuses", value) !== "booked"
+        : matches(isStatus ? "adverse_status" : "outgoing_type", normalized(value));
+    if (values.some(excludesRow)) throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
+    sheet.reading.add("unknown_terms", excerpts(values), heading);
   }
 }
 
@@ -199,16 +213,16 @@ class AmountReader {
     const transfers = this.#rows.map(([row, input]) => this.#readRow(row, input));
     if (!layout.has(this.#name)) return;
     const isDeposit = kind === "deposits";
-    // The checks read figures that are not imported, whose units must not be reported as applied.
-    const notes = sheet.reading.notes.length;
     if (isDeposit) {
       const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
       this.#addDoubts(selectDeposits(sheet, layout, transfers, { ...options, columns }));
-      this.#addDoubts(contradictedDeposits(sheet, transfers, options));
+      this.#addDoubts(contradictedDeposits(sheet, layout, transfers, options));
       checkDescriptions(sheet);
     }
     const isInvalid = ([{ number }, { problems }]: RowPair) =>
       !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
+    // Totals are not imported, so their units must not be reported as applied.
+    const notes = sheet.reading.notes.length;
     if (!this.#rows.some(isInvalid)) this.#checkTotals(isDeposit);
     sheet.reading.notes.splice(notes);
     this.#checkUnread(isDeposit);

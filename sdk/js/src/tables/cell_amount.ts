@@ -68,3 +68,7 @@ function evidentMark(cell: Cell): string[] {
   if (number.indexOf(mark) !== last) return isGrouped ? [mark === "." ? "," : "."] : [];
   return !isGrouped || number.search(/\D/) !== last ? [mark] : [];
 }
+
+/** "1000" for "1,000.00". Any text other than a plain decimal is unchanged. */
+export const comparableText = (text: string): string =>
+  matches("plain_decimal", text) ? shiftedDecimal(text.replaceAll(",", ""), 0) : text;

@@ -1,4 +1,5 @@
 // Finds the texts that a reader does not apply, so that it can show or question them.
+import { comparableText } from "./cell_amount.ts";
 import type { Layout } from "./layout.ts";
 import { ignores, type TableOptions } from "./options.ts";
 import { excerpts } from "./refusal.ts";
@@ -58,6 +59,7 @@ export function doubtfulColumn(
     if (!text || used.includes(text)) return false;
     const heading = headingAt(sheet.headings, at);
     const pair = normalized(`${heading}:${text}`);
-    return matches(pattern, pair) && !matches("list_price", pair) && !ignores(options, heading);
+    if (!matches(pattern, pair) || matches("list_price", pair) || ignores(options, heading)) return false;
+    return comparableText(text) !== comparableText(layout.cell(row, "price").text);
   });
 }
