@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ledger/values/official_calendar.h"
+
 namespace circula::cli {
 namespace {
 
@@ -15,6 +17,31 @@ ledger::Seconds log_period_length(ledger::Period period) { return period.to - pe
 bool lies_within_any(ledger::Period inner, std::span<const ledger::Period> periods) {
   return std::ranges::any_of(
       periods, [&](ledger::Period outer) { return outer.from <= inner.from && inner.to <= outer.to; });
+}
+
+bool is_public_holiday(ledger::DayNumber day) {
+  const auto year = ledger::official_year(ledger::civil_date(day).year);
+  return year && year->holidays.contains(day);
+}
+
+// The whole days of a period, from Monday to Friday. Make-up working days are left out: not every office observes them.
+struct LogWeekdays {
+  unsigned holidays = 0, working = 0;
+
+  explicit LogWeekdays(ledger::Period period) {
+    for (auto day = ledger::day_of(period.from - 1) + 1; day < ledger::day_of(period.to); ++day) {
+      if (ledger::WorkCalendar().is_working_day(day)) ++(is_public_holiday(day) ? holidays : working);
+    }
+  }
+};
+
+// A live log that still holds the requests of an earlier day has not been rotated since.
+bool is_single_burst(std::span<const LogTimes> logs, ledger::Period period) {
+  static const RE2 kNumbered(R"(\d[^/]*$)", RE2::Latin1);
+  if (logs.size() != 1) return false;
+  const LogTimes& log = logs.front();
+  return !RE2::PartialMatch(log.path, kNumbered) && log.last - log.first < ledger::kSecondsPerDay / 2 &&
+         log.first > period.from + 15 * kLogMinute && log.last < period.to - ledger::kSecondsPerDay;
 }
 
 // The files that rotation made of one log. Their paths differ only in a number, a date or the compression.
@@ -107,17 +134,45 @@ class LogTraffic {
   [[nodiscard]] bool is_gap(ledger::Period silence, const LogEvidence& evidence) const {
     const ledger::Seconds length = log_period_length(silence);
     if (length < 15 * kLogMinute || lies_within_any(silence, evidence.missing)) return false;
+    const bool is_continuous = lies_within_any(silence, evidence.continuous);
+    if (is_holiday_closure(silence, is_continuous)) return false;
     // Nights, weekends and the pauses between batches occur at least 3 times a month.
     const ledger::Seconds routine = nth_longest(3);
     const bool is_at_edge = silence.from == period_.from || silence.to == period_.to;
     const bool is_unusual = length > 3 * routine && is_improbable(length, is_at_edge ? 1 : silences_.size());
     // A file may be a concatenation, or the gateway's disk may have been full.
-    if (lies_within_any(silence, evidence.continuous))
-      return is_unusual && !is_at_edge && length >= ledger::kSecondsPerDay - kLogMinute;
+    if (is_continuous) return is_unusual && !is_at_edge && length >= ledger::kSecondsPerDay - kLogMinute;
     // If the same pause recurs every day, one of nearly twice the length spans a missing request.
     const bool breaks_schedule =
         !is_at_edge && routine != 0 && 4 * routine <= 5 * nth_longest(20) && 4 * length > 7 * routine;
     return is_unusual || breaks_schedule || is_busy_in_other_weeks(silence);
+  }
+
+  // Offices extend a holiday with leave. Where a file could be missing, the traffic must also pause at weekends.
+  [[nodiscard]] bool is_holiday_closure(ledger::Period silence, bool is_continuous) const {
+    const LogWeekdays days(silence);
+    if (days.holidays == 0) return false;
+    return is_continuous ? days.working <= days.holidays
+                         : days.working == 0 && has_quiet_weekend_day(silence);
+  }
+
+  // One with less than a tenth of the daily average.
+  [[nodiscard]] bool has_quiet_weekend_day(ledger::Period except) const {
+    const auto days = static_cast<std::uint64_t>(log_period_length(period_) / ledger::kSecondsPerDay);
+    for (auto day = ledger::day_of(period_.from - 1) + 1; day < ledger::day_of(period_.to); ++day) {
+      const ledger::Period hours{ledger::start_of_day(day), ledger::start_of_day(day + 1)};
+      if (!ledger::WorkCalendar().is_working_day(day) &&
+          (hours.to <= except.from || hours.from >= except.to) && 10 * days * requests_in(hours) < requests_)
+        return true;
+    }
+    return false;
+  }
+
+  [[nodiscard]] std::uint64_t requests_in(ledger::Period period) const {
+    std::uint64_t requests = 0;
+    for (auto at = by_minute_.lower_bound(period.from); at != by_minute_.end() && at->first < period.to; ++at)
+      requests += at->second;
+    return requests;
   }
 
   [[nodiscard]] ledger::Seconds nth_longest(std::size_t n) const {
@@ -136,12 +191,12 @@ class LogTraffic {
     std::size_t weeks = 0;
     for (const int days : {-28, -21, -14, -7, 7, 14, 21, 28}) {
       const ledger::Seconds shift = days * ledger::kSecondsPerDay;
-      if (silence.from + shift < period_.from || silence.to + shift > period_.to) continue;
-      std::uint64_t requests = 0;
-      for (auto at = by_minute_.lower_bound(silence.from + shift);
-           at != by_minute_.end() && at->first < silence.to + shift; ++at)
-        requests += at->second;
-      if (requests < kBusyMin) return false;
+      const ledger::Period other{silence.from + shift, silence.to + shift};
+      if (other.from < period_.from || other.to > period_.to) continue;
+      if (requests_in(other) < kBusyMin) {
+        if (LogWeekdays(other).holidays == 0) return false;
+        continue;
+      }
       ++weeks;
     }
     return weeks >= 2;
@@ -167,6 +222,7 @@ void LogTimes::add(ledger::Seconds time, ledger::Period month) {
 }
 
 std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period) {
+  if (is_single_burst(logs, period)) return {};
   const auto all_series = rotation_series(logs);
   LogEvidence all;
   std::vector<const LogTimes*> files;

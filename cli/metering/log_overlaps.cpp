@@ -12,7 +12,7 @@ std::uint64_t OverlapFinder::Repeat::weight() const {
 
 void OverlapFinder::add(std::uint32_t file, std::uint64_t line_number, std::size_t line_hash,
                         const LoggedCall& call) {
-  last_ = {last_.ordinal + 1, line_number, file, last_.ordinal == 0 || file != last_.file};
+  last_ = {last_.ordinal + 1, line_number, call.time, file, last_.ordinal == 0 || file != last_.file};
   if (last_.starts_file) end_run();
   if (std::exchange(second_, call.time) != call.time || last_.starts_file) second_started_at_ = last_.ordinal;
   const bool has_id = !call.request_id.empty();
@@ -25,6 +25,9 @@ void OverlapFinder::add(std::uint32_t file, std::uint64_t line_number, std::size
     end_run();
     if (samples_.size() > samples_max_) thin_samples();
   } else if (has_id) {
+    // A client can reuse an id, as in a retry. Two gateways in a chain log one request at slightly different times.
+    constexpr ledger::Seconds kChainDelayMax = 60;
+    if (std::abs(call.time - original.time) > (file == original.file ? 0 : kChainDelayMax)) return;
     ++repeated_ids_.try_emplace({original.file, file}, Repeat{original, last_}).first->second.calls;
   } else if (original.ordinal < second_started_at_) {
     extend_run(std::exchange(original, last_), last_);

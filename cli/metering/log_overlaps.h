@@ -1,8 +1,8 @@
 // Finds calls that appear twice in the logs, in bounded memory.
 //
 // An identical line proves nothing: a client can repeat a request within a second, also on another gateway. A
-// copy repeats a run of lines in the same order, or a request id. Once the table of hashes is full, a fixed
-// fraction of the hash values is kept, so that both copies of a line are either sampled or not.
+// copy repeats a run of lines in the same order, or a request id with its time. Once the table of hashes is full,
+// a fixed fraction of the hash values is kept, so that both copies of a line are either sampled or not.
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -32,6 +32,7 @@ class OverlapFinder {
   struct Position {
     std::uint64_t ordinal = 0;  // among the calls of all files, from 1
     std::uint64_t line_number = 0;
+    ledger::Seconds time = 0;
     std::uint32_t file = 0;
     bool starts_file = false;
   };

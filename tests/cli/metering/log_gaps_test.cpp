@@ -5,6 +5,7 @@
 #include <random>
 #include <set>
 
+#include "ledger/values/official_calendar.h"
 #include "tests/cli/metering/log_samples.h"
 
 namespace circula::cli {
@@ -109,6 +110,62 @@ TEST(LogGaps, one_gateway_does_not_hide_those_of_another) {
   EXPECT_THAT(with_second({log_of_days("container.log", 9, 12, all_day)}), IsEmpty());
   EXPECT_THAT(with_second(dated_logs(all_day, {1, 2, 3}, "two/access.log")),
               ElementsAre(HasSubstr("two/access.log")));
+}
+
+// The gaps of a month with requests from 09:00 to 18:00 on the open days, in one file or in one for each day.
+std::vector<UserMessage> gaps_of_month(const std::string& name, bool is_rotated,
+                                       const std::function<bool(ledger::DayNumber)>& is_open) {
+  const ledger::Period month = ledger::parse_period(name).value();
+  std::vector<LogTimes> logs{{"access.log"}};
+  for (auto day = ledger::day_of(month.from); day < ledger::day_of(month.to); ++day) {
+    if (!is_open(day)) continue;
+    if (is_rotated) logs.push_back({"access.log-" + ledger::format_date(day)});
+    for (ledger::Seconds minute = 540; minute < 1080; minute += 10)
+      logs.back().add(ledger::start_of_day(day) + 60 * minute, month);
+  }
+  return find_log_gaps(logs, month);
+}
+
+bool is_ordinary_workday(ledger::DayNumber day) {
+  return ledger::WorkCalendar().is_working_day(day) &&
+         !ledger::official_year(ledger::civil_date(day).year)->holidays.contains(day);
+}
+
+bool is_official_workday(ledger::DayNumber day) {
+  return is_ordinary_workday(day) ||
+         ledger::official_year(ledger::civil_date(day).year)->workdays.contains(day);
+}
+
+TEST(LogGaps, an_office_has_none_in_any_month_of_the_official_calendar) {
+  for (int year = ledger::kFirstOfficialYear; year <= ledger::kLastOfficialYear; ++year) {
+    for (int month = 1; month <= 12; ++month) {
+      const std::string name = fmt::format("{}-{:02}", year, month);
+      for (const bool is_rotated : {false, true}) {
+        EXPECT_THAT(gaps_of_month(name, is_rotated, is_official_workday), IsEmpty()) << name;
+        EXPECT_THAT(gaps_of_month(name, is_rotated, is_ordinary_workday), IsEmpty()) << name;
+      }
+    }
+  }
+}
+
+TEST(LogGaps, a_holiday_does_not_hide_missing_files) {
+  const auto without = [](unsigned first, unsigned last, bool is_office = true) {
+    return [=](ledger::DayNumber day) {
+      const unsigned date = ledger::civil_date(day).day;
+      return (date < first || date > last) && (!is_office || is_official_workday(day));
+    };
+  };
+  EXPECT_THAT(gaps_of_month("2026-10", true, without(8, 9)), ElementsAre(HasSubstr("to 2026-10-10")));
+  EXPECT_THAT(gaps_of_month("2026-10", true, without(21, 21)), ElementsAre(HasSubstr("to 2026-10-22")));
+  EXPECT_THAT(gaps_of_month("2026-10", true, without(1, 7, false)), ElementsAre(HasSubstr("to 2026-10-08")));
+  EXPECT_THAT(gaps_of_month("2026-02", true, without(13, 24)), ElementsAre(HasSubstr("to 2026-02-25")));
+  EXPECT_THAT(gaps_of_month("2026-02", false, without(13, 24)), IsEmpty());
+}
+
+TEST(LogGaps, a_single_burst_in_a_live_log_has_none) {
+  EXPECT_THAT(gaps_in({log_of_days("2026/access.log", 11, 11, office_hours)}), IsEmpty());
+  EXPECT_THAT(gaps_in({log_of_days("access.log.20", 11, 11, office_hours)}), ::testing::SizeIs(2));
+  EXPECT_THAT(gaps_in({log_of_days("access.log", 31, 31, office_hours)}), ::testing::Not(IsEmpty()));
 }
 
 TEST(LogGaps, random_traffic_rarely_looks_like_one) {
