@@ -99,15 +99,20 @@ ParsedLogLine parse_text_line(std::string_view text, const LogLayout& layout) {
   if (!line)
     return error(Code::E_FORMAT, "the line is in no known log format; describe it with --log-format");
   const ContractKey& key = layout.key;
-  std::string_view value;
+  std::string_view value, former;
   if (key.source == KeySource::kDefault || key.source == KeySource::kUser) value = line->user();
   if (key.source == KeySource::kQuery || key.source == KeySource::kPath)
     value = key_in_request(line->request, key);
-  if (key.source == KeySource::kExtra) value = line->extra(key.position);
+  if (key.source == KeySource::kExtra) {
+    value = line->extra(key.position);
+    if (const std::size_t added = line->istio_fields(); added != 0 && key.position > added)
+      former = line->extra(key.position - added);
+  }
   CIRCULA_TRY(const auto status, logged_status(line->status));
   CIRCULA_TRY(const auto time, parse_log_time(line->time, layout.time_zone));
   return std::optional(LoggedCall{time, status, logged_text(value), logged_method(line->request),
-                                  logged_text(line->request_id()), false, line->has_second_request()});
+                                  logged_text(line->request_id()), false, line->has_second_request(),
+                                  logged_text(former)});
 }
 
 std::string logged_field(const LogFields& fields, LogFieldNames usual, std::string_view chosen = {}) {
@@ -302,6 +307,16 @@ Result<std::optional<LoggedCall>> parse_log_line(std::string_view line, const Lo
   if (has_json) return parse_json_line(line.substr(prefix.size()), layout);
   if (layout.format) return error(Code::E_FORMAT, "the line does not match --log-format");
   return parse_text_line(line, layout);
+}
+
+// Text without a digit, or YAML such as Istio's configuration. Each can follow the prefix of Docker Compose or kubectl.
+bool continues_diagnostic(std::string_view line) {
+  static const RE2 kContinuation(
+      R"re((?:\S+ +\|)? *(?:\d\S+Z)? *(\D*|(?:- )?[A-Za-z][-\w./]*:(?: .*)?|- \S+))re", RE2::Latin1);
+  static const RE2 kRequestPart(R"re(\d\d:\d\d:\d\d| HTTP/| \[\d|"status")re", RE2::Latin1);
+  std::string text;
+  return RE2::FullMatch({line.data(), line.size()}, kContinuation, &text) &&
+         !RE2::PartialMatch(text, kRequestPart);
 }
 
 }  // namespace circula::cli

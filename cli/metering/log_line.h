@@ -38,10 +38,15 @@ struct LoggedCall {
   std::string key = {}, method = {}, request_id = {};
   bool is_json = false;
   bool has_second_request = false;  // after an interrupted write
+  // The field of an Istio line that extra:N selects in release 0.4.0. It applies if `key` has no contract.
+  std::string former_key = {};
 };
 
 // No call if the line is a diagnostic message, which containers write to the same log. E_FORMAT.
 [[nodiscard]] Result<std::optional<LoggedCall>> parse_log_line(std::string_view line,
                                                                const LogLayout& layout);
+
+// Whether an unreadable line after a diagnostic message is part of that message, and cannot be a damaged request.
+[[nodiscard]] bool continues_diagnostic(std::string_view line);
 
 }  // namespace circula::cli

@@ -69,10 +69,24 @@ std::string_view TextLogLine::user() const {
 
 std::string_view TextLogLine::extra(std::size_t position) const {
   constexpr std::size_t kCombined = 3, kApisix = 4, kEnvoy = 7;  // fields up to the user agent
-  const std::size_t skipped = is_envoy() ? kEnvoy : host_.empty() ? kCombined : kApisix;
+  const std::size_t skipped = is_envoy() ? kEnvoy + istio_fields() : host_.empty() ? kCombined : kApisix;
   std::string_view rest = tail_, value;
   for (std::size_t at = 0; at < skipped + position; ++at) value = cut_log_field(rest);
   return value;
+}
+
+// They follow the response flags, where Envoy has the bytes received, and the last is quoted. Older versions have fewer.
+std::size_t TextLogLine::istio_fields() const {
+  constexpr std::size_t kAddedMax = 3;
+  if (!is_envoy()) return 0;
+  std::string_view rest = tail_;
+  cut_log_field(rest);
+  std::size_t added = 0;
+  for (std::size_t at = 1; at <= kAddedMax; ++at) {
+    if (rest.starts_with('"')) added = at;
+    if (logged_number(cut_log_field(rest))) break;
+  }
+  return added;
 }
 
 std::string_view TextLogLine::request_id() const {

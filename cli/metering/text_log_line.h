@@ -15,6 +15,8 @@ class TextLogLine {
   [[nodiscard]] std::string_view user() const;
   // The Nth field after the user agent, from 1.
   [[nodiscard]] std::string_view extra(std::size_t position) const;
+  // The number of fields that Istio adds to Envoy's before the user agent.
+  [[nodiscard]] std::size_t istio_fields() const;
   [[nodiscard]] std::string_view request_id() const;
   [[nodiscard]] bool has_second_request() const;
 

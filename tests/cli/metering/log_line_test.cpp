@@ -116,7 +116,8 @@ TEST(LogLines, default_text_formats_are_read) {
   const std::string istio =
       start + R"(via_upstream - "-" 0 9 3 2 "-" "curl" ")" + id + R"(" "api" "10.1.0.9:80" inbound|80||)";
   for (const std::string& line : {envoy, istio}) EXPECT_EQ(parsed_call(line, "query:k"), "4|GET|200|b|" + id);
-  EXPECT_EQ(logged_key(envoy, "extra:2"), "api");
+  const std::string older_istio = start + R"("-" "-" 0 9 3 2 "-" "curl" "-" "api")";
+  for (const std::string& line : {envoy, istio, older_istio}) EXPECT_EQ(logged_key(line, "extra:2"), "api");
 }
 
 TEST(LogLines, default_json_formats_are_read) {
