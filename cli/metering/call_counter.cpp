@@ -104,20 +104,20 @@ class CallCounter {
     if (line.follows_hole) {
       CIRCULA_TRY(note(counts_.holes, line));
     }
-    const auto parsed = parse_log_line(line.text, rules_.layout);
+    auto parsed = parse_log_line(line.text, rules_.layout);
     if (!parsed) {
       CIRCULA_TRY(check_no_embedded_file(line.text));
     }
-    // A message can have several lines. One without a digit has no time, and so is not a request.
-    is_in_diagnostic_ =
-        parsed ? !*parsed
-               : is_in_diagnostic_ && line.text.find_first_of("0123456789") == std::string_view::npos;
+    is_in_diagnostic_ = parsed ? !*parsed : is_in_diagnostic_ && continues_diagnostic(line.text);
     if (is_in_diagnostic_) {
       files_.back().has_diagnostics = true;
       return note(counts_.diagnostics, line);
     }
     if (!parsed) return skip_unreadable(line, parsed.error());
-    const LoggedCall& call = **parsed;
+    LoggedCall& call = **parsed;
+    if (!call.former_key.empty() && keys_.find(call.key).contract.empty() &&
+        !keys_.find(call.former_key).contract.empty())
+      call.key = call.former_key;
     // The second request is never counted: Envoy does not escape headers, so a caller could have written it.
     if (call.has_second_request) {
       CIRCULA_TRY(skip_unreadable(

@@ -204,6 +204,30 @@ TEST_F(GatewayLogs, a_diagnostic_can_have_several_lines) {
   EXPECT_THAT(refusal({plain(call_ + "Starting.\n")}), HasSubstr(":2: "));
 }
 
+TEST_F(GatewayLogs, a_diagnostic_can_contain_yaml) {
+  for (const std::string prefix : {"", "2026-03-01T00:00:00.5Z ", "proxy-1  | "}) {
+    std::string message;
+    for (const char* line : {"2026-03-01T00:00:00.1Z\tinfo\tEffective config: binaryPath: /bin/envoy",
+                             "statusPort: 1500", "tracing:", "  address: traces.example:9411",
+                             "  LABELS: '{\"version\":\"v2\"}'", "- 10.0.0.0/8", ""})
+      message += prefix + line + "\n";
+    EXPECT_EQ(calls(message + call_), 1U) << prefix;
+    for (const std::string& damaged : {call_.substr(0, 9), call_.substr(30), "nginx: " + call_.substr(0, 24)})
+      EXPECT_THAT(refusal({plain(call_ + message + damaged + "\n")}), HasSubstr(":9: "));
+  }
+}
+
+TEST_F(GatewayLogs, a_position_that_includes_the_fields_of_istio_still_works) {
+  for (const char* key : {"extra:2", "extra:5"}) {
+    rules_.layout.key = parse_contract_key(key).value();
+    EXPECT_EQ(
+        calls(
+            R"([2026-03-02T00:00:00.120Z] "GET /a HTTP/1.1" 200 - via_upstream - "-" 0 9 3 2 "-" "curl" "-" )"
+            R"("anna" "10.1.0.9:80" inbound|80|| 10.1.0.8:4000)"),
+        1U);
+  }
+}
+
 TEST_F(GatewayLogs, a_second_request_on_a_line_is_neither_lost_nor_billed) {
   const std::string log = call_ + call_.substr(0, call_.find("agent")) + combined_line("bo") + "\n";
   EXPECT_THAT(refusal({plain(log)}), HasSubstr(":2: the line contains a second request"));
@@ -241,6 +265,8 @@ TEST_F(GatewayLogs, copied_lines_are_an_overlap) {
   };
   EXPECT_THAT(overlaps(with_id(0, 1) + with_id(0, 2), with_id(1, 2)),
               ElementsAre(HasSubstr(":1 repeats the request id")));
+  EXPECT_THAT(overlaps(with_id(0, 1) + with_id(0, 1)), ElementsAre(HasSubstr(":2 repeats the request id")));
+  EXPECT_THAT(overlaps(with_id(0, 1) + with_id(2, 1), with_id(900, 1)), IsEmpty());
   EXPECT_THAT(overlaps(with_id(0, 1) + with_id(1, 2), calls_between(0, 2)),
               ElementsAre(HasSubstr("in two formats")));
   EXPECT_THAT(overlaps(with_id(0, 1) + with_id(60, 2), calls_between(0, 2)), IsEmpty());
