@@ -2,6 +2,7 @@
 // the file named by SHIFTED_CLOCK, at any time. Clocks that only count on are left alone, as by an operator
 // who sets the time.
 #include <fcntl.h>
+#include <pthread.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -26,11 +27,15 @@ const volatile std::int64_t* open_shift() {
   return static_cast<const volatile std::int64_t*>(mapped);
 }
 
-std::int64_t wall_ns() {
+std::int64_t shift_ns() {
   static const volatile std::int64_t* const shift = open_shift();
+  return *shift;
+}
+
+std::int64_t wall_ns() {
   timespec real{};
   syscall(SYS_clock_gettime, CLOCK_REALTIME, &real);
-  return real.tv_sec * kSecond + real.tv_nsec + *shift;
+  return real.tv_sec * kSecond + real.tv_nsec + shift_ns();
 }
 
 }  // namespace
@@ -53,4 +58,16 @@ extern "C" time_t time(time_t* copy) noexcept {
   const time_t now = wall_ns() / kSecond;
   if (copy != nullptr) *copy = now;
   return now;
+}
+
+// The kernel compares a deadline with the real clock, so jemalloc's background thread would spin or never
+// wake. A condition variable does not reveal its clock, but no monotonic deadline is 30 years after boot.
+extern "C" int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
+                                      const timespec* deadline) {
+  constexpr time_t kUptimeMax = 1'000'000'000;
+  if (deadline->tv_sec < kUptimeMax)
+    return pthread_cond_clockwait(condition, mutex, CLOCK_MONOTONIC, deadline);
+  const std::int64_t real_ns = deadline->tv_sec * kSecond + deadline->tv_nsec - shift_ns();
+  const timespec real{real_ns / kSecond, real_ns % kSecond};
+  return pthread_cond_clockwait(condition, mutex, CLOCK_REALTIME, &real);
 }

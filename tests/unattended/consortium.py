@@ -1,0 +1,170 @@
+"""A production chain of four neutral voters, founded and changed as in docs/operations/membership.md."""
+import json
+import re
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import clock
+from clock import wait_until
+from network import HOST, ask, json_of
+from one_node import circula
+from parties import Party
+from processes import Machine, Nginx, Process
+from reverse_proxy import blocks_of_the_manual, replaced
+
+PROXIED_NODE = 2
+# A longer gap between blocks would be an outage, which extends every deadline. This is the parameter's maximum.
+OUTAGE_AFTER, LONGEST_JUMP = "7d", timedelta(days=6)
+
+
+def peer_address(number: int) -> str:
+    return f"{HOST}:{7400 + number}"
+
+
+class Node(Process):
+    """Serves HTTPS itself, or stands behind the manual's reverse proxy."""
+
+    def __init__(self, machine: Machine, number: int, owner: Party, directory: Path) -> None:
+        self.number, self.owner, self.config = number, owner, directory / "node.toml"
+        name, address = f"node-{number}", f"{HOST}:{9400 + number}"
+        self.url, http = f"https://{address}", machine.authority.settings(name)
+        if number == PROXIED_NODE:
+            site = replaced(
+                blocks_of_the_manual()[1],
+                ("listen 443", f"listen {address}"),
+                ("/etc/letsencrypt/live/ledger.example.org", machine.authority.directory / name),
+                ("127.0.0.1:", f"{HOST}:"),
+            )
+            Nginx(machine, "node-proxy", site)
+            address, http = f"{HOST}:8400", f'origin = "{self.url}"\naddress_header = "X-Real-IP"\n'
+        text = re.sub(r"(?m)^http = .*", f'http = "{address}"', self.config.read_text())
+        text = re.sub(r"(?m)^operator = .*", f'operator = "{HOST}:{9500 + number}"', text)
+        self.config.write_text(f"{text}\n[http]\n{http}")
+        super().__init__(machine, name, circula, "node", "run", "--config", self.config)
+
+    def status(self) -> Any:
+        return json_of(ask(f"{self.url}/v1/status"))
+
+
+class Consortium:
+    def __init__(self, machine: Machine) -> None:
+        self.machine, self.homes = machine, machine.directory / "homes"
+        self.hosts = [
+            Party(self.homes, f"host-{number}", "node_operator", f"--address {peer_address(number)}")
+            for number in range(1, 5)
+        ]
+        others = [Party(self.homes, kind, kind) for kind in ("exchange", "bank", "regulator", "arbitrator")]
+        self.exchange, self.bank, self.regulator, self.arbitrator = others
+        self.registrar = Party(self.homes, "registrar", "registrar", "--registrar-code REG")
+        founders = [*self.hosts, *others, self.registrar]
+        self.policy = self.found(founders)
+        self.nodes = {n: Node(machine, n, host, host.home / "node") for n, host in enumerate(self.hosts, 1)}
+        self.urls = [node.url for node in self.nodes.values()]  # no client ever learns of a later node
+        self.observer = self.nodes[4]  # for the test's own reads; it is never restarted or replaced
+        self.token = ""
+        for founder in founders:
+            founder.connect(self.urls, self.policy)
+        self.await_ready()
+        self.decide(f"decide parameter outage-after {OUTAGE_AFTER} --signer {self.regulator.oid}")
+
+    def found(self, founders: list[Party]) -> Path:
+        """Returns the trust policy."""
+        terms = "--origin ledger.example.org/main --switches all --holidays official"
+        terms += f" --settlement-bank exchange=bank/CNY --voters {','.join(host.name for host in self.hosts)}"
+        draft = self.exchange.draft(f"genesis assemble {terms}", *(one.home / "member.json" for one in founders))
+        for host in self.hosts:
+            host.run("sign", draft)
+        genesis = self.machine.directory / "genesis.json"
+        self.exchange.run("genesis finish", draft, "-o", genesis)
+        for host in self.hosts:
+            host.run("node join --no-run", genesis)
+        return genesis.with_name("policy.txt")
+
+    def await_ready(self) -> None:
+        for node in self.nodes.values():
+            node.await_ready(node.url)
+
+    def admit(self, name: str, kind: str) -> Party:
+        member = Party(self.homes, name, kind)
+        member.connect(self.urls, self.policy)
+        key = member.run(f"key show officer --possession {member.oid}")
+        first_key = f"--first-key {key['key']} --possession {key['possession']}"
+        self.exchange.submit(f"org register --oid {member.oid} --name {name} --kind {kind} {first_key}")
+        for usage in "cdo", "finance":
+            member.submit(f"key add {usage}")
+        return member
+
+    def decide(self, words: str, *more: object) -> None:
+        draft = self.observer.owner.draft(words, *more, *(f"--signer={host.oid}" for host in self.hosts))
+        required = {one["key"] for one in json.loads(draft.read_text())["required"]}
+        for party in *self.hosts, self.regulator:
+            if party.key.public in required:
+                party.run("sign", draft)
+        self.observer.owner.run("submit", draft)
+
+    def replace_voter(self, number: int) -> Node:
+        """Takes the 48 hours of the veto window. Returns the former voter, which is still running."""
+        old, successor = self.nodes[number], max(self.nodes) + 1
+        directory = old.owner.home / f"node-{successor}"
+        old.owner.run(f"node init --address {peer_address(successor)} --dir", directory)
+        invite = self.observer.owner.draft("node invite", directory / "member.json", "--config", self.observer.config)
+        old.owner.run("node join --no-run", invite, "--dir", directory)
+        self.nodes[successor] = Node(self.machine, successor, old.owner, directory)
+        self.await_ready()
+        self.decide(f"voter replace {number}", invite)
+        self.pass_time(clock.now() + timedelta(hours=48, minutes=1))
+        del self.nodes[number]
+
+        def is_replaced() -> bool:
+            listed = self.regulator.run("voter list --url", self.observer.url)
+            voters = {member["node_id"] for member in listed["members"] if member["role"] == "voter"}
+            return voters == self.nodes.keys() and not listed["next"]
+
+        wait_until(f"node {successor} replaces node {number}", is_replaced)
+        self.await_ready()
+        return old
+
+    def leader(self) -> Node:
+        running = [node for node in self.nodes.values() if node.is_up]
+        return wait_until("a node leads", lambda: [one for one in running if one.status()["leader"] == one.number])[0]
+
+    def other_nodes(self) -> list[Node]:
+        """All voters but the observer, in the order in which clients try them."""
+        return [node for node in self.nodes.values() if node is not self.observer]
+
+    def leader_other_than_observer(self) -> Node:
+        while (leader := self.leader()) is self.observer:
+            with leader.hung():
+                self.leader()
+            self.await_ready()
+        return leader
+
+    def pass_time(self, until: datetime) -> None:
+        assert until > clock.now(), f"the calendar's entries overlap at {until}"
+        while clock.now() < until:
+            clock.set_to(min(until, clock.now() + LONGEST_JUMP))
+            self.deposit(self.arbitrator, "0.01")  # replaces the idle chain's blocks, which OUTAGE_AFTER makes rare
+
+    def deposit(self, owner: Party, amount: str) -> None:
+        transfer = f"--amount {amount} --reference T-{clock.now():%m%d-%H%M%S-%f} --value-date {clock.day(-1)}"
+        self.bank.submit(f"funds-in {owner.oid} --exchange {self.exchange.oid} {transfer}")
+
+    def read(self, target: str) -> Any:
+        """The latest state, as the regulator sees it."""
+        url = self.observer.url
+        if ask(f"{url}/v1/whoami", self.token).status != 200:
+            self.token = self.regulator.sign_in(url)
+
+        def attempt() -> Any:
+            reply = ask(url + target, self.token, Ledger_Min_Seq="latest")
+            return reply.status < 500 and json_of(reply)
+
+        return wait_until(f"{self.observer.name} answers {target}", attempt)
+
+    def fields(self, subject: str) -> Any:
+        return self.read(f"/v1/subjects/{subject}")["fields"]
+
+    def subjects(self, target: str) -> list[Any]:
+        page = self.read(target)
+        return page["subjects"] + (self.subjects(page["next"]) if page.get("next") else [])

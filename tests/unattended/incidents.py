@@ -1,0 +1,263 @@
+"""Things that go wrong around the services. Each incident repairs its own cause, and never touches a service."""
+import os
+import shutil
+import signal
+from collections.abc import Callable
+from unittest import mock
+
+import billing
+import clock
+from clock import wait_until
+from market import Market
+from network import ask
+from processes import Nginx
+
+NO_SIGNAL = "kill -USR1", "true"
+Event = Callable[[Market], None]
+
+
+def tokens_expire(market: Market) -> None:
+    market.trade()
+    buyer, node, portal = market.buyers[0], market.chain.observer.url, market.portal.url
+    bought = next(contract for contract in market.books.received if market.books.buyers[contract] == buyer.oid)
+    tokens = {
+        f"{node}/v1/tasks": buyer.sign_in(node),
+        f"{portal}/v1/preferences": buyer.key.token(portal),
+        f"{market.connector.url}/v1/access": buyer.run(f"token {bought} --lifetime 1h")["token"],
+    }
+    market.books.secrets.update(tokens.values())
+    tokens[buyer.run(f"token {bought} --link")["link"]] = ""
+    for status in 200, 401:
+        found = {url: ask(url, token).status for url, token in tokens.items()}
+        market.books.expect("responses to tokens", found, dict.fromkeys(tokens, status))
+        clock.advance(minutes=61)
+
+
+def certificate_of(server: str) -> Callable[[Event], Event]:
+    """Marks an incident, so that the server's first certificate ends an hour after the incident begins."""
+
+    def mark(event: Event) -> Event:
+        event.certificate = server
+        return event
+
+    return mark
+
+
+def pass_expiry(url: str) -> None:
+    clock.advance(hours=2)
+    assert b"certificate has expired" in ask(f"{url}/readyz").body
+
+
+@certificate_of("connector")
+def connector_certificate_expires(market: Market) -> None:
+    pass_expiry(market.connector.url)
+    market.advance_purchases()
+    [contract] = market.books.paid - market.books.received
+    wait_until(
+        "the connector reports its certificate",
+        lambda: any("certificate" in problem["detail"] for problem in market.connector.problems()),
+    )
+    market.use_api()
+    market.read_mail()
+    await_running_totals(market)  # the connector has had time to deliver
+    market.books.expect("an order that nobody can download", market.status(contract), "funded")
+    market.chain.machine.authority.issue("connector")
+    market.connector.await_ready(market.connector.url)
+    market.download()
+    market.read_mail()
+
+
+@certificate_of("node-1")
+def node_certificate_expires(market: Market) -> None:
+    node = market.chain.nodes[1]
+    pass_expiry(node.url)
+    market.trade()
+    market.chain.machine.authority.issue(node.name)
+    node.reload()
+    node.await_ready(node.url)
+
+
+@certificate_of("portal")
+def portal_certificate_expires(market: Market) -> None:
+    pass_expiry(market.portal.url)
+    market.chain.machine.authority.issue("portal")
+    market.portal.proxy.reload()
+    market.portal.await_ready(market.portal.url)
+    market.trade()
+
+
+def trade_without_mail(market: Market, repair: Callable[[], None]) -> None:
+    failures = market.portal.log.read_text().count("notice_not_sent")
+    market.work()
+    market.note_tasks()
+    wait_until("the portal logs the failure", lambda: market.portal.log.read_text().count("notice_not_sent") > failures)
+    assert market.books.unannounced(market.portal.mail)
+    repair()
+    clock.advance(hours=1)
+    market.read_mail()
+
+
+@certificate_of("mail")
+def mail_certificate_expires(market: Market) -> None:
+    clock.advance(hours=2)
+    market.portal.mail.loop.call_soon_threadsafe(market.portal.mail.disconnect)
+    trade_without_mail(market, market.portal.renew_mail_certificate)
+
+
+def mail_server_is_down(market: Market) -> None:
+    market.portal.mail.stop()
+    trade_without_mail(market, market.portal.mail.start)
+
+
+def database_is_down(market: Market, meanwhile: Event = Market.trade) -> None:
+    market.feed.server.crash()
+    meanwhile(market)
+    clock.advance(hours=2)
+    market.feed.server.start()
+
+
+def database_and_mail_are_down(market: Market) -> None:
+    database_is_down(market, mail_server_is_down)
+
+
+def proxies_are_down(market: Market) -> None:
+    proxies = [process for process in market.chain.machine.processes if isinstance(process, Nginx)]
+    for proxy in proxies:
+        proxy.stop()
+    clock.advance(hours=2)
+    market.advance_purchases()
+    market.download()
+    market.read_mail()
+    for proxy in proxies:
+        proxy.start()
+    market.use_api()
+
+
+def api_is_down(market: Market) -> None:
+    """The connector admits the calls, but they must be neither billed nor reported as missing."""
+    with mock.patch.object(market.gateway.api, "verify_request", return_value=False):
+        market.books.expect("calls to a failed API", market.call(market.subscriptions[0], 30), {"502": 30})
+        await_running_totals(market)
+    market.trade()
+
+
+def upload_is_too_large(market: Market) -> None:
+    """nginx's error log quotes the request line of a request that it refuses."""
+    salt = os.urandom(32).hex()
+    market.books.secrets.add(salt)
+    url = f"{market.portal.url}/v1/documents?name=scan.pdf&salt={salt}"
+    assert ask(url, body=b"", Content_Length=str(1 << 30)).status == 413
+    market.trade()
+
+
+def await_running_totals(market: Market) -> None:
+    clock.advance(hours=1)
+    for month in {(one.contract, market.milestone()) for one in market.subscriptions} - market.uncounted:
+        calls = market.books.calls[month]
+        wait_until(f"{month} has a total of {calls}", lambda: int(market.seller_count(*month)["units"]) == calls)
+
+
+def logs_rotate_without_signal(market: Market) -> None:
+    """nginx continues in the renamed file, so no line is lost."""
+    market.use_api()
+    market.gateway.rotate(NO_SIGNAL)
+    market.trade()
+    assert market.gateway.calls_log.read_text() == ""
+    await_running_totals(market)
+    market.gateway.child.send_signal(signal.SIGUSR1)
+
+
+def logs_rotate_by_truncation(market: Market) -> None:
+    market.use_api()
+    await_running_totals(market)
+    market.gateway.rotate(NO_SIGNAL, ("delaycompress", "copytruncate"))
+    market.trade()
+    await_running_totals(market)
+
+
+def log_is_copied(market: Market) -> None:
+    """The copy matches the connector's pattern, so its calls appear twice."""
+    market.use_api()
+    copy = shutil.copy2(market.gateway.calls_log, f"{market.gateway.calls_log}.bak")
+    clock.advance(hours=1)
+    market.trade()
+    market.use_api()
+    os.remove(copy)
+    await_running_totals(market)
+
+
+def log_is_lost(market: Market) -> None:
+    """nginx continues in a file that logrotate has compressed and deleted. Only one buyer calls meanwhile."""
+    market.trade()
+    market.gateway.rotate(NO_SIGNAL, ("delaycompress", ""))
+    subscription = market.subscriptions[0]
+    market.books.expect("unlogged calls", market.call(subscription, 30), {"200": 27, "500": 3})
+    market.gateway.child.send_signal(signal.SIGUSR1)
+    market.uncounted.add((subscription.contract, market.milestone()))
+    clock.advance(hours=1)
+    market.await_health()
+    market.use_api()
+
+
+def leader_crashes(market: Market) -> None:
+    leader = market.chain.leader_other_than_observer()
+    leader.kill()
+    market.chain.leader()
+    market.trade()
+    leader.start()
+    market.chain.await_ready()
+
+
+def node_hangs(market: Market) -> None:
+    """Every client lists this node first. It accepts connections, and never responds."""
+    with market.chain.nodes[min(market.chain.nodes)].hung():
+        market.chain.leader()
+        market.use_api()
+        await_running_totals(market)
+        market.portal.await_sweep()
+        market.share_document()
+        market.feed.await_ledger()
+    market.chain.await_ready()
+    market.trade()
+
+
+def nodes_restart(market: Market) -> None:
+    """The services' sessions end before their time."""
+    market.trade()
+    for node in market.chain.other_nodes():
+        node.stop()
+        node.start()
+        market.chain.await_ready()
+    market.trade()
+
+
+def first_node_is_down(market: Market) -> None:
+    node = market.chain.other_nodes()[0]
+    node.kill()
+    market.chain.leader()
+    market.trade()
+    node.start()
+    market.chain.await_ready()
+
+
+def month_ends_without_quorum(market: Market) -> None:
+    market.trade()
+    for node in market.chain.other_nodes():
+        node.kill()
+    billing.pass_midnight()
+    clock.advance(hours=2)
+    wait_until("the connector reports the outage", lambda: market.connector.problems(kind="ledger"))
+    for service in market.connector, market.portal:
+        wait_until(f"the {service.name} is not ready", lambda: ask(f"{service.url}/readyz").status == 503)
+    for node in market.chain.other_nodes():
+        node.start()
+    market.chain.await_ready()
+    billing.await_final_counts(market)
+
+
+def voter_is_replaced(market: Market) -> None:
+    """Clients still list the former voter, which keeps running for a round."""
+    former = market.chain.replace_voter(min(market.chain.nodes))
+    market.trade()
+    market.feed.await_ledger()
+    former.stop()
