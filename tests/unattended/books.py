@@ -6,13 +6,13 @@ from collections import Counter
 
 import clock
 from consortium import Consortium
-from mail_server import MailServer
+from mail_server import Mail
 from portal_market import REPEAT
 from processes import Machine
 from services import Feed
 
 FILE_PRICE_MINOR, CALL_PRICE_MINOR, VENDOR_PERCENT = 100_00, 10, 30
-MEMORY_SLACK_MIB, OPEN_FILES_SLACK = 16, 8
+MEMORY_SLACK_MIB, OPEN_FILES_SLACK = 16, 16  # services take their connections from node to node
 
 
 class Books:
@@ -23,6 +23,8 @@ class Books:
         self.received: set[str] = set()
         self.calls: Counter[tuple[str, int]] = Counter()  # successful ones, by contract and milestone
         self.tasks: set[tuple[str, str]] = set()  # the mailbox and link of each notice that is due
+        self.announced: set[tuple[str, str]] = set()
+        self.notices: Counter[tuple[str, str, str]] = Counter()
         self.secrets: set[str] = set()
         self.faults: list[str] = []
 
@@ -35,12 +37,17 @@ class Books:
             self.faults.append(f"{clock.now():%F %R} {description}: {found} instead of {wanted}")
             print(f"FAULT {self.faults[-1]}")
 
-    def unannounced(self, server: MailServer) -> set[tuple[str, str]]:
-        return self.tasks - announcements(server).keys()
+    def receive(self, mail: Mail) -> None:
+        for text, link in re.findall(r"^To do: (.*?)/#/(\S+)", mail.text, re.M | re.S):
+            self.announced.add((mail.recipients[0], link))
+            self.notices[mail.recipients[0], link, text] += REPEAT not in mail.subject
 
-    def check_notices(self, server: MailServer) -> None:
-        self.expect("tasks without a notice", self.unannounced(server), set())
-        self.expect("repeated notices", [task for task, count in announcements(server).items() if count > 1], [])
+    def unannounced(self) -> set[tuple[str, str]]:
+        return self.tasks - self.announced
+
+    def check_notices(self) -> None:
+        self.expect("tasks without a notice", self.unannounced(), set())
+        self.expect("unmarked repeats", [notice for notice, count in self.notices.copy().items() if count > 1], [])
 
     def check_money(self, chain: Consortium, feed: Feed, seller: str, vendor: str) -> None:
         self.expect("paid orders without a download", self.paid - self.received, set())
@@ -85,13 +92,3 @@ class Books:
                     early, late = statistics.median(samples[:third]), statistics.median(samples[-third:])
                     print(f"{process.name}: from {early:.0f} to {late:.0f} {unit}")
                     self.expect(f"growth of {process.name} beyond {slack} {unit}", max(late - early - slack, 0), 0)
-
-
-def announcements(server: MailServer) -> Counter[tuple[str, str]]:
-    """Counts the notices of new tasks by mailbox and link. A mail that is marked as a possible repeat counts 0."""
-    counts: Counter[tuple[str, str]] = Counter()
-    for mail in server.mails:
-        text = mail.text
-        for link in re.findall(r"^To do: .*?/#/(\S+)", text, re.M | re.S):
-            counts[mail.recipients[0], link] += not text.startswith(REPEAT)
-    return counts

@@ -1,9 +1,14 @@
 """A production chain of four neutral voters, founded and changed as in docs/operations/membership.md."""
+import itertools
 import json
 import re
+import socket
+import sys
+import tomllib
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import clock
 from clock import wait_until
@@ -26,7 +31,8 @@ class Node(Process):
     """Serves HTTPS itself, or stands behind the manual's reverse proxy."""
 
     def __init__(self, machine: Machine, number: int, owner: Party, directory: Path) -> None:
-        self.number, self.owner, self.config = number, owner, directory / "node.toml"
+        self.owner, self.config = owner, directory / "node.toml"
+        self.id = tomllib.loads(self.config.read_text())["node_id"]  # an invite may skip numbers
         name, address = f"node-{number}", f"{HOST}:{9400 + number}"
         self.url, http = f"https://{address}", machine.authority.settings(name)
         if number == PROXIED_NODE:
@@ -42,6 +48,10 @@ class Node(Process):
         text = re.sub(r"(?m)^operator = .*", f'operator = "{HOST}:{9500 + number}"', text)
         self.config.write_text(f"{text}\n[http]\n{http}")
         super().__init__(machine, name, circula, "node", "run", "--config", self.config)
+
+    def connections(self) -> int:
+        address = f"{int.from_bytes(socket.inet_aton(HOST), sys.byteorder):08X}:{urlsplit(self.url).port:04X}"
+        return Path("/proc/net/tcp").read_text().count(f" {address} 01 ")  # the remote address, and ESTABLISHED
 
     def status(self) -> Any:
         return json_of(ask(f"{self.url}/v1/status"))
@@ -59,9 +69,10 @@ class Consortium:
         self.registrar = Party(self.homes, "registrar", "registrar", "--registrar-code REG")
         founders = [*self.hosts, *others, self.registrar]
         self.policy = self.found(founders)
-        self.nodes = {n: Node(machine, n, host, host.home / "node") for n, host in enumerate(self.hosts, 1)}
-        self.urls = [node.url for node in self.nodes.values()]  # no client ever learns of a later node
-        self.observer = self.nodes[4]  # for the test's own reads; it is never restarted or replaced
+        self.nodes = [Node(machine, n, host, host.home / "node") for n, host in enumerate(self.hosts, 1)]
+        self.numbers = itertools.count(len(self.nodes) + 1)
+        self.observer = self.nodes[-1]  # for the test's own reads; it is never restarted or replaced
+        self.urls = [node.url for node in self.other_nodes()]  # no client ever learns of a later node
         self.token = ""
         for founder in founders:
             founder.connect(self.urls, self.policy)
@@ -82,7 +93,7 @@ class Consortium:
         return genesis.with_name("policy.txt")
 
     def await_ready(self) -> None:
-        for node in self.nodes.values():
+        for node in self.nodes:
             node.await_ready(node.url)
 
     def admit(self, name: str, kind: str) -> Party:
@@ -103,35 +114,39 @@ class Consortium:
                 party.run("sign", draft)
         self.observer.owner.run("submit", draft)
 
-    def replace_voter(self, number: int) -> Node:
-        """Takes the 48 hours of the veto window. Returns the former voter, which is still running."""
-        old, successor = self.nodes[number], max(self.nodes) + 1
+    def replace_voter(self, old: Node) -> None:
+        """Takes the 48 hours of the veto window. The former voter keeps running."""
+        successor = next(self.numbers)
         directory = old.owner.home / f"node-{successor}"
         old.owner.run(f"node init --address {peer_address(successor)} --dir", directory)
         invite = self.observer.owner.draft("node invite", directory / "member.json", "--config", self.observer.config)
         old.owner.run("node join --no-run", invite, "--dir", directory)
-        self.nodes[successor] = Node(self.machine, successor, old.owner, directory)
+        self.nodes.append(Node(self.machine, successor, old.owner, directory))
         self.await_ready()
-        self.decide(f"voter replace {number}", invite)
-        self.pass_time(clock.now() + timedelta(hours=48, minutes=1))
-        del self.nodes[number]
+        self.decide(f"voter replace {old.id}", invite)
+        for _ in range(2):  # the invite expires after the first day
+            self.pass_time(clock.now() + timedelta(hours=24, minutes=1))
+        self.nodes.remove(old)
 
         def is_replaced() -> bool:
             listed = self.regulator.run("voter list --url", self.observer.url)
             voters = {member["node_id"] for member in listed["members"] if member["role"] == "voter"}
-            return voters == self.nodes.keys() and not listed["next"]
+            return voters == {node.id for node in self.nodes} and not listed["next"]
 
-        wait_until(f"node {successor} replaces node {number}", is_replaced)
+        wait_until(f"{old.name} is replaced", is_replaced)
         self.await_ready()
-        return old
 
     def leader(self) -> Node:
-        running = [node for node in self.nodes.values() if node.is_up]
-        return wait_until("a node leads", lambda: [one for one in running if one.status()["leader"] == one.number])[0]
+        running = [node for node in self.nodes if node.is_up]
+        return wait_until("a node leads", lambda: [one for one in running if one.status()["leader"] == one.id])[0]
 
     def other_nodes(self) -> list[Node]:
-        """All voters but the observer, in the order in which clients try them."""
-        return [node for node in self.nodes.values() if node is not self.observer]
+        """All voters but the observer."""
+        return [node for node in self.nodes if node is not self.observer]
+
+    def busiest(self) -> Node:
+        """Services stay with a node until it fails, so the failure of another one would test little."""
+        return max(self.other_nodes(), key=Node.connections)
 
     def leader_other_than_observer(self) -> Node:
         while (leader := self.leader()) is self.observer:

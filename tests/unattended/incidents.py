@@ -8,6 +8,7 @@ from unittest import mock
 import billing
 import clock
 from clock import wait_until
+from consortium import Node
 from market import Market
 from network import ask
 from processes import Nginx
@@ -69,7 +70,7 @@ def connector_certificate_expires(market: Market) -> None:
 
 @certificate_of("node-1")
 def node_certificate_expires(market: Market) -> None:
-    node = market.chain.nodes[1]
+    node = market.chain.nodes[0]
     pass_expiry(node.url)
     market.trade()
     market.chain.machine.authority.issue(node.name)
@@ -91,7 +92,7 @@ def trade_without_mail(market: Market, repair: Callable[[], None]) -> None:
     market.work()
     market.note_tasks()
     wait_until("the portal logs the failure", lambda: market.portal.log.read_text().count("notice_not_sent") > failures)
-    assert market.books.unannounced(market.portal.mail)
+    assert market.books.unannounced()
     repair()
     clock.advance(hours=1)
     market.read_mail()
@@ -199,18 +200,26 @@ def log_is_lost(market: Market) -> None:
     market.use_api()
 
 
-def leader_crashes(market: Market) -> None:
-    leader = market.chain.leader_other_than_observer()
-    leader.kill()
+def trade_without(market: Market, node: Node) -> None:
+    node.kill()
     market.chain.leader()
     market.trade()
-    leader.start()
+    market.feed.await_ledger()
+    node.start()
     market.chain.await_ready()
 
 
+def leader_crashes(market: Market) -> None:
+    trade_without(market, market.chain.leader_other_than_observer())
+
+
+def node_crashes(market: Market) -> None:
+    trade_without(market, market.chain.busiest())
+
+
 def node_hangs(market: Market) -> None:
-    """Every client lists this node first. It accepts connections, and never responds."""
-    with market.chain.nodes[min(market.chain.nodes)].hung():
+    """It accepts connections, and never responds."""
+    with market.chain.busiest().hung():
         market.chain.leader()
         market.use_api()
         await_running_totals(market)
@@ -231,15 +240,6 @@ def nodes_restart(market: Market) -> None:
     market.trade()
 
 
-def first_node_is_down(market: Market) -> None:
-    node = market.chain.other_nodes()[0]
-    node.kill()
-    market.chain.leader()
-    market.trade()
-    node.start()
-    market.chain.await_ready()
-
-
 def month_ends_without_quorum(market: Market) -> None:
     market.trade()
     for node in market.chain.other_nodes():
@@ -257,7 +257,8 @@ def month_ends_without_quorum(market: Market) -> None:
 
 def voter_is_replaced(market: Market) -> None:
     """Clients still list the former voter, which keeps running for a round."""
-    former = market.chain.replace_voter(min(market.chain.nodes))
+    former = market.chain.busiest()
+    market.chain.replace_voter(former)
     market.trade()
     market.feed.await_ledger()
     former.stop()

@@ -37,6 +37,7 @@ class Market:
         """Takes two notice periods. The API is sold for `months`."""
         self.chain, self.books, self.months, self.exchange = chain, books, months, chain.exchange
         self.feed, self.portal = Feed(chain), Portal(chain)
+        self.portal.mail.received = books.receive
         self.seller, self.vendor = chain.admit("seller", "provider"), chain.admit("vendor", "provider")
         self.assessor = chain.admit("assessor", "assessor")
         self.buyers = [chain.admit(name, "buyer") for name in ("harbour", "freight")]
@@ -196,7 +197,7 @@ class Market:
     def read_mail(self) -> None:
         def has_arrived() -> bool:
             clock.advance(seconds=2)  # shortens the pause between two mails to one address
-            return not self.books.unannounced(self.portal.mail)
+            return not self.books.unannounced()
 
         self.note_tasks()
         wait_until("every task is announced", has_arrived)
@@ -228,4 +229,4 @@ class Market:
         while self.purchases:
             self.advance_purchases(places_order=False)
             self.download()
-            self.read_mail()
+        self.read_mail()

@@ -31,7 +31,7 @@ def close_books(market: Market) -> None:
     books, chain = market.books, market.chain
     books.check_database(chain, market.feed)
     books.check_money(chain, market.feed, market.seller.oid, market.vendor.oid)
-    books.check_notices(market.portal.mail)
+    books.check_notices()
     books.check_logs(chain.machine)
     books.check_resources(chain.machine)
     chain.regulator.run("audit")
@@ -50,7 +50,7 @@ def main(directory: Path, calendar: dict[str, Event]) -> None:
             play(market, calendar)
             close_books(market)
         except AssertionError:
-            print("Tasks without a notice:", market.books.unannounced(market.portal.mail))
+            print("Tasks without a notice:", market.books.unannounced())
             print("The connector's problems:", market.connector.problems())
             raise
     assert not market.books.faults, "\n".join(market.books.faults)
