@@ -25,17 +25,19 @@ def await_final_counts(market: Market) -> None:
         wait_until(f"the connector submits the final count of {month}", lambda: market.seller_count(*month)["final"])
         units = int(market.seller_count(*month)["units"])
         market.books.expect(f"final count of {month}", units, market.books.calls[month])
+    if clock.month() in market.months:
+        market.await_running_totals()
 
 
 def seller_counts_by_hand(market: Market) -> None:
     """The connector has left the month open, and still lists it as a problem."""
+    market.trade()
     contract, milestone = month = market.uncounted.pop()
     assert not market.seller_count(*month)["final"], f"{month} was closed although its logs are incomplete"
     assert market.connector.problems(kind="uncounted", subject=contract)
     count = f"usage count {contract} --milestone {milestone} --units {market.books.calls[month]} --final --log"
     market.seller.submit(count, market.seller.file())
-    clock.advance(hours=1)
-    market.trade()
+    market.pass_hour()
 
 
 def exchange_settles_bills(market: Market) -> None:

@@ -1,4 +1,4 @@
-"""The events of each form of the test. Each begins at 09:00 China time, at most 4 days after the previous round."""
+"""The events of each form of the test. Each begins at 09:00 China time."""
 import billing
 import incidents
 from market import Market
@@ -6,7 +6,7 @@ from market import Market
 FOUNDING = "2025-09-01 09:00"
 
 QUARTER = {
-    "2025-09-18": Market.trade,
+    "2025-09-18": incidents.logs_rotate_under_load,
     "2025-09-22": incidents.tokens_expire,
     "2025-09-26": incidents.logs_rotate_without_signal,
     "2025-09-29": incidents.nodes_restart,
@@ -35,7 +35,7 @@ QUARTER = {
     "2025-12-20": incidents.logs_rotate_by_truncation,
     "2025-12-24": incidents.api_is_down,
     "2025-12-28": incidents.upload_is_too_large,
-    "2025-12-30": Market.trade,
+    "2025-12-30": incidents.mail_login_is_refused,
     "2025-12-31": billing.month_ends,
     "2026-01-03": Market.trade,
     "2026-01-07": billing.exchange_settles_bills,

@@ -2,7 +2,9 @@
 import os
 import shutil
 import signal
+from collections import Counter
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import billing
@@ -60,7 +62,7 @@ def connector_certificate_expires(market: Market) -> None:
     )
     market.use_api()
     market.read_mail()
-    await_running_totals(market)  # the connector has had time to deliver
+    market.pass_hour()  # the connector has had time to deliver
     market.books.expect("an order that nobody can download", market.status(contract), "funded")
     market.chain.machine.authority.issue("connector")
     market.connector.await_ready(market.connector.url)
@@ -110,6 +112,13 @@ def mail_server_is_down(market: Market) -> None:
     trade_without_mail(market, market.portal.mail.start)
 
 
+def mail_login_is_refused(market: Market) -> None:
+    server = market.portal.mail
+    password, server.password = server.password, "locked"
+    server.loop.call_soon_threadsafe(server.disconnect)
+    trade_without_mail(market, lambda: setattr(server, "password", password))
+
+
 def database_is_down(market: Market, meanwhile: Event = Market.trade) -> None:
     market.feed.server.crash()
     meanwhile(market)
@@ -138,7 +147,7 @@ def api_is_down(market: Market) -> None:
     """The connector admits the calls, but they must be neither billed nor reported as missing."""
     with mock.patch.object(market.gateway.api, "verify_request", return_value=False):
         market.books.expect("calls to a failed API", market.call(market.subscriptions[0], 30), {"502": 30})
-        await_running_totals(market)
+        market.pass_hour()
     market.trade()
 
 
@@ -151,11 +160,19 @@ def upload_is_too_large(market: Market) -> None:
     market.trade()
 
 
-def await_running_totals(market: Market) -> None:
-    clock.advance(hours=1)
-    for month in {(one.contract, market.milestone()) for one in market.subscriptions} - market.uncounted:
-        calls = market.books.calls[month]
-        wait_until(f"{month} has a total of {calls}", lambda: int(market.seller_count(*month)["units"]) == calls)
+def logs_rotate_under_load(market: Market) -> None:
+    """Calls are in progress during the rotation, and while the connector counts."""
+    subscription, url = market.subscriptions[0], f"{market.gateway.url}/now"
+    with ThreadPoolExecutor(8) as pool:
+        calls = [pool.submit(ask, url, subscription.key) for _ in range(2000)]
+        calls[100].result()
+        clock.advance(hours=1)
+        market.gateway.rotate()
+    outcomes = Counter(call.result().outcome for call in calls)
+    market.books.expect("calls during a rotation", outcomes, {"200": len(calls)})
+    market.books.calls[subscription.contract, market.milestone()] += outcomes["200"]
+    market.trade()
+    market.pass_hour()
 
 
 def logs_rotate_without_signal(market: Market) -> None:
@@ -164,16 +181,16 @@ def logs_rotate_without_signal(market: Market) -> None:
     market.gateway.rotate(NO_SIGNAL)
     market.trade()
     assert market.gateway.calls_log.read_text() == ""
-    await_running_totals(market)
+    market.pass_hour()
     market.gateway.child.send_signal(signal.SIGUSR1)
 
 
 def logs_rotate_by_truncation(market: Market) -> None:
     market.use_api()
-    await_running_totals(market)
-    market.gateway.rotate(NO_SIGNAL, ("delaycompress", "copytruncate"))
+    market.pass_hour()
+    market.gateway.rotate(NO_SIGNAL, ("daily", "copytruncate"))
     market.trade()
-    await_running_totals(market)
+    market.pass_hour()
 
 
 def log_is_copied(market: Market) -> None:
@@ -184,13 +201,14 @@ def log_is_copied(market: Market) -> None:
     market.trade()
     market.use_api()
     os.remove(copy)
-    await_running_totals(market)
+    market.pass_hour()
 
 
 def log_is_lost(market: Market) -> None:
     """nginx continues in a file that logrotate has compressed and deleted. Only one buyer calls meanwhile."""
     market.trade()
-    market.gateway.rotate(NO_SIGNAL, ("delaycompress", ""))
+    for _ in range(2):
+        market.gateway.rotate(NO_SIGNAL)
     subscription = market.subscriptions[0]
     market.books.expect("unlogged calls", market.call(subscription, 30), {"200": 27, "500": 3})
     market.gateway.child.send_signal(signal.SIGUSR1)
@@ -222,7 +240,7 @@ def node_hangs(market: Market) -> None:
     with market.chain.busiest().hung():
         market.chain.leader()
         market.use_api()
-        await_running_totals(market)
+        market.pass_hour()
         market.portal.await_sweep()
         market.share_document()
         market.feed.await_ledger()
@@ -244,6 +262,7 @@ def month_ends_without_quorum(market: Market) -> None:
     market.trade()
     for node in market.chain.other_nodes():
         node.kill()
+    market.call(market.subscriptions[0], 10)  # admitted as long as the cached decision lasts
     billing.pass_midnight()
     clock.advance(hours=2)
     wait_until("the connector reports the outage", lambda: market.connector.problems(kind="ledger"))

@@ -17,8 +17,6 @@ from parties import Party
 from services import Connector, Feed, Gateway, Portal
 
 NOTICE_PERIOD = timedelta(days=8)
-# The connector can complete these tasks before the portal sees them.
-AUTOMATIC_TASKS = {"deliver", "start_metering", "report_usage"}
 
 
 def yuan(minor: int) -> str:
@@ -61,7 +59,7 @@ class Market:
         self.uncounted: set[tuple[str, int]] = set()  # the months whose logs were lost
         for _ in range(3):  # from now on, each round includes a payment
             self.advance_purchases()
-        wait_until("metering starts", lambda: all(self.status(one.contract) != "funded" for one in self.subscriptions))
+        self.await_running_totals()
 
     def register_products(self) -> list[str]:
         regulator, seller = self.chain.regulator, self.seller
@@ -177,6 +175,16 @@ class Market:
     def seller_count(self, contract: str, milestone: int) -> Any:
         return self.chain.fields(f"usage/{contract}/{milestone}")["seller_count"]
 
+    def await_running_totals(self) -> None:
+        for month in {(one.contract, self.milestone()) for one in self.subscriptions} - self.uncounted:
+            wait_until(f"the connector starts to meter {month}", lambda: self.status(*month) == "delivering")
+            calls = self.books.calls[month]
+            wait_until(f"{month} has a total of {calls}", lambda: int(self.seller_count(*month)["units"]) == calls)
+
+    def pass_hour(self) -> None:
+        clock.advance(hours=1)
+        self.await_running_totals()
+
     def share_document(self) -> None:
         content, salt, reader = os.urandom(20_000), os.urandom(32).hex(), self.buyers[0]
         self.books.secrets.add(salt)
@@ -185,10 +193,11 @@ class Market:
         assert reply.body == content, reply.body[:500]
 
     def note_tasks(self) -> None:
+        """Call it only while the connector has nothing to do, or a task could end before the portal sees it."""
         mailboxes = {party.oid: party.mailbox for party in self.recipients}
         for subject in self.chain.subjects("/v1/tasks?limit=1000"):
             for task in subject["tasks"]:
-                if task["action"] in AUTOMATIC_TASKS or (task.get("optional") and "due" not in task):
+                if task.get("optional") and "due" not in task:
                     continue
                 link = f"tasks/{subject['id']}/{task['action']}/{task.get('milestone', '')}".rstrip("/")
                 link = f"inbox/{subject['id']}" if subject["id"].startswith("ap-") else link
