@@ -18,7 +18,8 @@ Response app_preflight_response() {
   response.status = 204;
   response.headers = {
       {"Access-Control-Allow-Methods", "GET,POST,DELETE"},
-      {"Access-Control-Allow-Headers", "Authorization,Circula-Chain,Content-Type,Ledger-Min-Seq"},
+      {"Access-Control-Allow-Headers",
+       "Authorization,Circula-Chain,Circula-File-Name,Circula-Salt,Content-Type,Ledger-Min-Seq"},
       {"Access-Control-Max-Age", "7200"}};
   return response;
 }
