@@ -1,6 +1,7 @@
 #include "cli/service/jwt.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
@@ -13,6 +14,17 @@ namespace {
 
 std::string_view jwt_algorithm(crypto::Scheme scheme) {
   return scheme == crypto::Scheme::kSm2 ? "SM2" : "EdDSA";
+}
+
+// RFC 9864 replaces EdDSA with Ed25519.
+bool names_algorithm(const std::string& name, std::string_view algorithm) {
+  return name == algorithm || (name == "Ed25519" && algorithm == "EdDSA");
+}
+
+// A media type, whose prefix is optional (RFC 7515, 4.1.9).
+bool names_type(std::string name, std::string_view type) {
+  boost::to_lower(name);
+  return name == type || name == "application/" + std::string(type);
 }
 
 std::string encoded_part(const boost::json::object& part) {
@@ -49,11 +61,9 @@ bool Jwt::is_for(const std::string& audience) const {
 
 Result<Seconds> Jwt::time(std::string_view claim) const {
   const boost::json::value* value = claims.if_contains(claim);
-  if (value != nullptr && value->is_int64() && value->get_int64() >= 0 &&
-      value->get_int64() <= ledger::kTimeMax)
-    return value->get_int64();
-  return error(Code::E_SESSION,
-               UserMessage("the token's {} must be a whole number of seconds since 1970", claim));
+  const double seconds = value != nullptr && value->is_number() ? value->to_number<double>() : -1;
+  if (seconds >= 0 && seconds <= static_cast<double>(ledger::kTimeMax)) return static_cast<Seconds>(seconds);
+  return error(Code::E_SESSION, UserMessage("the token's {} must be a number of seconds since 1970", claim));
 }
 
 Result<std::string> sign_jwt(std::string_view type, const boost::json::object& claims,
@@ -75,7 +85,8 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   const auto signature = crypto::to_member_signature(crypto::from_base64url(text.substr(second + 1)));
   if (!signature) return malformed_token();
   const std::string_view algorithm = jwt_algorithm(signature->scheme());
-  if (text_at(header, "alg") != algorithm || text_at(header, "typ") != type || header.contains("crit"))
+  if (!names_algorithm(text_at(header, "alg"), algorithm) || !names_type(text_at(header, "typ"), type) ||
+      header.contains("crit"))
     return error(Code::E_SESSION,
                  UserMessage("the token must have the alg {}, the typ {} and no crit", algorithm, type));
   const auto key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(header, "kid"));
@@ -84,7 +95,8 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   Jwt jwt{*key, std::move(claims)};
   CIRCULA_TRY(jwt.issued_s, jwt.time("iat"));
   CIRCULA_TRY(jwt.expires_s, jwt.time("exp"));
-  if (jwt.claims.contains("nbf") && signed_at(jwt.claims, "nbf") > jwt.issued_s)
+  if (const auto start_s = jwt.time("nbf");
+      (start_s ? *start_s : signed_at(jwt.claims, "nbf")) > jwt.issued_s)
     return error(Code::E_SESSION, "the token's nbf must not be after its iat");
   const crypto::VerifyJob job{*key, crypto::as_bytes(text.substr(0, second)), *signature};
   if (!crypto::verify_batch({&job, 1}).front())

@@ -30,7 +30,7 @@ struct Jwt {
   Seconds issued_s = 0, expires_s = 0;
 
   [[nodiscard]] bool is_for(const std::string& audience) const;
-  // E_SESSION.
+  // Rounded down. E_SESSION.
   [[nodiscard]] Result<Seconds> time(std::string_view claim) const;
 };
 

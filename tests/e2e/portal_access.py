@@ -261,6 +261,12 @@ class Access(PortalTest):
 
         header, claims, signature = key.token(origin).split(".")
         self.assertEqual(outcome(f"{header}.{claims}.{signature}"), "200")
+        for token in (
+            key.token(origin, {"alg": "Ed25519"}),
+            key.token(origin, {"typ": "application/Circula-Portal+JWT"}),
+            key.token(origin, iat=now + 0.5, nbf=now + 0.5, exp=now + 3600.5),
+        ):
+            self.assertEqual(outcome(token), "200")
         node = Client(self.seller.node_ports[0], KeyFile(self.seller.homes / "buyer/keys/officer.pem"))
         for name, token in {
             "another portal": key.token(f"http://127.0.0.1:{self.portal.operator_port}"),
@@ -275,6 +281,7 @@ class Access(PortalTest):
             "from the future": key.token(origin, iat=now + 7200, exp=now + 9000),
             "longer than an hour": key.token(origin, iat=now, exp=now + 3601),
             "the longest lifetime": key.token(origin, iat=-(2**63), exp=2**63 - 1),
+            "not yet valid": key.token(origin, nbf=now + 3000.5),
             "no expiry": key.token(origin, exp=None),
             "another key's signature": Key().token(origin, {"kid": key.public}),
             "altered claims": f"{header}.{key.token(origin, exp=now + 3000).split('.')[1]}.{signature}",

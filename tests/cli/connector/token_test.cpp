@@ -88,7 +88,7 @@ TEST_F(Tokens, are_refused_with_the_cause) {
   EXPECT_THAT(refusal({}, {{"scope", "revoke"}}), HasSubstr("before"));
   EXPECT_THAT(refusal({}, {{"nbf", kNow + 1}}), HasSubstr("nbf"));
   for (const boost::json::value& time :
-       boost::json::array{nullptr, "1800000060", 1.5, -1, INT64_MAX, UINT64_MAX})
+       boost::json::array{nullptr, "1800000060", 1e300, -1, INT64_MAX, UINT64_MAX})
     EXPECT_THAT(refusal({}, {{"exp", time}}), HasSubstr("exp must be")) << time;
   EXPECT_THAT(refusal({}, {{"note", std::string(600, 'x')}}), HasSubstr("1024 bytes"));
 }
