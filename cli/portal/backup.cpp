@@ -19,6 +19,20 @@ Result<void> copy_database_file(const std::string& from, const std::string& draf
   return ledger::disk_error("cannot rename {}", path);
 }
 
+// Returns false if the source is at fault, and an error if the destination is.
+Result<bool> copy_document(Sql& sql, const std::string& path, const std::string& name,
+                           service::FileStore& files) {
+  if (std::error_code failed; !std::filesystem::is_regular_file(path, failed)) return false;
+  const auto file = files.copy_in(path);
+  if (!file && file.error().code == Code::E_FILE) return false;
+  if (!file) return file.error();
+  const std::string found = crypto::to_hex(file->sha256.view());
+  if (!is_in_use(sql, found)) {
+    CIRCULA_TRY(files.remove(found));
+  }
+  return found == name;
+}
+
 // Without `live`, the source is only read, so that a backup can be on read-only media.
 Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::string& draft,
                               const std::string& to, const StoreOwner& owner) {
@@ -29,30 +43,28 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
   return copy->write([&](Sql& sql) -> Result<CopiedStore> {
     if (sql.texts("PRAGMA integrity_check") != std::vector<std::string>{"ok"})
       return error(Code::E_STORAGE_CORRUPT, "the portal's database is damaged; use an earlier backup");
+    CopiedStore copied{0, sql.number("SELECT count(*) FROM messages")};
     for (const std::string& name : sql.texts("SELECT DISTINCT sha256 FROM uploads")) {
       const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(name);
       const std::string path = source.path_of(sha256 ? *sha256 : crypto::Digest());
-      if (exists(path)) {
-        CIRCULA_TRY(const auto file, files.copy_in(path));
-        if (sha256 && file.sha256 == *sha256) continue;
+      CIRCULA_TRY(const bool is_intact, copy_document(sql, path, name, files));
+      if (is_intact) {
+        ++copied.documents;
+        continue;
       }
       // It may have been erased since the database was copied.
-      const auto is_listed = [&](Sql& now) -> Result<bool> {
-        return now.number("SELECT 1 FROM uploads WHERE sha256 = ?", name) != 0;
-      };
+      const auto is_listed = [&](Sql& now) -> Result<bool> { return is_in_use(now, name); };
       CIRCULA_TRY(const bool is_needed, live != nullptr ? live->read(is_listed) : true);
-      if (is_needed)
-        return error(
-            Code::E_DIGEST,
-            UserMessage("{} is missing or has changed; replace it with a good copy, and repeat the command",
-                        path));
-      sql.run("DELETE FROM uploads WHERE sha256 = ?", name);
+      if (is_needed) {
+        copied.damaged.push_back(path);
+      } else {
+        sql.run("DELETE FROM uploads WHERE sha256 = ?", name);
+      }
     }
     // The original may send more notices before this copy takes its place.
     sql.run("UPDATE notices SET maybe_sent = 1");
     sql.run("UPDATE portal SET is_restored = 1");
-    return CopiedStore{sql.number("SELECT count(DISTINCT sha256) FROM uploads"),
-                       sql.number("SELECT count(*) FROM messages")};
+    return copied;
   });
 }
 

@@ -15,12 +15,6 @@
 namespace circula::cli::portal {
 namespace {
 
-const boost::json::object& only_key(const boost::json::object& readers) {
-  static const boost::json::value none;
-  const boost::json::array& keys = array_at(readers, "keys");
-  return object_in(keys.empty() ? none : keys.front());
-}
-
 std::set<std::string> oids_at(const boost::json::object& object, std::string_view name) {
   std::set<std::string> oids;
   for (const boost::json::value& oid : array_at(object, name)) {
@@ -34,6 +28,12 @@ Error bad_field(UserMessage detail, std::string_view field) {
 }
 
 }  // namespace
+
+const boost::json::object& only_key(const boost::json::object& readers) {
+  static const boost::json::value none;
+  const boost::json::array& keys = array_at(readers, "keys");
+  return object_in(keys.empty() ? none : keys.front());
+}
 
 std::string recent_member(const Site& site, std::string_view authorization) {
   const auto key = signer_of_token(authorization.substr(authorization.find(' ') + 1));

@@ -48,6 +48,8 @@ struct Call {
                                                  std::size_t bytes_max = 65'536) const;
 };
 
+// The entry for the one key that /v1/readers was asked about.
+[[nodiscard]] const boost::json::object& only_key(const boost::json::object& readers);
 // The organisation whose token this is, if its key has been active lately; otherwise empty. Never blocks.
 [[nodiscard]] std::string recent_member(const Site& site, std::string_view authorization);
 

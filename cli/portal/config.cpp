@@ -1,5 +1,6 @@
 #include "cli/portal/config.h"
 
+#include <fmt/format.h>
 #include <re2/re2.h>
 #include <boost/url/parse.hpp>
 
@@ -42,9 +43,12 @@ constexpr node::ConfigKey kPortalKeys[] = {
      "SMTP server: `smtp://HOST:587`, which must offer STARTTLS unless it is on loopback and has no "
      "mail.user, or "
      "`smtps://HOST:465`. Without it, no mail is sent."},
-    {"mail.from", "string", "", "Sender's address."},
+    {"mail.from", "string", "", "Sender's address. Many providers require it to equal mail.user."},
     {"mail.user", "string", "", "User name for SMTP authentication."},
-    {"mail.password_file", "string", "", "File with that user's password."},
+    {"mail.password_file", "string", "", "File with that user's password. A change needs no restart."},
+    {"mail.auth", "string", "",
+     "Authentication mechanism: `PLAIN`, `LOGIN`, `CRAM-MD5`, `DIGEST-MD5`, `NTLM` or `GSSAPI`. The default "
+     "is one of the first two, if the server offers it."},
     {"mail.ca_file", "string", "",
      "PEM file with the authorities that the SMTP server's certificate may come from, instead of the "
      "system's."},
@@ -138,8 +142,8 @@ class PortalConfigReader : service::ConfigReader {
   }
 
   void read_mail(MailConfig& mail) {
-    mail = {line_of("mail.url"), line_of("mail.from"), line_of("mail.user"), path_of("mail.password_file"),
-            path_of("mail.ca_file")};
+    mail = {line_of("mail.url"),           line_of("mail.from"),    line_of("mail.user"),
+            path_of("mail.password_file"), path_of("mail.ca_file"), line_of("mail.auth")};
     if (!table_.contains("mail")) return;
     const auto url = boost::urls::parse_uri(mail.url);
     if (!url || (url->scheme() != "smtp" && url->scheme() != "smtps") || url->host().empty() ||
@@ -150,6 +154,10 @@ class PortalConfigReader : service::ConfigReader {
     if (!is_mail_address(mail.from)) fault("expected one address, such as notices@example.org", "mail.from");
     if (mail.user.empty() != mail.password_file.empty())
       fault("set both mail.user and mail.password_file, or neither", "mail.user");
+    constexpr std::string_view kMechanisms[] = {"PLAIN", "LOGIN", "CRAM-MD5", "DIGEST-MD5", "NTLM", "GSSAPI"};
+    if (!mail.auth.empty() && std::ranges::count(kMechanisms, mail.auth) == 0)
+      fault(UserMessage("{} must be one of {}", "mail.auth", fmt::to_string(fmt::join(kMechanisms, ", "))),
+            "mail.auth");
   }
 };
 

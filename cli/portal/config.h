@@ -18,6 +18,7 @@ struct MailConfig {
   std::string url;  // empty: no mail
   std::string from, user;
   std::string password_file, ca_file;
+  std::string auth;  // a SASL mechanism; empty: automatic
   bool is_loopback = false;
 };
 

@@ -1,7 +1,9 @@
 #include "cli/portal/documents.h"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/json.hpp>
+#include <boost/url/pct_string_view.hpp>
 
 #include "cli/portal/threads.h"
 #include "cli/portal/uploads.h"
@@ -40,15 +42,19 @@ Result<std::vector<std::string>> listed_in(const Call& call, const std::string& 
 
 Result<References> attachments_of(const Call& call, const std::string& id) {
   CIRCULA_TRY(call.require(Need::kKey));
-  CIRCULA_TRY(readable_thread(call, id));
+  CIRCULA_TRY(const auto thread, readable_thread(call, id));
   return call.site.store.read([&](Sql& sql) -> Result<References> {
     References found;
     for (auto row = sql.query(
-             "SELECT licence AS digest, id AS owner FROM applications WHERE id = ?1 AND licence != '' "
-             "UNION SELECT document, sender FROM messages WHERE thread = ?1 AND document NOT NULL",
+             "SELECT licence AS digest, id AS owner, 0 AS seq FROM applications WHERE id = ?1 AND licence != "
+             "'' "
+             "UNION SELECT document, sender, seq FROM messages WHERE thread = ?1 AND document NOT NULL "
+             "AND text NOT NULL",
              id);
-         row.executeStep();)
-      found.all.push_back({text_in(row, "digest"), "", {text_in(row, "owner")}});
+         row.executeStep();) {
+      if (!thread.hidden.contains(number_in(row, "seq")))
+        found.all.push_back({text_in(row, "digest"), "", {text_in(row, "owner")}});
+    }
     return found;
   });
 }
@@ -92,22 +98,42 @@ Found find_readable(Sql& sql, const Caller& caller, const References& references
   return owners.empty() ? found : Found{find_upload(sql, digest, owners.front())};
 }
 
+// Clients of release 0.4.0 use the query, which proxies log.
+Result<std::optional<std::string>> header_or_parameter(const node::Request& request,
+                                                       const std::string& header,
+                                                       const std::string& parameter) {
+  const auto sent = request.headers.find(boost::to_lower_copy(header));
+  if (sent == request.headers.end()) return request.query_value(parameter);
+  if (request.query.contains(parameter))
+    return error(Code::E_REQUEST,
+                 UserMessage("the request has both the header {} and the parameter {}; send only the header",
+                             header, parameter),
+                 parameter);
+  const auto encoded = boost::urls::make_pct_string_view(sent->second);
+  if (!encoded)
+    return error(Code::E_REQUEST, UserMessage("the header {} must be percent-encoded", header), parameter);
+  boost::urls::encoding_opts options;
+  options.space_as_plus = false;
+  return std::optional(encoded->decode(options));
+}
+
 Answer upload_document(const Call& call) {
   const node::Request& request = call.request;
-  const std::string salt = request.query_value("salt").value_or(""),
-                    restricted = request.query_value("restricted").value_or("0");
-  if (request.query.contains("salt")) {
-    CIRCULA_TRY(check_hex(salt, 32, "salt"));
+  CIRCULA_TRY(const auto name, header_or_parameter(request, "Circula-File-Name", "name"));
+  if (!name) return error(Code::E_REQUEST, UserMessage("{} is required", "Circula-File-Name"), "name");
+  CIRCULA_TRY(const auto salt, header_or_parameter(request, "Circula-Salt", "salt"));
+  if (salt) {
+    CIRCULA_TRY(check_hex(*salt, 32, "salt"));
   }
+  const std::string restricted = request.query_value("restricted").value_or("0");
   if (restricted != "0" && restricted != "1")
     return error(Code::E_REQUEST, UserMessage("{} must be one of {}", "restricted", "0, 1"), "restricted");
   CIRCULA_TRY(const auto readers, listed_in(call, "for"));
   for (const std::string& oid : readers) {
     CIRCULA_TRY(ledger::check_oid(oid, "for"));
   }
-  CIRCULA_TRY(
-      const auto sent,
-      describe_upload({call.caller.oid, request.query.at("name"), salt, restricted == "1"}, request.body));
+  CIRCULA_TRY(const auto sent,
+              describe_upload({call.caller.oid, *name, salt.value_or(""), restricted == "1"}, request.body));
   return call.site.store.write([&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto upload, add_upload(call.site, sql, sent, request.body));
     for (const std::string& oid : readers)
@@ -193,7 +219,7 @@ std::vector<PortalRoute> document_routes() {
            "/v1/documents",
            Need::kWriter,
            &upload_document,
-           {{"name", "the file name", "", true},
+           {{"name", "the file name"},
             {"salt", "the salt of a salted digest"},
             {"restricted", "1 keeps the file from the public"},
             {"for", "comma-separated codes of organisations"}}},

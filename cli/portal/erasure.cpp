@@ -1,5 +1,7 @@
 #include "cli/portal/erasure.h"
 
+#include "cli/portal/notice_queue.h"
+
 namespace circula::cli::portal {
 
 int erase_document(Sql& sql, const std::string& digest) {
@@ -13,19 +15,17 @@ int erase_document(Sql& sql, const std::string& digest) {
   return rows;
 }
 
+// `document` stays for uploads_of_thread(), so that an incomplete erasure can be repeated.
 int erase_thread(Sql& sql, const std::string& id) {
-  const int attachments = sql.run(
-      "DELETE FROM uploads WHERE (digest, owner) IN (SELECT document, sender FROM messages WHERE thread = ?)",
+  return sql.run(
+      "UPDATE messages SET text = NULL, offer_minor = NULL, accepts = NULL WHERE thread = ? AND text NOT "
+      "NULL",
       id);
-  return attachments + sql.run(
-                           "UPDATE messages SET text = NULL, document = NULL, offer_minor = NULL, accepts = "
-                           "NULL WHERE thread = ? "
-                           "AND text NOT NULL",
-                           id);
 }
 
 int erase_application(Sql& sql, const std::string& id) {
   if (sql.run("DELETE FROM applications WHERE id = ?", id) == 0) return 0;
+  sql.run("UPDATE rebuild SET is_due = 1");
   sql.run("DELETE FROM listed_threads WHERE thread = ?", id);
   sql.run("DELETE FROM recipients WHERE party = ?", id);
   return 1 + sql.run("DELETE FROM messages WHERE thread = ?", id) +
@@ -40,9 +40,39 @@ int erase_organisation(Sql& sql, const std::string& oid) {
   for (const std::string& id : sql.texts("SELECT id FROM applications WHERE oid = ?", oid))
     rows += erase_application(sql, id);
   for (const char* statement :
-       {"DELETE FROM uploads WHERE owner = ?", "DELETE FROM key_names WHERE oid = ?",
-        "DELETE FROM recipients WHERE party = ?", "DELETE FROM listed_threads WHERE party = ?"})
+       {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
+        "DELETE FROM listed_threads WHERE party = ?"})
     rows += sql.run(statement, oid);
+  sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
+  return rows;
+}
+
+std::vector<UploadUse> uploads_of_thread(Sql& sql, const std::string& id) {
+  std::vector<UploadUse> uploads;
+  for (auto row = sql.query(
+           "SELECT digest, owner, (SELECT 'thread/' || thread FROM messages "
+           "WHERE sender = owner AND document = digest AND text NOT NULL) AS used_by "
+           "FROM uploads WHERE (digest, owner) IN (SELECT document, sender FROM messages WHERE thread = ?)",
+           id);
+       row.executeStep();)
+    uploads.push_back({text_in(row, "digest"), text_in(row, "owner"), text_in(row, "used_by")});
+  return uploads;
+}
+
+std::vector<UploadUse> uploads_of_organisation(Sql& sql, const std::string& oid) {
+  std::vector<UploadUse> uploads;
+  for (const std::string& digest : sql.texts("SELECT digest FROM uploads WHERE owner = ?", oid))
+    uploads.push_back({digest, oid});
+  return uploads;
+}
+
+int erase_unused_uploads(Sql& sql, const std::string& id, const std::vector<UploadUse>& uploads) {
+  int rows = 0;
+  for (const UploadUse& upload : uploads) {
+    if (upload.used_by.empty())
+      rows += sql.run("DELETE FROM uploads WHERE digest = ? AND owner = ?", upload.digest, upload.owner);
+  }
+  sql.run("UPDATE messages SET document = NULL WHERE thread = ? AND text IS NULL", id);
   return rows;
 }
 

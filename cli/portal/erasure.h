@@ -8,11 +8,22 @@ namespace circula::cli::portal {
 
 // Every copy of the file, which cannot be uploaded again.
 int erase_document(Sql& sql, const std::string& digest);
-// The messages' contents and attachments. Their senders and times stay, so that readers see the gap.
+// The messages' contents, without their uploads. Their senders and times stay, so that readers see the gap.
 int erase_thread(Sql& sql, const std::string& id);
 // With its thread, licence and contact.
 int erase_application(Sql& sql, const std::string& id);
-// Its uploads, messages, applications, key names and preferences.
+// Its messages, applications, key names and preferences, without its uploads.
 int erase_organisation(Sql& sql, const std::string& oid);
+
+struct UploadUse {
+  std::string digest, owner;
+  std::string used_by = {};  // a subject key or thread/ID that discloses the upload
+};
+
+// The uploads of an erased thread or organisation, each with any other thread that discloses it.
+[[nodiscard]] std::vector<UploadUse> uploads_of_thread(Sql& sql, const std::string& id);
+[[nodiscard]] std::vector<UploadUse> uploads_of_organisation(Sql& sql, const std::string& oid);
+// Completes the erasure of that thread or organisation with the uploads that are not used.
+int erase_unused_uploads(Sql& sql, const std::string& id, const std::vector<UploadUse>& uploads);
 
 }  // namespace circula::cli::portal

@@ -58,13 +58,17 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
       {"bank_accounts", config.bank_accounts},
 
       {"channels", boost::json::array(channels.begin(), channels.end())},
+      {"upload_headers", true},
       {"document_bytes", kDocumentBytesMax},
       {"licence_bytes", kLicenceBytesMax}};
   const std::string front_page = fmt::format("{}/#/join/{}", config.public_node, percent_encoded(site.oid));
   std::vector routes{public_route(site, "/v1/portal",
-                                  [&site, identity] {
+                                  [&site, identity, policy_path] {
                                     boost::json::object view = identity;
                                     view["admits"] = site.is_exchange.load();
+                                    // It changes with the voters.
+                                    if (const auto current = read_text(policy_path))
+                                      view["policy"] = *current;
                                     return json_response(view);
                                   }),
                      public_route(site, "/", [front_page] {

@@ -22,7 +22,10 @@ Result<boost::json::object> Nodes::get(const std::string& target) {
   auto answer = taken.front().client.get(target, Freshness::kLatest);
   const node::Lock lock(mutex_);
   idle_.splice(idle_.begin(), taken);
-  if (answer) answered_ms_ = node::mono_ms();
+  // Any chain's node answers on a public route, even if it does not accept the portal's key.
+  if (answer && target.starts_with("/v1/readers")) answered_ms_ = node::mono_ms();
+  if (!answer && (answer.error().code == Code::E_CHAIN || answer.error().code == Code::E_KEY_UNKNOWN))
+    answered_ms_.reset();
   return answer;
 }
 

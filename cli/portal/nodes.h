@@ -25,7 +25,7 @@ class Nodes {
   [[nodiscard]] Result<boost::json::object> get_or_recent(const std::string& target);
   // The last answer to get_or_recent() within cache_seconds. Never blocks.
   [[nodiscard]] std::optional<boost::json::object> recent(const std::string& target) const;
-  // Whether a node has answered within cache_seconds.
+  // Whether a node has answered on /v1/readers within cache_seconds, and none has refused the portal's sign-in since.
   [[nodiscard]] bool is_ready() const;
 
  private:

@@ -91,8 +91,8 @@ void notify(Sql& sql, const std::string& party, const Notice& notice, std::int64
       "AND ?5 IN (0, id)",
       time_ms, notice.text(), notice.link, party, channel);
   sql.run(
-      "UPDATE channels SET due_ms = max(?1, not_before_ms) WHERE party = ?2 AND ?3 IN (0, id) AND due_ms IS "
-      "NULL",
+      "UPDATE channels SET due_ms = max(?1, not_before_ms) WHERE party = ?2 AND ?3 IN (0, id) "
+      "AND (due_ms IS NULL OR due_ms > ?1)",
       time_ms, party, channel);
 }
 
@@ -124,6 +124,10 @@ void queue_summaries(Sql& sql, std::int64_t ledger_ms) {
                         urgent, unread);
             },
             "#/tasks"});
+    // Feishu throttles robots on the hour.
+    constexpr std::int64_t kFeishuDelayMs = 180'000;
+    sql.run("UPDATE channels SET due_ms = max(due_ms, ?) WHERE party = ? AND kind = 'feishu'",
+            now_ms() / kHourMs * kHourMs + kFeishuDelayMs, party);
   }
 }
 

@@ -2,12 +2,14 @@
 #include <boost/json.hpp>
 
 #include "cli/portal/backup.h"
+#include "cli/portal/disclosures.h"
 #include "cli/portal/erasure.h"
 #include "cli/portal/server.h"
 #include "cli/service/host.h"
 #include "cli/service/jwt.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/storage/directory.h"
@@ -76,22 +78,84 @@ Result<int> copy_portal(Shell& shell, const Arguments& arguments, bool is_restor
   CIRCULA_TRY(const auto copied, copy_store(is_restore ? Source::kBackup : Source::kStore,
                                             is_restore ? backup : store, to, installed.owner()));
   std::string text = tr("{} Copied the portal's data to {}\n  Documents: {}\n  Messages: {}\n",
-                        shell.terminal().good(), to, copied.documents, copied.messages);
+                        copied.damaged.empty() ? shell.terminal().good() : shell.terminal().attention(), to,
+                        copied.documents, copied.messages);
   if (is_restore)
     text += tr("Repeat every erasure that is newer than the backup, and then start the portal.\n");
   shell.answer("portal_copy",
-               {{"directory", to}, {"documents", copied.documents}, {"messages", copied.messages}}, text);
-  return 0;
+               {{"directory", to},
+                {"documents", copied.documents},
+                {"messages", copied.messages},
+                {"damaged", boost::json::value_from(copied.damaged)}},
+               text);
+  for (const std::string& path : copied.damaged)
+    shell.terminal().complain(
+        tr("warning: {} is missing, unreadable or damaged, and was not copied; put a good copy into {}\n",
+           path, store + "/files"));
+  return copied.damaged.empty() ? 0 : exit_code(Code::E_DIGEST);
 }
 
 struct Erasable {
   std::string_view option;
   int (*erase)(Sql&, const std::string&);
+  std::vector<UploadUse> (*uploads)(Sql&, const std::string&) = nullptr;
 };
 constexpr Erasable kErasables[] = {{"document", &erase_document},
-                                   {"thread", &erase_thread},
+                                   {"thread", &erase_thread, &uploads_of_thread},
                                    {"application", &erase_application},
-                                   {"organisation", &erase_organisation}};
+                                   {"organisation", &erase_organisation, &uploads_of_organisation}};
+
+struct Erasure {
+  int rows = 0;
+  std::vector<UploadUse> kept = {};  // without `used_by` if the ledger could not be searched
+};
+
+Result<void> search_ledger(Shell& shell, const Config& config, std::vector<UploadUse>& uploads) {
+  if (uploads.empty()) return {};
+  CIRCULA_TRY(const auto model,
+              config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
+  NodeClient client = model.for_service(shell, std::chrono::seconds(20));
+  return find_disclosures(client, uploads);
+}
+
+Result<Erasure> erase_rows(Shell& shell, const Config& config, Store& store, const Erasable& target,
+                           const std::string& id) {
+  Erasure erasure;
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    erasure.rows = target.erase(sql, id);
+    if (target.uploads != nullptr) erasure.kept = target.uploads(sql, id);
+    return {};
+  }));
+  if (target.uploads == nullptr) return erasure;
+  if (const auto searched = search_ledger(shell, config, erasure.kept); !searched) {
+    shell.terminal().complain(
+        tr("warning: no upload was erased, because a record may disclose it and the ledger cannot be read: "
+           "{}\nRepeat the command when a node responds.\n",
+           searched.error().detail));
+    return erasure;
+  }
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    erasure.rows += erase_unused_uploads(sql, id, erasure.kept);
+    return {};
+  }));
+  std::erase_if(erasure.kept, [](const UploadUse& upload) { return upload.used_by.empty(); });
+  return erasure;
+}
+
+void report_erasure(Shell& shell, const Erasure& erasure) {
+  std::string text = tr("{} Erased from the portal. Items: {}\nEarlier backups still contain them.\n",
+                        shell.terminal().good(), erasure.rows);
+  boost::json::array kept, unchecked;
+  for (const UploadUse& upload : erasure.kept) {
+    if (upload.used_by.empty()) {
+      unchecked.emplace_back(upload.digest);
+      continue;
+    }
+    kept.push_back(boost::json::object{{"digest", upload.digest}, {"of", upload.used_by}});
+    text += tr("Kept a document of {}. To erase it too, use --document {}\n", upload.used_by, upload.digest);
+  }
+  shell.answer("portal_erasure", {{"erased", erasure.rows}, {"kept", kept}, {"unchecked", unchecked}}, text);
+}
 
 Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
   const auto is_given = [&](const Erasable& one) { return arguments.has(one.option); };
@@ -109,14 +173,12 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
       const bool is_confirmed,
       shell.terminal().confirm("", tr("Erase {} from the portal? This cannot be undone", quoted_text(id))));
   if (!is_confirmed) return error(Code::E_USAGE, "nothing was erased");
-  CIRCULA_TRY(const int rows, store->write([&](Sql& sql) -> Result<int> { return target.erase(sql, id); }));
+  CIRCULA_TRY(const auto erasure, erase_rows(shell, installed.config, *store, target, id));
   // Also after an interrupted erasure, which left nothing to delete.
   CIRCULA_TRY(store->purge(Store::Waits::kYes));
-  if (rows == 0)
+  if (erasure.rows == 0 && erasure.kept.empty())
     return error(Code::E_NOT_FOUND, UserMessage("the portal has nothing to erase for {}", quoted_text(id)));
-  shell.answer("portal_erasure", {{"erased", rows}},
-               tr("{} Erased from the portal. Items: {}\nEarlier backups still contain them.\n",
-                  shell.terminal().good(), rows));
+  report_erasure(shell, erasure);
   return 0;
 }
 
@@ -147,7 +209,8 @@ const Command kPortalCommands[] = {
      "/backups/portal-2026-03-01"},
     {"portal erase", "Erase a document, thread, application or organisation from the portal", kEraseOptions,
      &erase_from_portal, "--organisation 91350100M000100Y43",
-     "The portal can keep running. The ledger does not change."},
+     "The portal can keep running. The ledger does not change. Only --document erases a file that a record "
+     "discloses."},
 };
 
 }  // namespace

@@ -1,7 +1,10 @@
 #include "cli/portal/postman.h"
 
+#include <fmt/format.h>
+
 #include "cli/portal/call.h"
 #include "cli/portal/mail.h"
+#include "cli/portal/notice_queue.h"
 #include "cli/portal/notices.h"
 #include "cli/portal/robots.h"
 #include "crypto/encoding.h"
@@ -13,19 +16,17 @@ namespace circula::cli::portal {
 namespace {
 
 constexpr int kLanesPerKind = 4;
-constexpr std::int64_t kChannelGapMs = 4000;  // 15 messages a minute; the robots allow 20
-constexpr std::int64_t kServerRetryMsMax = 30'000;
-constexpr std::int64_t kChannelRetryMsMax = 660'000;  // DingTalk blocks a robot for 10 minutes
 constexpr std::uint64_t kLanePauseMs = 5000;
 constexpr std::size_t kMailTextBytesMax = 65'536;
 
 }  // namespace
 
 struct Postman::Letter {
-  std::int64_t channel = 0, failures = 0;
+  std::int64_t channel = 0;
   std::string address, secret;
 
-  std::int64_t first_notice = 0, last_notice = 0, first_created_ms = 0;
+  std::vector<std::int64_t> notices = {};
+  std::int64_t first_created_ms = 0;
   std::string sender = {}, subject = {}, text = {};
 };
 
@@ -37,7 +38,7 @@ Postman::Lane::Lane(Postman& postman, std::string its_kind, int its_number)
           "notices", [this, &postman] { postman.drain(*this); }, std::chrono::milliseconds(500)) {}
 
 Postman::Postman(Site& site, std::string mail_password)
-    : site_(site), mail_password_(std::move(mail_password)) {
+    : site_(site), mail_account_(site.config.mail, std::move(mail_password)) {
   for (const std::string& kind : site.config.channel_kinds()) {
     for (int number = 0; number < kLanesPerKind; ++number) lanes_.emplace_back(*this, kind, number);
   }
@@ -50,8 +51,7 @@ Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
         "ORDER BY due_ms LIMIT 1",
         lane.kind, now_ms(), kLanesPerKind, lane.number);
     if (!row.executeStep()) return std::optional<Letter>();
-    Letter letter{number_in(row, "id"), number_in(row, "failures"), text_in(row, "address"),
-                  text_in(row, "secret")};
+    Letter letter{number_in(row, "id"), text_in(row, "address"), text_in(row, "secret")};
     const LanguageScope language(language_named(text_in(row, "language")));
     const bool is_mail = lane.kind == kMail;
     const auto shown = [&](const std::string& name) { return is_mail ? name : inert_name(name); };
@@ -64,45 +64,50 @@ Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
     if (const std::string name = text_in(row, "name"); !name.empty())
       letter.text += "\n" + tr("Recipient: {}", shown(name)) + "\n" +
                      tr("To sign, paste a link into the search box of the signing app.");
-    int count = 0;
-    for (auto notice = sql.query("SELECT * FROM notices WHERE channel = ? ORDER BY id", letter.channel);
-         notice.executeStep(); ++count) {
+    // New notices go first, and together. Without any, the channel is due for its earliest retry.
+    for (auto notice =
+             sql.query("SELECT * FROM notices LEFT JOIN refused_notices USING (id) WHERE channel = ? "
+                       "ORDER BY retry_ms NULLS FIRST, id",
+                       letter.channel);
+         notice.executeStep();) {
+      const bool is_first = letter.notices.empty();
+      if (!is_first && !notice.isColumnNull("retry_ms")) break;
       const std::string text = text_in(notice, "text");
       const std::string part =
           fmt::format("\n\n{}\n{}/{}", text, site_.config.public_node, text_in(notice, "link"));
-      if (count > 0 &&
+      if (!is_first &&
           mark.size() + letter.text.size() + part.size() > (is_mail ? kMailTextBytesMax : kRobotTextBytesMax))
         break;
       letter.text += part;
       is_repeat = is_repeat || number_in(notice, "maybe_sent") != 0;
-      letter.last_notice = number_in(notice, "id");
-      if (count > 0) continue;
-      letter.first_notice = letter.last_notice;
+      letter.notices.push_back(number_in(notice, "id"));
+      if (!is_first) continue;
       letter.first_created_ms = number_in(notice, "created_ms");
       letter.subject = text.substr(0, text.find('\n'));
     }
-    if (count > 1) letter.subject = tr("{}; further notices: {}", letter.subject, count - 1);
+    if (const std::size_t count = letter.notices.size(); count > 1)
+      letter.subject = tr("{}; further notices: {}", letter.subject, count - 1);
     if (is_repeat) {
       letter.subject.insert(0, mark);
       letter.text.insert(0, mark);
     }
-    sql.run("UPDATE notices SET maybe_sent = maybe_sent + 1 WHERE channel = ? AND id <= ?", letter.channel,
-            letter.last_notice);
+    for (const std::int64_t id : letter.notices)
+      sql.run("UPDATE notices SET maybe_sent = maybe_sent + 1 WHERE id = ?", id);
     sql.run("UPDATE channels SET due_ms = ? WHERE id = ?", now_ms() + kChannelGapMs, letter.channel);
     return std::optional(std::move(letter));
   });
 }
 
-std::optional<SendFailure> Postman::send(Lane& lane, const Letter& letter) const {
+std::optional<SendFailure> Postman::send(Lane& lane, const Letter& letter) {
   const Config& config = site_.config;
   if (lane.kind == kMail) {
-    const std::string identity = fmt::format("{}/{}/{}/{}", letter.address, letter.first_notice,
-                                             letter.last_notice, letter.first_created_ms);
+    const std::string identity =
+        fmt::format("{}/{}/{}", letter.address, fmt::join(letter.notices, ","), letter.first_created_ms);
     const Mail mail{letter.sender,      config.mail.from,
                     letter.address,     letter.subject,
                     letter.text + "\n", crypto::to_hex(crypto::sha256(identity).view()).substr(0, 32),
                     now_ms() / 1000};
-    return lane.transfer.send_mail(config.mail, mail_password_, letter.address, mail_message(mail));
+    return mail_account_.send(lane.transfer, letter.address, mail_message(mail));
   }
   // The operator may have removed the host since.
   if (const auto listed = check_webhook(config, lane.kind, letter.address); !listed)
@@ -113,21 +118,7 @@ std::optional<SendFailure> Postman::send(Lane& lane, const Letter& letter) const
 
 Result<void> Postman::record(const Letter& letter, const std::optional<SendFailure>& failure) {
   return site_.store.write([&](Sql& sql) -> Result<void> {
-    if (failure) {
-      const std::int64_t wait_ms = std::min(kChannelGapMs << std::min<std::int64_t>(letter.failures, 10),
-                                            failure->is_servers ? kServerRetryMsMax : kChannelRetryMsMax);
-      sql.run("UPDATE channels SET failures = failures + 1, error = ?, due_ms = ? WHERE id = ?",
-              failure->reason.text(), now_ms() + wait_ms, letter.channel);
-      if (!failure->may_have_arrived)
-        sql.run("UPDATE notices SET maybe_sent = maybe_sent - 1 WHERE channel = ? AND id <= ?",
-                letter.channel, letter.last_notice);
-      return {};
-    }
-    sql.run("DELETE FROM notices WHERE channel = ? AND id <= ?", letter.channel, letter.last_notice);
-    sql.run(
-        "UPDATE channels SET failures = 0, error = '',   not_before_ms = ?1, "
-        "due_ms = (SELECT ?1 FROM notices WHERE channel = ?2 LIMIT 1) WHERE id = ?2",
-        now_ms() + kChannelGapMs, letter.channel);
+    record_attempt(sql, letter.channel, letter.notices, failure);
     return {};
   });
 }
@@ -147,7 +138,8 @@ void Postman::drain(Lane& lane) {
                        {"reason", failure->reason.text()},
                        {"detail", failure->detail}});
     if (letter && !failure) ++sent_;
-    if (!recorded || (failure && failure->is_servers)) lane.paused_until_ms = node::mono_ms() + kLanePauseMs;
+    if (!recorded || (failure && failure->scope >= SendFailure::Scope::kServer))
+      lane.paused_until_ms = node::mono_ms() + kLanePauseMs;
   }
 }
 

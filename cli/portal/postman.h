@@ -1,7 +1,7 @@
 // Sends the queued notices.
 //
 // Invariants
-//  1. a notice is deleted only after its channel has accepted it;
+//  1. a notice is deleted only after its channel has accepted it, or as notice_queue.h specifies;
 //  2. each attempt is durably counted in `maybe_sent` before it starts, and stays counted unless it clearly failed;
 //  3. each channel belongs to one lane, and each kind has lanes of its own, so a slow server delays no other.
 // Thread rule: each lane has a thread.
@@ -9,6 +9,7 @@
 
 #include <list>
 
+#include "cli/portal/mail_account.h"
 #include "cli/portal/site.h"
 #include "cli/portal/transfer.h"
 #include "node/runtime/worker.h"
@@ -38,11 +39,11 @@ class Postman {
   void drain(Lane& lane);
   // Empty if no channel is due.
   [[nodiscard]] Result<std::optional<Letter>> claim(const Lane& lane);
-  [[nodiscard]] std::optional<SendFailure> send(Lane& lane, const Letter& letter) const;
+  [[nodiscard]] std::optional<SendFailure> send(Lane& lane, const Letter& letter);
   [[nodiscard]] Result<void> record(const Letter& letter, const std::optional<SendFailure>& failure);
 
   Site& site_;
-  const std::string mail_password_;
+  MailAccount mail_account_;
   std::atomic<bool> is_stopping_ = false;
   std::atomic<std::uint64_t> sent_ = 0;
   std::list<Lane> lanes_;

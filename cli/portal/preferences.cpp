@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/portal/application_form.h"
+#include "cli/portal/notice_queue.h"
 #include "cli/portal/notices.h"
 #include "cli/portal/robots.h"
 #include "node/messages/message_json.h"
@@ -78,8 +79,29 @@ boost::json::object preferences_view(const Config& config, Sql& sql, const std::
   return view;
 }
 
+// Any writing key can remove a channel, so its last notice names that key.
+void remove_channel(Sql& sql, const Caller& caller, std::int64_t id) {
+  const std::string owner = owner_of_removed_channels(caller.oid);
+  sql.run(
+      "INSERT INTO recipients (party, name, language) SELECT ?, name, language FROM recipients WHERE party = "
+      "? "
+      "ON CONFLICT DO UPDATE SET name = excluded.name, language = excluded.language",
+      owner, caller.oid);
+  sql.run("DELETE FROM notices WHERE channel = ?", id);
+  sql.run("UPDATE channels SET party = ? WHERE id = ?", owner, id);
+  const auto text = [&] {
+    return tr("Notices will no longer be sent to this address") + "\n" +
+           tr("The key {} removed it. If you did not expect this, check your organisation's keys and notice "
+              "settings.",
+              caller.key.substr(0, 16));
+  };
+  notify(sql, owner, {text, "#/settings/notices"}, id);
+}
+
 // A channel with a known address keeps its waiting notices, and retries them at once.
-Result<void> replace_channels(Sql& sql, const std::string& oid, const std::vector<WantedChannel>& wanted) {
+Result<void> replace_channels(Sql& sql, const Caller& caller, const std::vector<WantedChannel>& wanted) {
+  const std::string& oid = caller.oid;
+  retry_now(sql, oid);
   std::set<std::string> kept;
   for (const WantedChannel& channel : wanted) {
     std::int64_t id =
@@ -89,15 +111,16 @@ Result<void> replace_channels(Sql& sql, const std::string& oid, const std::vecto
       return error(Code::E_NOT_FOUND, "a channel has been removed meanwhile; reload the preferences",
                    "channels");
     if (id == 0) {
+      sql.run("DELETE FROM channels WHERE party = ? AND address = ? AND secret = ?",
+              owner_of_removed_channels(oid), channel.address, channel.secret);
       id = add_channel(sql, oid, channel.kind, channel.address, channel.secret);
       notify(sql, oid, {[] { return tr("Notices will be sent to this address"); }, "#/settings/notices"}, id);
     }
     if (!channel.id) sql.run("UPDATE channels SET secret = ? WHERE id = ?", channel.secret, id);
-    sql.run("UPDATE channels SET due_ms = min(due_ms, ?) WHERE id = ? AND failures > 0", now_ms(), id);
     kept.insert(std::to_string(id));
   }
   for (const std::string& id : sql.texts("SELECT id FROM channels WHERE party = ?", oid)) {
-    if (!kept.contains(id)) sql.run("DELETE FROM channels WHERE id = ?", id);
+    if (!kept.contains(id)) remove_channel(sql, caller, std::stoll(id));
   }
   return {};
 }
@@ -139,7 +162,7 @@ Answer post_preferences(const Call& call) {
         "ON CONFLICT DO UPDATE SET name = ?2, language = ?3, roles = ?4, immediate = ?5, summary_hour = ?6",
         oid, text_at(object_at(organisation, "profile"), "name"), language, roles, is_immediate,
         summary_hour);
-    CIRCULA_TRY(replace_channels(sql, oid, channels));
+    CIRCULA_TRY(replace_channels(sql, call.caller, channels));
     return json_response(preferences_view(call.site.config, sql, oid));
   });
 }

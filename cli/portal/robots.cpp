@@ -13,6 +13,9 @@
 namespace circula::cli::portal {
 namespace {
 
+// A busy server, and the rate limits of WeCom, DingTalk (two) and Feishu. Any other code may concern the text.
+constexpr std::int64_t kBusyCodes[] = {-1, 45009, 130101, 410100, 11232};
+
 std::string robot_signature(std::string_view key, std::string_view text) {
   return crypto::to_base64(crypto::hmac_sha256(crypto::as_bytes(key), crypto::as_bytes(text)).view());
 }
@@ -72,7 +75,10 @@ std::optional<SendFailure> robot_failure(std::string_view kind, const HttpAnswer
   if (code != nullptr && code->is_int64() && *code != 0)
     return SendFailure{
         UserMessage("the robot refused the message with the code {}: {}", code->get_int64(),
-                    ledger::shown_text(text_at(reply, is_feishu ? "msg" : "errmsg").substr(0, 200)))};
+                    ledger::shown_text(text_at(reply, is_feishu ? "msg" : "errmsg").substr(0, 200))),
+        false,
+        std::ranges::count(kBusyCodes, code->get_int64()) != 0 ? SendFailure::Scope::kChannel
+                                                               : SendFailure::Scope::kMessage};
   return SendFailure{UserMessage("the robot's server returned HTTP {} without a result", answer.status),
                      answer.status < 300 || answer.status >= 500};
 }

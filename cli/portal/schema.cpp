@@ -1,4 +1,5 @@
-// The portal's tables. A released migration never changes; append another.
+// The portal's tables. A released migration never changes; append another. Earlier releases refuse a
+// migrated store, so a table that they can ignore belongs in the additions instead.
 //
 // A "party" is an organisation's code or an application's id. Times named _ms are the wall clock, except in `tasks`.
 #include "cli/portal/store.h"
@@ -68,8 +69,34 @@ CREATE TABLE tasks (
 CREATE INDEX tasks_of_actor ON tasks (actor, due_ms)
 )sql"};
 
+constexpr const char* kAdditions = R"sql(
+-- The parties and agents of a thread when a message was written, separated by commas.
+CREATE TABLE IF NOT EXISTS audiences (
+  thread TEXT, seq INTEGER, parties TEXT NOT NULL, PRIMARY KEY (thread, seq),
+  FOREIGN KEY (thread, seq) REFERENCES messages ON DELETE CASCADE) STRICT, WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS listings_of_thread ON listed_threads (thread);
+-- Release 0.4.0 stores no audience, but lists a thread for each recipient of a message, except the operator.
+INSERT INTO audiences
+  SELECT thread, seq, (SELECT group_concat(party) FROM (
+    SELECT party FROM listed_threads WHERE thread = message.thread
+    UNION SELECT sender FROM messages WHERE thread = message.thread
+    UNION SELECT operator FROM portal))
+  FROM messages message WHERE NOT EXISTS (SELECT 1 FROM audiences WHERE thread = message.thread AND seq = message.seq);
+
+-- Notices that were part of a refused message. Each is now sent alone.
+CREATE TABLE IF NOT EXISTS refused_notices (
+  id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,
+  refusals INTEGER NOT NULL,  -- while it was alone
+  retry_ms INTEGER NOT NULL) STRICT;
+
+-- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
+CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due
+)sql";
+
 }  // namespace
 
 std::span<const char* const> schema_migrations() { return kMigrations; }
+
+const char* schema_additions() { return kAdditions; }
 
 }  // namespace circula::cli::portal

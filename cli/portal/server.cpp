@@ -1,6 +1,5 @@
 #include "cli/portal/server.h"
 
-#include <boost/algorithm/string/trim.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 
@@ -8,6 +7,7 @@
 #include "cli/portal/body_pool.h"
 #include "cli/portal/documents.h"
 #include "cli/portal/identity.h"
+#include "cli/portal/notice_queue.h"
 #include "cli/portal/postman.h"
 #include "cli/portal/preferences.h"
 #include "cli/portal/threads.h"
@@ -75,7 +75,7 @@ class Server {
         table.push_back(
             {route.method, route.pattern, node::Visibility::public_, "", handler_of(route), route.query});
     }
-    table.push_back(service::readiness_route([this] { return site_.nodes.is_ready(); }));
+    table.push_back(service::readiness_route([this] { return is_ready(); }));
     table.push_back({node::Method::get, "/metrics", node::Visibility::operator_, "",
                      [this](const node::Request& request, const node::Respond& respond) {
                        boost::asio::post(threads_, [this, trace = request.trace, respond] {
@@ -87,6 +87,8 @@ class Server {
   }
 
  private:
+  [[nodiscard]] bool is_ready() const { return site_.nodes.is_ready() && watcher_.is_store_usable(); }
+
   // The limit on connections bounds the queue.
   node::Handler handler_of(const PortalRoute& route) {
     return [this, route](node::Request request, const node::Respond& respond) {
@@ -109,8 +111,7 @@ class Server {
     const auto counter = [&](const char* name, const char* help, std::uint64_t value) {
       node::counter_family(now, name, help).Add({}).Increment(static_cast<double>(value));
     };
-    gauge(now, "circula_portal_ready", "1 if a node has answered within cache_seconds",
-          site_.nodes.is_ready());
+    gauge(now, "circula_portal_ready", "1 if the portal can use a node and its store", is_ready());
     if (const std::uint64_t end_ms = host_.certificate_end_ms(); end_ms != 0)
       gauge(now, "circula_portal_certificate_end_seconds", "When the TLS certificate expires, in Unix time",
             end_ms / 1000);
@@ -120,8 +121,10 @@ class Server {
     counter("circula_portal_sweeps_total", "Complete readings of all tasks", watcher_.sweeps());
     gauge(now, "circula_portal_tasks", "Open tasks, counted for each organisation that can act",
           sql.number("SELECT count(*) FROM tasks"));
-    gauge(now, "circula_portal_waiting_notices", "Notices that a channel has not accepted yet",
-          sql.number("SELECT count(*) FROM notices"));
+    const std::int64_t refused = sql.number("SELECT count(*) FROM refused_notices WHERE refusals > 0");
+    gauge(now, "circula_portal_refused_notices", "Notices that are set aside after a refusal", refused);
+    gauge(now, "circula_portal_waiting_notices", "Other notices that a channel has not accepted yet",
+          sql.number("SELECT count(*) FROM notices") - refused);
     for (const std::string& kind : site_.config.channel_kinds())
       gauge(now, "circula_portal_failing_channels", "Channels whose last attempt failed, by kind",
             sql.number("SELECT count(*) FROM channels WHERE kind = ? AND due_ms NOT NULL AND failures > 0",
@@ -153,17 +156,18 @@ class Server {
 
 Result<void> serve(Site& site, const NodeClient& model, Shell& shell) {
   const Config& config = site.config;
-  std::string password;
-  if (!config.mail.password_file.empty()) {
-    CIRCULA_TRY(password, read_text(config.mail.password_file, 1024));
-    boost::trim_right_if(password, [](char c) { return c == '\r' || c == '\n'; });
-  }
+  CIRCULA_TRY(auto password, read_mail_password(config.mail));
   for (const std::string& authorities : {config.mail.ca_file, config.robots_ca_file}) {
     if (authorities.empty()) continue;
     CIRCULA_TRY(file_bytes(authorities));
   }
   CIRCULA_TRY(const auto policy_path, shell.policy_path());
   CIRCULA_TRY(auto routes, identity_routes(site, policy_path));
+  // The operator may have corrected the settings. A full disk must not prevent the start.
+  (void)site.store.write([](Sql& sql) -> Result<void> {
+    retry_now(sql, std::nullopt);
+    return {};
+  });
   service::Host host(config);
   Server server(site, host, model, std::move(password));
   CIRCULA_TRY(server.listen(std::move(routes)));

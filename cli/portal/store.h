@@ -8,6 +8,7 @@
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>
+#include <atomic>
 #include <memory>
 
 #include "cli/service/file_store.h"
@@ -62,6 +63,9 @@ class Sql {
   return row.getColumn(column).getInt64();
 }
 
+// Whether an upload has this file.
+[[nodiscard]] bool is_in_use(Sql& sql, const std::string& sha256);
+
 struct StoreOwner {
   std::string chain_id, oid;
 };
@@ -80,15 +84,15 @@ class Store {
   // `work` takes a Sql and returns a Result. An error rolls the transaction back.
   template <class Work>
   [[nodiscard]] auto read(const Work& work) {
-    return transact("BEGIN", work);
+    return transact(Access::kRead, work);
   }
   template <class Work>
   [[nodiscard]] auto write(const Work& work) {
-    return transact("BEGIN IMMEDIATE", work);
+    return transact(Access::kWrite, work);
   }
 
-  // Removes the files of deleted uploads, and deleted rows from the write-ahead log. While another process reads the
-  // database, the latter waits, or is left to a later call.
+  // Removes the files of deleted uploads, and all copies of erased rows from the database and its write-ahead log.
+  // Without waiting, the latter is left to a later call while another process reads, or soon after the last time.
   [[nodiscard]] Result<void> purge(Waits waits);
   // Removes the files of uploads that never committed.
   [[nodiscard]] Result<void> remove_orphans();
@@ -98,16 +102,20 @@ class Store {
   [[nodiscard]] service::FileStore& files() { return files_; }
 
  private:
+  enum class Access : std::uint8_t { kRead, kWrite };
+
   explicit Store(std::string directory) : directory_(std::move(directory)) {}
 
-  [[nodiscard]] Result<void> guarded(const std::function<Result<void>(SQLite::Database&)>& work);
+  [[nodiscard]] Result<void> guarded(Access access,
+                                     const std::function<Result<void>(SQLite::Database&)>& work);
+  [[nodiscard]] Result<void> rebuild(Waits waits);
 
   template <class Work>
-  [[nodiscard]] auto transact(const char* begin, const Work& work) -> std::invoke_result_t<Work, Sql&> {
+  [[nodiscard]] auto transact(Access access, const Work& work) -> std::invoke_result_t<Work, Sql&> {
     std::optional<std::invoke_result_t<Work, Sql&>> result;
-    CIRCULA_TRY(guarded([&](SQLite::Database& database) -> Result<void> {
+    CIRCULA_TRY(guarded(access, [&](SQLite::Database& database) -> Result<void> {
       Sql sql(database);
-      database.exec(begin);
+      database.exec(access == Access::kRead ? "BEGIN" : "BEGIN IMMEDIATE");
       if (!result.emplace(work(sql))) return result->error();
       database.exec("COMMIT");
       return {};
@@ -117,11 +125,14 @@ class Store {
 
   const std::string directory_;
   service::FileStore files_{directory_ + "/files"};
+  std::atomic<std::uint64_t> next_rebuild_ms_ = 0;
   node::Mutex mutex_;
   std::optional<SQLite::Database> database_ CIRCULA_GUARDED_BY(mutex_);
 };
 
 // The statements that lead from each schema version to the next, starting with an empty database.
 [[nodiscard]] std::span<const char* const> schema_migrations();
+// Statements that follow the migrations whenever a store is opened.
+[[nodiscard]] const char* schema_additions();
 
 }  // namespace circula::cli::portal

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/portal/applications.h"
+#include "cli/portal/audience.h"
 #include "cli/portal/notices.h"
 #include "cli/portal/uploads.h"
 #include "ledger/values/apportion.h"
@@ -57,12 +58,13 @@ Result<Thread> request_thread(const Call& call, const std::string& id, const std
 }
 
 // The last offer, unless it has been accepted.
-std::optional<json::object> open_offer(Sql& sql, const std::string& thread) {
+std::optional<json::object> open_offer(Sql& sql, const Thread& thread) {
   auto row = sql.query(
       "SELECT * FROM messages WHERE thread = ? AND (offer_minor NOT NULL OR accepts NOT NULL) ORDER BY seq "
       "DESC LIMIT 1",
-      thread);
-  if (!row.executeStep() || row.isColumnNull("offer_minor")) return std::nullopt;
+      thread.id);
+  if (!row.executeStep() || row.isColumnNull("offer_minor") || thread.hidden.contains(number_in(row, "seq")))
+    return std::nullopt;
   return json::object{{"seq", number_in(row, "seq")},
                       {"from", text_in(row, "sender")},
                       {"total_minor", text_in(row, "offer_minor")}};
@@ -75,7 +77,7 @@ json::object message_view(Sql& sql, const SQLite::Statement& row, const Thread& 
                     {"text", text_in(row, "text")}};
   put_time(view, "time", number_in(row, "time_ms"));
   if (row.isColumnNull("text")) view["erased"] = true;
-  if (const std::string digest = text_in(row, "document"); !digest.empty())
+  if (const std::string digest = text_in(row, "document"); !digest.empty() && !row.isColumnNull("text"))
     view["document"] = document_view(sql, digest, find_upload(sql, digest, sender));
   if (!row.isColumnNull("offer_minor")) view["offer_minor"] = text_in(row, "offer_minor");
   if (!row.isColumnNull("accepts")) view["accepts"] = number_in(row, "accepts");
@@ -88,21 +90,23 @@ json::object thread_view(Sql& sql, const Thread& thread) {
     if (party != thread.id) parties.emplace_back(party);
   }
   for (auto row = sql.query("SELECT * FROM messages WHERE thread = ? ORDER BY seq", thread.id);
-       row.executeStep();)
-    messages.push_back(message_view(sql, row, thread));
-  const bool can_write = !thread.writer.empty() &&
-                         (!messages.empty() || thread.opener.empty() || thread.opener == thread.writer);
+       row.executeStep();) {
+    if (!thread.hidden.contains(number_in(row, "seq"))) messages.push_back(message_view(sql, row, thread));
+  }
+  const bool can_write = !thread.writer.empty() && (!messages.empty() || !thread.hidden.empty() ||
+                                                    thread.opener.empty() || thread.opener == thread.writer);
   json::object view{{"id", thread.id},
                     {"parties", std::move(parties)},
                     {"can_write", can_write},
                     {"messages", std::move(messages)}};
-  if (auto offer = open_offer(sql, thread.id)) view["offer"] = std::move(*offer);
+  if (auto offer = open_offer(sql, thread)) view["offer"] = std::move(*offer);
   auto agreed = sql.query(
       "SELECT offer.* FROM messages reply JOIN messages offer ON offer.thread = reply.thread AND offer.seq = "
       "reply.accepts "
       "WHERE reply.thread = ? ORDER BY reply.seq DESC LIMIT 1",
       thread.id);
-  if (agreed.executeStep() && !agreed.isColumnNull("offer_minor"))
+  if (agreed.executeStep() && !agreed.isColumnNull("offer_minor") &&
+      !thread.hidden.contains(number_in(agreed, "seq")))
     view["agreed"] = {{"seq", number_in(agreed, "seq")},
                       {"from", text_in(agreed, "sender")},
                       {"total_minor", text_in(agreed, "offer_minor")}};
@@ -164,7 +168,7 @@ Result<void> check_message_limits(Sql& sql, const Thread& thread, bool is_first)
 }
 
 Result<void> check_acceptable(Sql& sql, const Thread& thread, std::int64_t seq, const std::string& buyer) {
-  const auto offer = open_offer(sql, thread.id);
+  const auto offer = open_offer(sql, thread);
   if (!offer || signed_at(*offer, "seq") != seq)
     return error(Code::E_STATE, "this offer has been accepted or replaced; reload the thread", "accepts");
   if ((text_at(*offer, "from") == buyer) == (thread.writer == buyer))
@@ -172,12 +176,11 @@ Result<void> check_acceptable(Sql& sql, const Thread& thread, std::int64_t seq, 
   return {};
 }
 
-void announce_message(const Site& site, Sql& sql, const Thread& thread, std::int64_t seq) {
+void announce_message(const Site& site, Sql& sql, const Thread& thread, std::int64_t seq,
+                      std::set<std::string> audience) {
   const auto has_written = [&](const std::string& party) {
     return sql.number("SELECT 1 FROM messages WHERE thread = ? AND sender = ?", thread.id, party) != 0;
   };
-  std::set<std::string> audience = thread.parties;
-  audience.insert(thread.agents.begin(), thread.agents.end());
   // An exchange is a party to every deal, but follows only the threads that it has joined.
   if (site.is_exchange && thread.parties.size() > 2 && !thread.id.ends_with(site.oid) &&
       !has_written(site.oid))
@@ -213,7 +216,10 @@ Result<void> add_message(const Site& site, Sql& sql, const Thread& thread, const
   sql.run("INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", thread.id, seq, thread.writer,
           message.nonce, now_ms(), message.text, message.document, message.offer_minor, message.accepts);
   if (thread.writer != thread.id) prolong_application(sql, thread.id);
-  announce_message(site, sql, thread, seq);
+  std::set<std::string> audience = thread.parties;
+  audience.insert(thread.agents.begin(), thread.agents.end());
+  store_audience(sql, thread.id, seq, audience);
+  announce_message(site, sql, thread, seq, std::move(audience));
   return {};
 }
 
@@ -254,7 +260,8 @@ Answer mark_read(const Call& call) {
   return call.site.store.write([&](Sql& sql) -> Answer {
     sql.run(
         "UPDATE listed_threads SET read_seq = min(?1, (SELECT max(seq) FROM messages WHERE thread = ?3)), "
-        "unread = (SELECT count(*) FROM messages WHERE thread = ?3 AND seq > ?1 AND sender != ?2) "
+        "unread = (SELECT count(*) FROM messages JOIN audiences USING (thread, seq) "
+        "WHERE thread = ?3 AND seq > ?1 AND sender != ?2 AND instr(parties, ?2)) "
         "WHERE party = ?2 AND thread = ?3 AND read_seq < ?1",
         *seq, thread.reader, thread.id);
     return no_content();
@@ -303,6 +310,7 @@ Result<Thread> readable_thread(const Call& call, const std::string& id) {
     }));
   }
   if (!readers) return readers.error();
+  CIRCULA_TRY(auto hidden, hidden_messages(call, id, *readers));
   // A suspended member must still be able to answer in its deals and disputes.
   const bool can_write =
       readers->access == "party" && call.caller.can_write && (with.empty() || !call.caller.is_suspended);
@@ -311,7 +319,8 @@ Result<Thread> readable_thread(const Call& call, const std::string& id) {
                 can_write ? call.caller.oid : "",
                 call.caller.oid,
                 kind->is_enquiry ? with : "",
-                std::move(readers->agents)};
+                std::move(readers->agents),
+                std::move(hidden)};
 }
 
 std::vector<PortalRoute> thread_routes() {

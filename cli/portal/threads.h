@@ -12,6 +12,7 @@ struct Thread {
   std::string reader;             // the party whose messages are its own
   std::string opener = {};        // the only party that can write first, if there is one
   std::set<std::string> agents = {};
+  std::set<std::int64_t> hidden = {};  // the messages that the caller cannot read
 };
 
 // E_NOT_PARTY unless the caller can read it.

@@ -1,6 +1,9 @@
 #include "cli/portal/transfer.h"
 
 #include <curl/curl.h>
+#include <boost/algorithm/string.hpp>
+
+#include "ledger/values/text.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -35,6 +38,29 @@ std::size_t read_message(char* buffer, std::size_t size, std::size_t count, void
 std::size_t keep_answer(char* data, std::size_t size, std::size_t count, void* kept) {
   auto& body = *static_cast<std::string*>(kept);
   return body.append(data, size * count).size() <= kAnswerBytesMax ? size * count : 0;
+}
+
+std::size_t keep_refusal(char* data, std::size_t size, std::size_t count, void* kept) {
+  constexpr std::size_t kRefusalBytesMax = 1000;
+  auto& refusal = *static_cast<std::string*>(kept);
+  const std::string line = boost::trim_copy(std::string(data, std::min(size * count, kRefusalBytesMax)));
+  if ((line.starts_with('4') || line.starts_with('5')) && refusal.size() < kRefusalBytesMax)
+    refusal += "; " + line;
+  return size * count;
+}
+
+// libcurl reports a refused command as a send error that names it, and a refused message as a weird reply.
+SendFailure mail_failure(CURLcode code, long reply, bool was_sent, const std::string& detail) {
+  using enum SendFailure::Scope;
+  constexpr long kClosing = 421, kLoginRequired = 530;
+  const bool is_sender = detail.starts_with("MAIL"), is_permanent = reply >= 500;
+  if (code == CURLE_LOGIN_DENIED || reply == kLoginRequired || (is_sender && is_permanent))
+    return {"the mail server refused the portal's login or sender address; contact the portal's operator",
+            false, kAccount, detail};
+  if (reply >= 400 && reply != kClosing && !is_sender && (code == CURLE_SEND_ERROR || was_sent))
+    return {UserMessage("the mail server refused the message with the code {}", reply), false,
+            was_sent ? kMessage : kChannel, detail, is_permanent};
+  return {"the portal cannot use its mail server", was_sent && reply < 400, kServer, detail};
 }
 
 long number_about(CURL* handle, CURLINFO what) {
@@ -87,15 +113,22 @@ std::optional<SendFailure> Transfer::send_mail(const MailConfig& config, const s
   curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
   curl_easy_setopt(curl, CURLOPT_READFUNCTION, &read_message);
   curl_easy_setopt(curl, CURLOPT_READDATA, &unread);
-  const CURLcode code = curl_easy_perform(curl);
+  refusal_.clear();
+  curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, &keep_refusal);
+  curl_easy_setopt(curl, CURLOPT_HEADERDATA, &refusal_);
+  const auto send_with = [&](const std::string& mechanisms) {
+    curl_easy_setopt(curl, CURLOPT_LOGIN_OPTIONS, mechanisms.c_str());
+    return curl_easy_perform(curl);
+  };
+  // Left to itself, libcurl tries only GSSAPI if that is offered. It may choose if the server offers neither of these.
+  CURLcode code = send_with(config.auth.empty() ? "AUTH=PLAIN;AUTH=LOGIN" : "AUTH=" + config.auth);
+  if (code == CURLE_LOGIN_DENIED && refusal_.empty() && config.auth.empty()) code = send_with("AUTH=*");
   if (code == CURLE_OK) return std::nullopt;
+  // An erasure cannot reach the log.
+  boost::ireplace_all(refusal_, to, "RECIPIENT");
   const std::string detail = detail_.front() == '\0' ? curl_easy_strerror(code) : detail_.c_str();
-  const long reply = number_about(curl, CURLINFO_RESPONSE_CODE);
-  // libcurl reports a refused recipient as a send error, and a refused message as a weird reply.
-  if (reply >= 400 && (code == CURLE_SEND_ERROR || unread.empty()))
-    return SendFailure{UserMessage("the mail server refused the message with the code {}", reply), false,
-                       false, detail};
-  return SendFailure{"the portal cannot use its mail server", unread.empty(), true, detail};
+  return mail_failure(code, number_about(curl, CURLINFO_RESPONSE_CODE), unread.empty(),
+                      detail + ledger::shown_text(refusal_));
 }
 
 HttpAnswer Transfer::post_json(const std::string& url, const std::string& body, const std::string& ca_file) {
@@ -113,7 +146,8 @@ HttpAnswer Transfer::post_json(const std::string& url, const std::string& body, 
   answer.status = number_about(curl, CURLINFO_RESPONSE_CODE);
   if (code == CURLE_OK) return answer;
   const bool was_sent = number_about(curl, CURLINFO_REQUEST_SIZE) > 0;
-  answer.failure = {"the robot's server does not answer", was_sent, !was_sent, detail_.c_str()};
+  answer.failure = {"the robot's server does not answer", was_sent,
+                    was_sent ? SendFailure::Scope::kChannel : SendFailure::Scope::kServer, detail_.c_str()};
   return answer;
 }
 

@@ -10,10 +10,19 @@
 namespace circula::cli::portal {
 
 struct SendFailure {
+  // The other messages that would fail too.
+  enum class Scope : std::uint8_t {
+    kMessage,  // none
+    kChannel,  // those to the same address
+    kServer,
+    kAccount,  // all mail, because the server refused the portal's login or sender
+  };
+
   UserMessage reason;  // shown to the member, so it names no internal host
   bool may_have_arrived = false;
-  bool is_servers = false;  // every other message to that server would fail too
+  Scope scope = Scope::kChannel;
   std::string detail = {};  // for the operator's log
+  bool is_permanent = false;
 };
 
 struct HttpAnswer {
@@ -37,8 +46,9 @@ class Transfer {
   void prepare(const std::string& url, const char* protocols, const std::string& ca_file, bool is_loopback);
 
   const std::atomic<bool>& is_stopping_;
-  std::unique_ptr<void, void (*)(void*)> handle_;
   std::string detail_;
+  std::string refusal_;                            // the mail server's negative replies
+  std::unique_ptr<void, void (*)(void*)> handle_;  // refers to both
 };
 
 }  // namespace circula::cli::portal

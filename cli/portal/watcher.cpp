@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/portal/applications.h"
+#include "cli/portal/notice_queue.h"
 #include "cli/portal/notices.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -23,6 +24,7 @@ Watcher::Watcher(Site& site, const NodeClient& model)
           "watcher", [this] { tick(); }, std::chrono::milliseconds(100)) {}
 
 Result<void> Watcher::poll() {
+  CIRCULA_TRY(site_.nodes.get("/v1/readers"));  // for readiness
   CIRCULA_TRY(const auto clock, site_.nodes.get("/v1/clock"));
   // The time of an idle chain does not advance.
   ledger_ms_ =
@@ -41,8 +43,23 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
   site_.is_exchange =
       std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
-  CIRCULA_TRY(settle_applications(site_, nodes_));
-  return site_.store.purge(Store::Waits::kNo);
+  return settle_applications(site_, nodes_);
+}
+
+void Watcher::maintain_store() {
+  if (node::mono_ms() < next_maintenance_ms_) return;
+  auto done = site_.store.write([&](Sql& sql) -> Result<void> {
+    // Every member's request starts with this table.
+    (void)sql.number("SELECT count(*) FROM applications WHERE id = ''");
+    drop_undeliverable(sql, site_.config);
+    return {};
+  });
+  // Members can still read from a full disk.
+  is_store_usable_ = done || done.error().code == Code::E_DISK_FULL;
+  if (is_store_usable_) done = site_.store.purge(Store::Waits::kNo);
+  if (!done)
+    node::log_event(node::LogLevel::kError, "store_failed", {{"reason", done.error().detail.text()}});
+  next_maintenance_ms_ = node::mono_ms() + kHousekeepingMs;
 }
 
 Result<void> Watcher::sweep() {
@@ -73,6 +90,7 @@ Result<void> Watcher::sweep() {
 }
 
 void Watcher::tick() {
+  maintain_store();
   const bool polls = node::mono_ms() >= next_poll_ms_;
   if (is_failing_ && !polls) return;
   Result<void> done = polls ? poll() : Result<void>();

@@ -7,6 +7,7 @@ It prints its port, and then each mail as a line of JSON, until it is terminated
 import asyncio
 import email
 import email.policy
+import hmac
 import json
 import logging
 import os
@@ -59,7 +60,7 @@ class MailServer:
 
     def __init__(self, directory: Path, security: str = "starttls") -> None:
         """`security` is `starttls`, `smtps` or `none`."""
-        self.security, self.port = security, 0
+        self.security, self.port, self.user = security, 0, USER
         self.certificate, key = make_certificate(directory, "mail-ca")
         self.tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         self.tls.load_cert_chain(self.certificate, key)
@@ -70,6 +71,8 @@ class MailServer:
         self.logins: list[bool] = []
         self.answer: Callable[[str, str], str | None] = lambda command, recipient: None
         self.received: Callable[[Mail], Any] = lambda mail: None  # runs before the client learns of the acceptance
+        self.mechanisms = "LOGIN PLAIN"  # as advertised
+        self.filter: Callable[[Mail], str | None] = lambda mail: None  # returns a refusal of the content
         self.sessions: list[SMTP] = []
         self.loop = asyncio.new_event_loop()
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
@@ -78,7 +81,7 @@ class MailServer:
     def settings(self, **changes: object) -> str:
         """The `mail` table of portal.toml, as one line. A value of None omits a setting."""
         url = f"{'smtps' if self.security == 'smtps' else 'smtp'}://127.0.0.1:{self.port}"
-        table = {"url": url, "from": SENDER, "user": USER, "password_file": self.password_file}
+        table = {"url": url, "from": SENDER, "user": self.user, "password_file": self.password_file}
         table |= {"ca_file": self.certificate} | changes
         return "mail = {" + ", ".join(f'{name} = "{value}"' for name, value in table.items() if value) + "}"
 
@@ -117,8 +120,22 @@ class MailServer:
         return session
 
     def authenticate(self, _server: Any, _session: Any, _envelope: Any, _mechanism: str, login: Any) -> AuthResult:
-        self.logins.append((login.login, login.password) == (USER.encode(), self.password.encode()))
+        self.logins.append((login.login, login.password) == (self.user.encode(), self.password.encode()))
         return AuthResult(success=self.logins[-1], handled=False)
+
+    async def handle_EHLO(self, _server: Any, session: Any, _envelope: Any, name: str, lines: list[str]) -> list[str]:
+        session.host_name = name
+        return [f"250-AUTH {self.mechanisms}" if line.startswith("250-AUTH") else line for line in lines]
+
+    async def auth_CRAM__MD5(self, server: SMTP, _arguments: Any) -> AuthResult:
+        proof = f"{self.user} {hmac.digest(self.password.encode(), b'challenge', 'md5').hex()}"
+        return AuthResult(success=await server.challenge_auth("challenge") == proof.encode(), handled=False)
+
+    async def handle_MAIL(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
+        if refusal := self.answer("MAIL", address):
+            return refusal
+        envelope.mail_from = address
+        return "250 OK"
 
     async def handle_RCPT(self, _server: Any, session: Any, envelope: Any, address: str, _options: Any) -> str:
         if self.security != "none" and not session.authenticated:
@@ -132,6 +149,8 @@ class MailServer:
         if refusal := self.answer("DATA", envelope.rcpt_tos[0]):
             return refusal
         mail = Mail(envelope.mail_from, envelope.rcpt_tos, envelope.content)
+        if refusal := self.filter(mail):
+            return refusal
         self.mails.append(mail)
         self.received(mail)
         return "250 OK"

@@ -242,6 +242,7 @@ class Identity(PortalTest):
                 "bank_accounts": [{"currency": "CNY", "bank": "Harbour Bank", "holder": "Exchange", "number": "4711"}],
                 "admits": True,
                 "channels": [],
+                "upload_headers": True,
                 "document_bytes": 20 << 20,
                 "licence_bytes": 5 << 20,
             },

@@ -279,7 +279,7 @@ class EveryRecord(PortalTest):
         self.assertEqual({path.split(".")[-1] for path in opened}, set(FIELDS) - {"supplement"})  # only in effects
 
     def open_documents(self, seller: Members) -> Iterator[str]:
-        """Each author uploads its documents to two portals. Yields their fields."""
+        """Each author uploads its documents to two portals, where they survive its erasure. Yields their fields."""
         auditors, exchanges = portals = Portal(seller, "auditor"), Portal(seller)
         for portal in portals:
             self.addCleanup(portal.kill)
@@ -303,6 +303,11 @@ class EveryRecord(PortalTest):
                             exchanges.member("regulator").download(digest, of).outcome, ("200", "E_NOT_PARTY"), of
                         )
                 yield path
+        disclosed = auditors.sql("SELECT DISTINCT digest FROM uploads")
+        for (owner,) in auditors.sql("SELECT DISTINCT owner FROM uploads"):
+            auditors.member(homes[owner]).upload(b"in no record").json
+            auditors.command("erase", "--organisation", owner, "--yes")
+        self.assertCountEqual(auditors.sql("SELECT DISTINCT digest FROM uploads"), disclosed)
         for portal in portals:
             portal.stop()
 

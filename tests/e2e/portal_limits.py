@@ -3,13 +3,16 @@
 import contextlib
 import os
 import socket
+import time
 import unittest
 from collections.abc import Callable, Iterable
 from itertools import cycle, repeat
 
 from connector_market import await_value, base64url, sha256
+from group_robots import Feishu, RobotHost
 from metered_market import SIDES
-from one_node import PATIENCE
+from one_node import PATIENCE, one_node
+from portal_mail import Mailbox, MailTest
 from portal_market import Caller, Key, Portal, PortalTest, Response, new_oid
 
 DAY = 86_400
@@ -189,7 +192,89 @@ class Limits(PortalTest):
         self.provider.subscribe().json
 
 
+class Retries(MailTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.portal.shift_clock(0)
+        self.portal.start()
+
+    def logged(self, text: str) -> int:
+        return self.portal.log.read_text().count(text)
+
+    def test_a_refused_login_pauses_mail_until_the_password_file_changes(self) -> None:
+        self.server.password, began = "renewed", time.monotonic()
+        mailboxes = [Mailbox(self.server) for _ in range(8)]
+        self.provider.subscribe(*(mailbox.channel for mailbox in mailboxes)).json
+        await_value(lambda: all(self.provider.channel_errors()), True)
+        self.assertLessEqual(len(self.server.logins), 4 + (time.monotonic() - began) / 30)  # it has 4 connections
+        self.assertTrue(self.logged("mail_paused") and self.logged("535 5.7.8 Authentication credentials invalid"))
+        self.server.password_file.write_text("renewed")
+        for mailbox in mailboxes:
+            mailbox.wait("/#/settings")
+
+    def test_a_refused_sender_is_the_operators_fault(self) -> None:
+        self.server.answer = lambda command, _: "553 Not your address" if command == "MAIL" else None
+        mailbox = self.subscribe(self.provider)
+        await_value(lambda: "operator" in self.provider.channel_errors()[0], True)
+        self.assertTrue(self.logged("mail_paused") and self.logged("553 Not your address"))
+        self.server.answer = lambda *_: None
+        self.portal.shift_clock(900)
+        mailbox.wait("/#/settings")
+
+    def test_an_unknown_address_is_retried_rarely_and_its_notices_expire(self) -> None:
+        self.server.answer = lambda command, to: f"550 <{to}> is unknown" if command == "RCPT" else None
+        mailbox = self.subscribe(self.provider)
+        await_value(lambda: self.logged("is unknown"), 1)
+        self.assertGreater(self.portal.sql("SELECT due_ms / 1000 FROM channels")[0][0], time.time() + 1800)
+        self.portal.shift_clock(31 * DAY)
+        await_value(lambda: self.logged("notices_dropped"), 1)
+        self.assertEqual((self.portal.metric("waiting_notices"), self.logged(mailbox.address)), (0, 0))
+
+    def test_a_refused_notice_is_dropped_after_5_attempts(self) -> None:
+        self.server.filter = lambda _: "554 Spam"
+        self.subscribe(self.provider)
+        for attempts in range(1, 6):
+            await_value(lambda: self.logged("554 Spam"), attempts)
+            self.portal.shift_clock(3 * DAY)
+        self.assertEqual((self.logged("notices_dropped"), self.portal.sql("SELECT * FROM notices")), (1, []))
+
+    def test_a_summary_to_feishu_avoids_the_full_hour(self) -> None:
+        robot = Feishu(host := RobotHost())
+        self.addCleanup(host.close)
+        self.portal.configure(f'robots.feishu = ["{host.origin}"]')
+        self.portal.restart()
+        self.provider.subscribe(robot.channel).json
+        self.enquire()
+        self.portal.await_idle()
+        self.portal.shift_clock(3600 - int(time.time()) % 3600)
+        self.provider.subscribe(robot.channel, summary_hour=0).json
+        await_value(lambda: self.portal.sql("SELECT due_ms / 1000 % 3600 FROM channels"), [(180,)])
+        self.portal.shift_clock(180)
+        await_value(lambda: "Daily summary" in robot.texts[-1], True)
+
+
+class OtherChain(PortalTest):
+    def test_it_is_not_ready_once_another_chain_takes_its_nodes_address(self) -> None:
+        self.portal.configure("cache_seconds = 3600")
+        self.portal.start()
+        await_value(lambda: self.portal.stranger.get("/readyz").status, 200)
+        with one_node() as other:
+            port = self.seller.node_ports[0]
+            other.config.write_text(other.config.read_text().replace(f':{other.port}"', f':{port}"'))
+            self.market.run("", "down", "--dir", self.market.net)
+            with other.running():
+                await_value(lambda: self.portal.stranger.get("/readyz").status, 503)
+        self.market.run("", "up", "--dir", self.market.net)
+        await_value(lambda: self.portal.stranger.get("/readyz").status, 200)
+
+
 class Freshness(PortalTest):
+    def test_a_renewed_trust_policy_is_served_without_a_restart(self) -> None:
+        self.portal.start()
+        policy = self.portal.home / "policy.txt"
+        policy.write_text(policy.read_text() + "# renewed\n")
+        self.assertEqual(self.portal.stranger.get("/v1/portal").json["policy"], policy.read_text())
+
     def test_a_revoked_system_key_closes_the_portal(self) -> None:
         self.portal.configure("cache_seconds = 10")
         self.portal.start()

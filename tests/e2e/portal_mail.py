@@ -191,6 +191,8 @@ class Causes(MailTest):
         for mailbox in kept, added:
             mailbox.wait(link)
         self.assertEqual([kept.count("/#/settings"), added.count("/#/settings"), removed.count(link)], [1, 1, 0])
+        self.assertIn(self.provider.key.public[:16], removed.wait("no longer be sent").text)
+        await_value(lambda: self.portal.sql("SELECT count(*) FROM channels"), [(2,)])
 
     def test_malformed_preferences(self) -> None:
         before = self.provider.get("/v1/preferences").json
@@ -264,7 +266,7 @@ class Delivery(MailTest):
     def assert_arrives_once(self, mailbox: Mailbox, link: str) -> None:
         self.assertNotIn(REPEAT, mailbox.wait(link).subject)
         await_value(self.provider.channel_errors, [""])
-        self.assertEqual([mailbox.count("/#/settings"), mailbox.count(link)], [1, 1])
+        await_value(lambda: [mailbox.count("/#/settings"), mailbox.count(link)], [1, 1])
 
     def test_wrong_settings_send_nothing_and_lose_nothing(self) -> None:
         wrong_password = self.seller.file("password", b"wrong\n")
@@ -322,7 +324,38 @@ class Delivery(MailTest):
                 self.assertIn(refusal[:3], self.await_error(self.provider))
                 self.subscribe(self.rival).wait("/#/settings")
                 self.server.answer = lambda *_: None
+                if refusal.startswith("5"):  # otherwise it waits for an hour
+                    self.provider.subscribe(mailbox.channel).json
                 self.assert_arrives_once(mailbox, link)
+
+    def test_a_refused_notice_blocks_no_other(self) -> None:
+        self.server.filter = lambda mail: "554 Suspicious link" if "/#/settings" in mail.text else None
+        self.server.stop()
+        self.portal.start()
+        mailbox, link = self.subscribe(self.provider), self.enquire()  # both leave in one mail
+        self.server.start()
+        mailbox.wait(link)
+        mailbox.wait(self.enquire(), 2)
+        self.portal.await_idle()
+        self.assertEqual(self.portal.metric("refused_notices"), 1)
+        self.assertEqual(self.portal.log.read_text().count("554 Suspicious link"), 2)
+
+    def test_authentication_mechanisms(self) -> None:
+        self.server.user = SENDER  # libcurl tries GSSAPI only for a name with a domain
+        for offered, auth, is_plain in (
+            ("GSSAPI NTLM LOGIN", None, True),
+            ("CRAM-MD5", None, False),
+            ("CRAM-MD5 PLAIN", "CRAM-MD5", False),
+        ):
+            self.server.mechanisms, self.server.logins = offered, []
+            self.portal.configure(self.server.settings(auth=auth))
+            self.portal.restart()
+            self.subscribe(self.provider).wait("/#/settings")
+            self.portal.await_idle()
+            self.assertEqual(any(self.server.logins), is_plain)
+        self.portal.stop()
+        self.portal.configure(self.server.settings(auth="PLANE"))
+        self.assertTrue(self.portal.refuses("run"))
 
     def test_a_mail_whose_acceptance_was_not_seen_is_repeated_and_marked(self) -> None:
         def interrupt(_: Mail) -> None:
@@ -331,6 +364,8 @@ class Delivery(MailTest):
 
         self.portal.start()
         for language, mark in ("en", REPEAT), ("zh", "[可能重复]"):
+            self.provider.subscribe().json
+            self.portal.await_idle()
             self.server.received = interrupt
             mailbox = self.subscribe(self.provider, language=language)
             if language == "en":

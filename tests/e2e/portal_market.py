@@ -6,6 +6,7 @@ import json
 import os
 import re
 import secrets
+import sqlite3
 import struct
 import subprocess
 import time
@@ -298,6 +299,10 @@ class Portal:
 
     def command(self, *words: object) -> str:
         return run("portal", *words, "--home", self.home)
+
+    def sql(self, statement: str) -> list[Any]:
+        with contextlib.closing(sqlite3.connect(self.store / "portal.sqlite", PATIENCE)) as database, database:
+            return database.execute(statement).fetchall()
 
     def refuses(self, *words: object) -> bool:
         """Whether a command fails with an exit code, and not by a signal."""

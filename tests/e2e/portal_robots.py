@@ -2,6 +2,7 @@
 """Notices to local mocks of the group robots. No real service is contacted."""
 import unittest
 from itertools import pairwise
+from typing import Any
 
 from connector_market import await_value
 from group_robots import DingTalk, Feishu, Robot, RobotHost, WeCom
@@ -89,6 +90,15 @@ class Robots(PortalTest):
         for robot in self.robots:
             self.assertNotIn(REPEAT, wait(robot, link))
         await_value(self.provider.channel_errors, [""] * 3)
+
+    def test_a_refused_notice_blocks_no_other(self) -> None:
+        class Censor(WeCom):
+            def read(self, *request: Any) -> tuple[str, str]:
+                text, fault = super().read(*request)
+                return text, "format" if "/#/settings" in text else fault
+
+        self.subscribe(self.provider, robot := Censor(self.host))
+        wait(robot, self.enquire())
 
     def test_a_wrong_secret_is_reported(self) -> None:
         robots = self.robots[1:]

@@ -4,11 +4,13 @@
 CIRCULA_PORTAL_SEED selects the moments of the kills (default 1).
 """
 import contextlib
+import fcntl
 import http.client
 import itertools
+import json
 import os
 import random
-import shutil
+import socket
 import sqlite3
 import subprocess
 import threading
@@ -17,9 +19,10 @@ import unittest
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import Any
 
-from connector_market import base64url, sha256
-from one_node import eventually
+from connector_market import ENVIRONMENT, await_value, base64url, sha256
+from one_node import circula, eventually
 from portal_mail import Mailbox, MailTest
 from portal_market import REPEAT, Caller, Portal, Response, digest_of, new_oid
 
@@ -152,16 +155,58 @@ class Durability(MailTest):
 
         restored = self.new_portal()
         restored.configure(self.server.settings())
-        damaged = shutil.copytree(backup, self.seller.folder() / "damaged")
-        victim = damaged / "files" / digest_of(load.uploads[0][1])
-        for damage in lambda: victim.write_bytes(b"damaged"), victim.unlink:
-            damage()
-            self.assertTrue(restored.refuses("restore", damaged))
         restored.command("restore", backup)
         restored.start()
         load.check(restored, counts)
         self.assertIn(b"Wu", restored.member("buyer").get("/v1/keys").body)
         mailbox.wait(self.seller.order(self.offer))
+
+    def test_damaged_files_are_reported_and_the_rest_is_copied(self) -> None:
+        def copy(portal: Portal, command: str, *damaged: str) -> None:
+            words = [circula, "portal", command, backup, "--json", "--home", portal.home]
+            done = subprocess.run(words, env=ENVIRONMENT, capture_output=True, text=True)
+            self.assertEqual(done.returncode, 4, done.stderr)
+            self.assertCountEqual([Path(path).name for path in json.loads(done.stdout)["damaged"]], damaged)
+
+        self.portal.start()
+        intact, changed, unreadable, lost = (self.buyer.upload(b"%d" % n).json["digest"] for n in range(4))
+        thread, backup = self.enquire().split("/")[-1], self.seller.folder() / "backup"
+        files = self.portal.store / "files"
+        for name in changed, unreadable:
+            (files / name).unlink()
+        (files / changed).write_bytes(b"x")
+        (files / unreadable).mkdir()
+        copy(self.portal, "backup", changed, unreadable)
+        self.assertCountEqual(os.listdir(backup / "files"), [intact, lost])
+        (backup / "files" / lost).unlink()
+        copy(restored := self.new_portal(), "restore", changed, unreadable, lost)
+        restored.start()
+        buyer = restored.member("buyer")
+        self.assertEqual((buyer.download(intact).body, len(buyer.thread(thread)["messages"])), (b"0", 1))
+        self.assert_outcomes(
+            (buyer.download(lost), "E_UNAVAILABLE"), (buyer.upload(b"3"), "201"), (buyer.download(lost), "200")
+        )
+
+    def test_it_is_not_ready_without_its_store(self) -> None:
+        def await_readiness(status: int) -> None:
+            await_value(lambda: self.portal.stranger.get("/readyz").status, status)
+
+        self.portal.start()
+        await_readiness(200)
+        moved = self.portal.store.rename(self.portal.home / "moved")
+        self.assertEqual(self.buyer.write(f"request.{self.seller.oid('buyer')}", "Lost").outcome, "E_STORAGE_FAILED")
+        await_readiness(503)
+        moved.rename(self.portal.store)
+        await_readiness(200)
+
+    def test_only_one_process_writes_at_a_time(self) -> None:
+        self.portal.start()
+        digest = self.buyer.upload(b"paper").json["digest"]
+        self.portal.stop()
+        with open(self.portal.store / "write.lock", "w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            self.assertTrue(self.portal.refuses("erase", "--document", digest, "--yes"))
+        self.portal.command("erase", "--document", digest, "--yes")
 
     def test_a_full_disk(self) -> None:
         self.portal.store.mkdir()
@@ -267,6 +312,60 @@ class Erasure(MailTest):
         self.assertNotIn("offer", thread)
         self.buyer.write(order, "Later").json
 
+    def erasure(self, *words: str) -> dict[str, Any]:
+        return json.loads(self.portal.command("erase", *words, "--yes", "--json").splitlines()[0])
+
+    def test_documents_that_are_disclosed_elsewhere_are_kept(self) -> None:
+        text, evidence, draft, shared, copied = files = [self.seller.document() for _ in range(5)]
+        for file in files:
+            member = self.provider if file == draft else self.buyer
+            member.write(self.enquiry, document=member.upload(file).json["digest"]).json
+        contract = self.seller.delivered_contract(self.offer, text)
+        self.buyer.write(contract, document=sha256(shared)).json
+        request = self.seller.request_signatures("provider", self.seller.contract_draft(self.offer, draft))
+        self.seller.submit("regulator", "attest credential @department --for department --document", copied)
+        kept = {
+            sha256(text): f"contract/{contract}",
+            sha256(evidence): f"dispute/{self.seller.dispute(contract, evidence)}",
+            sha256(draft): f"approval/{request}",
+            sha256(shared): f"thread/{contract}",
+        }
+        self.assertCountEqual([one["digest"] for one in self.erasure("--thread", self.enquiry)["kept"]], kept)
+        self.assertEqual(self.exchange.documents(f"thread/{self.enquiry}"), {})
+        self.assertCountEqual(os.listdir(self.portal.store / "files"), kept)
+        self.erasure("--organisation", self.seller.oid("buyer"))
+        self.assertEqual([self.exchange.download(*pair).status for pair in kept.items()], [200, 200, 200, 404])
+
+    def test_without_a_node_attachments_wait_for_a_repetition(self) -> None:
+        order, digest = self.seller.order(self.offer), self.buyer.upload(self.secret.encode()).json["digest"]
+        self.buyer.write(order, self.secret, document=digest).json
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            self.portal.configure(f'nodes = ["http://127.0.0.1:{closed.getsockname()[1]}"]')
+            self.assertEqual(self.erasure("--thread", order)["unchecked"], [digest])
+        self.assertEqual([path.name for path in self.traces()], [digest])
+        self.assertNotIn(digest, f"{self.provider.thread(order)} {self.provider.documents(f'thread/{order}')}")
+        self.portal.configure()
+        self.erase("--thread", order)
+
+    def test_copies_in_the_unused_space_of_pages(self) -> None:
+        def leave_a_copy() -> None:
+            """As SQLite sometimes does when it moves a row to another page."""
+            self.portal.stop()
+            with contextlib.closing(sqlite3.connect(self.portal.store / "portal.sqlite")) as database:
+                row = f"INSERT INTO erased VALUES ('{self.secret * 2}')"
+                database.executescript(f"PRAGMA secure_delete = OFF; {row}; DELETE FROM erased")
+            self.portal.start()
+            self.assertTrue(self.traces())
+
+        self.portal.await_idle()
+        leave_a_copy()
+        self.erase("--application", self.apply()[0].key.public)
+        leave_a_copy()
+        applicant, _ = self.apply()
+        applicant.ask("DELETE", f"/v1/applications/{applicant.key.public}")
+        await_value(self.traces, [])
+
     def apply(self) -> tuple[Caller, str]:
         applicant, oid = self.portal.applicant(), new_oid()
         contact = {"name": self.secret, "email": f"{self.secret}@applicant.example"}
@@ -297,6 +396,7 @@ class Erasure(MailTest):
         self.server.stop()
         self.provider.write(f"{self.offer.listing}.{oid}", "Its notice waits").json
         eventually("its channel fails", lambda: any(member.channel_errors()))
+        member.subscribe(Mailbox(self.server).channel).json  # the removed address waits to be told
         self.erase("--organisation", oid)
         self.assertEqual(self.buyer.download(shared).body, b"both have it")
         self.assertEqual(member.channel_errors(), [])

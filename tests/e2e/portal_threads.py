@@ -119,6 +119,61 @@ class Threads(PortalTest):
                 self.seller.submit("registrar", f"certify answer {request}")
             self.assertEqual(self.rival.get(f"/v1/threads/{enquiry}").outcome, outcome)
 
+    def add_holder(self, product: str, who: str) -> Caller:
+        transfer = f"transfer {product} --right O --ppm 1 --to {self.seller.oid(who)}"
+        if request := self.seller.sign_and_submit(self.seller.draft("provider", transfer), "provider", who):
+            self.seller.submit("registrar", f"certify answer {request}")
+        return self.portal.member(who)
+
+    def texts(self, caller: Caller, thread: str) -> list[str]:
+        return [message["text"] for message in caller.thread(thread)["messages"]]
+
+    def test_a_new_holder_and_its_exchange_read_only_later_messages(self) -> None:
+        offer, buyer = self.seller.offer(), self.seller.oid("buyer")
+        order, digest = self.seller.order(offer), self.buyer.upload(b"bid").json["digest"]
+        threads = f"{offer.listing}.{buyer}", f"{offer.product}.{buyer}", order
+        for thread in threads * 2:
+            self.buyer.write(thread, "Secret", document=digest).json
+        other_exchange = self.seller.new_institution("exchange")
+        self.seller.new_key(who := self.seller.new_member(other_exchange), "cdo")
+        holder = self.add_holder(offer.product, who)
+        self.assertEqual(self.unread(holder), [])
+        for thread in threads:
+            self.assertTrue(holder.thread(thread)["can_write"])
+            self.buyer.write(thread, "Later").json
+            holder.post(f"/v1/threads/{thread}/read", {"seq": 1})
+            self.assertEqual(dict(self.unread(holder))[thread], 1)
+            for reader in holder, self.portal.member(other_exchange):
+                self.assertEqual(self.texts(reader, thread), ["Later"])
+                self.assertEqual(reader.documents(f"thread/{thread}"), {})
+                self.assertEqual(reader.download(digest, f"thread/{thread}").outcome, "E_NOT_FOUND")
+            for reader in self.provider, self.portal.member("auditor"):
+                self.assertEqual(self.texts(reader, thread), ["Secret", "Secret", "Later"])
+
+    def test_a_new_holder_neither_sees_nor_accepts_earlier_offers(self) -> None:
+        order = self.seller.order(offer := self.seller.offer())
+        self.buyer.write(order, offer_minor="8000").json
+        self.provider.write(order, accepts=1).json
+        self.buyer.write(order, offer_minor="7000").json
+        holder = self.add_holder(offer.product, "vendor-b")
+        self.assertFalse(holder.thread(order).keys() & {"offer", "agreed"})
+        self.assertEqual(holder.write(order, accepts=3).outcome, "E_STATE")
+
+    def test_messages_without_an_audience_stay_with_their_recipients(self) -> None:
+        offer = self.seller.offer()
+        thread = f"{offer.listing}.{self.seller.oid('buyer')}"
+        self.buyer.write(thread, "Secret").json
+        self.portal.stop()
+        self.portal.sql("DROP TABLE IF EXISTS audiences")  # as release 0.4.0 left the store
+        holder = self.add_holder(offer.product, "vendor-b")
+        self.portal.start()
+        self.buyer.write(thread, "Later").json
+        self.portal.restart()
+        for reader in self.buyer, self.provider, self.exchange, self.portal.member("auditor"):
+            self.assertEqual(self.texts(reader, thread), ["Secret", "Later"])
+        self.assertEqual(self.texts(holder, thread), ["Later"])
+        self.assertEqual(self.portal.sql("PRAGMA user_version"), [(1,)])  # which that release opens
+
     def test_a_suspended_member_writes_only_about_its_deals(self) -> None:
         who = self.seller.new_member()
         member, oid, order = self.portal.member(who), self.seller.oid(who), self.seller.order(self.offer, who)

@@ -46,7 +46,11 @@ TEST_F(PortalStore, erases_a_file_without_trace_once_nobody_has_it) {
   upload("a", "shared paper");
   upload("b", "shared paper");
   const std::string name = upload("b", "other paper");
-  erase(&erase_organisation, "a");
+  erase(
+      [](Sql& sql, const std::string& oid) {
+        return erase_unused_uploads(sql, oid, uploads_of_organisation(sql, oid));
+      },
+      "a");
   EXPECT_EQ(store->files().names().value().size(), 2U);
   erase(&erase_document, name);
   EXPECT_EQ(all_bytes().find("other paper"), std::string::npos);
@@ -86,7 +90,7 @@ TEST_F(PortalStore, marks_notices_as_possible_repeats_only_in_a_restored_copy) {
   EXPECT_THAT(marks_after_a_notice(*store), ::testing::ElementsAre("0", "0"));
 }
 
-TEST_F(PortalStore, is_copied_whole_or_not_at_all) {
+TEST_F(PortalStore, is_copied_without_its_damaged_files) {
   const std::string name = upload("a", "one");
   EXPECT_EQ(copy_store(Source::kStore, scratch / "store", scratch / "backup", owner).value().documents, 1);
   EXPECT_EQ(copy_store(Source::kStore, scratch / "store", scratch / "backup", owner).error().code,
@@ -96,9 +100,9 @@ TEST_F(PortalStore, is_copied_whole_or_not_at_all) {
   EXPECT_EQ(ledger::test::read_text(scratch / ("restored/files/" + name)), "one");
   std::filesystem::remove(scratch / ("backup/files/" + name));
   ledger::test::write_text(scratch / ("backup/files/" + name), "two");
-  EXPECT_EQ(copy_store(Source::kBackup, scratch / "backup", scratch / "damaged", owner).error().code,
-            Code::E_DIGEST);
-  EXPECT_TRUE(std::filesystem::is_empty(scratch / "damaged"));
+  EXPECT_EQ(
+      copy_store(Source::kBackup, scratch / "backup", scratch / "damaged", owner).value().damaged.size(), 1U);
+  EXPECT_TRUE(std::filesystem::is_empty(scratch / "damaged/files"));
 }
 
 }  // namespace
