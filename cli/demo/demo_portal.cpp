@@ -59,10 +59,11 @@ DemoPortal::~DemoPortal() { (void)stop_processes({process_}, std::chrono::second
 
 Result<std::string> DemoPortal::ask(const crypto::SigningKey& key, std::string_view method,
                                     const std::string& target, std::string_view content_type,
-                                    std::string_view body) {
+                                    std::string_view body, node::HttpHeaders headers) {
   CIRCULA_TRY(const auto token, portal::sign_token(client_.origin(), key));
-  CIRCULA_TRY(auto reply, client_.request(method, target, content_type, body,
-                                          {{"Authorization", "Bearer " + token}}, std::chrono::minutes(1)));
+  headers["Authorization"] = "Bearer " + token;
+  CIRCULA_TRY(auto reply,
+              client_.request(method, target, content_type, body, headers, std::chrono::minutes(1)));
   if (reply.status >= 300) return error_of_problem(reply.status, reply.body);
   return std::move(reply.body);
 }
@@ -77,9 +78,10 @@ Result<std::string> DemoPortal::post(const crypto::SigningKey& key, const std::s
 }
 
 Result<std::string> DemoPortal::upload(const crypto::SigningKey& key, const GeneratedDocument& document) {
-  std::string target = "/v1/documents?name=" + percent_encoded(document.name);
-  if (!document.asked_to_sign.empty()) target += "&for=" + document.asked_to_sign;
-  return ask(key, "POST", target, "application/octet-stream", document.content);
+  std::string target = "/v1/documents";
+  if (!document.asked_to_sign.empty()) target += "?for=" + document.asked_to_sign;
+  return ask(key, "POST", target, "application/octet-stream", document.content,
+             {{"Circula-File-Name", percent_encoded(document.name)}});
 }
 
 }  // namespace circula::cli

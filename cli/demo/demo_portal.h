@@ -38,7 +38,7 @@ class DemoPortal {
  private:
   [[nodiscard]] ledger::Result<std::string> ask(const crypto::SigningKey& key, std::string_view method,
                                                 const std::string& target, std::string_view content_type,
-                                                std::string_view body);
+                                                std::string_view body, node::HttpHeaders headers = {});
 
   ProcessName process_;
   node::HttpClient client_;

@@ -81,3 +81,19 @@ test("a total is divided among milestones without a remainder or an amount of 0"
   expect(inProportion(100_000n, [100n, 100n, 100n])).toEqual([33_333n, 33_333n, 33_334n]);
   expect(inProportion(500n, [1n, 999n])).toEqual([1n, 499n]);
 });
+
+test("a name and a salt are sent in the query only to a portal that reads no headers", async () => {
+  const chosen = { file: new File(["x"], "名 单+1.pdf"), audience: "restricted", salt: "ab" } as const;
+  for (const [features, query, headers] of [
+    [
+      { upload_headers: true },
+      "",
+      { "Circula-File-Name": "%E5%90%8D%20%E5%8D%95%2B1.pdf", "Circula-Salt": "ab" },
+    ],
+    [{}, "name=%E5%90%8D+%E5%8D%95%2B1.pdf&salt=ab&", undefined],
+  ] as const) {
+    await upload({ document_bytes: 1, ...features } as Portal, chosen);
+    const [, path, options] = vi.mocked(askPortal).mock.lastCall ?? [];
+    expect([path, options?.headers]).toEqual([`/v1/documents?${query}restricted=1`, headers]);
+  }
+});

@@ -51,13 +51,17 @@ export async function upload(
   const bytes = await file.arrayBuffer().catch(() => Promise.reject(fault("UNREADABLE", say.unreadable)));
   if (containsPrivateKey(new TextDecoder().decode(bytes)))
     throw fault("PRIVATE_KEY", say.privateKey(file.name));
+  const name = uploadName(file.name);
+  const headers = { "Circula-File-Name": encodeURIComponent(name), ...(salt && { "Circula-Salt": salt }) };
   const query = new URLSearchParams({
-    name: uploadName(file.name),
-    ...(salt && { salt }),
+    ...(!portal.upload_headers && { name, ...(salt && { salt }) }),
     ...(audience === "restricted" && { restricted: "1" }),
     ...(signers.length > 0 && { for: signers.join(",") }),
   });
-  return askPortal(portal, `/v1/documents?${query}`, { body: new Uint8Array(bytes) });
+  return askPortal(portal, `/v1/documents?${query}`, {
+    body: new Uint8Array(bytes),
+    ...(portal.upload_headers && { headers }),
+  });
 }
 
 /** Returns the file only if it matches the digest. */

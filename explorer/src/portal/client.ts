@@ -88,6 +88,7 @@ export function usePortal(exchange?: string): Portal | undefined {
 export interface PortalRequest {
   /** By default POST if there is a body, and otherwise GET. */
   readonly method?: "POST" | "DELETE";
+  readonly headers?: Readonly<Record<string, string>>;
   readonly json?: object;
   readonly body?: Uint8Array | Blob;
   readonly signal?: AbortSignal | undefined;
@@ -144,8 +145,12 @@ async function send(portal: Portal, path: string, token: string | undefined, opt
   const timeout = new AbortController();
   const size = bytes?.length ?? JSON.stringify(json ?? "").length;
   const timer = setTimeout(() => timeout.abort(), answerTimeoutMs + size / slowestBytesPerMs);
+  const node = nodeAt(portal.url, portal.chain_id);
+  const headers = new Headers(node.fetchOptions?.headers);
+  for (const [name, value] of Object.entries(options.headers ?? {})) headers.set(name, value);
   const server = {
-    ...nodeAt(portal.url, portal.chain_id),
+    ...node,
+    fetchOptions: { ...node.fetchOptions, headers },
     ...(token && { token }),
     signal: signal ? AbortSignal.any([signal, timeout.signal]) : timeout.signal,
   };

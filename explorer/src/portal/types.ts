@@ -19,6 +19,8 @@ export interface PortalIdentity {
   readonly bank_accounts: readonly Readonly<Record<"currency" | "bank" | "holder" | "number", string>>[];
   readonly admits: boolean;
   readonly channels: readonly ChannelKind[];
+  /** Absent in release 0.4.0, which reads an upload's name and salt only from the query. */
+  readonly upload_headers?: boolean;
   readonly document_bytes: number;
   readonly licence_bytes: number;
 }

@@ -136,9 +136,9 @@ describe.skipIf(!program || !chromiumPath)(
     test("data and salt files are never uploaded, but salted evidence is", async () => {
       const uploads: string[] = [];
       seller.on("request", (request) => {
-        const { pathname, searchParams } = new URL(request.url());
+        const { pathname } = new URL(request.url());
         if (request.method() === "POST" && pathname === "/v1/documents")
-          uploads.push(searchParams.get("name") ?? "");
+          uploads.push(decodeURIComponent(request.headers()["circula-file-name"] ?? ""));
       });
       const personal = await registerData(seller, "Card trips", async () => {
         await seller.locator(".stepper li", { hasText: "Get a compliance assessment" }).waitFor();
