@@ -70,7 +70,7 @@ bool another_node_may_serve(std::string_view method, std::uint16_t status) {
 }
 
 bool another_node_may_serve(const Error& failure) {
-  return failure.code == Code::E_CONNECT ||
+  return failure.code == Code::E_CONNECT || failure.code == Code::E_CHAIN ||
          another_node_may_serve("GET", ledger::outcome_row(failure.code).http_status);
 }
 

@@ -15,6 +15,14 @@ namespace circula::cli::portal {
 
 class Nodes {
  public:
+  // A shell and its client belong to one thread at a time.
+  struct Connection {
+    Connection(const NodeClient& model, std::chrono::seconds timeout)
+        : shell(model.shell()), client(model.for_service(shell, timeout)) {}
+    Shell shell;
+    NodeClient client;
+  };
+
   // `model` is for NodeClient::for_service(), and outlives this.
   Nodes(const NodeClient& model, std::chrono::seconds timeout, std::uint64_t cache_seconds)
       : model_(model), timeout_(timeout), cache_ms_(cache_seconds * 1000) {}
@@ -29,13 +37,6 @@ class Nodes {
   [[nodiscard]] bool is_ready() const;
 
  private:
-  // A shell and its client belong to one thread at a time.
-  struct Connection {
-    Connection(const NodeClient& model, std::chrono::seconds timeout)
-        : shell(model.shell()), client(model.for_service(shell, timeout)) {}
-    Shell shell;
-    NodeClient client;
-  };
   struct Recent {
     std::string answer;
     std::uint64_t asked_ms = 0;

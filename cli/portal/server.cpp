@@ -75,7 +75,9 @@ class Server {
         table.push_back(
             {route.method, route.pattern, node::Visibility::public_, "", handler_of(route), route.query});
     }
-    table.push_back(service::readiness_route([this] { return is_ready(); }));
+    table.push_back(
+        service::also_requiring(service::readiness_route([this] { return site_.nodes.is_ready(); }),
+                                [this] { return check_store(); }));
     table.push_back({node::Method::get, "/metrics", node::Visibility::operator_, "",
                      [this](const node::Request& request, const node::Respond& respond) {
                        boost::asio::post(threads_, [this, trace = request.trace, respond] {
@@ -87,7 +89,10 @@ class Server {
   }
 
  private:
-  [[nodiscard]] bool is_ready() const { return site_.nodes.is_ready() && watcher_.is_store_usable(); }
+  [[nodiscard]] Result<void> check_store() const {
+    if (watcher_.is_store_usable()) return {};
+    return error(Code::E_UNAVAILABLE, "the store is unusable; see the portal's log");
+  }
 
   // The limit on connections bounds the queue.
   node::Handler handler_of(const PortalRoute& route) {
@@ -111,7 +116,9 @@ class Server {
     const auto counter = [&](const char* name, const char* help, std::uint64_t value) {
       node::counter_family(now, name, help).Add({}).Increment(static_cast<double>(value));
     };
-    gauge(now, "circula_portal_ready", "1 if the portal can use a node and its store", is_ready());
+    gauge(
+        now, "circula_portal_ready", "1 if /readyz returns 200",
+        site_.nodes.is_ready() && watcher_.is_store_usable() && host_.check_certificate_period().has_value());
     if (const std::uint64_t end_ms = host_.certificate_end_ms(); end_ms != 0)
       gauge(now, "circula_portal_certificate_end_seconds", "When the TLS certificate expires, in Unix time",
             end_ms / 1000);

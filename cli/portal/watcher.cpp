@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "cli/portal/applications.h"
 #include "cli/portal/notice_queue.h"
 #include "cli/portal/notices.h"
@@ -20,6 +21,7 @@ constexpr std::uint64_t kSweepRestFactor = 3;
 Watcher::Watcher(Site& site, const NodeClient& model)
     : site_(site),
       nodes_(model, std::chrono::seconds(20), 0),
+      policy_source_(model, std::chrono::seconds(5)),
       worker_(
           "watcher", [this] { tick(); }, std::chrono::milliseconds(100)) {}
 
@@ -43,7 +45,14 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
   site_.is_exchange =
       std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
+  renew_policy();
   return settle_applications(site_, nodes_);
+}
+
+// The portal verifies no proofs, but hands its policy to new members.
+void Watcher::renew_policy() {
+  if (const auto checkpoint = policy_source_.client.get_text("/checkpoint"))
+    (void)current_policy(policy_source_.client, *checkpoint);
 }
 
 void Watcher::maintain_store() {

@@ -22,12 +22,14 @@ class Watcher {
  private:
   void tick();
   void maintain_store();
+  void renew_policy();
   [[nodiscard]] Result<void> poll();
   [[nodiscard]] Result<void> keep_house();
   [[nodiscard]] Result<void> sweep();
 
   Site& site_;
   Nodes nodes_;  // with a longer timeout than a member's request has
+  Nodes::Connection policy_source_;
   TaskList tasks_{site_, nodes_, TaskList::Of::kTasks}, duties_{site_, nodes_, TaskList::Of::kDuties};
   std::int64_t ledger_ms_ = 0;
   std::string height_;
