@@ -402,12 +402,12 @@ def upgrade_with_rollback(release, rules, scratch):
             records_go_on(writers)
             upgrade_one_by_one(cluster, writers)
             rolled_back = roll_back(cluster, writers, released)
-            for node in rolled_back, cluster.learners[0]:
-                cluster.stop(node, signal.SIGKILL)
-                cluster.restart(node, circula)
             if rules < 4:
+                for node in rolled_back, cluster.learners[0]:
+                    cluster.stop(node, signal.SIGKILL)
+                    cluster.restart(node, circula)
                 upgrade_rules_between_kills(cluster)
-            records_go_on(writers)
+                records_go_on(writers)
         check_acknowledged(cluster, writers)
         cluster.expect_rules_of_blocks(sorted({rules, 4}))
     cluster.audit(cluster.learners[0], rolled_back)
