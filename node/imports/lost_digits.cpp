@@ -105,18 +105,31 @@ bool shows_rounding(const PlanRequest& request, const boost::json::array& rows) 
   // Admits a single number of 18 digits, whose original can still be looked up.
   constexpr double kChanceMin = 0.0005;
   std::map<std::size_t, LongNumbers> by_excess;
+  std::set<std::pair<std::string, std::size_t>> with_zeros,
+      if_rounded;  // each with a hash of the other cells
   for (const boost::json::value& row : rows) {
     for (const auto& [column, cell] : row.at("cells").as_object()) {
       if (column != "reference" && column != "code") continue;
+      boost::json::object other_cells = row.at("cells").as_object();
+      other_cells[column] = nullptr;
+      const std::size_t others = std::hash<std::string>()(boost::json::serialize(other_cells));
       for (const std::string& text : cell_texts(cell, request.language).texts) {
         const std::string digits = unformatted_number(clean_text(text));
         LongNumbers& numbers = by_excess[excess_digits(digits)];
         ++numbers.all;
         if (may_be_rounded(digits)) ++numbers.with_zeros;
+        if (excess_digits(digits) < 2) continue;  // consecutive numbers too often look like a copy
+        if (may_be_rounded(digits)) {
+          with_zeros.emplace(digits, others);
+          continue;
+        }
+        for (const std::string& spelling : spreadsheet_spellings(digits))
+          if_rounded.emplace(spelling, others);
       }
     }
   }
-  return std::ranges::any_of(by_excess,
+  return std::ranges::any_of(with_zeros, [&](const auto& one) { return if_rounded.contains(one); }) ||
+         std::ranges::any_of(by_excess,
                              [](const auto& one) { return one.second.chance(one.first) < kChanceMin; });
 }
 

@@ -11,7 +11,8 @@ namespace circula::node::imports {
 // Whether the text is a number of more than 15 digits, with only zeros after the 15th.
 [[nodiscard]] bool may_be_rounded(std::string_view text);
 
-// Whether more of the rows' identifiers end in such zeros than chance explains. `rows` are those of a valid request.
+// Whether more of the rows' identifiers end in such zeros than chance explains, or a row is the rounded copy of another.
+// `rows` are those of a valid request.
 [[nodiscard]] bool shows_rounding(const PlanRequest& request, const boost::json::array& rows);
 
 // Whether the ledger has the row's object under this spelling of its identifier.

@@ -242,6 +242,12 @@ class NeverTwice(ImportChain):
             refused = problems(run(references, expected=REJECTED))
             self.assertEqual(refused, {(row, "reference", "rounded") for row in (2, 3, 4)})
 
+    def test_a_deposit_and_its_rounded_copy_in_one_file(self):
+        rows = [[reference, "@buyer", 9, "2026-05-29"] for reference in ("202604075550123456", "202604075550123000")]
+        file = self.table([["Reference", "Member", "Amount", "Date"], *rows])
+        refused = self.load("bank", "deposits", file, *AT_EXCHANGE, expected=REJECTED)
+        self.assertEqual(problems(refused), {(3, "reference", "rounded")})
+
     def test_api_is_identified_by_its_address(self):
         address = "https://api.example.com/v1/roads"
         words = "--title", "Roads API", "--endpoint", "HTTPS://API.example.com:443/v1/roads/"
