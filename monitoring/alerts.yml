@@ -252,8 +252,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: The portal at {{ $labels.instance }} refuses requests, because no node answers
-          description: Check its setting nodes, and that its system key is valid.
+          summary: The portal at {{ $labels.instance }} refuses requests
+          description: Its /readyz gives the cause. Check its nodes, system key, store and certificate.
 
       - alert: CirculaPortalLagging
         expr: time() - circula_portal_followed_until_seconds > 300
@@ -270,6 +270,14 @@ groups:
         annotations:
           summary: The portal at {{ $labels.instance }} has waiting notices, and has sent none for 30 minutes
           description: Check the mail server and the portal's log. On a quiet day, one member's broken channel can cause this.
+
+      - alert: CirculaPortalNoticesRefused
+        expr: circula_portal_refused_notices > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: A mail server or robot refuses notices of the portal at {{ $labels.instance }}
+          description: The portal's log has the server's reason. The notices are dropped after about 4 days.
 
       - alert: CirculaPortalDiskLow
         expr: circula_portal_free_bytes < 2 * 1024 ^ 3
