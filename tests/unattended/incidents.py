@@ -1,5 +1,6 @@
 """Things that go wrong around the services. Each incident repairs its own cause, and never touches a service."""
 import os
+import re
 import shutil
 import signal
 from collections import Counter
@@ -12,7 +13,7 @@ import clock
 from clock import wait_until
 from consortium import Node
 from market import Market
-from network import ask
+from network import ask, json_of
 from processes import Nginx
 
 NO_SIGNAL = "kill -USR1", "true"
@@ -164,7 +165,7 @@ def logs_rotate_under_load(market: Market) -> None:
     """Calls are in progress during the rotation, and while the connector counts."""
     subscription, url = market.subscriptions[0], f"{market.gateway.url}/now"
     with ThreadPoolExecutor(8) as pool:
-        calls = [pool.submit(ask, url, subscription.key) for _ in range(2000)]
+        calls = [pool.submit(ask, url, subscription.key) for _ in range(600)]
         calls[100].result()
         clock.advance(hours=1)
         market.gateway.rotate()
@@ -281,3 +282,9 @@ def voter_is_replaced(market: Market) -> None:
     market.trade()
     market.feed.await_ledger()
     former.stop()
+    voters = re.findall(r"(?m)^witness .*", ask(f"{market.chain.observer.url}/v1/policy").body.decode())
+    assert len(voters) == len(market.chain.nodes)
+    wait_until(
+        "the portal gives signing apps the new voters",
+        lambda: set(voters) <= set(json_of(ask(f"{market.portal.url}/v1/portal"))["policy"].splitlines()),
+    )

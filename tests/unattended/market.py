@@ -163,6 +163,7 @@ class Market:
         """Returns the outcomes. The API itself fails every tenth call with 500."""
         outcomes = Counter(ask(f"{self.gateway.url}/flaky", subscription.key).outcome for _ in range(count))
         self.books.calls += Counter({(subscription.contract, self.milestone()): outcomes["200"]})
+        ask(self.gateway.url)  # nginx has one worker, which logs the last call before it refuses this one
         self.gateway.date_logs()
         return outcomes
 
