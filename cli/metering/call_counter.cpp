@@ -104,20 +104,20 @@ class CallCounter {
     if (line.follows_hole) {
       CIRCULA_TRY(note(counts_.holes, line));
     }
-    const auto parsed = parse_log_line(line.text, rules_.layout);
+    auto parsed = parse_log_line(line.text, rules_.layout);
     if (!parsed) {
       CIRCULA_TRY(check_no_embedded_file(line.text));
     }
-    // A message can have several lines. One without a digit has no time, and so is not a request.
-    is_in_diagnostic_ =
-        parsed ? !*parsed
-               : is_in_diagnostic_ && line.text.find_first_of("0123456789") == std::string_view::npos;
+    is_in_diagnostic_ = parsed ? !*parsed : is_in_diagnostic_ && continues_diagnostic(line.text);
     if (is_in_diagnostic_) {
       files_.back().has_diagnostics = true;
       return note(counts_.diagnostics, line);
     }
     if (!parsed) return skip_unreadable(line, parsed.error());
-    const LoggedCall& call = **parsed;
+    LoggedCall& call = **parsed;
+    if (!call.former_key.empty() && keys_.find(call.key).contract.empty() &&
+        !keys_.find(call.former_key).contract.empty())
+      call.key = call.former_key;
     // The second request is never counted: Envoy does not escape headers, so a caller could have written it.
     if (call.has_second_request) {
       CIRCULA_TRY(skip_unreadable(
@@ -139,6 +139,10 @@ class CallCounter {
     const std::size_t hash = std::hash<std::string_view>()(line.text);
     files_.back().checksum += hash;
     if (!rules_.month.contains(call.time)) return note(counts_.other_months, line);
+    if (call.time >= rules_.recent_from) {
+      if (const auto [id, differs_in_case] = keys_.find(call.key); !id.empty())
+        ++counts_.recent[std::string(id)];
+    }
     if (!rules_.billable.test(call.status)) return note_unbilled(counts_.not_billable, line, call);
     if (call.method.empty() && !rules_.methods.empty())
       return error(Code::E_FORMAT, "the line has no HTTP method, so --method cannot be applied");

@@ -15,6 +15,14 @@ namespace circula::cli::portal {
 
 class Nodes {
  public:
+  // A shell and its client belong to one thread at a time.
+  struct Connection {
+    Connection(const NodeClient& model, std::chrono::seconds timeout)
+        : shell(model.shell()), client(model.for_service(shell, timeout)) {}
+    Shell shell;
+    NodeClient client;
+  };
+
   // `model` is for NodeClient::for_service(), and outlives this.
   Nodes(const NodeClient& model, std::chrono::seconds timeout, std::uint64_t cache_seconds)
       : model_(model), timeout_(timeout), cache_ms_(cache_seconds * 1000) {}
@@ -25,17 +33,10 @@ class Nodes {
   [[nodiscard]] Result<boost::json::object> get_or_recent(const std::string& target);
   // The last answer to get_or_recent() within cache_seconds. Never blocks.
   [[nodiscard]] std::optional<boost::json::object> recent(const std::string& target) const;
-  // Whether a node has answered within cache_seconds.
+  // Whether a node has answered on /v1/readers within cache_seconds, and none has refused the portal's sign-in since.
   [[nodiscard]] bool is_ready() const;
 
  private:
-  // A shell and its client belong to one thread at a time.
-  struct Connection {
-    Connection(const NodeClient& model, std::chrono::seconds timeout)
-        : shell(model.shell()), client(model.for_service(shell, timeout)) {}
-    Shell shell;
-    NodeClient client;
-  };
   struct Recent {
     std::string answer;
     std::uint64_t asked_ms = 0;

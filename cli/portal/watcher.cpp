@@ -2,7 +2,9 @@
 
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "cli/portal/applications.h"
+#include "cli/portal/notice_queue.h"
 #include "cli/portal/notices.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -19,10 +21,12 @@ constexpr std::uint64_t kSweepRestFactor = 3;
 Watcher::Watcher(Site& site, const NodeClient& model)
     : site_(site),
       nodes_(model, std::chrono::seconds(20), 0),
+      policy_source_(model, std::chrono::seconds(5)),
       worker_(
           "watcher", [this] { tick(); }, std::chrono::milliseconds(100)) {}
 
 Result<void> Watcher::poll() {
+  CIRCULA_TRY(site_.nodes.get("/v1/readers"));  // for readiness
   CIRCULA_TRY(const auto clock, site_.nodes.get("/v1/clock"));
   // The time of an idle chain does not advance.
   ledger_ms_ =
@@ -41,8 +45,30 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
   site_.is_exchange =
       std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
-  CIRCULA_TRY(settle_applications(site_, nodes_));
-  return site_.store.purge(Store::Waits::kNo);
+  renew_policy();
+  return settle_applications(site_, nodes_);
+}
+
+// The portal verifies no proofs, but hands its policy to new members.
+void Watcher::renew_policy() {
+  if (const auto checkpoint = policy_source_.client.get_text("/checkpoint"))
+    (void)current_policy(policy_source_.client, *checkpoint);
+}
+
+void Watcher::maintain_store() {
+  if (node::mono_ms() < next_maintenance_ms_) return;
+  auto done = site_.store.write([&](Sql& sql) -> Result<void> {
+    // Every member's request starts with this table.
+    (void)sql.number("SELECT count(*) FROM applications WHERE id = ''");
+    drop_undeliverable(sql, site_.config);
+    return {};
+  });
+  // Members can still read from a full disk.
+  is_store_usable_ = done || done.error().code == Code::E_DISK_FULL;
+  if (is_store_usable_) done = site_.store.purge(Store::Waits::kNo);
+  if (!done)
+    node::log_event(node::LogLevel::kError, "store_failed", {{"reason", done.error().detail.text()}});
+  next_maintenance_ms_ = node::mono_ms() + kHousekeepingMs;
 }
 
 Result<void> Watcher::sweep() {
@@ -73,6 +99,7 @@ Result<void> Watcher::sweep() {
 }
 
 void Watcher::tick() {
+  maintain_store();
   const bool polls = node::mono_ms() >= next_poll_ms_;
   if (is_failing_ && !polls) return;
   Result<void> done = polls ? poll() : Result<void>();

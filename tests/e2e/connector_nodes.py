@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from typing import Any
 
 from api_client import Client, KeyFile
-from connector_market import ONE_MILESTONE, ConnectorTest, api_setting, ask, await_reset, await_value
+from connector_market import ONE_MILESTONE, ROOT, ConnectorTest, api_setting, ask, await_reset, await_value
 from one_node import PATIENCE
 
 Response = tuple[int, bytes]
@@ -31,6 +31,7 @@ class MockNode(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), MockRequest)
         self.node, self.url, self.closed = node, f"http://127.0.0.1:{self.server_port}", threading.Event()
         self.respond: Callable[[str, bytes], Response] = self.relay
+        self.asked = threading.local()
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def relay(self, target: str, body: bytes) -> Response:
@@ -67,6 +68,7 @@ class MockRequest(http.server.BaseHTTPRequestHandler):
     server: MockNode
 
     def do_GET(self) -> None:
+        self.server.asked.wants_latest = self.headers["Ledger-Min-Seq"] == "latest"
         status, body = self.server.respond(self.path, self.rfile.read(int(self.headers["Content-Length"] or 0)))
         with contextlib.suppress(ConnectionError):
             self.send_response(status)
@@ -110,6 +112,17 @@ class Nodes(MockedTest):
                     self.connector.await_access(token, "403 E_FROZEN")
                 finally:
                     self.seller.unfreeze(order)
+
+    def test_deliveries_continue_when_the_first_node_is_cut_off_from_the_others(self) -> None:
+        def outdated(target: str, body: bytes) -> Response:
+            if self.mock.asked.wants_latest:
+                return 503, b'{"code": "E_UNAVAILABLE"}'
+            return (200, b'{"subjects": []}') if target.startswith("/v1/tasks") else self.mock.relay(target, body)
+
+        self.mock.respond = outdated
+        self.connector.configure(f'nodes = ["{self.mock.url}", "{self.mock.node.origin}"]')
+        _, contract = self.sell(self.seller.file("a.csv", b"1"))
+        self.assertEqual(self.download(contract).read_bytes(), b"1")
 
     def test_without_a_node_decisions_last_for_cache_seconds(self) -> None:
         self.connector.configure(self.only_mock, "cache_seconds = 3600")
@@ -239,6 +252,18 @@ class Nodes(MockedTest):
                 self.assertNotIn("E_OK", [outcome["code"] for outcome in outcomes])
             steps = [row["name"] for row in self.market.run("buyer", "history", contract)["rows"]]
             self.assertEqual(steps[2:], ["delivery started", "delivered", "delivery acknowledged"])
+
+    def test_a_connector_that_trusts_no_proof_is_not_ready(self) -> None:
+        settings, policy = self.connector.home / "settings.json", self.connector.home / "other.txt"
+        settings.write_text(json.dumps(json.loads(settings.read_text()) | {"policy": policy.name}))
+        correct = (self.market.net / "policy.txt").read_text()
+        policy.write_text(correct)
+        self.connector.start()
+        policy.write_text((ROOT / "tests/vectors/finality/voters.policy.txt").read_text())
+        self.connector.await_problem("unproven", "")
+        self.assertEqual(self.connector.get("/readyz").status, 503)
+        policy.write_text(correct)
+        await_value(lambda: self.connector.get("/readyz").status, 200)
 
     def test_a_revoked_system_key_closes_the_connector(self) -> None:
         self.connector.configure("cache_seconds = 10")
