@@ -25,8 +25,7 @@ def await_final_counts(market: Market) -> None:
         wait_until(f"the connector submits the final count of {month}", lambda: market.seller_count(*month)["final"])
         units = int(market.seller_count(*month)["units"])
         market.books.expect(f"final count of {month}", units, market.books.calls[month])
-    if clock.month() in market.months:
-        market.await_running_totals()
+    market.await_running_totals()
 
 
 def seller_counts_by_hand(market: Market) -> None:

@@ -11,7 +11,7 @@ from portal_market import REPEAT
 from processes import Machine
 from services import Feed
 
-FILE_PRICE_MINOR, CALL_PRICE_MINOR, VENDOR_PERCENT = 100_00, 10, 30
+FILE_PRICE_MINOR, CALL_PRICE_MINOR, MONTHLY_BUDGET_MINOR, VENDOR_PERCENT = 100_00, 10, 300_00, 30
 MEMORY_SLACK_MIB, OPEN_FILES_SLACK = 16, 16  # services take their connections from node to node
 
 
@@ -49,13 +49,14 @@ class Books:
         self.expect("tasks without a notice", self.unannounced(), set())
         self.expect("unmarked repeats", [notice for notice, count in self.notices.copy().items() if count > 1], [])
 
-    def check_money(self, chain: Consortium, feed: Feed, seller: str, vendor: str) -> None:
+    def check_money(self, chain: Consortium, feed: Feed, seller: str, vendor: str, open_milestone: int) -> None:
+        """The open month has no bill yet, and each buyer's budget for it is still held."""
         self.expect("paid orders without a download", self.paid - self.received, set())
         owed = {(contract, 1): FILE_PRICE_MINOR for contract in self.received}
-        owed |= {month: calls * CALL_PRICE_MINOR for month, calls in self.calls.items()}
+        owed |= {month: calls * CALL_PRICE_MINOR for month, calls in self.calls.items() if month[1] < open_milestone}
         sales = feed.database.rows("SELECT contract, milestone, sum(net_minor) FROM sales GROUP BY 1, 2")
         self.expect("settlements", {(sale["contract"], sale["milestone"]): sale["sum"] for sale in sales}, owed)
-        balances = self.deposits_minor.copy()
+        balances = Counter({buyer: paid - MONTHLY_BUDGET_MINOR for buyer, paid in self.deposits_minor.items()})
         for (contract, _), amount in owed.items():
             share = amount * VENDOR_PERCENT // 100
             balances.update({self.buyers[contract]: -amount, vendor: share, seller: amount - share})

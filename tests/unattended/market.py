@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import clock
-from books import CALL_PRICE_MINOR, FILE_PRICE_MINOR, VENDOR_PERCENT, Books
+from books import CALL_PRICE_MINOR, FILE_PRICE_MINOR, MONTHLY_BUDGET_MINOR, VENDOR_PERCENT, Books
 from clock import wait_until
 from consortium import Consortium
 from network import ask, json_of
@@ -114,7 +114,7 @@ class Market:
         return self.chain.fields(f"contract/{contract}")["milestones"][milestone - 1]["status"]
 
     def subscribe(self, buyer: Party, listing: str) -> Subscription:
-        order = self.order(buyer, listing, "--budget 1200.00")
+        order = self.order(buyer, listing, f"--budget {yuan(MONTHLY_BUDGET_MINOR * len(self.months))}")
         request = self.offer_contract(order, f"--monthly {self.months[0]}..{self.months[-1]}")
         contract = self.sign_contract(buyer, request)
         for milestone in range(1, len(self.months) + 1):
@@ -157,7 +157,7 @@ class Market:
 
     def milestone(self) -> int:
         """The number of the current month in the subscriptions."""
-        return sum(month <= clock.month() for month in self.months) + (clock.month() > self.months[-1])
+        return self.months.index(clock.month()) + 1
 
     def call(self, subscription: Subscription, count: int) -> Counter[str]:
         """Returns the outcomes. The API itself fails every tenth call with 500."""
@@ -170,8 +170,7 @@ class Market:
     def use_api(self) -> None:
         for subscription, count in zip(self.subscriptions, (13, 7)):
             outcomes = self.call(subscription, count)
-            if clock.month() in self.months:
-                self.books.expect("refusals of paid calls", outcomes.keys() - {"200", "500"}, set())
+            self.books.expect("refusals of paid calls", outcomes.keys() - {"200", "500"}, set())
 
     def seller_count(self, contract: str, milestone: int) -> Any:
         return self.chain.fields(f"usage/{contract}/{milestone}")["seller_count"]

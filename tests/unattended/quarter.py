@@ -24,13 +24,14 @@ def play(market: Market, calendar: dict[str, Event]) -> None:
         event(market)
         market.await_health()
     market.finish_purchases()
+    market.pass_hour()
     market.await_health()
 
 
 def close_books(market: Market) -> None:
     books, chain = market.books, market.chain
     books.check_database(chain, market.feed)
-    books.check_money(chain, market.feed, market.seller.oid, market.vendor.oid)
+    books.check_money(chain, market.feed, market.seller.oid, market.vendor.oid, market.milestone())
     books.check_notices()
     books.check_logs(chain.machine)
     books.check_resources(chain.machine)
@@ -43,7 +44,7 @@ def main(directory: Path, calendar: dict[str, Event]) -> None:
     expiries = {
         event.certificate: clock.at(f"{day} 10:00") for day, event in calendar.items() if hasattr(event, "certificate")
     }
-    months = sorted({day[:7] for day in calendar})[:-1]  # the last one only settles its predecessor
+    months = sorted({day[:7] for day in calendar})
     with Machine(directory, Authority(directory / "certificates", expiries)) as machine:
         market = Market(Consortium(machine), Books(), months)
         try:

@@ -113,7 +113,7 @@ class Connector(Service):
         super().__init__(chain, "connector", seller, 8490, http + api)
 
     def publish(self, file: Path, product: str) -> None:
-        command = [circula, "connector", "publish", file, "--for", product, "--home", self.home]
+        command = [circula, "connector", "publish", file, "--for", product, "--home", self.home, "--quiet"]
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
 
     def problems(self, **wanted: str) -> list[Any]:
