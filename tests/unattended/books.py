@@ -12,7 +12,6 @@ from processes import Machine
 from services import Feed
 
 FILE_PRICE_MINOR, CALL_PRICE_MINOR, MONTHLY_BUDGET_MINOR, VENDOR_PERCENT = 100_00, 10, 300_00, 30
-MEMORY_SLACK_MIB, OPEN_FILES_SLACK = 16, 16  # services take their connections from node to node
 
 
 class Books:
@@ -86,8 +85,8 @@ class Books:
         """Compares the medians of the first and the last third of each process's life."""
         for process in machine.processes:
             for unit, samples, slack in (
-                ("MiB", process.memory_mib, MEMORY_SLACK_MIB),
-                ("open files", process.open_files, OPEN_FILES_SLACK),
+                ("MiB", process.memory_mib, process.memory_slack_mib),
+                ("open files", process.open_files, process.open_files_slack),
             ):
                 if third := len(samples) // 3:
                     early, late = statistics.median(samples[:third]), statistics.median(samples[-third:])

@@ -30,6 +30,9 @@ def peer_address(number: int) -> str:
 class Node(Process):
     """Serves HTTPS itself, or stands behind the manual's reverse proxy."""
 
+    # Its caches fill, its sorted runs vary between merges, and services take their connections from node to node.
+    memory_slack_mib, open_files_slack = 16, 32
+
     def __init__(self, machine: Machine, number: int, owner: Party, directory: Path) -> None:
         self.owner, self.config = owner, directory / "node.toml"
         self.id = tomllib.loads(self.config.read_text())["node_id"]  # an invite may skip numbers

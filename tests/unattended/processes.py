@@ -30,6 +30,8 @@ class Machine(contextlib.ExitStack):
 class Process:
     """Starts at once. Nothing restarts it if it exits."""
 
+    memory_slack_mib, open_files_slack = 8, 8
+
     def __init__(self, machine: Machine, name: str, *command: object) -> None:
         self.name, self.command, self.log = name, list(map(str, command)), machine.logs / f"{name}.log"
         self.start()
