@@ -1,6 +1,7 @@
 #include "cli/client/current_voters.h"
 
 #include <algorithm>
+#include <thread>
 
 #include "cli/client/policy_file.h"
 #include "cli/shell/language.h"
@@ -14,10 +15,13 @@ namespace circula::cli {
 namespace {
 
 // An edited policy can accept every checkpoint without ever listing all its signers.
-constexpr std::uint64_t kVotersRecheckMs = 60'000;
+constexpr std::uint64_t kVotersRecheckMs = 10'000;
+// A node serves the same proof of the voters for 5 seconds.
+constexpr int kVotersRefetchesMax = 6;
 
 // Most members have no genesis file, but the chain id is its hash.
-Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path) {
+Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path,
+                                         std::string_view checkpoint) {
   CIRCULA_TRY(const auto text, client.get_text("/v1/genesis"));
   CIRCULA_TRY(const auto file, ledger::read_genesis_file(text));
   CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
@@ -26,9 +30,16 @@ Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, c
     return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}", chain_id,
                                             home.settings.chain_id));
   CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, kept_recoveries(path)));
-  CIRCULA_TRY(const auto voters, client.get_text("/v1/voters"));
-  CIRCULA_TRY(auto proven, node::verify_voters_file(genesis, voters, recoveries));
-  return VoterHistory{std::move(genesis), std::move(proven)};
+  VoterHistory history{std::move(genesis), {}};
+  for (int refetches = 0;; ++refetches) {
+    CIRCULA_TRY(const auto voters, client.get_text("/v1/voters"));
+    CIRCULA_TRY(history.proven, node::verify_voters_file(history.genesis, voters, recoveries));
+    if (refetches == kVotersRefetchesMax ||
+        history.proven.log_size >= node::size_of_note(std::string(checkpoint)) ||
+        history.policy_of(history.proven.voters.back(), {}).accept(checkpoint))
+      return history;
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
 }
 
 // A file that the user named for one command is never changed.
@@ -55,7 +66,7 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(const auto path, shell.policy_path());
   CIRCULA_TRY(const auto text, shell.policy_text());
-  CIRCULA_TRY(const auto history, fetch_voter_history(client, home, path));
+  CIRCULA_TRY(const auto history, fetch_voter_history(client, home, path, checkpoint));
   const Error outdated =
       error(Code::E_UNAVAILABLE, "the node's checkpoint is from before a change of voters");
   if (history.ends_before(text)) return outdated;
