@@ -19,6 +19,20 @@ test("sends the session token and the browser's credentials", async () => {
   expect(new Headers(sent?.headers).get("Authorization")).toBe("Bearer abc");
 });
 
+test("ends a session that the node has lost, and reads on as a visitor", async () => {
+  const responses = [Response.json({ code: "E_SESSION" }, { status: 401 }), Response.json(["public"])];
+  const requests = serve(() => responses.shift() as Response);
+  const stored = new Map([["circula-session", "abc"]]);
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => stored.get(key),
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  });
+  expect(await ask("/v1/browse")).toEqual(["public"]);
+  expect(new Headers(requests.mock.lastCall?.[1].headers).has("Authorization")).toBe(false);
+  expect(stored.get("circula-session")).toBe("");
+});
+
 test("reports a node's error unchanged", async () => {
   const problem = { code: "E_NOT_FOUND", status: 404, title: "Not found", fields: ["id"] };
   serve(() =>

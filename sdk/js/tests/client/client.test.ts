@@ -183,12 +183,12 @@ describe("a session", () => {
       ...opens("a"),
       ended,
       ...opens("b"),
-      says("tasks"),
+      says(["task"]),
       says({}),
       ended,
     );
     const session = await openSession(node, seed);
-    expect(await ask(session, "/v1/tasks")).toBe("tasks");
+    expect(await ask(session, "/v1/tasks")).toEqual(["task"]);
     expect(structuredClone(session).token).toBe("b");
     await closeSession(session);
     await expect(ask(session, "/v1/tasks")).rejects.toMatchObject({ code: "E_SESSION" });
@@ -197,7 +197,7 @@ describe("a session", () => {
   });
 
   it("is renewed before its end, once for concurrent requests", async () => {
-    const { node, asked } = await nodeThat(...opens("a"), ...opens("b"), says("tasks"));
+    const { node, asked } = await nodeThat(...opens("a"), ...opens("b"), says(["task"]));
     const session = await openSession(node, seed);
     const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 55 * 60_000);
     await Promise.all([ask(session, "/v1/tasks"), ask(session, "/v1/tasks")]).finally(() =>
