@@ -85,6 +85,15 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
 
 }  // namespace
 
+void poll_voters(NodeClient& client) {
+  const auto policy = client.shell().trust_policy();
+  const auto text = client.get_text("/v1/policy");
+  const auto reported = ledger::read_policy(text ? *text : "");
+  if (policy && reported &&
+      with_witnesses(*reported, required_witnesses(*policy)).format() != policy->format())
+    (void)follow_voters(client, *policy, {});
+}
+
 Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint) {
   thread_local std::uint64_t next_check_ms = 0;
   CIRCULA_TRY(auto policy, client.shell().trust_policy());

@@ -15,6 +15,10 @@ namespace circula::cli {
 // A retryable error if the node is behind or cannot answer now.
 [[nodiscard]] Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint);
 
+// For a service's timer. It also notices a change after which the remaining voters satisfy the old policy. A failure
+// leaves the policy as it is.
+void poll_voters(NodeClient& client);
+
 // As far as the file could be read.
 [[nodiscard]] inline std::string_view checkpoint_in(const ledger::ReceiptVerdict& verdict) {
   return verdict.receipt ? std::string_view(verdict.receipt->proof.checkpoint) : std::string_view{};

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "cli/client/current_voters.h"
 #include "cli/connector/address.h"
 #include "cli/connector/courier.h"
 #include "cli/connector/probe.h"
@@ -73,6 +74,7 @@ class Service {
   // With another chain's policy, or after a recovery, nodes answer but no buyer can be proven.
   void check_trust() {
     if (interrupted()) return;
+    poll_voters(trust_uplink_.client);
     const auto proven = proven_fields<ledger::proto::OrgState>(trust_uplink_.client,
                                                                ledger::org_key(site_.home.settings.oid));
     if (proven || !trust_uplink_.shell.trust_policy() || proven.error().code == Code::E_TRUST)

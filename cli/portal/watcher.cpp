@@ -45,14 +45,8 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
   site_.is_exchange =
       std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
-  renew_policy();
+  poll_voters(policy_source_.client);  // the portal hands its policy to new members
   return settle_applications(site_, nodes_);
-}
-
-// The portal verifies no proofs, but hands its policy to new members.
-void Watcher::renew_policy() {
-  if (const auto checkpoint = policy_source_.client.get_text("/checkpoint"))
-    (void)current_policy(policy_source_.client, *checkpoint);
 }
 
 void Watcher::maintain_store() {

@@ -22,7 +22,6 @@ class Watcher {
  private:
   void tick();
   void maintain_store();
-  void renew_policy();
   [[nodiscard]] Result<void> poll();
   [[nodiscard]] Result<void> keep_house();
   [[nodiscard]] Result<void> sweep();
