@@ -164,6 +164,7 @@ def commands_follow_the_voters(market, founding_policy):
     assert named.read_text() == founding_policy
 
     def is_renewed():
+        (market.net / "policy.txt").write_text(founding_policy)
         market.run("buyer", "history", "@buyer")
         current = re.findall(rb"(?m)^witness .*", market.client().ask("GET", "/v1/policy").body)
         assert len(current) == len(nodes)
