@@ -1,4 +1,4 @@
-// The texts of documents for people: the templates and words of sdk/documents, which the SDK for JavaScript fills in
+// The texts of documents for people: the templates and words of definitions/documents, which the SDK for JavaScript fills in
 // the same way. They are part of the program.
 //
 // Thread rule: any thread.
@@ -29,7 +29,7 @@ namespace circula::cli {
 [[nodiscard]] std::string word_or(Language language, std::string_view list, std::string_view name,
                                   std::string otherwise);
 // The entries of `fields` and `terms` for a field of the message, and for a coded value. A name with several meanings
-// has qualified entries; see "Rows" in sdk/documents/README.md.
+// has qualified entries; see "Rows" in definitions/documents/README.md.
 [[nodiscard]] std::string field_word_key(const boost::json::object& message, std::string_view field);
 [[nodiscard]] std::string term_word_key(std::string_view field, std::string_view value);
 // Translates one of a list's English words. Other text is unchanged.

@@ -1,5 +1,5 @@
 // The ledger's terms, and the layout around them, in the output language. English output uses the ledger's own
-// names. Chinese output uses the words of the printed documents, from sdk/documents/words.json.
+// names. Chinese output uses the words of the printed documents, from definitions/documents/words.json.
 #pragma once
 
 #include <boost/json/fwd.hpp>

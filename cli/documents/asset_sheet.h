@@ -1,4 +1,4 @@
-// The values of sdk/documents/assets.html.
+// The values of definitions/documents/assets.html.
 #pragma once
 
 #include "cli/documents/sheet.h"

@@ -1,4 +1,4 @@
-// The parts of a document: each says what one proof shows, by a template and its values. sdk/documents/README.md lists
+// The parts of a document: each says what one proof shows, by a template and its values. definitions/documents/README.md lists
 // the values of each template, which the SDK for JavaScript finds in the same proofs.
 //
 // Pure functions; any thread. REQUIRES good verdicts.

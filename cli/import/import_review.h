@@ -16,7 +16,8 @@ struct OmittedRows {
 };
 
 struct Review {
-  std::string stage;  // a key of sdk/import/words.json; empty for a cosigner, whose drafts can have several
+  std::string
+      stage;  // a key of definitions/import/words.json; empty for a cosigner, whose drafts can have several
   std::size_t records = 0;
   Totals deposits = {}, prices = {};
   std::map<std::string, OmittedRows> omitted = {};  // by status; known only to a signer who has the file

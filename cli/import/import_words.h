@@ -1,4 +1,4 @@
-// The texts of sdk/import/words.json in the output language, and the lines that report problems and changes with them.
+// The texts of definitions/import/words.json in the output language, and the lines that report problems and changes with them.
 #pragma once
 
 #include "cli/import/planning.h"

@@ -13,7 +13,7 @@ struct SourceRow {
   std::size_t number = 0;  // as a spreadsheet or editor counts, or the position in a JSON array
   std::map<std::size_t, boost::json::value> cells;  // by the position of their heading
   bool has_extra_cells = false;
-  std::string_view skip_reason = {};  // set by the JSON reader, from sdk/reconciliation/notes.json
+  std::string_view skip_reason = {};  // set by the JSON reader, from definitions/reconciliation/notes.json
 };
 
 struct SourceTable {

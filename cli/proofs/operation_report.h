@@ -42,7 +42,7 @@ struct OperationReport {
     std::span<const ledger::BundleVerdict* const> bundles);
 
 [[nodiscard]] ProvenContent proven_content(const OperationReport& report, Language language);
-// The values of sdk/documents/operation.html.
+// The values of definitions/documents/operation.html.
 [[nodiscard]] boost::json::object operation_values(const OperationReport& report, Language language);
 
 }  // namespace circula::cli

@@ -1,4 +1,4 @@
-// Renders signing summaries from sdk/summaries/catalogue.json, in the output language. The README beside the
+// Renders signing summaries from definitions/summaries/catalogue.json, in the output language. The README beside the
 // catalogue specifies the templates; the JavaScript SDK must produce the same text.
 #pragma once
 

@@ -1,5 +1,5 @@
 // The rows that were left out of a table, and the facts that were applied to the others. The texts are in
-// sdk/reconciliation/notes.json.
+// definitions/reconciliation/notes.json.
 #pragma once
 
 #include <boost/json/fwd.hpp>

@@ -1,5 +1,5 @@
 // Why a file cannot be read. The readers throw a Refusal, and their entry points return it as E_FORMAT.
-// The messages are in sdk/reconciliation/problems.json.
+// The messages are in definitions/reconciliation/problems.json.
 #pragma once
 
 #include <stdexcept>

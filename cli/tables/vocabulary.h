@@ -1,4 +1,4 @@
-// The word lists, patterns and limits of sdk/reconciliation/vocabulary.json, which the web UI reads too.
+// The word lists, patterns and limits of definitions/reconciliation/vocabulary.json, which the web UI reads too.
 //
 // Thread rule: any thread.
 #pragma once

@@ -36,8 +36,8 @@ const samples: Sample[] = read("tests/vectors/errors.jsonl")
 const executionCodes = codesIn("outcome_table.inc", /(E_\w+), kExecution/g);
 const refusals = samples.filter(({ code }) => executionCodes.includes(code));
 const catalogue = new Map(
-  readdirSync(new URL("sdk/locale/zh", root)).flatMap((file) =>
-    Object.entries<string>(JSON.parse(read(`sdk/locale/zh/${file}`))),
+  readdirSync(new URL("definitions/locale/zh", root)).flatMap((file) =>
+    Object.entries<string>(JSON.parse(read(`definitions/locale/zh/${file}`))),
   ),
 );
 const message = (id: string, ...values: UserMessage["arguments"]): UserMessage => ({ id, arguments: values });

@@ -46,8 +46,8 @@ struct ApiOptions {
   std::function<void(const ledger::Error&)> on_views_damaged = {};
   std::uint64_t report_subjects_max = 3'000'000;  // scanned for one market report
   std::uint64_t report_entries_max = 10'000'000;  // scanned for one tax report
-  std::string_view words = {};                    // sdk/documents/words.json, whose labels are searchable
-  WitnessService* witnesses = nullptr;            // if any are configured; outlives the Api
+  std::string_view words = {};          // definitions/documents/words.json, whose labels are searchable
+  WitnessService* witnesses = nullptr;  // if any are configured; outlives the Api
   bool has_views = true;
   std::vector<std::string> portals = {};  // origins
   std::string filing_number = {};

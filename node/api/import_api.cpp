@@ -1,4 +1,4 @@
-// POST /v1/imports/plan: the problems and next records of a table's rows (sdk/import/README.md).
+// POST /v1/imports/plan: the problems and next records of a table's rows (definitions/import/README.md).
 
 #include <boost/json.hpp>
 

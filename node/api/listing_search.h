@@ -21,7 +21,7 @@ struct ListedProduct {
 
 class ListingSearch {
  public:
-  // `words` is the content of sdk/documents/words.json. If it is empty, codes have no labels.
+  // `words` is the content of definitions/documents/words.json. If it is empty, codes have no labels.
   explicit ListingSearch(std::string_view words);
 
   // Empty if the listing has no details. The name of an ended listing matches no query.

@@ -8,7 +8,7 @@
 namespace circula::node::imports {
 
 struct LinkFault {
-  std::string cause;  // a problem in sdk/import/words.json
+  std::string cause;  // a problem in definitions/import/words.json
   std::string detail = {};
 };
 

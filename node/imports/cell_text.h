@@ -21,7 +21,7 @@ struct CellTexts {
 
 // In NFC, with single spaces and without invisible characters.
 [[nodiscard]] std::string clean_text(std::string_view text);
-// How clean_text() changes a text, other than by trimming it, as keys of `changes` in sdk/import/words.json.
+// How clean_text() changes a text, other than by trimming it, as keys of `changes` in definitions/import/words.json.
 [[nodiscard]] std::set<std::string> text_changes(std::string_view text);
 
 // Splits at line breaks, and at the given characters outside brackets. No item is blank.

@@ -1,4 +1,4 @@
-// The kinds, columns and limits of sdk/import/definition.json, which the web UI reads too.
+// The kinds, columns and limits of definitions/import/definition.json, which the web UI reads too.
 //
 // Thread rule: any thread.
 #pragma once
@@ -28,7 +28,7 @@ struct Column {
   std::string type;
   std::string part, field;  // the message and field that it fills, if any
   std::string otherwise;    // the default for a new object
-  std::string labels;       // the list of sdk/documents/words.json that names its codes
+  std::string labels;       // the list of definitions/documents/words.json that names its codes
   std::string example, example_zh;
   std::string if_missing;             // the cause that explains an empty cell, if it has its own
   std::vector<std::string> headings;  // by precedence, including `name`, `en` and `zh`
@@ -65,11 +65,11 @@ struct Definition {
 // The form in which the words of choices and codes are compared. REQUIRES valid UTF-8.
 [[nodiscard]] std::string choice_key(std::string_view word);
 
-// The standard codes of sdk/documents/words.json, by list and by the choice_key() of their labels.
+// The standard codes of definitions/documents/words.json, by list and by the choice_key() of their labels.
 using CodeLabels = std::map<std::pair<std::string, std::string>, std::string>;
 [[nodiscard]] CodeLabels code_labels(std::string_view words_json);
 
-// The files of sdk/import/, embedded by the build.
+// The files of definitions/import/, embedded by the build.
 extern const std::string_view kDefinitionJson;
 extern const std::string_view kWordsJson;
 

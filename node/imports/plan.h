@@ -1,4 +1,4 @@
-// The import planner (sdk/import/README.md): compares a row of a table with the ledger, and returns its problems or
+// The import planner (definitions/import/README.md): compares a row of a table with the ledger, and returns its problems or
 // its next record. It keeps no state, so the ledger alone determines how far an import has come.
 //
 // Invariant: a plan depends only on its request and on the facts that it reads. A client that receives those facts
@@ -46,7 +46,7 @@ struct PlanRequest {
 [[nodiscard]] std::uint64_t records_created_at_ms(std::uint64_t now_ms);
 inline constexpr std::uint64_t kImportLifetimeMs = 8ULL * 24 * 3'600'000;
 
-// A fault in a row, or a change to its text. `problem`, `cause` and a step's `stage` are keys of sdk/import/words.json.
+// A fault in a row, or a change to its text. `problem`, `cause` and a step's `stage` are keys of definitions/import/words.json.
 struct Problem {
   std::string column, problem;
   std::string value = {}, detail = {};

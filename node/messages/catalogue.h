@@ -29,7 +29,7 @@ class Catalogue {
   Entries entries_;
 };
 
-// Built in from sdk/locale, and parsed on first use. The English one only rewords the sentences of proof files.
+// Built in from definitions/locale, and parsed on first use. The English one only rewords the sentences of proof files.
 [[nodiscard]] const Catalogue& chinese_catalogue();
 [[nodiscard]] const Catalogue& english_catalogue();
 

@@ -129,7 +129,7 @@ TEST_F(Spellings, of_every_amount_read_a_whole_number_in_major_units) {
 }
 
 TEST_F(Spellings, of_every_end_include_the_day_of_through) {
-  // Starts and instants. A new time field belongs either here or to "ends" in sdk/documents/words.json.
+  // Starts and instants. A new time field belongs either here or to "ends" in definitions/documents/words.json.
   const std::set<std::string> others = {"from_s",        "not_before_s",        "value_date_s",
                                         "accepted_at_s", "compromised_since_s", "maturity_s"};
   const auto rows = option_rows_filling("_s");

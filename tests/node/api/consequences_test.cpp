@@ -37,7 +37,7 @@ class Consequences : public testing::ApiServer {
 
   std::vector<Predicted> predict_all(crypto::ByteView envelope, const std::string& as) {
     static const auto phrases =
-        boost::json::parse(ledger::test::read_text(paths::source("sdk/summaries/catalogue.json")))
+        boost::json::parse(ledger::test::read_text(paths::source("definitions/summaries/catalogue.json")))
             .at("phrases");
     const Reply reply = post("/v1/dryrun", envelope, as);
     EXPECT_EQ(reply.status, 200) << reply.body;

@@ -57,7 +57,7 @@ TEST_F(SearchedListing, is_found_by_its_current_details_until_it_ends) {
 
 TEST_F(SearchedListing, is_indexed_with_the_labels_of_its_codes) {
   describe("Average speed");
-  std::ifstream file(paths::source("sdk/documents/words.json"));
+  std::ifstream file(paths::source("definitions/documents/words.json"));
   const api::ListingSearch search(std::string(std::istreambuf_iterator<char>(file), {}));
   const std::string words = search.name_of(backend, crypto::to_hex(listing_.view())).value().value().words;
   for (const char* label : {"交通运输", "每小时"}) EXPECT_NE(words.find(label), std::string::npos) << words;

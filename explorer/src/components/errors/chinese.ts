@@ -4,7 +4,7 @@ import { outcomeOf, remedyFor } from "./outcome.ts";
 import { translate } from "./translate.ts";
 import type { Explain } from "./types.ts";
 
-const files = import.meta.glob<Record<string, string>>("../../../../sdk/locale/zh/*.json", {
+const files = import.meta.glob<Record<string, string>>("../../../../definitions/locale/zh/*.json", {
   eager: true,
   import: "default",
 });

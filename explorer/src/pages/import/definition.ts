@@ -1,8 +1,8 @@
-// The kinds, columns and messages that `circula import` uses too (sdk/import/README.md).
+// The kinds, columns and messages that `circula import` uses too (definitions/import/README.md).
 import type { Shape } from "circula";
 import type { Refusal } from "circula/tables";
-import definition from "../../../../sdk/import/definition.json";
-import texts from "../../../../sdk/import/words.json";
+import definition from "../../../../definitions/import/definition.json";
+import texts from "../../../../definitions/import/words.json";
 import { csvText } from "../../download.ts";
 import { type Language, language } from "../../language.ts";
 import { settingHint } from "../month/ReadingOptions.tsx";

@@ -1,4 +1,4 @@
-// The values of sdk/documents/assets.html.
+// The values of definitions/documents/assets.html.
 import type { AssetLine, AssetReport } from "../content/asset_report.ts";
 import { words } from "../generated/documents.ts";
 import { amountText } from "../values/amount.ts";

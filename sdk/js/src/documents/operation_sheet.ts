@@ -1,4 +1,4 @@
-// The values of sdk/documents/operation.html.
+// The values of definitions/documents/operation.html.
 import type { OperationReport } from "../content/operation_report.ts";
 import { amountText } from "../values/amount.ts";
 import { unitPriceText } from "../values/unit_price.ts";

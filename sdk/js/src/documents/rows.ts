@@ -1,4 +1,4 @@
-// The fields of a message, one below the other, as sdk/documents/README.md has it under "Rows".
+// The fields of a message, one below the other, as definitions/documents/README.md has it under "Rows".
 
 import { words } from "../generated/documents.ts";
 import type { Content } from "../proof/subject.ts";

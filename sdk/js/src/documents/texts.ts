@@ -1,4 +1,4 @@
-// The texts of documents for people, as sdk/documents has them: templates that are filled in with values, and words.
+// The texts of documents for people, as definitions/documents has them: templates that are filled in with values, and words.
 import mustache from "mustache";
 import { style, templates } from "../generated/templates.ts";
 import { amountText } from "../values/amount.ts";

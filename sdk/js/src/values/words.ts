@@ -1,4 +1,4 @@
-// What the ledger calls its kinds, fields and states, for people: sdk/documents/words.json.
+// What the ledger calls its kinds, fields and states, for people: definitions/documents/words.json.
 import { words } from "../generated/documents.ts";
 
 export type DocumentLanguage = "en" | "zh";

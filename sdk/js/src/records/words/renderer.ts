@@ -1,4 +1,4 @@
-// The template language of sdk/summaries/README.md. cli/summaries/summary.cpp must produce the same text.
+// The template language of definitions/summaries/README.md. cli/summaries/summary.cpp must produce the same text.
 import { toHex } from "../../crypto/bytes.ts";
 import { recordTypes } from "../../generated/messages.ts";
 import { catalogue, type Entry } from "../../generated/summaries.ts";
