@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { sdkAlias } from "./explorer/sdk_alias.ts";
+import { sdkAlias } from "./web/sdk_alias.ts";
 
 /** Without recorded timings, Vitest starts with the largest files. The slowest files are small. */
 class SlowestFirst extends BaseSequencer {
@@ -12,10 +12,10 @@ class SlowestFirst extends BaseSequencer {
 }
 
 const packageTest = "sdk/js/tests/package/readme.test.ts";
-const withNodes = "explorer/tests/with_nodes";
+const withNodes = "web/tests/with_nodes";
 /** The only web UI tests with real nodes that CI runs. */
 const nodeTestsInCi = [`${withNodes}/crawl.test.ts`, `${withNodes}/journey.test.ts`];
-const globalSetup = "explorer/tests/built_pages.ts";
+const globalSetup = "web/tests/built_pages.ts";
 
 export default defineConfig({
   resolve: { alias: [sdkAlias] },
@@ -36,12 +36,8 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: "explorer",
-          include: [
-            "explorer/tests/*.test.ts",
-            "explorer/tests/!(with_nodes)/**/*.test.ts",
-            ...nodeTestsInCi,
-          ],
+          name: "web",
+          include: ["web/tests/*.test.ts", "web/tests/!(with_nodes)/**/*.test.ts", ...nodeTestsInCi],
           globalSetup,
         },
       },

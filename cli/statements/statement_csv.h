@@ -6,7 +6,7 @@
 // to 15 digits. So an organisation or object is one cell, its name in quotes and its id behind them,
 // "Harbour Exchange" (91…), and every other text begins with a word of the program's.
 //
-// The web UI writes the same file (explorer/src/ledger/statement_csv.ts).
+// The web UI writes the same file (web/src/ledger/statement_csv.ts).
 #pragma once
 
 #include <span>

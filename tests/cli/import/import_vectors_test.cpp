@@ -1,4 +1,4 @@
-// Runs tests/vectors/tables, as explorer/tests/import_vectors.test.ts does for the web UI.
+// Runs tests/vectors/tables, as web/tests/import_vectors.test.ts does for the web UI.
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>

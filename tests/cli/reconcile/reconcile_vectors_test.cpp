@@ -1,4 +1,4 @@
-// Runs tests/vectors/reconciliation, as explorer/tests/bank.test.ts does for the web UI.
+// Runs tests/vectors/reconciliation, as web/tests/bank.test.ts does for the web UI.
 #include <gtest/gtest.h>
 
 #include <array>

@@ -210,7 +210,7 @@ describePages("errors in Chinese", (pages) => {
   });
 
   test("a blocked step of a deal, and refused access to its data", async () => {
-    const recorded = JSON.parse(read("explorer/tests/recorded/deal.json"));
+    const recorded = JSON.parse(read("web/tests/recorded/deal.json"));
     const id = "ct-73y92sn9xhshpq800rm2tznc8r";
     const deal = recorded[`/v1/subjects/contract/${id}`];
     for (const blocked of [

@@ -2,7 +2,7 @@ import { defineConfig } from "vite";
 import { firstLoad } from "./first_load.ts";
 import { sdkAlias } from "./sdk_alias.ts";
 
-// While you work on the pages, a node answers: CIRCULA_NODE=http://127.0.0.1:8401 npm run dev -w explorer
+// While you work on the pages, a node answers: CIRCULA_NODE=http://127.0.0.1:8401 npm run dev -w web
 const { CIRCULA_NODE: node = "http://127.0.0.1:8401" } = process.env;
 const fromTheNode = {
   target: node,
