@@ -1,5 +1,5 @@
 # Everything but main() is a library, so that tests can run commands without a process.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp ../client/*.cpp ../readers/*.cpp ../services/*.cpp ../demo/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|allocator)\\.cpp$")
 add_library(circula_cli STATIC ${sources})
 target_link_libraries(circula_cli PUBLIC circula_flags circula_node CLI11::CLI11 PkgConfig::utf8proc csv mustache pugixml::pugixml)
@@ -32,5 +32,5 @@ endif()
 execute_process(COMMAND git describe --always --dirty --abbrev=12 --exclude=*
                 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE circula_commit
                 OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-set_source_files_properties(bench/bench_report.cpp PROPERTIES COMPILE_DEFINITIONS
+set_source_files_properties(../demo/bench/bench_report.cpp PROPERTIES COMPILE_DEFINITIONS
                             CIRCULA_COMMIT="${circula_commit}")

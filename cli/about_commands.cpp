@@ -2,13 +2,13 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
-#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/manual.h"
 #include "cli/shell/optimisation.h"
 #include "cli/shell/shell.h"
+#include "client/files/local_file.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
 #include "ledger/families.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/outcome_json.h"

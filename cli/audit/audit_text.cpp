@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <span>
 
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/columns.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/values/calendar.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_source.h"
 

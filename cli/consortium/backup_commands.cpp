@@ -6,9 +6,9 @@
 
 #include "cli/audit/node_chain.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "ledger/values/calendar.h"
 #include "node/chain/backup.h"
 #include "node/chain/node_files.h"

@@ -9,15 +9,15 @@
 #include <set>
 #include <thread>
 
-#include "cli/client/node_client.h"
 #include "cli/consortium/fictional_names.h"
 #include "cli/consortium/institutions.h"
 #include "cli/consortium/official_holidays.h"
 #include "cli/shell/free_port.h"
-#include "cli/shell/home.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
+#include "client/files/local_file.h"
+#include "client/home/home.h"
+#include "client/nodes/node_client.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/genesis_file.h"

@@ -19,8 +19,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shell/language.h"
 #include "cli/shell/process.h"
+#include "client/text/language.h"
 #include "ledger/format/genesis.h"
 #include "ledger/values/outcome.h"
 
@@ -77,7 +77,7 @@ struct Cluster {
   [[nodiscard]] std::string voter_urls() const;  // with commas
 };
 
-// Output of an `up` that somebody else waits for (cli/demo/demo_run.cpp).
+// Output of an `up` that somebody else waits for (demo/market/demo_run.cpp).
 inline constexpr std::string_view kUpLog = "up.log";
 
 using Progress = std::function<void(const std::string& step, const std::string& text)>;

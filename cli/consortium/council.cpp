@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"

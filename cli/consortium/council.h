@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/membership.h"
 

@@ -4,12 +4,12 @@
 #include <boost/json.hpp>
 
 #include "cli/consortium/member_plan.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/typed_text.h"
-#include "cli/submit/drafting.h"
 #include "cli/summaries/proposing_record.h"
+#include "client/drafts/drafting.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"

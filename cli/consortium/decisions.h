@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/names.h"
 #include "cli/consortium/council.h"
 #include "cli/summaries/decision_view.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

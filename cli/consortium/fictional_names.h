@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 #include "ledger/format/genesis.h"
 #include "ledger/members/genesis_switches.h"
 #include "ledger/members/quorum.h"

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/chain_parameter.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "ledger/members/genesis_switches.h"
 #include "ledger/values/feature.h"

@@ -3,8 +3,8 @@
 #include <boost/json.hpp>
 
 #include "cli/consortium/council.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
 #include "ledger/format/json_view.h"
 
 namespace circula::cli {

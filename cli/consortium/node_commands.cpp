@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/display/document_text.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
-#include "cli/shell/web_files.h"
+#include "client/files/local_file.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/web_files.h"
 #include "crypto/try.h"
 #include "node/chain/node_check.h"
 #include "node/chain/node_files.h"

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/node_client.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/nodes/node_client.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 
 namespace circula::cli {
 

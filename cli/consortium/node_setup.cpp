@@ -5,10 +5,10 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/json.hpp>
 
-#include "cli/shell/columns.h"
 #include "cli/shell/free_port.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/proof/trust_policy.h"

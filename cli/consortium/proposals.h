@@ -2,9 +2,9 @@
 // node has it now.
 #pragma once
 
-#include "cli/client/names.h"
 #include "cli/consortium/council.h"
 #include "cli/shell/command.h"
+#include "client/nodes/names.h"
 #include "ledger/decisions/resolution.pb.h"
 
 namespace circula::cli {

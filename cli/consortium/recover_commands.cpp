@@ -3,12 +3,12 @@
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
 #include "cli/summaries/recovery_view.h"
+#include "client/files/local_file.h"
+#include "client/home/key_store.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_view.h"

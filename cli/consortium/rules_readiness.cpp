@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis.h"
 

@@ -3,7 +3,7 @@
 
 #include <boost/json/array.hpp>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "ledger/format/genesis.pb.h"
 
 namespace circula::cli {

@@ -4,9 +4,9 @@
 #include <boost/json.hpp>
 
 #include "cli/consortium/rules_readiness.h"
-#include "cli/shell/local_file.h"
 #include "cli/submit/quiet_submission.h"
 #include "cli/submit/submission.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/decisions/resolution.pb.h"

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/draft_file.h"
-#include "cli/drafts/rules_plan.h"
+#include "client/drafts/draft_file.h"
+#include "client/drafts/rules_plan.h"
+#include "client/nodes/node_client.h"
 
 namespace circula::cli {
 

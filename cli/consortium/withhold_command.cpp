@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <map>
 
-#include "cli/client/subject_path.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
+#include "client/files/local_file.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"

@@ -4,12 +4,12 @@
 // bytes in hex. Destroying the salt makes the digest say nothing.
 #include <boost/json.hpp>
 
-#include "cli/digests/data_digest_file.h"
-#include "cli/digests/typed_reference.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
+#include "client/files/data_digest_file.h"
+#include "client/files/local_file.h"
+#include "client/files/typed_reference.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/revenue/revenue_json.h"

@@ -3,12 +3,12 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "cli/client/date_text.h"
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "ledger/families.h"
 #include "ledger/message_view.h"
 

@@ -1,6 +1,6 @@
 #include "cli/display/known_names.h"
 
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/format/subject.h"

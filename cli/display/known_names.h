@@ -6,8 +6,8 @@
 #include <map>
 #include <string>
 
-#include "cli/client/names.h"
 #include "cli/display/subject_words.h"
+#include "client/nodes/names.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/values/object_id.h"

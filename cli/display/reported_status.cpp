@@ -2,12 +2,12 @@
 
 #include <set>
 
-#include "cli/client/date_text.h"
 #include "cli/display/subject_words.h"
-#include "cli/display/terms.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/date_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

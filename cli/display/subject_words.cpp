@@ -5,13 +5,13 @@
 #include <boost/json.hpp>
 #include <vector>
 
-#include "cli/display/document_text.h"
 #include "cli/display/sheet_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "ledger/format/subject.h"
 #include "ledger/values/currency.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "cli/client/names.h"
 #include "cli/shell/text_view.h"
+#include "client/nodes/names.h"
 #include "ledger/format/subject_key.h"
 
 namespace circula::cli {

@@ -1,9 +1,9 @@
 #include "cli/display/title_text.h"
 
-#include "cli/client/date_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
+#include "client/text/date_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 
 namespace circula::cli {
 namespace {

@@ -1,8 +1,8 @@
 // What went through an account at an exchange.
-#include "cli/display/document_text.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
-#include "cli/shell/amount.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
 #include "ledger/proof/statement.h"
 
 namespace circula::cli {

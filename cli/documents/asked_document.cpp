@@ -2,12 +2,12 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/chain_feature.h"
-#include "cli/client/current_voters.h"
-#include "cli/client/proven_answer.h"
-#include "cli/client/subject_path.h"
 #include "cli/documents/document.h"
 #include "cli/shell/time_option.h"
+#include "client/nodes/chain_feature.h"
+#include "client/nodes/subject_path.h"
+#include "client/proofs/current_voters.h"
+#include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "cli/client/names.h"
 #include "cli/shell/shell.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

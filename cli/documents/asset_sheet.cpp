@@ -1,7 +1,7 @@
 #include "cli/documents/asset_sheet.h"
 
-#include "cli/display/document_text.h"
-#include "cli/shell/amount.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
 
 namespace circula::cli {
 namespace {

@@ -1,8 +1,8 @@
 // What an auditor says: everything in it is out of the report, and nothing of that is proven.
 #include "cli/documents/audit_sheet.h"
 
-#include "cli/display/document_text.h"
 #include "cli/documents/sheet.h"
+#include "client/text/document_text.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/format/json_text.h"
 #include "ledger/values/visible_text.h"

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "cli/client/witness_policy.h"
-#include "cli/display/document_text.h"
 #include "cli/documents/asset_sheet.h"
 #include "cli/documents/audit_sheet.h"
 #include "cli/documents/sheet.h"
 #include "cli/proofs/asset_report_content.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/judged_file.h"
+#include "client/nodes/witness_policy.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/proof/bundle_file.h"

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "cli/display/document_text.h"
 #include "cli/display/subject_words.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
 #include "crypto/encoding.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"

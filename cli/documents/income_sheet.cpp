@@ -1,10 +1,10 @@
 // What an organisation earned.
 #include <map>
 
-#include "cli/display/document_text.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
-#include "cli/shell/amount.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
 #include "ledger/format/json_field.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/calendar.h"

@@ -1,10 +1,10 @@
 #include "cli/documents/sheet.h"
 
-#include "cli/display/document_text.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/field_rows.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/proven_content.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "ledger/families.h"
 #include "ledger/message_view.h"

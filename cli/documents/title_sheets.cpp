@@ -1,10 +1,10 @@
 // Who holds a right, and whether a certificate stands.
-#include "cli/display/document_text.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/proven_pledges.h"
-#include "cli/shell/end_text.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
 #include "crypto/try.h"
 #include "ledger/assets/rights.h"
 #include "ledger/proof/title.h"

@@ -4,7 +4,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/current_voters.h"
+#include "client/proofs/current_voters.h"
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
 #include "crypto/try.h"

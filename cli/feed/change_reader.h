@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "ledger/format/entry.h"
 
 namespace circula::cli {

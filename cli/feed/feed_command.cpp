@@ -9,7 +9,7 @@
 #include "cli/feed/feed_sink.h"
 #include "cli/feed/postgres.h"
 #include "cli/feed/value_checker.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -2,7 +2,7 @@
 #include <boost/json.hpp>
 
 #include "cli/feed/feed_sink.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

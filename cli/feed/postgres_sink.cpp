@@ -8,7 +8,7 @@
 #include "cli/feed/feed_sink.h"
 #include "cli/feed/postgres.h"
 #include "cli/feed/sql_rows.h"
-#include "cli/shell/web_files.h"
+#include "client/text/web_files.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"

@@ -2,8 +2,8 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
-#include "cli/submit/drafting.h"
+#include "client/drafts/drafting.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
 #include "crypto/try.h"

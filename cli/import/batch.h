@@ -1,8 +1,8 @@
 // Turns the steps of one stage into drafts, and tries every record in a dry run first.
 #pragma once
 
-#include "cli/drafts/draft_file.h"
 #include "cli/import/planning.h"
+#include "client/drafts/draft_file.h"
 
 namespace circula::cli::importing {
 

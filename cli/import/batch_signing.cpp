@@ -2,10 +2,10 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/proven_answer.h"
-#include "cli/shell/language.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "node/messages/message_json.h"
 

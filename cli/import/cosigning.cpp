@@ -1,13 +1,13 @@
 // `circula import sign`: signs another party's drafts after one review, and submits those that are complete.
 #include <boost/json.hpp>
 
-#include "cli/client/key_directory.h"
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_review.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/files/local_file.h"
+#include "client/nodes/key_directory.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
 #include "node/messages/message_json.h"

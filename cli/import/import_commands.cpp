@@ -5,21 +5,21 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
-#include "cli/client/chain_feature.h"
-#include "cli/client/names.h"
-#include "cli/digests/data_digest_file.h"
 #include "cli/import/batch_signing.h"
-#include "cli/import/deposit_selection.h"
 #include "cli/import/import_report.h"
 #include "cli/import/import_words.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/tables/refusal.h"
-#include "cli/tables/vocabulary.h"
+#include "client/files/data_digest_file.h"
+#include "client/files/local_file.h"
+#include "client/nodes/chain_feature.h"
+#include "client/nodes/names.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "crypto/utf8.h"
+#include "readers/imports/deposit_selection.h"
+#include "readers/tables/refusal.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli::importing {
 namespace {

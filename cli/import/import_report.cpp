@@ -4,10 +4,10 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
-#include "cli/display/terms.h"
 #include "cli/import/import_words.h"
-#include "cli/shell/language.h"
+#include "client/nodes/names.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 
 namespace circula::cli::importing {
 namespace {

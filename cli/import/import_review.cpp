@@ -4,9 +4,9 @@
 
 #include <boost/json.hpp>
 
-#include "cli/display/terms.h"
 #include "cli/import/import_words.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
 #include "ledger/values/amount_text.h"

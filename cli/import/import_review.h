@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "cli/drafts/draft_file.h"
 #include "cli/import/planning.h"
+#include "client/drafts/draft_file.h"
 
 namespace circula::cli::importing {
 

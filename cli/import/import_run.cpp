@@ -5,8 +5,8 @@
 
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_words.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"

@@ -4,11 +4,11 @@
 
 #include <boost/json.hpp>
 
-#include "cli/display/terms.h"
-#include "cli/shell/language.h"
-#include "cli/tables/refusal.h"
-#include "cli/tables/vocabulary.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 #include "ledger/values/text.h"
+#include "readers/tables/refusal.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli::importing {
 namespace {

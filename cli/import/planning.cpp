@@ -3,7 +3,7 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
-#include "cli/display/document_text.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/imports/cell_text.h"

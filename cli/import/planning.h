@@ -1,8 +1,8 @@
 // Plans a sheet against the ledger. The node supplies only the state: the records are built here, from the file.
 #pragma once
 
-#include "cli/client/node_client.h"
-#include "cli/import/import_sheet.h"
+#include "client/nodes/node_client.h"
+#include "readers/imports/import_sheet.h"
 
 namespace circula::cli::importing {
 

@@ -2,10 +2,10 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
-#include "cli/digests/data_digest_file.h"
-#include "cli/metering/contract_batch.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/language.h"
+#include "client/drafts/contract_batch.h"
+#include "client/files/data_digest_file.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/trade/settlement.pb.h"

@@ -4,14 +4,14 @@
 #include <cstdio>
 #include <fstream>
 
-#include "cli/metering/contract_batch.h"
-#include "cli/metering/key_table.h"
-#include "cli/metering/log_review.h"
-#include "cli/metering/log_time.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/drafts/contract_batch.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "readers/logs/key_table.h"
+#include "readers/logs/log_review.h"
+#include "readers/logs/log_time.h"
 
 namespace circula::cli {
 namespace {

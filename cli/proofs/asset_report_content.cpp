@@ -1,13 +1,13 @@
 #include "cli/proofs/asset_report_content.h"
 
-#include "cli/client/date_text.h"
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
 #include "cli/statements/statement_csv.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 #include "ledger/values/currency.h"
 
 namespace circula::cli {

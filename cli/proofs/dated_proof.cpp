@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cli/shell/end_text.h"
+#include "client/text/end_text.h"
 #include "ledger/assets/rights.pb.h"
 
 namespace circula::cli {

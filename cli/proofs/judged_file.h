@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "cli/client/current_voters.h"
 #include "cli/proofs/policy_of_then.h"
+#include "client/proofs/current_voters.h"
 
 namespace circula::cli {
 

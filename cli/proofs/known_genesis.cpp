@@ -1,7 +1,7 @@
 #include "cli/proofs/known_genesis.h"
 
-#include "cli/client/policy_file.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/proofs/policy_file.h"
 #include "ledger/format/genesis_file.h"
 
 namespace circula::cli {

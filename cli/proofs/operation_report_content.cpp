@@ -1,12 +1,12 @@
 // An operation's report as text, JSON, CSV and the values of its document.
 #include <fmt/core.h>
 
-#include "cli/client/date_text.h"
-#include "cli/display/document_text.h"
 #include "cli/proofs/operation_report.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
 #include "cli/statements/statement_csv.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/unit_price.h"
 

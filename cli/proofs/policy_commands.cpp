@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/node_client.h"
-#include "cli/client/policy_file.h"
 #include "cli/proofs/known_genesis.h"
 #include "cli/proofs/policy_of_then.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/nodes/node_client.h"
+#include "client/proofs/policy_file.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/witness/witness_config.h"

@@ -2,8 +2,8 @@
 
 #include <limits>
 
-#include "cli/client/policy_file.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/proofs/policy_file.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <set>
 
-#include "cli/client/proven_answer.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
 #include "ledger/message_view.h"

@@ -12,9 +12,9 @@
 #include <string>
 #include <string_view>
 
-#include "cli/client/node_client.h"
 #include "cli/display/known_names.h"
 #include "cli/display/title_text.h"
+#include "client/nodes/node_client.h"
 #include "ledger/proof/bundle.h"
 
 namespace circula::cli {

@@ -4,17 +4,17 @@
 #include <boost/json.hpp>
 #include <cctype>
 
-#include "cli/client/date_text.h"
-#include "cli/client/node_client.h"
-#include "cli/client/witness_policy.h"
 #include "cli/display/fields_text.h"
 #include "cli/display/sheet_text.h"
-#include "cli/display/terms.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/proven_pledges.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/statements/statement_csv.h"
+#include "client/nodes/node_client.h"
+#include "client/nodes/witness_policy.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
 #include "ledger/values/outcome.h"

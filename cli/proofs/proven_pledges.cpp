@@ -4,7 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/display/title_text.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/assets/rights.h"
 #include "ledger/format/json_view.h"

@@ -5,10 +5,10 @@
 #include <optional>
 #include <span>
 
-#include "cli/client/proven_answer.h"
-#include "cli/client/subject_path.h"
-#include "cli/shell/language.h"
 #include "cli/shell/time_option.h"
+#include "client/nodes/subject_path.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
 

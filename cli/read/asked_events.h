@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 #include "crypto/policy.h"
 #include "ledger/state/log_index.h"
 

@@ -2,15 +2,15 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
-#include "cli/client/node_client.h"
-#include "cli/client/subject_path.h"
-#include "cli/digests/data_digest_file.h"
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/files/data_digest_file.h"
+#include "client/nodes/names.h"
+#include "client/nodes/node_client.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 

@@ -4,10 +4,10 @@
 #include <boost/json.hpp>
 #include <map>
 
-#include "cli/client/date_text.h"
-#include "cli/client/proven_answer.h"
-#include "cli/shell/language.h"
 #include "cli/shell/time_option.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/json_view.h"
 

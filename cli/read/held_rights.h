@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "cli/client/names.h"
 #include "cli/display/title_text.h"
+#include "client/nodes/names.h"
 #include "crypto/policy.h"
 
 namespace circula::cli {

@@ -4,18 +4,18 @@
 #include <boost/json.hpp>
 #include <optional>
 
-#include "cli/client/names.h"
-#include "cli/client/proven_answer.h"
-#include "cli/client/subject_path.h"
 #include "cli/display/fields_text.h"
 #include "cli/display/reported_status.h"
-#include "cli/display/terms.h"
 #include "cli/documents/asked_document.h"
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/title_restriction.h"
 #include "cli/shell/end_option.h"
-#include "cli/shell/language.h"
+#include "client/nodes/names.h"
+#include "client/nodes/subject_path.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"

@@ -8,17 +8,17 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/node_client.h"
-#include "cli/portal/token.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
 #include "cli/shell/write_web_file.h"
+#include "client/files/local_file.h"
+#include "client/home/key_store.h"
+#include "client/nodes/node_client.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "crypto/try.h"
 #include "node/http/session.h"
+#include "services/portal/token.h"
 
 namespace circula::cli {
 namespace {

@@ -3,15 +3,15 @@
 #include <boost/json.hpp>
 #include <map>
 
-#include "cli/client/subject_path.h"
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/amount.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/organisation_code.h"

@@ -1,8 +1,8 @@
 // `circula tasks`: displays the pending actions that a node reports.
 #pragma once
 
-#include "cli/client/names.h"
 #include "cli/shell/command.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

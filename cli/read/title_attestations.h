@@ -1,7 +1,7 @@
 // The standards and attestations in `circula title`.
 #pragma once
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {

@@ -4,8 +4,8 @@
 #include <boost/json.hpp>
 
 #include "cli/display/subject_words.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "node/messages/message_json.h"
 
 namespace circula::cli {

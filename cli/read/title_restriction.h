@@ -4,7 +4,7 @@
 #include <boost/json/object.hpp>
 #include <string>
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/proven_answer.h"
-#include "cli/display/document_text.h"
-#include "cli/shell/language.h"
 #include "cli/statements/proven_statement.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
 
 namespace circula::cli::bank {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "cli/client/names.h"
-#include "cli/reconcile/comparison.h"
+#include "client/nodes/names.h"
+#include "readers/statements/comparison.h"
 
 namespace circula::cli::bank {
 

@@ -2,16 +2,16 @@
 #include <algorithm>
 #include <set>
 
-#include "cli/client/date_text.h"
-#include "cli/client/proven_answer.h"
 #include "cli/reconcile/report.h"
-#include "cli/reconcile/statement_file.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
-#include "cli/tables/refusal.h"
-#include "cli/tables/vocabulary.h"
+#include "client/files/local_file.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "readers/statements/statement_file.h"
+#include "readers/tables/refusal.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli {
 namespace bank {

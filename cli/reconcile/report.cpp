@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/client/date_text.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/tables/refusal.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
+#include "readers/tables/refusal.h"
 
 namespace circula::cli::bank {
 namespace {

@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/digests/data_digest_file.h"
 #include "cli/records/asset_description.h"
 #include "cli/records/record_kind.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
+#include "client/files/data_digest_file.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 

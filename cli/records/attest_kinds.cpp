@@ -5,7 +5,7 @@
 
 #include "cli/records/attest_fields.h"
 #include "cli/records/quality_scores.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

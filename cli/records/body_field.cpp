@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/digests/data_digest_file.h"
-#include "cli/digests/typed_reference.h"
-#include "cli/display/document_text.h"
-#include "cli/display/terms.h"
 #include "cli/shell/time_option.h"
-#include "cli/shell/typed_text.h"
+#include "client/files/data_digest_file.h"
+#include "client/files/typed_reference.h"
+#include "client/text/document_text.h"
+#include "client/text/terms.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/json_field.h"

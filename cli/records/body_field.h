@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/client/names.h"
 #include "cli/shell/command.h"
+#include "client/nodes/names.h"
 
 namespace google::protobuf {
 class EnumDescriptor;

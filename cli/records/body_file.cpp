@@ -5,10 +5,10 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
-#include "cli/display/document_text.h"
 #include "cli/records/deal_amount.h"
 #include "cli/shell/end_option.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/document_text.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
 

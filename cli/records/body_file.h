@@ -7,8 +7,8 @@
 
 #include <string>
 
-#include "cli/client/names.h"
-#include "cli/submit/drafting.h"
+#include "client/drafts/drafting.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

@@ -3,11 +3,11 @@
 #include <boost/json.hpp>
 #include <utility>
 
-#include "cli/client/proven_answer.h"
-#include "cli/client/subject_path.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/language.h"
 #include "cli/summaries/name_proofs.h"
+#include "client/nodes/subject_path.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/values/currency.h"
 

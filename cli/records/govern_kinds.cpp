@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "node/chain/invite.h"

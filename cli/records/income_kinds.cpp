@@ -2,8 +2,8 @@
 #include <fmt/core.h>
 
 #include "cli/records/record_kind.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/language.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

@@ -6,12 +6,12 @@
 #include <limits>
 #include <set>
 
-#include "cli/client/chain_feature.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
 #include "cli/records/tariff_file.h"
 #include "cli/shell/shell.h"
+#include "client/nodes/chain_feature.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/market/delivery_mode.pb.h"

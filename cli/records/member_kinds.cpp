@@ -2,8 +2,8 @@
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
-#include "cli/shell/key_store.h"
 #include "cli/shell/shell.h"
+#include "client/home/key_store.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/signing.h"

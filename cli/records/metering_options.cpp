@@ -7,7 +7,7 @@
 
 #include "cli/records/deal_amount.h"
 #include "cli/records/tariff_file.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"

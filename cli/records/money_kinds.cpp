@@ -1,10 +1,10 @@
 // Records 18 FUNDS_IN, 19 HOLD and 29 PAYOUT. Settling is in income_kinds.cpp.
 #include <boost/json.hpp>
 
-#include "cli/digests/typed_reference.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/payout_accounts.h"
 #include "cli/records/record_kind.h"
+#include "client/files/typed_reference.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/feature.h"

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/digests/typed_reference.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/typed_text.h"
+#include "client/files/local_file.h"
+#include "client/files/typed_reference.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/private_file.h"

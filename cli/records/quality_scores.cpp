@@ -5,10 +5,10 @@
 #include <charconv>
 #include <cmath>
 
-#include "cli/shell/typed_text.h"
-#include "cli/tables/sheet.h"
-#include "cli/tables/vocabulary.h"
+#include "client/text/typed_text.h"
 #include "crypto/try.h"
+#include "readers/tables/sheet.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli {
 namespace {

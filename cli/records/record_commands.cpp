@@ -3,17 +3,17 @@
 #include <boost/json.hpp>
 #include <deque>
 
-#include "cli/digests/typed_reference.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/command.h"
 #include "cli/shell/duration.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/submit/rules_submission.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/files/local_file.h"
+#include "client/files/typed_reference.h"
+#include "client/home/key_store.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/nearest_name.h"

@@ -7,13 +7,13 @@
 #include <boost/json.hpp>
 #include <sstream>
 
-#include "cli/display/document_text.h"
 #include "cli/records/body_file.h"
 #include "cli/records/deal_amount.h"
 #include "cli/shell/end_option.h"
-#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
-#include "cli/shell/typed_text.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
+#include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
 #include "ledger/format/json_field.h"

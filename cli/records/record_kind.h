@@ -14,7 +14,7 @@
 
 #include "cli/records/body_field.h"
 #include "cli/shell/command.h"
-#include "cli/submit/drafting.h"
+#include "client/drafts/drafting.h"
 #include "ledger/values/feature.h"
 
 namespace google::protobuf {

@@ -4,9 +4,9 @@
 #include <boost/json/object.hpp>
 #include <string_view>
 
-#include "cli/tables/reading.h"
 #include "ledger/market/tariff.pb.h"
 #include "ledger/values/outcome.h"
+#include "readers/tables/reading.h"
 
 namespace circula::cli {
 

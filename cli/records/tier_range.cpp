@@ -2,7 +2,7 @@
 
 #include <re2/re2.h>
 
-#include "cli/tables/vocabulary.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli {
 

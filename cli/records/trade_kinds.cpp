@@ -1,18 +1,18 @@
 // Records 17 CONTRACT, 20 DELIVERY and 22 ACCEPTANCE.
 #include <boost/json.hpp>
 
-#include "cli/connector/deal.h"
 #include "cli/records/asset_description.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/end_option.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"
+#include "services/connector/deal.h"
 
 namespace circula::cli {
 namespace {

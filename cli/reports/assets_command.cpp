@@ -1,9 +1,9 @@
 // report assets: fetches the proofs of an asset report, and writes it as text, JSON, CSV or a document.
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
 #include "cli/proofs/asset_report_content.h"
 #include "cli/reports/report_proofs.h"
+#include "client/nodes/names.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
+#include "client/files/local_file.h"
+#include "client/nodes/names.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "node/api/dcat_ranges.h"
 

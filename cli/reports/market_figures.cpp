@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 
 namespace circula::cli {
 namespace {

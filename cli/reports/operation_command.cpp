@@ -1,5 +1,5 @@
 // report operation: fetches the proofs of an operation's yearly report, and writes it as text, JSON, CSV or a document.
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 
 #include "cli/reports/report_proofs.h"
 #include "crypto/try.h"

@@ -1,11 +1,11 @@
 #include "cli/reports/report_proofs.h"
 
-#include "cli/client/current_voters.h"
-#include "cli/client/proven_answer.h"
-#include "cli/display/document_text.h"
-#include "cli/shell/language.h"
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
+#include "client/proofs/current_voters.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/document_text.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -2,17 +2,17 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
-#include "cli/client/subject_path.h"
 #include "cli/display/subject_words.h"
-#include "cli/display/terms.h"
-#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/statements/statement_csv.h"
+#include "client/files/local_file.h"
+#include "client/nodes/names.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

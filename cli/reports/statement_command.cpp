@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/proven_answer.h"
 #include "cli/display/reported_status.h"
 #include "cli/display/sheet_text.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/document.h"
 #include "cli/proofs/proof_details.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/statements/proven_statement.h"
 #include "cli/statements/recomputed_income.h"
 #include "cli/statements/statement_calls.h"
@@ -20,6 +16,10 @@
 #include "cli/statements/statement_journal.h"
 #include "cli/statements/statement_period.h"
 #include "cli/statements/statement_subjects.h"
+#include "client/files/local_file.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 

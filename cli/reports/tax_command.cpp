@@ -2,18 +2,18 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/date_text.h"
-#include "cli/client/names.h"
 #include "cli/display/subject_words.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "cli/statements/statement_csv.h"
 #include "cli/statements/statement_period.h"
+#include "client/files/local_file.h"
+#include "client/nodes/names.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "client/text/terms.h"
 #include "crypto/try.h"
 #include "ledger/values/currency.h"
 

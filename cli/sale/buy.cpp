@@ -2,19 +2,19 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "cli/client/date_text.h"
-#include "cli/client/subject_path.h"
-#include "cli/display/terms.h"
 #include "cli/records/deal_amount.h"
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/typed_text.h"
-#include "cli/submit/approver.h"
+#include "client/drafts/approver.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/amount.h"
+#include "client/text/date_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
+#include "client/text/typed_text.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

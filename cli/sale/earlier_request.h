@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/sale/party.h"
-#include "cli/submit/inbox.h"
+#include "client/drafts/inbox.h"
 
 namespace circula::cli {
 

@@ -6,9 +6,9 @@
 #include <boost/json.hpp>
 #include <cstdlib>
 
-#include "cli/client/proven_answer.h"
 #include "cli/records/record_kind.h"
-#include "cli/shell/quoted_text.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

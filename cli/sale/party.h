@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/client/names.h"
-#include "cli/submit/drafting.h"
+#include "client/drafts/drafting.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

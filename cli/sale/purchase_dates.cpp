@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "cli/shell/end_option.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/end_text.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "ledger/trade/contract_terms.h"
 

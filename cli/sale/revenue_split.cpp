@@ -5,7 +5,7 @@
 #include <boost/json.hpp>
 #include <optional>
 
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -3,16 +3,16 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "cli/client/chain_feature.h"
 #include "cli/sale/earlier_request.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
 #include "cli/shell/problem.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/submit/approval_records.h"
-#include "cli/submit/approver.h"
 #include "cli/submit/quiet_submission.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/drafts/approver.h"
+#include "client/nodes/chain_feature.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "node/runtime/clock.h"
 

@@ -3,22 +3,22 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/client/date_text.h"
-#include "cli/connector/config.h"
-#include "cli/connector/publish.h"
 #include "cli/records/tariff_file.h"
 #include "cli/sale/revenue_split.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/typed_text.h"
+#include "client/files/local_file.h"
+#include "client/text/amount.h"
+#include "client/text/date_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/format/canonical.h"
+#include "services/connector/config.h"
+#include "services/connector/publish.h"
 
 namespace circula::cli {
 namespace {

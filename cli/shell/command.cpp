@@ -1,7 +1,7 @@
 #include "cli/shell/command.h"
 
 #include "cli/shell/command_line.h"
-#include "cli/shell/typed_text.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 
 namespace circula::cli {

@@ -1,11 +1,11 @@
-// context list|use|show|add|set: whose keys act and which node is asked (cli/shell/home.h).
+// context list|use|show|add|set: whose keys act and which node is asked (client/home/home.h).
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/passwords.h"
 #include "cli/shell/shell.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 
 namespace circula::cli {

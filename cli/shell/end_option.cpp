@@ -1,7 +1,7 @@
 #include "cli/shell/end_option.h"
 
-#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -1,9 +1,9 @@
 #include "cli/shell/help.h"
 
-#include "cli/shell/columns.h"
 #include "cli/shell/command_index.h"
-#include "cli/shell/language.h"
 #include "cli/shell/terminal.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

@@ -3,10 +3,10 @@
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
-#include "cli/shell/external_key.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/home/external_key.h"
+#include "client/home/key_store.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/signing.h"

@@ -4,7 +4,7 @@
 
 #include "cli/shell/command_index.h"
 #include "cli/shell/command_line.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/shell/fingerprint.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/format/genesis.h"

@@ -1,6 +1,6 @@
 #include "cli/shell/optimisation.h"
 
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 

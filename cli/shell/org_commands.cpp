@@ -4,12 +4,12 @@
 #include <map>
 
 #include "cli/shell/command.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/member.h"
 #include "cli/shell/typed_address.h"
-#include "cli/shell/typed_text.h"
+#include "client/files/local_file.h"
+#include "client/home/key_store.h"
+#include "client/text/language.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/genesis.h"

@@ -3,10 +3,10 @@
 #include <boost/json.hpp>
 #include <sstream>
 
-#include "cli/shell/external_key.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/remedy.h"
+#include "client/home/external_key.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "node/messages/message_json.h"
 
 namespace circula::cli {

@@ -4,8 +4,8 @@
 #include <boost/json/fwd.hpp>
 #include <string>
 
-#include "cli/shell/language.h"
 #include "cli/shell/terminal.h"
+#include "client/text/language.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {

@@ -20,8 +20,8 @@
 #include <system_error>
 #include <thread>
 
-#include "cli/shell/local_file.h"
 #include "cli/shell/tarball.h"
+#include "client/files/local_file.h"
 
 namespace circula::cli {
 namespace {

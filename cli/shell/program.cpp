@@ -9,11 +9,11 @@
 
 #include "cli/shell/command_line.h"
 #include "cli/shell/help.h"
-#include "cli/shell/language.h"
 #include "cli/shell/language_choice.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/passwords.h"
-#include "cli/shell/quoted_text.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/openssl.h"
 
 namespace circula::cli {

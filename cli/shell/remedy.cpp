@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

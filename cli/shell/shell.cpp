@@ -2,10 +2,10 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
 #include "cli/shell/language_choice.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/passwords.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/private_file.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"

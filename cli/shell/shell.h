@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "cli/shell/command.h"
-#include "cli/shell/home.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/terminal.h"
+#include "client/home/home.h"
 #include "crypto/policy.h"
 
 namespace circula::cli {

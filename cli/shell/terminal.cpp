@@ -1,5 +1,5 @@
 #include "cli/shell/terminal.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 
 #include <termios.h>
 #include <unistd.h>
@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

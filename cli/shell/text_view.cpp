@@ -4,9 +4,9 @@
 #include <boost/json.hpp>
 #include <charconv>
 
-#include "cli/shell/amount.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/message_view.h"
 #include "ledger/values/calendar.h"

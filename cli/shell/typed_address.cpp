@@ -3,8 +3,8 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
+#include "client/text/language.h"
 #include "node/peers/host_port.h"
 
 namespace circula::cli {

@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/web_files.h"
+#include "client/text/web_files.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 

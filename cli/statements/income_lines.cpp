@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <limits>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "ledger/format/json_view.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/calendar.h"

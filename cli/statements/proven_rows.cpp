@@ -4,8 +4,8 @@
 #include <boost/json.hpp>
 #include <limits>
 
-#include "cli/client/proven_answer.h"
-#include "cli/client/subject_path.h"
+#include "client/nodes/subject_path.h"
+#include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
 
 namespace circula::cli {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "crypto/policy.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/proof/statement_rows.h"

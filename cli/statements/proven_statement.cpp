@@ -2,11 +2,11 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/proven_answer.h"
 #include "cli/display/sheet_text.h"
-#include "cli/shell/language.h"
 #include "cli/statements/account_lines.h"
 #include "cli/statements/income_lines.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 namespace {

@@ -4,13 +4,13 @@
 #include <boost/json.hpp>
 #include <map>
 
-#include "cli/client/names.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/summary.h"
 #include "cli/summaries/telling.h"
+#include "client/nodes/names.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/market/tariff.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/organisation_code.h"
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "cli/client/names.h"
+#include "client/nodes/names.h"
 #include "ledger/format/subject_key.h"
 
 namespace circula::cli {

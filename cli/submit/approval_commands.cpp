@@ -5,19 +5,19 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/proven_answer.h"
 #include "cli/shell/command.h"
-#include "cli/shell/key_store.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/typed_text.h"
 #include "cli/submit/approval_records.h"
-#include "cli/submit/drafting.h"
-#include "cli/submit/inbox.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/drafts/drafting.h"
+#include "client/drafts/inbox.h"
+#include "client/files/local_file.h"
+#include "client/home/key_store.h"
+#include "client/proofs/proven_answer.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/typed_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 

@@ -2,8 +2,8 @@
 
 #include <boost/json.hpp>
 
-#include "cli/submit/drafting.h"
 #include "cli/submit/quiet_submission.h"
+#include "client/drafts/drafting.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/approvals/approval.h"

@@ -1,17 +1,17 @@
-// draft show|merge: drafts on their way (cli/drafts/draft_file.h). The commands that begin one are in
+// draft show|merge: drafts on their way (client/drafts/draft_file.h). The commands that begin one are in
 // record_commands.cpp.
 #include <boost/json.hpp>
 
-#include "cli/drafts/draft_file.h"
-#include "cli/drafts/rules_plan.h"
 #include "cli/shell/command.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/text_view.h"
-#include "cli/submit/drafting.h"
 #include "cli/summaries/genesis_view.h"
 #include "cli/summaries/shown_draft.h"
+#include "client/drafts/draft_file.h"
+#include "client/drafts/drafting.h"
+#include "client/drafts/rules_plan.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/genesis_file.h"

@@ -2,8 +2,8 @@
 
 #include <boost/json.hpp>
 
-#include "cli/submit/drafting.h"
 #include "cli/submit/submission.h"
+#include "client/drafts/drafting.h"
 #include "crypto/try.h"
 
 namespace circula::cli {

@@ -1,8 +1,8 @@
 // Submissions that are one step of a longer command, and print no result of their own.
 #pragma once
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/draft_file.h"
+#include "client/drafts/draft_file.h"
+#include "client/nodes/node_client.h"
 
 namespace circula::cli {
 

@@ -3,10 +3,10 @@
 #include <boost/json.hpp>
 #include <set>
 
-#include "cli/client/names.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/nodes/names.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/genesis.h"

@@ -1,8 +1,8 @@
 // New rules as a node has them: what is agreed, and what the step waits for.
 #pragma once
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/rules_plan.h"
+#include "client/drafts/rules_plan.h"
+#include "client/nodes/node_client.h"
 
 namespace circula::cli {
 

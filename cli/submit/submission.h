@@ -6,11 +6,11 @@
 #include <map>
 #include <string>
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/draft_file.h"
 #include "cli/shell/command.h"
-#include "cli/submit/outbox.h"
 #include "cli/summaries/telling.h"
+#include "client/drafts/draft_file.h"
+#include "client/drafts/outbox.h"
+#include "client/nodes/node_client.h"
 
 namespace circula::cli {
 

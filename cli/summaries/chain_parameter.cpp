@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "cli/shell/amount.h"
 #include "cli/shell/duration.h"
-#include "cli/shell/language.h"
 #include "cli/summaries/summary.h"
+#include "client/text/amount.h"
+#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/assets/title.pb.h"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/names.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/summary.h"
+#include "client/nodes/names.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/organisation_code.h"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/shell/home.h"
+#include "client/home/home.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/envelope.pb.h"
 #include "ledger/format/genesis.pb.h"

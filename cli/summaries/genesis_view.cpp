@@ -6,13 +6,13 @@
 #include <set>
 #include <vector>
 
-#include "cli/client/node_client.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "cli/summaries/chain_parameter.h"
 #include "cli/summaries/summary.h"
+#include "client/nodes/node_client.h"
+#include "client/text/columns.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "ledger/assets/title.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/json_field.h"

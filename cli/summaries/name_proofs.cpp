@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/client/current_voters.h"
+#include "client/proofs/current_voters.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
 #include "ledger/proof/bundle.h"

@@ -6,9 +6,9 @@
 
 #include <optional>
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/draft_file.h"
 #include "cli/summaries/summary.h"
+#include "client/drafts/draft_file.h"
+#include "client/nodes/node_client.h"
 #include "crypto/policy.h"
 
 namespace circula::cli {

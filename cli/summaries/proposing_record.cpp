@@ -2,10 +2,10 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/language.h"
 #include "cli/shell/problem.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/decision_view.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"

@@ -6,9 +6,9 @@
 
 #include <string>
 
-#include "cli/client/node_client.h"
-#include "cli/drafts/draft_file.h"
-#include "cli/shell/home.h"
+#include "client/drafts/draft_file.h"
+#include "client/home/home.h"
+#include "client/nodes/node_client.h"
 #include "ledger/format/envelope.pb.h"
 
 namespace circula::cli {

@@ -1,9 +1,9 @@
 #include "cli/summaries/recovery_view.h"
 
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/decision_view.h"
 #include "cli/summaries/summary.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "ledger/format/recovery.h"
 
 namespace circula::cli {

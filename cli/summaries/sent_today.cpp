@@ -3,7 +3,7 @@
 #include <chrono>
 #include <filesystem>
 
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/proof/receipt.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/shell/home.h"
+#include "client/home/home.h"
 #include "ledger/format/envelope.pb.h"
 
 namespace circula::cli {

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/client/date_text.h"
 #include "cli/display/fields_text.h"
-#include "cli/shell/columns.h"
-#include "cli/shell/language.h"
 #include "cli/shell/problem.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/consequences.h"
 #include "cli/summaries/decision_view.h"
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/sent_today.h"
 #include "cli/summaries/state_notes.h"
+#include "client/text/columns.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"

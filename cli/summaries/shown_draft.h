@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/names.h"
-#include "cli/drafts/draft_file.h"
 #include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
+#include "client/drafts/draft_file.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

@@ -3,9 +3,9 @@
 #include <boost/json.hpp>
 #include <set>
 
-#include "cli/display/terms.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
 #include "ledger/assets/title.h"
 #include "ledger/money/frozen.h"
 #include "ledger/sharing/catalogue_content.h"

@@ -6,14 +6,14 @@
 #include <boost/json.hpp>
 #include <charconv>
 
-#include "cli/client/date_text.h"
-#include "cli/client/names.h"
-#include "cli/display/terms.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/end_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
-#include "cli/shell/web_files.h"
+#include "client/nodes/names.h"
+#include "client/text/amount.h"
+#include "client/text/date_text.h"
+#include "client/text/end_text.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
+#include "client/text/web_files.h"
 #include "crypto/encoding.h"
 #include "ledger/families.h"
 #include "ledger/message_view.h"

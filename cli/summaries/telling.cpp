@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "cli/drafts/dry_run.h"
-#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "cli/summaries/decision_view.h"
+#include "client/drafts/dry_run.h"
+#include "client/text/language.h"
 #include "ledger/values/organisation_code.h"
 
 namespace circula::cli {

@@ -4,8 +4,8 @@
 #include <boost/json/array.hpp>
 #include <memory>
 
-#include "cli/client/names.h"
 #include "cli/summaries/name_proofs.h"
+#include "client/nodes/names.h"
 
 namespace circula::cli {
 

@@ -7,7 +7,7 @@
 
 #include "cli/documents/document.h"
 #include "cli/proofs/proof_details.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/note.h"
 #include "crypto/tlog_proof.h"
 #include "ledger/proof/proof_json.h"

@@ -4,7 +4,7 @@
 #include <openssl/x509v3.h>
 
 #include "cli/shell/command.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/key_file.h"
 #include "crypto/openssl.h"
 #include "crypto/try.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/bench/bench_target.h"
 #include "crypto/ed25519.h"
+#include "demo/bench/bench_target.h"
 #include "node/chain/config.h"
 #include "tests/e2e/circula_process.h"
 #include "tests/ledger/scratch_directory.h"

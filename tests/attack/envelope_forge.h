@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/bench/bench_workload.h"
 #include "crypto/ed25519.h"
+#include "demo/bench/bench_workload.h"
 #include "ledger/format/envelope.pb.h"
 
 namespace circula::attack {

@@ -6,7 +6,7 @@
 #include <string>
 #include <thread>
 
-#include "cli/bench/bench_load.h"
+#include "demo/bench/bench_load.h"
 #include "tests/attack/consortium.h"
 
 namespace circula::attack {

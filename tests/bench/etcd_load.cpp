@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/bench/bench_report.h"
+#include "demo/bench/bench_report.h"
 #include "etcd_kv.grpc.pb.h"
 
 namespace circula::bench {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/generator/generator_draw.h"
 #include "crypto/ed25519.h"
+#include "demo/generator/generator_draw.h"
 #include "ledger/format/envelope.h"
 
 namespace circula::bench {

@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <optional>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
 #include "node/http/http_client.h"
 #include "tests/attack/draw.h"

@@ -2,10 +2,10 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
-#include "cli/connector/config.h"
-#include "cli/portal/config.h"
 #include "cli/shell/command_index.h"
 #include "node/chain/config.h"
+#include "services/connector/config.h"
+#include "services/portal/config.h"
 #include "tests/ledger/kept_text.h"
 #include "tests/paths.h"
 

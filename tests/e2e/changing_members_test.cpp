@@ -2,9 +2,9 @@
 // lost, and the pauses are told.
 #include <algorithm>
 
-#include "cli/bench/bench_workload.h"
 #include "cli/consortium/cluster.h"
 #include "crypto/key_file.h"
+#include "demo/bench/bench_workload.h"
 #include "node/http/http_client.h"
 #include "tests/e2e/client_load.h"
 #include "tests/e2e/consortium.h"

@@ -7,7 +7,7 @@
 #include <random>
 #include <stdexcept>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
 #include "node/http/http_client.h"
 

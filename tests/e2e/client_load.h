@@ -21,7 +21,7 @@
 #include <thread>
 #include <vector>
 
-#include "cli/bench/bench_workload.h"
+#include "demo/bench/bench_workload.h"
 #include "tests/e2e/log_copy.h"
 
 namespace circula::e2e {

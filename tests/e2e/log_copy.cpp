@@ -6,7 +6,7 @@
 #include <set>
 #include <stdexcept>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "node/http/http_client.h"
 
 namespace circula::e2e {

@@ -9,7 +9,7 @@
 #include <functional>
 #include <thread>
 
-#include "cli/client/node_client.h"
+#include "client/nodes/node_client.h"
 #include "node/http/http_client.h"
 #include "tests/ledger/scratch_directory.h"
 

@@ -1,6 +1,6 @@
 // Gateway logs, plain or compressed, with each way of identifying the contract.
-#include "cli/metering/log_file.h"
-#include "cli/metering/log_line.h"
+#include "readers/logs/log_file.h"
+#include "readers/logs/log_line.h"
 #include "tests/fuzz/memory_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

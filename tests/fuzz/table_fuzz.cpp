@@ -1,9 +1,9 @@
 // CSV, workbooks and JSON, as `circula reconcile` and `circula import` read them.
 #include <cstdlib>
 
-#include "cli/import/source_table.h"
-#include "cli/reconcile/statement_file.h"
 #include "crypto/utf8.h"
+#include "readers/imports/source_table.h"
+#include "readers/statements/statement_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace circula;

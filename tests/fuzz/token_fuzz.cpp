@@ -1,8 +1,8 @@
 // A connector's tokens: as they arrive, and as "HEADER\nCLAIMS" with a valid signature, which any stranger can make.
 #include <cstdlib>
 
-#include "cli/connector/token.h"
 #include "crypto/encoding.h"
+#include "services/connector/token.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace circula::crypto;

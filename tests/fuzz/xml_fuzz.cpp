@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-#include "cli/reconcile/statement_file.h"
+#include "readers/statements/statement_file.h"
 
 namespace {
 

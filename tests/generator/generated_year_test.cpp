@@ -8,9 +8,9 @@
 #include <memory>
 #include <set>
 
-#include "cli/generator/generator_ledger_year.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "demo/generator/generator_ledger_year.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"

@@ -5,10 +5,10 @@
 #include <boost/json.hpp>
 #include <iostream>
 
-#include "cli/import/import_sheet.h"
-#include "cli/reconcile/statement_file.h"
-#include "cli/tables/table_file.h"
 #include "crypto/encoding.h"
+#include "readers/imports/import_sheet.h"
+#include "readers/statements/statement_file.h"
+#include "readers/tables/table_file.h"
 
 namespace circula::cli {
 namespace {

@@ -1,7 +1,7 @@
 // `circula audit` of a node's directory.
 #include "cli/audit/audit_text.h"
 #include "cli/documents/audit_sheet.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"

@@ -1,5 +1,5 @@
 // What `circula bench` calls lost, and what it does not.
-#include "cli/bench/bench_lookup.h"
+#include "demo/bench/bench_lookup.h"
 
 #include <gtest/gtest.h>
 

@@ -4,9 +4,9 @@
 #include <fstream>
 #include <numeric>
 
-#include "cli/bench/bench_lookup.h"
-#include "cli/bench/bench_report.h"
-#include "cli/bench/bench_target.h"
+#include "demo/bench/bench_lookup.h"
+#include "demo/bench/bench_report.h"
+#include "demo/bench/bench_target.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::cli {

@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/node/api_server.h"

@@ -6,10 +6,10 @@
 #include <future>
 #include <sstream>
 
-#include "cli/demo/demo_directory.h"
-#include "cli/demo/demo_report.h"
-#include "cli/demo/demo_suggestions.h"
 #include "cli/shell/command_line.h"
+#include "demo/market/demo_directory.h"
+#include "demo/market/demo_report.h"
+#include "demo/market/demo_suggestions.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/scratch_directory.h"
 

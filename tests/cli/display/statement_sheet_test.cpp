@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "cli/client/names.h"
 #include "cli/display/sheet_text.h"
+#include "client/nodes/names.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/ledger/trade_chain.h"
 

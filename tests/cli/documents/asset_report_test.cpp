@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "cli/documents/document.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/proof/trust_policy.h"

@@ -6,8 +6,8 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
-#include "cli/display/document_text.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/proof/trust_policy.h"

@@ -1,4 +1,4 @@
-#include "cli/drafts/draft_file.h"
+#include "client/drafts/draft_file.h"
 
 #include <gtest/gtest.h>
 

@@ -4,11 +4,11 @@
 #include <boost/json.hpp>
 #include <regex>
 
-#include "cli/client/date_text.h"
 #include "cli/display/fields_text.h"
-#include "cli/shell/language.h"
-#include "cli/shell/local_file.h"
-#include "cli/shell/web_files.h"
+#include "client/files/local_file.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "client/text/web_files.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/proof/trust_policy.h"

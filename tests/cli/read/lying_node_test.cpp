@@ -4,9 +4,9 @@
 #include <boost/json.hpp>
 #include <sstream>
 
-#include "cli/client/names.h"
-#include "cli/shell/local_file.h"
 #include "cli/submit/submission.h"
+#include "client/files/local_file.h"
+#include "client/nodes/names.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/format/genesis_file.h"

@@ -7,7 +7,7 @@
 
 #include "cli/shell/command_line.h"
 #include "cli/shell/process.h"
-#include "cli/shell/web_files.h"
+#include "client/text/web_files.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "tests/cli/command_run.h"

@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "cli/drafts/draft_file.h"
 #include "cli/shell/program.h"
+#include "client/drafts/draft_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/assets/reg_order.pb.h"

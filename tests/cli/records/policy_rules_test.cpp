@@ -5,7 +5,7 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/amount.h"
+#include "client/text/amount.h"
 #include "crypto/try.h"
 
 namespace circula::cli::testing {

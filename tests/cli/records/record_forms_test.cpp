@@ -7,7 +7,7 @@
 
 #include "cli/records/record_kind.h"
 #include "cli/shell/end_option.h"
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 #include "node/messages/catalogue.h"
 #include "tests/ledger/kept_text.h"
 #include "tests/paths.h"

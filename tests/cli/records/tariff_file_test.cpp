@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <re2/re2.h>
 
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "ledger/market/tariff.h"
 #include "tests/crypto/vectors.h"
 #include "tests/paths.h"

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/sale/party.h"
-#include "cli/shell/end_text.h"
+#include "client/text/end_text.h"
 
 namespace circula::cli {
 namespace {

@@ -5,10 +5,10 @@
 #include <set>
 #include <sstream>
 
-#include "cli/shell/columns.h"
 #include "cli/shell/command_index.h"
 #include "cli/shell/command_line.h"
 #include "cli/shell/optimisation.h"
+#include "client/text/columns.h"
 #include "ledger/values/organisation_code.h"
 #include "tests/cli/command_run.h"
 

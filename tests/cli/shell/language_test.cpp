@@ -1,4 +1,4 @@
-#include "cli/shell/language.h"
+#include "client/text/language.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "cli/display/fields_text.h"
 #include "cli/shell/command.h"
 #include "cli/shell/command_line.h"
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 #include "ledger/storage/directory.h"
 #include "ledger/storage/durable_file.h"
 #include "node/chain/config.h"

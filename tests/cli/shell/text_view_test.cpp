@@ -8,7 +8,7 @@
 #include <set>
 #include <sstream>
 
-#include "cli/shell/quoted_text.h"
+#include "client/text/quoted_text.h"
 
 namespace circula::cli::testing {
 namespace {

@@ -6,10 +6,10 @@
 #include <regex>
 #include <set>
 
-#include "cli/shell/local_file.h"
 #include "cli/statements/statement_camt.h"
 #include "cli/statements/statement_csv.h"
 #include "cli/statements/statement_journal.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/proof/trust_policy.h"

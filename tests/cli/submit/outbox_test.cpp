@@ -1,4 +1,4 @@
-#include "cli/submit/outbox.h"
+#include "client/drafts/outbox.h"
 
 #include <gtest/gtest.h>
 

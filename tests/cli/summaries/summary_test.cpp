@@ -7,11 +7,11 @@
 #include <sstream>
 #include <utility>
 
-#include "cli/shell/language.h"
-#include "cli/shell/quoted_text.h"
 #include "cli/summaries/consequences.h"
 #include "cli/summaries/shown_draft.h"
 #include "cli/summaries/state_notes.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "cli/proofs/policy_of_then.h"
-#include "cli/shell/local_file.h"
+#include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/assets/certificate.pb.h"

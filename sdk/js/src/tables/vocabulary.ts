@@ -1,4 +1,4 @@
-// The word lists, patterns and limits that the binary uses too. The files of this folder mirror cli/tables.
+// The word lists, patterns and limits that the binary uses too. The files of this folder mirror readers/tables.
 
 import { vocabulary } from "../generated/table_vocabulary.ts";
 import { currencyDecimals } from "../generated/values.ts";

@@ -1,0 +1,68 @@
+// `circula connector`: the seller's commands.
+#include "cli/services/store_commands.h"
+#include "crypto/try.h"
+#include "services/common/host.h"
+#include "services/connector/service.h"
+#include "services/connector/token.h"
+
+namespace circula::cli {
+namespace connector {
+namespace {
+
+Result<int> run_connector(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto config, read_config(home, arguments.text("config")));
+  if (config.origin.empty() && home.settings.profile == "production" && home.settings.clock != "scripted")
+    return error(Code::E_CONFIG,
+                 "a delivery would record an address that no buyer can reach; set the connector's public URL",
+                 "http.origin");
+  CIRCULA_TRY(const auto chain_id, chain_of(home));
+  CIRCULA_TRY(auto nodes, service::prepare(shell, home, config, "connector"));
+  Site site{std::move(config), home, chain_id, std::move(nodes)};
+  CIRCULA_TRY(serve(site, shell.terminal()));
+  return 0;
+}
+
+constexpr Option kConfigOption = {
+    "--config", "FILE",
+    "Connector configuration in TOML (default: connector.toml in the home, if it exists)"};
+constexpr Option kServeOptions[] = {kConfigOption};
+constexpr Option kPublishOptions[] = {
+    {"FILE", "", "File to deliver; it is copied", Take::kValue, true},
+    {"--for", "ID", "Product, asset, catalogue entry or contract that the file is for", Take::kValue, true},
+    {"--product-version", "N", "Publish it for this version of the product (default: the newest)"},
+    {"--month", "MONTH", "Deliver it for one milestone of each contract, due in this month, such as 2026-03"},
+    {"--date", "DAY", "Deliver it for one milestone of each contract, due on this day, such as 2026-03-14"},
+    {"--milestone", "N", "Deliver it for this milestone of the contract"},
+    kConfigOption,
+};
+constexpr Option kStoredIdOption = {
+    "--for", "ID", "Select the files of this product, asset, catalogue entry or contract (default: all)"};
+constexpr Option kListOptions[] = {kStoredIdOption, kConfigOption};
+constexpr Option kWithdrawOptions[] = {
+    {"FILE", "", "Name or digest of the file, as `circula connector list` prints it", Take::kValue, true},
+    kStoredIdOption,
+    kConfigOption,
+};
+
+const Command kConnectorCommands[] = {
+    {"connector run", "Deliver files and authorise API calls, in the foreground", kServeOptions,
+     &run_connector, "--config connector.toml",
+     "The connector signs with the home's system key, and logs to stderr. See docs/guides/delivery.md."},
+    {"connector publish", "Copy a file into the connector's store", kPublishOptions, &publish_for_connector,
+     "buses.csv --for pd-3c9x2m",
+     "A running connector delivers it to every funded order that awaits it. Earlier deliveries keep their "
+     "files."},
+    {"connector list", "List the published files", kListOptions, &list_publications, "--for pd-3c9x2m"},
+    {"connector withdraw", "Stop serving a published file", kWithdrawOptions, &withdraw_publications,
+     "salaries.csv",
+     "Buyers to whom it was delivered lose access too, and running downloads are interrupted. To undo this, "
+     "publish the file again."},
+};
+
+}  // namespace
+}  // namespace connector
+
+std::span<const Command> connector_commands() { return connector::kConnectorCommands; }
+
+}  // namespace circula::cli

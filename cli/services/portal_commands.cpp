@@ -1,0 +1,221 @@
+// `circula portal`: the operator's commands.
+#include <boost/json.hpp>
+
+#include "cli/shell/problem.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "crypto/encoding.h"
+#include "ledger/storage/directory.h"
+#include "services/common/host.h"
+#include "services/common/jwt.h"
+#include "services/portal/backup.h"
+#include "services/portal/disclosures.h"
+#include "services/portal/erasure.h"
+#include "services/portal/server.h"
+
+namespace circula::cli {
+namespace portal {
+namespace {
+
+struct Installation {
+  Home home;
+  Config config;
+  crypto::Digest chain_id;
+
+  [[nodiscard]] StoreOwner owner() const { return {crypto::to_hex(chain_id.view()), home.settings.oid}; }
+};
+
+Result<Installation> installation_of(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto config, read_config(home, arguments.text("config")));
+  CIRCULA_TRY(const auto chain_id, service::chain_of(home));
+  return Installation{std::move(home), std::move(config), chain_id};
+}
+
+Result<void> fill_defaults(Config& config, const Home& home, Shell& shell) {
+  if (config.public_node.empty()) {
+    CIRCULA_TRY(const auto urls, config.nodes.empty() ? shell.url() : config.nodes);
+    const auto origin = node::secure_origin(urls.substr(0, urls.find(',')));
+    if (!origin) return error(Code::E_CONFIG, origin.error().detail, "public_node");
+    config.public_node = *origin;
+  }
+  if (!config.origin.empty() && config.public_node.starts_with("http:"))
+    return error(Code::E_CONFIG,
+                 UserMessage("members cannot reach the node at {}; set its public URL", config.public_node),
+                 "public_node");
+  if (config.name.empty()) config.name = home.settings.name.empty() ? home.settings.oid : home.settings.name;
+  if (config.name_en.empty()) config.name_en = config.name;
+  if (config.invitation_en.empty()) config.invitation_en = config.invitation;
+  return {};
+}
+
+Result<int> run_portal(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto installed, installation_of(shell, arguments));
+  const Home& home = installed.home;
+  Config& config = installed.config;
+  CIRCULA_TRY(fill_defaults(config, home, shell));
+  CIRCULA_TRY(const auto model, service::prepare(shell, home, config, "portal"));
+  CIRCULA_TRY(const auto store, Store::open(config.store, installed.owner()));
+  CIRCULA_TRY([[maybe_unused]] const auto lock,
+              ledger::DirectoryLock::take(ledger::system_disk(), config.store));
+  CIRCULA_TRY(store->remove_orphans());
+  const std::uint64_t cache_seconds = config.cache_seconds;
+  Site site{std::move(config),
+            installed.chain_id,
+            home.settings.oid,
+            std::ranges::count(home.settings.kinds, "exchange") != 0,
+            *store,
+            Nodes(model, std::chrono::seconds(3), cache_seconds)};
+  CIRCULA_TRY(serve(site, model, shell));
+  return 0;
+}
+
+Result<int> copy_portal(Shell& shell, const Arguments& arguments, bool is_restore) {
+  CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
+  const std::string backup = arguments.text("DIR"), &store = installed.config.store,
+                    &to = is_restore ? store : backup;
+  CIRCULA_TRY(const auto copied, copy_store(is_restore ? Source::kBackup : Source::kStore,
+                                            is_restore ? backup : store, to, installed.owner()));
+  std::string text = tr("{} Copied the portal's data to {}\n  Documents: {}\n  Messages: {}\n",
+                        copied.damaged.empty() ? shell.terminal().good() : shell.terminal().attention(), to,
+                        copied.documents, copied.messages);
+  if (is_restore)
+    text += tr("Repeat every erasure that is newer than the backup, and then start the portal.\n");
+  shell.answer("portal_copy",
+               {{"directory", to},
+                {"documents", copied.documents},
+                {"messages", copied.messages},
+                {"damaged", boost::json::value_from(copied.damaged)}},
+               text);
+  for (const std::string& path : copied.damaged)
+    shell.terminal().complain(
+        tr("warning: {} is missing, unreadable or damaged, and was not copied; put a good copy into {}\n",
+           path, store + "/files"));
+  return copied.damaged.empty() ? 0 : exit_code(Code::E_DIGEST);
+}
+
+struct Erasable {
+  std::string_view option;
+  int (*erase)(Sql&, const std::string&);
+  std::vector<UploadUse> (*uploads)(Sql&, const std::string&) = nullptr;
+};
+constexpr Erasable kErasables[] = {{"document", &erase_document},
+                                   {"thread", &erase_thread, &uploads_of_thread},
+                                   {"application", &erase_application},
+                                   {"organisation", &erase_organisation, &uploads_of_organisation}};
+
+struct Erasure {
+  int rows = 0;
+  std::vector<UploadUse> kept = {};  // without `used_by` if the ledger could not be searched
+};
+
+Result<void> search_ledger(Shell& shell, const Config& config, std::vector<UploadUse>& uploads) {
+  if (uploads.empty()) return {};
+  CIRCULA_TRY(const auto model,
+              config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
+  NodeClient client = model.for_service(shell, std::chrono::seconds(20));
+  return find_disclosures(client, uploads);
+}
+
+Result<Erasure> erase_rows(Shell& shell, const Config& config, Store& store, const Erasable& target,
+                           const std::string& id) {
+  Erasure erasure;
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    erasure.rows = target.erase(sql, id);
+    if (target.uploads != nullptr) erasure.kept = target.uploads(sql, id);
+    return {};
+  }));
+  if (target.uploads == nullptr) return erasure;
+  if (const auto searched = search_ledger(shell, config, erasure.kept); !searched) {
+    shell.terminal().complain(
+        tr("warning: no upload was erased, because a record may disclose it and the ledger cannot be read: "
+           "{}\nRepeat the command when a node responds.\n",
+           searched.error().detail));
+    return erasure;
+  }
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    erasure.rows += erase_unused_uploads(sql, id, erasure.kept);
+    return {};
+  }));
+  std::erase_if(erasure.kept, [](const UploadUse& upload) { return upload.used_by.empty(); });
+  return erasure;
+}
+
+void report_erasure(Shell& shell, const Erasure& erasure) {
+  std::string text = tr("{} Erased from the portal. Items: {}\nEarlier backups still contain them.\n",
+                        shell.terminal().good(), erasure.rows);
+  boost::json::array kept, unchecked;
+  for (const UploadUse& upload : erasure.kept) {
+    if (upload.used_by.empty()) {
+      unchecked.emplace_back(upload.digest);
+      continue;
+    }
+    kept.push_back(boost::json::object{{"digest", upload.digest}, {"of", upload.used_by}});
+    text += tr("Kept a document of {}. To erase it too, use --document {}\n", upload.used_by, upload.digest);
+  }
+  shell.answer("portal_erasure", {{"erased", erasure.rows}, {"kept", kept}, {"unchecked", unchecked}}, text);
+}
+
+Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
+  const auto is_given = [&](const Erasable& one) { return arguments.has(one.option); };
+  if (std::ranges::count_if(kErasables, is_given) != 1)
+    return error(Code::E_USAGE,
+                 "specify exactly one of --document, --thread, --application and --organisation");
+  const Erasable& target = *std::ranges::find_if(kErasables, is_given);
+  const std::string id = arguments.text(target.option);
+  CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
+  if (!exists(Store::database_in(installed.config.store)))
+    return error(Code::E_FILE,
+                 UserMessage("{} is not a portal's store or a complete backup", installed.config.store));
+  CIRCULA_TRY(const auto store, Store::open(installed.config.store, installed.owner()));
+  CIRCULA_TRY(
+      const bool is_confirmed,
+      shell.terminal().confirm("", tr("Erase {} from the portal? This cannot be undone", quoted_text(id))));
+  if (!is_confirmed) return error(Code::E_USAGE, "nothing was erased");
+  CIRCULA_TRY(const auto erasure, erase_rows(shell, installed.config, *store, target, id));
+  // Also after an interrupted erasure, which left nothing to delete.
+  CIRCULA_TRY(store->purge(Store::Waits::kYes));
+  if (erasure.rows == 0 && erasure.kept.empty())
+    return error(Code::E_NOT_FOUND, UserMessage("the portal has nothing to erase for {}", quoted_text(id)));
+  report_erasure(shell, erasure);
+  return 0;
+}
+
+constexpr Option kPortalConfigOption = {
+    "--config", "FILE", "Portal configuration in TOML (default: portal.toml in the home, if it exists)"};
+constexpr Option kRunOptions[] = {kPortalConfigOption};
+constexpr Option kBackupOptions[] = {{"DIR", "", "New or empty directory for the backup", Take::kValue, true},
+                                     kPortalConfigOption};
+constexpr Option kRestoreOptions[] = {{"DIR", "", "Directory of the backup", Take::kValue, true},
+                                      kPortalConfigOption};
+constexpr Option kEraseOptions[] = {
+    {"--document", "DIGEST", "Erase every copy of this file, and refuse it in future"},
+    {"--thread", "ID", "Erase the messages of this thread"},
+    {"--application", "KEY", "Erase this application, with its licence, contact and thread"},
+    {"--organisation", "CODE",
+     "Erase this organisation's uploads, messages, applications, key names and preferences"},
+    kPortalConfigOption};
+
+const Command kPortalCommands[] = {
+    {"portal run", "Run the portal in the foreground", kRunOptions, &run_portal, "--config portal.toml",
+     "The portal reads the ledger with the home's system key, and logs to stderr. See "
+     "docs/operations/portal.md."},
+    {"portal backup", "Copy the portal's data, even while it runs", kBackupOptions,
+     [](Shell& shell, const Arguments& arguments) { return copy_portal(shell, arguments, false); },
+     "/backups/portal-2026-03-01"},
+    {"portal restore", "Restore a backup into an empty store", kRestoreOptions,
+     [](Shell& shell, const Arguments& arguments) { return copy_portal(shell, arguments, true); },
+     "/backups/portal-2026-03-01"},
+    {"portal erase", "Erase a document, thread, application or organisation from the portal", kEraseOptions,
+     &erase_from_portal, "--organisation 91350100M000100Y43",
+     "The portal can keep running. The ledger does not change. Only --document erases a file that a record "
+     "discloses."},
+};
+
+}  // namespace
+}  // namespace portal
+
+std::span<const Command> portal_commands() { return portal::kPortalCommands; }
+
+}  // namespace circula::cli

@@ -1,0 +1,181 @@
+#include "cli/services/recipient.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <thread>
+
+#include "client/nodes/subject_path.h"
+#include "client/text/language.h"
+#include "crypto/try.h"
+#include "ledger/entitlements.h"
+#include "services/connector/address.h"
+#include "services/connector/problems.h"
+#include "services/connector/store.h"
+
+namespace circula::cli::connector {
+namespace {
+
+// Long enough for a clock that is behind, and short enough to be of little use to a thief.
+constexpr Seconds kRequestTokenSeconds = 300;
+
+Result<std::string> only_contract_of(NodeClient& client, const std::string& own, const std::string& id) {
+  CIRCULA_TRY(client.open_session());
+  CIRCULA_TRY(const auto contracts,
+              client.get_all("/v1/related?kind=contract&limit=1000&to=org/" + own, "subjects"));
+  std::vector<std::string> found;
+  for (const boost::json::value& item : contracts) {
+    const boost::json::object& fields = object_at(object_in(item), "fields");
+    const bool matches = text_at(fields, "product") == id || text_at(fields, "listing") == id;
+    if (matches && text_at(fields, "buyer") == own && text_at(fields, "status") != "terminated")
+      found.push_back(text_at(object_in(item), "id"));
+  }
+  if (found.size() == 1) return found.front();
+  if (found.empty())
+    return error(Code::E_NOT_FOUND,
+                 UserMessage("you have no contract for {}; select the buyer's home, or name a licence", id));
+  return error(Code::E_USAGE, UserMessage("you have {} contracts for {}; name one, such as {}", found.size(),
+                                          id, found.back()));
+}
+
+// A system key is meant for programs, and revoking it disturbs nobody's signatures.
+Result<ledger::KeyHandle> token_key(NodeClient& client, const Home& home, const Arguments& arguments) {
+  if (arguments.has("key")) return find_key(client.shell(), home, arguments.text("key"));
+  const std::vector<std::string> usages{"system", "cdo", "officer", "finance"};
+  CIRCULA_TRY(const auto own, keys_for(home, usages));
+  std::vector<crypto::PublicKey> keys;
+  for (const StoredKey& key : own) {
+    if (keys.size() < ledger::kEntitlementQuestionsMax) keys.push_back(key.key);
+  }
+  CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, keys, Freshness::kAny));
+  for (std::size_t at = 0; at < keys.size(); ++at) {
+    if (check_allowed(object_in(array_at(answer, "keys")[at]))) return open_key(client.shell(), own[at].path);
+  }
+  return check_allowed(object_in(array_at(answer, "keys").front())).error();
+}
+
+Result<boost::json::object> connector_answer(const Result<node::HttpReply>& reply) {
+  if (!reply) return connector_failure(reply.error());
+  boost::system::error_code failed;
+  const boost::json::value body = boost::json::parse(reply->body, failed);
+  if (reply->status != 200 || failed || !body.is_object()) return connector_refusal(*reply);
+  return body.get_object();
+}
+
+}  // namespace
+
+Result<std::string> named_deal(Names& names, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, names.client().shell().home());
+  CIRCULA_TRY(const auto id, names.object(arguments.id("ID")));
+  if (id.starts_with("pd-") || id.starts_with("as-") || id.starts_with("ls-"))
+    return only_contract_of(names.client(), home.settings.oid, id);
+  CIRCULA_TRY(deal_key(id));
+  return id;
+}
+
+Result<void> await_files(NodeClient& client, const std::string& id, std::chrono::seconds patience) {
+  const auto deadline = std::chrono::steady_clock::now() + patience;
+  for (bool is_first = true;; is_first = false) {
+    CIRCULA_TRY(const auto answer, ask_entitlements(client, {&id, 1}, {}, Freshness::kAny));
+    const boost::json::object& entitlement = object_in(array_at(answer, "entitlements").front());
+    auto allowed = check_allowed(object_at(entitlement, "files"));
+    if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS &&
+        flag_at(object_at(entitlement, "api"), "allowed"))
+      return error(Code::E_SCOPE_EXCEEDS,
+                   UserMessage("{} is for an API, not a file; create a key with `circula token {}`", id, id));
+    if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed;
+    if (std::chrono::steady_clock::now() >= deadline)
+      return error(Code::E_NOT_DELIVERED,
+                   UserMessage("{}; ask the seller whether its connector is running and has the file",
+                               allowed.error().detail));
+    if (is_first) client.shell().terminal().note(tr("Waiting for the seller's connector to deliver"));
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  }
+}
+
+Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto chain_id, chain_of(home));
+  CIRCULA_TRY(auto deal, prove_deal(client, id));
+  if (deal.recipient != home.settings.oid)
+    return error(Code::E_ROLE,
+                 UserMessage("only {} receives the data of {}; select its home with --home or --ctx",
+                             Names(client, home).described(deal.recipient), id));
+  CIRCULA_TRY(auto key, token_key(client, home, arguments));
+  return Recipient(client, arguments, std::move(deal), chain_id, std::move(key));
+}
+
+Result<std::string> Recipient::token(Scope scope, Seconds lifetime_s, Seconds before_s) const {
+  const Seconds now_s = wall_seconds();
+  return sign_token({deal_.id, scope, now_s, now_s + lifetime_s, before_s}, chain_id_, key_);
+}
+
+Result<node::HttpClient*> Recipient::connector() {
+  if (connector_) return &*connector_;
+  node::HttpClientOptions options;
+  CIRCULA_TRY(options.url, find_connector(*client_, deal_, *arguments_));
+  options.timeout = std::chrono::seconds(70);  // the connector may have to hash the file again
+  options.body_bytes_max = std::size_t{1} << 20;
+  CIRCULA_TRY(connector_, node::HttpClient::make(std::move(options)));
+  return &*connector_;
+}
+
+Result<node::HttpHeaders> Recipient::authorisation(Scope scope, Seconds before_s) const {
+  CIRCULA_TRY(const auto text, token(scope, kRequestTokenSeconds, before_s));
+  return node::HttpHeaders{{"Authorization", "Bearer " + text}};
+}
+
+Result<boost::json::object> Recipient::access() {
+  CIRCULA_TRY(auto* http, connector());
+  CIRCULA_TRY(const auto headers, authorisation());
+  return connector_answer(http->get("/v1/access", headers));
+}
+
+Result<void> Recipient::revoke(Seconds before_s) {
+  CIRCULA_TRY(auto* http, connector());
+  CIRCULA_TRY(const auto headers, authorisation(Scope::kRevoke, before_s));
+  CIRCULA_TRY(connector_answer(http->post("/v1/revocations", "", "", headers)));
+  return {};
+}
+
+Result<boost::json::object> Recipient::chosen_file(const boost::json::object& access) const {
+  std::uint64_t last = 0;
+  for (const auto& [n, delivery] : deal_.deliveries) {
+    if (deal_.delivered_file(n) != nullptr) last = n;
+  }
+  CIRCULA_TRY(const auto wanted, arguments_->number("milestone", last));
+  for (const boost::json::value& item : array_at(access, "files")) {
+    if (number_at(object_in(item), "milestone") != wanted) continue;
+    CIRCULA_TRY(check_file_name(text_at(object_in(item), "name")));
+    return object_in(item);
+  }
+  if (std::ranges::count(array_at(access, "withdrawn"), boost::json::value(wanted)) != 0)
+    return withdrawn_file();
+  return error(
+      Code::E_NOT_DELIVERED,
+      UserMessage(
+          "the connector offers no file for milestone {} of {}; check --milestone, or contact the provider",
+          wanted, deal_.id));
+}
+
+std::string file_path_of(const boost::json::object& file) {
+  return fmt::format("{}/{}", number_at(file, "milestone"), percent_encoded(text_at(file, "name")));
+}
+
+Error connector_refusal(const node::HttpReply& reply) {
+  if (!reply.headers.contains("circula-code"))
+    return error(Code::E_UNAVAILABLE, UserMessage("the connector's address returned HTTP {}; check it with "
+                                                  "the provider, and pass another with --connector",
+                                                  reply.status));
+  Error refusal = error_of_problem(reply.status, reply.body);
+  if (refusal.code == Code::E_UNAVAILABLE || refusal.code == Code::E_QUOTA || refusal.code == Code::E_SESSION)
+    refusal.detail = UserMessage("{}; try again, or contact the provider", refusal.detail);
+  return refusal;
+}
+
+Error connector_failure(const Error& failure) {
+  return error(failure.code, UserMessage("the connector cannot be reached: {}; try again, or ask the "
+                                         "provider for its address and pass it with --connector",
+                                         failure.detail));
+}
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,206 @@
+#include "client/drafts/contract_batch.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <thread>
+
+#include "cli/submit/submission.h"
+#include "client/text/language.h"
+#include "client/text/quoted_text.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/canonical.h"
+#include "ledger/metering/usage.h"
+#include "node/messages/message_json.h"
+
+namespace circula::cli {
+namespace {
+
+enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
+
+// A dry run takes 64 records.
+constexpr std::size_t kStepsPerDryRun = 32;
+constexpr std::size_t kStepsPerEnvelope = 250;
+
+Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const> steps) {
+  CIRCULA_TRY(auto model, draft.decode());
+  ledger::proto::Record& record = model.front();
+  draft.records.clear();
+  for (const ContractStep* step : steps) {
+    for (std::uint64_t earlier = 0; const Bytes& body : step->bodies) {
+      record.set_nonce(std::string(crypto::random_fixed<ledger::ShortId>().text()));
+      record.set_body(std::string(crypto::as_text(body)));
+      record.clear_expects();
+      if (step->expected_version) {
+        CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, step->contract.id));
+        ledger::proto::Expectation& expected = *record.add_expects();
+        expected.set_subject(ledger::contract_key(id));
+        expected.set_version(*step->expected_version + earlier++);
+      }
+      draft.records.push_back(ledger::serialise_canonical(record));
+    }
+  }
+  return draft;
+}
+
+Result<boost::json::object> post_batch(NodeClient& client, DraftFile draft, BatchPass pass) {
+  if (pass == BatchPass::kSubmit) {
+    CIRCULA_TRY(const auto home, client.shell().home());
+    CIRCULA_TRY(sign_with_own_keys(client.shell(), home, draft));
+  } else {
+    CIRCULA_TRY(const auto keys, draft.required());
+    for (const PublicKey& key : keys) draft.signatures[key] = Signature{};
+  }
+  CIRCULA_TRY(const auto envelope, draft.seal());
+  const std::string target =
+      (pass == BatchPass::kSubmit ? "/v1/records?wait=final&chain=" : "/v1/dryrun?chain=") +
+      crypto::to_hex(draft.chain_id.view());
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  while (std::chrono::steady_clock::now() < deadline) {
+    auto answer = client.post_bytes(target, envelope);
+    if (!answer &&
+        (answer.error().code != Code::E_QUOTA ||
+         std::chrono::steady_clock::now() + std::chrono::seconds(answer.error().retry_after_s) >= deadline))
+      return answer;
+    if (answer && (pass == BatchPass::kDryRun || text_at(*answer, "status") == "final")) return answer;
+    std::this_thread::sleep_for(answer || answer.error().retry_after_s <= 1
+                                    ? std::chrono::milliseconds(100)
+                                    : std::chrono::seconds(answer.error().retry_after_s));
+  }
+  return error(Code::E_TIMEOUT, "the records are not final yet; run the command again, which is safe");
+}
+
+Result<void> note_refusals(const boost::json::array& outcomes, std::span<ContractStep* const> steps) {
+  std::size_t at = 0;
+  for (ContractStep* step : steps) {
+    for (const std::size_t end = at + step->bodies.size(); at < end; ++at) {
+      if (at == outcomes.size())
+        return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
+      const boost::json::object& outcome = object_in(outcomes[at]);
+      const Code code = ledger::code_from_name(text_at(outcome, "code")).value_or(Code::E_UNAVAILABLE);
+      if (code != Code::E_OK && !step->refusal) step->refusal = error(code, node::detail_at(outcome));
+    }
+  }
+  return {};
+}
+
+Result<void> send_steps(Names& names, const Arguments& arguments, const RecordInput& record,
+                        std::span<ContractStep> all, BatchPass pass) {
+  std::vector<ContractStep*> pending;
+  for (ContractStep& step : all) {
+    if (is_pending_step(step)) pending.push_back(&step);
+  }
+  if (pending.empty()) return {};
+  DraftingOptions options;
+  options.author_key = arguments.text("key");
+  options.signers = arguments.list("signer");
+  options.lifetime_ms = 3'600'000;  // a delayed total would replace a newer one
+  options.dry_run = false;
+  NodeClient& client = names.client();
+  CIRCULA_TRY(const auto model, draft_record(client.shell(), client, names, record, options));
+  const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
+  for (std::size_t at = 0; at < pending.size(); at += size) {
+    const auto steps = std::span(pending).subspan(at, std::min(size, pending.size() - at));
+    CIRCULA_TRY(auto draft, draft_of_steps(model.draft, steps));
+    CIRCULA_TRY(const auto answer, post_batch(client, std::move(draft), pass));
+    CIRCULA_TRY(note_refusals(array_at(answer, "records"), steps));
+  }
+  return {};
+}
+
+// Refusals come first, because a long list is cut short.
+std::string steps_text(Names& names, const ContractBatch& batch, const std::string& own) {
+  constexpr std::size_t kListedMax = 50;
+  std::string text = batch.summary;
+  std::size_t listed = 0;
+  for (const bool is_refused : {true, false}) {
+    for (const ContractStep& step : batch.steps) {
+      if (step.refusal.has_value() != is_refused || ++listed > kListedMax) continue;
+      const MeteredContract& contract = step.contract;
+      text += fmt::format(
+          "  {}  {}  {}\n", code_text(short_id(contract.id)),
+          names.described(code_text(contract.buyer == own ? contract.seller : contract.buyer)), step.figure);
+      if (step.refusal)
+        text += fmt::format("    {}: {}\n", ledger::name(step.refusal->code),
+                            shown_sentence(translated(step.refusal->detail)));
+    }
+  }
+  return listed > kListedMax
+             ? text + tr("  Further contracts: {}. Use --json to list all.\n", listed - kListedMax)
+             : text;
+}
+
+boost::json::object step_json(const ContractStep& step, bool is_dry_run) {
+  boost::json::object row = step.facts;
+  row["contract"] = step.contract.id;
+  row["milestone"] = step.contract.milestone;
+  row["status"] = is_dry_run ? "ready" : "submitted";
+  if (step.bodies.empty()) row["status"] = "unchanged";
+  if (step.refusal) {
+    row["status"] = "refused";
+    row["code"] = ledger::name(step.refusal->code);
+    node::put_detail(row, step.refusal->detail);
+  }
+  return row;
+}
+
+}  // namespace
+
+RecordInput count_record() {
+  return {
+      ledger::kRecordUsage, 1, {{"count", boost::json::object()}}, {"system", "finance", "cdo", "officer"}};
+}
+
+Result<void> add_count(ContractStep& step, std::uint64_t units, const std::optional<Digest>& log) {
+  CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, step.contract.id));
+  ledger::proto::Usage body;
+  ledger::proto::UsageCount& count = *body.mutable_count();
+  count.set_contract(std::string(id.text()));
+  count.set_milestone(step.contract.milestone);
+  count.set_units(units);
+  if (log) {
+    count.set_final(true);
+    count.mutable_log()->set_suite(1);
+    count.mutable_log()->set_digest(std::string(log->text()));
+  }
+  step.bodies.push_back(ledger::serialise_canonical(body));
+  return {};
+}
+
+Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps,
+                          const std::optional<PublicKey>& author) {
+  Arguments arguments;
+  if (author) arguments.set("key", {crypto::to_hex(author->view())});
+  CIRCULA_TRY(send_steps(names, arguments, record, steps, BatchPass::kDryRun));
+  return send_steps(names, arguments, record, steps, BatchPass::kSubmit);
+}
+
+Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch) {
+  constexpr int kExitRefused = 4;
+  Shell& shell = names.client().shell();
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kDryRun));
+  bool is_dry_run = arguments.has("dry-run");
+  if (!is_dry_run && !batch.question.empty() && shell.terminal().has_person() &&
+      std::ranges::any_of(batch.steps, is_pending_step)) {
+    CIRCULA_TRY(const bool agrees,
+                shell.terminal().confirm_typed(steps_text(names, batch, home.settings.oid), batch.question));
+    is_dry_run = !agrees;
+  }
+  if (!is_dry_run) {
+    CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kSubmit));
+  }
+  boost::json::array& rows = batch.facts["contracts"].emplace_array();
+  std::map<std::string, std::size_t> by_status;
+  for (const ContractStep& step : batch.steps)
+    ++by_status[text_at(rows.emplace_back(step_json(step, is_dry_run)).get_object(), "status")];
+  const std::size_t unchanged = by_status["unchanged"], refused = by_status["refused"];
+  const std::string totals = is_dry_run ? tr("Nothing was submitted. Ready: {}; unchanged: {}; refused: {}\n",
+                                             by_status["ready"], unchanged, refused)
+                                        : tr("Submitted: {}; unchanged: {}; refused: {}\n",
+                                             by_status["submitted"], unchanged, refused);
+  shell.answer(batch.schema, batch.facts, steps_text(names, batch, home.settings.oid) + totals);
+  return refused == 0 ? 0 : kExitRefused;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,58 @@
+// Submits one step for each of many contracts, and reports the results.
+//
+// It keeps no outbox and no receipts: the ledger accepts a final count or a settlement only once, and repeating a
+// running total changes nothing. After an interruption, the user runs the command again.
+#pragma once
+
+#include <boost/json/object.hpp>
+
+#include "client/drafts/drafting.h"
+#include "client/nodes/metered_contracts.h"
+
+namespace circula::cli {
+
+inline constexpr Option kBatchDryRun = {"--dry-run", "", "Show the result without submitting anything",
+                                        Take::kFlag};
+inline constexpr Option kBatchKey = {"--key", "KEY",
+                                     "Use this key from the home as the author (name or public key)"};
+inline constexpr Option kBatchSigner = {
+    "--signer", "KEY", "Also sign with this key from the home: @org:usage or a public key", Take::kList};
+
+struct ContractStep {
+  MeteredContract contract;
+  std::string figure = {};         // for the terminal
+  boost::json::object facts = {};  // for --json
+  std::vector<Bytes> bodies = {};  // at most 2; none if the ledger is up to date
+  std::optional<Error> refusal = {};
+  // Makes the records fail if the contract has another version. Each of them must have one effect on it.
+  std::optional<std::uint64_t> expected_version = {};
+};
+
+[[nodiscard]] inline bool is_pending_step(const ContractStep& step) {
+  return !step.refusal && !step.bodies.empty();
+}
+
+// The record of a count, with a placeholder body.
+[[nodiscard]] RecordInput count_record();
+// Appends a running total or, with the digest of the log, a final count.
+[[nodiscard]] Result<void> add_count(ContractStep& step, std::uint64_t units,
+                                     const std::optional<Digest>& log = {});
+
+struct ContractBatch {
+  RecordInput record;  // with a placeholder body
+  std::string schema;
+  std::string summary = {};
+  boost::json::object facts = {};
+  std::string question = {};  // asked on a terminal, if the records cannot be taken back
+  std::vector<ContractStep> steps = {};
+};
+
+// Sends the steps that pass a dry run, with the author's signature alone, and notes each refusal in its step.
+[[nodiscard]] Result<void> submit_steps(Names& names, const RecordInput& record,
+                                        std::span<ContractStep> steps,
+                                        const std::optional<PublicKey>& author = {});
+
+// Sends the steps that pass a dry run, and prints the answer. Returns the exit code.
+[[nodiscard]] Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch);
+
+}  // namespace circula::cli

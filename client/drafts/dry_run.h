@@ -1,0 +1,15 @@
+// Asks a node what would happen to a draft now, whoever has signed it.
+#pragma once
+
+#include <boost/json/array.hpp>
+
+#include "client/drafts/draft_file.h"
+#include "client/nodes/node_client.h"
+
+namespace circula::cli {
+
+// The result for each record, of which there can be at most 64.
+[[nodiscard]] Result<boost::json::array> dry_run_each(NodeClient& client, const DraftFile& draft,
+                                                      Freshness freshness = Freshness::kAny);
+
+}  // namespace circula::cli

@@ -1,0 +1,125 @@
+#include "client/drafts/known_outcome.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <optional>
+
+#include "client/drafts/approver.h"
+#include "client/drafts/drafting.h"
+#include "client/nodes/subject_path.h"
+#include "client/text/date_text.h"
+#include "crypto/encoding.h"
+#include "ledger/message_view.h"
+#include "ledger/values/calendar.h"
+#include "ledger/values/object_id.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr std::uint32_t kPayout = 29;
+constexpr std::uint64_t kDayMs = 24ULL * 3'600'000;
+
+// Also when the ledger has the record already, or its time is what matters.
+bool may_still_succeed(Code code) {
+  if (code == Code::E_REPLAY || code == Code::E_EARLY || code == Code::E_EXPIRED) return true;
+  // What a rule decides stands in the log, although the same may be right another day.
+  const ledger::OutcomeRow& row = ledger::outcome_row(code);
+  return row.retryable && row.stage != ledger::Stage::kExecution;
+}
+
+// Ids in hex of the payouts of this amount that left the payee's account within a day.
+Result<std::vector<std::string>> payouts_of_today(NodeClient& client, const boost::json::object& order,
+                                                  std::uint64_t now_ms) {
+  const std::string account = "account/avail/" + text_at(order, "payee") + "@" + text_at(order, "exchange") +
+                              "/" + text_at(order, "currency");
+  const std::string from = ledger::format_time_ms(now_ms - std::min(now_ms, kDayMs));
+  auto rows = client.get_all("/v1/history/" + account + "?limit=1000&from=" + percent_encoded(from), "rows");
+  if (!rows) return rows.error();
+  std::vector<std::string> ids;
+  for (const boost::json::value& row : *rows) {
+    const boost::json::object& posted = object_at(object_in(row), "fields");
+    const boost::json::array& lines = array_at(posted, "lines");
+    if (text_at(posted, "cause") == "payout" && lines.size() == 1 &&
+        text_at(object_in(lines.front()), "amount_minor") == "-" + text_at(order, "amount_minor"))
+      ids.push_back(text_at(posted, "reference"));
+  }
+  return ids;
+}
+
+std::string digest_in(const boost::json::object& payout) {
+  return text_at(object_at(payout, "account"), "digest");
+}
+
+// An overloaded or damaged node may fail a read and still accept the record.
+bool leaves_the_check_open(const Error& failure) {
+  return failure.code == Code::E_QUOTA || failure.code == Code::E_UNAVAILABLE ||
+         failure.code == Code::E_STORAGE_CORRUPT || failure.code == Code::E_STORAGE_FAILED;
+}
+
+// A payout like this one that is on its way or paid.
+Result<std::optional<boost::json::object>> find_same_payout(NodeClient& client,
+                                                            const boost::json::object& order,
+                                                            const std::string& own_id) {
+  const auto clock = client.get("/v1/clock");
+  if (!clock) return clock.error();
+  const auto ids = payouts_of_today(client, order, number_at(*clock, "ledger_time_ms"));
+  if (!ids) return ids.error();
+  for (const std::string& id : *ids) {
+    if (id == own_id) continue;
+    auto payout = client.get("/v1/subjects/payout/" + id);
+    if (!payout && leaves_the_check_open(payout.error())) return payout.error();
+    if (!payout) continue;
+    const boost::json::object& fields = object_at(*payout, "fields");
+    if (digest_in(fields) == digest_in(order) && text_at(fields, "status") != "returned")
+      return std::optional(std::move(*payout));
+  }
+  return std::optional<boost::json::object>();
+}
+
+}  // namespace
+
+Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
+  std::optional<Error> refusal;
+  for (const Freshness freshness : {Freshness::kAny, Freshness::kLatest}) {
+    const auto dry = dry_run(client, draft, freshness);
+    refusal = dry ? predicted_refusal(*dry) : std::nullopt;
+    if (!refusal || may_still_succeed(refusal->code)) return {};
+    // Each rule has its own code for an organisation's missing signature, which only the ledger can report.
+    if (refusal->code == Code::E_POLICY && text_at(*dry, "code") == "E_OK") return {};
+  }
+  return error(refusal->code,
+               UserMessage("nothing was sent, because the ledger would refuse the record: {}",
+                           refusal->detail.empty() ? ledger::name(refusal->code) : refusal->detail),
+               refusal->field);
+}
+
+Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
+  auto records = draft.decode();
+  if (!records) return records.error();
+  const auto ids = draft.record_ids();
+  for (std::size_t at = 0; at < records->size(); ++at) {
+    const ledger::proto::Record& record = (*records)[at];
+    if (record.type() != kPayout) continue;
+    const auto view = ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body()));
+    const boost::json::object& order = object_at(object_at(view, "fields"), "order");
+    if (order.empty() || order.contains("reference")) continue;  // with a name of its own it counts once
+    const std::string own_id = crypto::to_hex(ids[at].view().first(ledger::ObjectId::kSize));
+    const auto same = find_same_payout(client, order, own_id);
+    if (!same && leaves_the_check_open(same.error())) {
+      return error(same.error().code, UserMessage("nothing was sent: the check for a duplicate payout failed "
+                                                  "({}); retry, or skip the check with --again",
+                                                  same.error().detail));
+    }
+    if (!same || !*same) continue;  // also without an account, or offline
+    const boost::json::object& fields = object_at(**same, "fields");
+    return error(Code::E_USAGE,
+                 UserMessage("nothing was sent: an identical payout was ordered at {} and is {} (`circula "
+                             "show {}`); use --again to order another",
+                             date_text(text_at(fields, "ordered_at")),
+                             (text_at(fields, "status") == "paid" ? "already paid" : "awaiting payment"),
+                             short_id(text_at(**same, "id"))));
+  }
+  return {};
+}
+
+}  // namespace circula::cli

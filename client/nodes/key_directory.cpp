@@ -1,0 +1,59 @@
+#include "client/nodes/key_directory.h"
+
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+
+namespace circula::cli {
+
+using crypto::PublicKey;
+
+Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
+                                                      const std::vector<std::string>& usages) {
+  if (auto loaded = load(); !loaded) return loaded.error();
+  std::vector<PublicKey> keys;
+  for (const std::string& usage : usages) {
+    for (const Row& row : rows_) {
+      if (row.oid == oid && row.usage == usage && row.is_valid) keys.push_back(row.key);
+    }
+  }
+  if (!keys.empty()) return keys;
+  std::string wanted;
+  for (const std::string& usage : usages) wanted += (wanted.empty() ? "" : "/") + usage;
+  return error(Code::E_NOT_FOUND, UserMessage("{} has no {} key on the ledger", oid, wanted));
+}
+
+Result<PublicKey> KeyDirectory::find(const std::string& oid, const std::vector<std::string>& usages) {
+  auto keys = find_all(oid, usages);
+  if (!keys) return keys.error();
+  return keys->front();
+}
+
+std::string KeyDirectory::owner(const PublicKey& key) {
+  if (!load()) return {};
+  for (const Row& row : rows_) {
+    if (row.key == key) return row.oid;
+  }
+  return {};
+}
+
+Result<void> KeyDirectory::load() {
+  if (loaded_) return {};
+  auto list = client_.get_all("/v1/subjects?prefix=key/&view=1&limit=1000", "subjects");
+  if (!list) return list.error();
+  for (const boost::json::value& item : *list) {
+    const boost::json::object& row = object_in(item);
+    const boost::json::object& fields = object_at(row, "fields");
+    const std::string subject = text_at(row, "subject");
+    auto key = crypto::fixed_from_hex<PublicKey>(subject.substr(subject.find('/') + 1), "key");
+    if (!key || number_at(fields, "revoked_at_s") != 0) continue;
+    const std::uint64_t end_s = number_at(fields, "not_after_s");
+    const bool is_valid =
+        now_s_ == 0 || (number_at(fields, "not_before_s") <= now_s_ && (end_s == 0 || now_s_ < end_s));
+    rows_.push_back({*key, text_at(fields, "oid"), text_at(fields, "usage"), is_valid});
+  }
+  loaded_ = true;
+  return {};
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,36 @@
+// An organisation's metered contracts in one month, as reported by the node.
+#pragma once
+
+#include "client/nodes/names.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::cli {
+
+struct MeteredContract {
+  std::string id;
+  std::uint32_t milestone = 0;
+  std::string status = {};  // of the milestone, as stored
+  std::string seller = {}, buyer = {};
+  ledger::Seconds signed_at = 0;
+  std::string product = {};
+
+  // The path of the month's subject of this kind, such as "usage".
+  [[nodiscard]] std::string path(std::string_view kind) const;
+};
+
+// The wall clock, unless the ledger's clock is scripted.
+[[nodiscard]] Result<ledger::Seconds> billing_time(Names& names);
+
+// --month: "2026-03", "this" or "last", by ledger time. E_USAGE.
+[[nodiscard]] Result<ledger::Period> billing_month(Names& names, const std::string& text);
+
+// The metered milestone of a listed contract that falls due in the month.
+[[nodiscard]] std::optional<MeteredContract> metered_in(const boost::json::object& subject,
+                                                        ledger::Period month);
+
+// Includes closed contracts, whose calls would otherwise look unknown. The client must be signed in.
+[[nodiscard]] Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client,
+                                                                         const std::string& own,
+                                                                         ledger::Period month);
+
+}  // namespace circula::cli

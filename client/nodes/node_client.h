@@ -1,0 +1,120 @@
+// A node as a command sees it: questions and JSON answers (docs/reference/api.md), with a session made when one is
+// asked for.
+//
+// A context may name several nodes, with commas: the next one is asked when one does not answer, or says that
+// it cannot help now.
+// Problems become errors of the same code, detail and field.
+// Thread rule: one thread.
+#pragma once
+
+#include <boost/json/fwd.hpp>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/shell/shell.h"
+#include "client/home/key_store.h"
+#include "crypto/bytes.h"
+#include "ledger/format/json_view.h"
+#include "node/http/http_client.h"
+
+namespace circula::cli {
+
+// What an answer may miss.
+enum class Freshness : std::uint8_t {
+  kAny,     // whatever the node has not executed yet
+  kLatest,  // nothing that was acknowledged anywhere; only voters can say so: E_UNAVAILABLE
+};
+
+class NodeClient {
+ public:
+  // No connection yet. `oid`: whose key opens the session, when a context of the same cluster has it; empty:
+  // the home's own.
+  [[nodiscard]] static Result<NodeClient> make(Shell& shell);
+  [[nodiscard]] static Result<NodeClient> make_for(Shell& shell, const std::string& url);
+  // The keys of another home open the sessions.
+  void use_keys_of(Home home) { home_ = std::move(home); }
+  // A new client of the same nodes, which always signs in with a system key, and asks the next node after `timeout`.
+  [[nodiscard]] NodeClient for_service(Shell& shell, std::chrono::milliseconds timeout) const;
+  [[nodiscard]] Shell& shell() const { return *shell_; }
+  [[nodiscard]] bool is_service() const { return is_service_; }
+
+  [[nodiscard]] Result<boost::json::object> get(const std::string& target,
+                                                Freshness freshness = Freshness::kAny);
+  [[nodiscard]] Result<std::string> get_text(const std::string& target,
+                                             Freshness freshness = Freshness::kAny);
+  [[nodiscard]] Result<boost::json::object> post_bytes(const std::string& target, crypto::ByteView body,
+                                                       Freshness freshness = Freshness::kAny);
+  // All pages of a list: the items of `list` of each, following `next`.
+  [[nodiscard]] Result<boost::json::array> get_all(const std::string& target, std::string_view list);
+  // Moves to a node that is in touch with a quorum. A partitioned or removed node keeps serving its old state, in which
+  // a service finds no work.
+  [[nodiscard]] Result<void> choose_current_node();
+  // Signs in with the first of the home's keys that the ledger knows. Requests do this automatically, except to
+  // routes that omit private subjects instead of asking for a session.
+  [[nodiscard]] Result<void> open_session();
+
+ private:
+  NodeClient(Shell& shell, Home home) : shell_(&shell), home_(std::move(home)) {}
+  struct Request {
+    std::string_view method, target, body = {};
+    Freshness freshness = Freshness::kAny;
+  };
+  // Asks any node, and waits if the only one that could serve it is busy.
+  [[nodiscard]] Result<node::HttpReply> ask(const Request& request);
+  [[nodiscard]] Result<node::HttpReply> ask_each_node(const Request& request);
+  void next_node();
+  [[nodiscard]] Error with_hint(const Error& failure) const;
+  // These use only the current node.
+  [[nodiscard]] Result<node::HttpReply> send_signed_in(const Request& request);
+  [[nodiscard]] Result<node::HttpReply> send(const Request& request);
+  [[nodiscard]] Result<void> sign_in();
+  [[nodiscard]] Result<void> connect();
+  [[nodiscard]] Result<void> open_session_with(const StoredKey& stored);
+
+  Shell* shell_;
+  Home home_;
+  std::vector<std::string> urls_;
+  std::size_t current_ = 0;
+  std::chrono::milliseconds timeout_{70'000};  // above the longest wait that the API allows
+  std::optional<node::HttpClient> http_;
+  struct Session {
+    std::string token;
+    std::uint64_t opened_ms = 0;  // by the wall clock, like its expiry
+  };
+  std::vector<Session> sessions_;  // one for each URL, because a session is valid on one node
+  bool is_service_ = false;
+  std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
+  bool reads_signed_in_ = false;  // after open_session()
+};
+
+// Whether a lookup failed because there is nothing for this caller to see, as opposed to a node that could not look.
+// Older nodes have no route for newer kinds of subject.
+[[nodiscard]] inline bool is_absence(const Error& failure) {
+  return failure.code == Code::E_NOT_FOUND || failure.code == Code::E_NO_ROUTE ||
+         failure.code == Code::E_REQUEST || failure.code == Code::E_NOT_PARTY ||
+         failure.code == Code::E_SESSION || failure.code == Code::E_KEY_UNKNOWN;
+}
+
+// The error that a problem document tells of.
+[[nodiscard]] Error error_of_problem(std::uint16_t status, std::string_view body);
+
+// What a node answers to somebody without a session. E_NOT_FOUND; E_UNAVAILABLE for all that is no object.
+[[nodiscard]] Result<boost::json::object> get_object(node::HttpClient& client, const std::string& target);
+
+// What an id is that may be an asset's or a product's, as the node has it; each is asked for once.
+[[nodiscard]] ledger::ObjectKindOf kind_of_sold(NodeClient& client);
+
+// Fields of JSON answers, empty or 0 where they are missing or something else.
+[[nodiscard]] std::string text_at(const boost::json::object& object, std::string_view key);
+[[nodiscard]] std::uint64_t number_at(const boost::json::object& object, std::string_view key);
+[[nodiscard]] std::int64_t signed_at(const boost::json::object& object, std::string_view key);
+[[nodiscard]] bool flag_at(const boost::json::object& object, std::string_view key);
+[[nodiscard]] const boost::json::object& object_at(const boost::json::object& object, std::string_view key);
+// An item of a list.
+[[nodiscard]] const boost::json::object& object_in(const boost::json::value& item);
+[[nodiscard]] const boost::json::array& array_at(const boost::json::object& object, std::string_view key);
+
+}  // namespace circula::cli

@@ -1,0 +1,146 @@
+#include "client/nodes/subject_path.h"
+
+#include <algorithm>
+#include <boost/url/encode.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
+
+#include "cli/shell/time_option.h"
+#include "crypto/encoding.h"
+#include "ledger/format/subject.h"
+#include "ledger/values/certificate_number.h"
+#include "ledger/values/object_id.h"
+#include "ledger/values/organisation_code.h"
+
+namespace circula::cli {
+namespace {
+
+Result<std::string> right_letter(const std::string& text) {
+  if (text == "H" || text == "h" || text == "holding") return std::string("H");
+  if (text == "U" || text == "u" || text == "use") return std::string("U");
+  if (text == "O" || text == "o" || text == "operation") return std::string("O");
+  return error(Code::E_USAGE,
+               UserMessage("--right must be H (holding), U (use) or O (operation), not \"{}\"", text));
+}
+
+// "bank/@exchange-a/CNY" with the code in place of the name; accounts have both, <oid>@<exchange>.
+Result<std::string> with_oids(Names& names, const std::string& path) {
+  std::string whole;
+  for (std::size_t begin = 0; begin <= path.size();) {
+    const std::size_t end = std::min(path.find('/', begin), path.size());
+    const std::string part = path.substr(begin, end - begin);
+    const std::size_t second = part.starts_with('@') ? part.find('@', 1) : std::string::npos;
+    auto oid = part.starts_with('@') ? names.oid(part.substr(0, second)) : Result<std::string>(part);
+    if (!oid) return oid.error();
+    whole += *oid;
+    if (second != std::string::npos) {
+      auto exchange = names.organisation(part.substr(part[second + 1] == '@' ? second + 1 : second));
+      if (!exchange) return exchange.error();
+      whole += "@" + *exchange;
+    }
+    if (end < path.size()) whole += '/';
+    begin = end + 1;
+  }
+  return whole;
+}
+
+}  // namespace
+
+std::string percent_encoded(std::string_view text) {
+  return boost::urls::encode({text.data(), text.size()}, boost::urls::unreserved_chars);
+}
+
+bool is_record_id(std::string_view text) {
+  constexpr std::size_t kPrefixMin = 6;
+  constexpr std::size_t kWhole = 64;
+  return text.size() >= kPrefixMin && text.size() <= kWhole && !ledger::is_uscc(text) &&
+         std::all_of(text.begin(), text.end(),
+                     [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
+}
+
+Result<std::string> subject_path(Names& names, const std::string& id, const std::string& right) {
+  if (!right.empty()) {
+    const auto kind = subject_kind(id);
+    if (!kind || (*kind != "asset" && *kind != "product"))
+      return error(Code::E_USAGE,
+                   UserMessage("--right requires an asset id (as-…) or a product id (pd-…), not {}", id));
+    auto letter = right_letter(right);
+    if (!letter) return letter.error();
+    return "right/" + id + "/" + *letter;
+  }
+  if (id.starts_with('@') || ledger::check_oid(id)) {
+    auto oid = names.oid(id);
+    if (!oid) return oid.error();
+    return "org/" + *oid;
+  }
+  const auto slash = id.find('/');
+  if (slash != std::string::npos) return with_oids(names, id);  // kind/id, as the API has it
+  if (ledger::parse_certificate_number(id)) return names.certificate_path(id);
+  auto kind = subject_kind(id);
+  if (!kind) return kind.error();
+  const auto at = id.find('@');  // "ag-…@2", as statements write a version
+  return *kind + "/" + id.substr(0, at) + (at == std::string::npos ? "" : "/" + id.substr(at + 1));
+}
+
+Result<ledger::SubjectKey> subject_key(Names& names, const std::string& path) {
+  const auto begin = path.find('/') + 1;
+  const std::string first = path.substr(begin, path.find('/', begin) - begin);
+  if (!ledger::object_of(path.substr(0, begin - 1)) || !subject_kind(first)) return path;
+  auto whole = names.object(first);
+  if (!whole) return whole.error();
+  auto object = ledger::parse_object_name(*whole);
+  if (!object) return object.error();
+  return path.substr(0, begin) + crypto::to_hex(object->id.view()) + path.substr(begin + first.size());
+}
+
+Error explain_absence(Error problem, const std::string& path) {
+  if (problem.code == Code::E_NOT_FOUND && (path.starts_with("account/") || path.starts_with("income/")))
+    problem.detail = UserMessage(
+        "{} has no postings, so its balance is 0; if you expected some, check the organisation and the "
+        "currency",
+        path);
+  return problem;
+}
+
+Result<std::string> point_query(const Arguments& arguments) {
+  std::string query;
+  for (const std::string option : {"from", "to"}) {
+    if (!arguments.has(option)) continue;
+    auto point = point_option(arguments, option);
+    if (!point) return point.error();
+    query += "&" + option + "=" + percent_encoded(*point);
+  }
+  if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
+    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
+  }
+  if (arguments.has("as-of")) {
+    auto point = as_of_option(arguments);
+    if (!point) return point.error();
+    query += (point->and_at ? "&at=" : "&to=") + percent_encoded(point->text);
+  }
+  return query;
+}
+
+Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
+  if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
+    return one.error();
+  if (arguments.has("from") != arguments.has("to"))
+    return error(Code::E_USAGE, "a period requires both --from and --through");
+  const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
+             before = time_option(arguments, "before");
+  const auto height = arguments.number("height");
+  for (const auto* time : {&from, &to, &before}) {
+    if (!*time) return time->error();
+  }
+  if (!height) return height.error();
+  const auto milliseconds = [](ledger::Seconds time) {
+    return static_cast<std::uint64_t>(std::max<ledger::Seconds>(time, 0)) * 1000;
+  };
+  if (arguments.has("from"))
+    return ledger::BundleQuestion(ledger::AskPeriod{milliseconds(*from), milliseconds(*to)});
+  if (arguments.has("before")) return ledger::BundleQuestion(ledger::AskBefore{milliseconds(*before)});
+  if (arguments.has("height")) return ledger::BundleQuestion(ledger::AskHeight{*height});
+  if (arguments.has("history")) return ledger::BundleQuestion(ledger::AskHistory{});
+  return ledger::BundleQuestion(ledger::AskState{});
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,46 @@
+// Follows a change of voters when a proof reveals it (docs/reference/proofs.md, "Trust policy").
+//
+// Trust passes only through handovers that the trusted voters signed, so a node can delay a renewal but not cause one.
+// Thread rule: as for the client.
+#pragma once
+
+#include "client/nodes/node_client.h"
+#include "ledger/proof/bundle.h"
+#include "ledger/proof/receipt.h"
+#include "ledger/proof/trust_policy.h"
+
+namespace circula::cli {
+
+// The shell's policy, renewed if the node proves that other voters have taken over. It may still reject the checkpoint.
+// A retryable error if the node is behind or cannot answer now.
+[[nodiscard]] Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint);
+
+// For a service's timer. It also notices a change after which the remaining voters satisfy the old policy. A failure
+// leaves the policy as it is.
+void poll_voters(NodeClient& client);
+
+// As far as the file could be read.
+[[nodiscard]] inline std::string_view checkpoint_in(const ledger::ReceiptVerdict& verdict) {
+  return verdict.receipt ? std::string_view(verdict.receipt->proof.checkpoint) : std::string_view{};
+}
+[[nodiscard]] inline std::string_view checkpoint_in(const ledger::BundleVerdict& verdict) {
+  return verdict.bundle ? std::string_view(verdict.bundle->checkpoint) : std::string_view{};
+}
+
+[[nodiscard]] bool suggests_other_voters(const auto& verdict, const crypto::Policy& policy) {
+  return verdict.good() ? ledger::unlisted_signatures(policy, checkpoint_in(verdict)) > 0
+                        : verdict.fault == Code::E_TRUST && !verdict.contradicts;
+}
+
+// Returns `verify(text, policy, more...)`, with the current policy if the voters have changed.
+[[nodiscard]] auto verify_current(NodeClient& client, const auto& verify, std::string_view text,
+                                  const crypto::Policy& policy, const auto&... more) {
+  auto verdict = verify(text, policy, more...);
+  if (!suggests_other_voters(verdict, policy)) return verdict;
+  const auto current = current_policy(client, checkpoint_in(verdict));
+  if (!current || current->format() == policy.format()) return verdict;
+  auto second = verify(text, *current, more...);
+  return second.good() ? std::move(second) : std::move(verdict);
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,57 @@
+#include "client/proofs/proven_answer.h"
+
+#include "client/nodes/subject_path.h"
+#include "client/proofs/current_voters.h"
+#include "client/text/date_text.h"
+#include "client/text/language.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::cli {
+namespace {
+
+std::string time_value(std::uint64_t time_ms) { return percent_encoded(ledger::format_time_ms(time_ms)); }
+
+}  // namespace
+
+Result<std::optional<crypto::Policy>> policy_if_named(Shell& shell) {
+  if (!shell.policy_path()) return std::optional<crypto::Policy>{};
+  auto policy = shell.trust_policy();
+  if (!policy) return policy.error();
+  return std::optional<crypto::Policy>(std::move(*policy));
+}
+
+std::string proof_query(const ledger::BundleQuestion& question) {
+  if (std::holds_alternative<ledger::AskHistory>(question)) return "?history=1";
+  if (const auto* period = std::get_if<ledger::AskPeriod>(&question))
+    return "?from=" + time_value(period->from_ms) + "&to=" + time_value(period->to_ms);
+  if (const auto* before = std::get_if<ledger::AskBefore>(&question))
+    return "?before=" + time_value(before->before_ms);
+  if (const auto* height = std::get_if<ledger::AskHeight>(&question))
+    return "?height=" + std::to_string(height->height);
+  if (const auto* up_to = std::get_if<ledger::AskHistoryTo>(&question))
+    return "?history_to=" + std::to_string(up_to->height);
+  return {};
+}
+
+Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
+                                   const ledger::BundleQuestion& question, const crypto::Policy& policy) {
+  auto bundle = client.get_text("/v1/proofs/" + subject + proof_query(question));
+  if (!bundle) return bundle.error();
+  auto verdict = verify_current(client, ledger::verify_answer, *bundle, policy, subject, question);
+  if (auto good = verdict.result(); !good) return good.error();
+  const ledger::BlockProof& block = verdict.bundle->block;
+  ProvenAnswer answer{std::move(*verdict.facts), std::move(*bundle), block.entry.time_ms,
+                      block.entry.height,        block.index() + 1,  {}};
+  const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
+  answer.by = UserMessage("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
+                          ledger::format_time_ms(answer.as_of_ms));
+  return answer;
+}
+
+std::string proof_text(const UserMessage& by) {
+  if (by.empty()) return tr("Not proven: no trust policy is configured (--policy).\n");
+  return tr("Complete and unaltered: proven against the {}.\n", translated_with_times(by)) +
+         tr("The time of each line is reported by the node, unverified.\n");
+}
+
+}  // namespace circula::cli

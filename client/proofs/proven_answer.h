@@ -1,0 +1,41 @@
+// What a node answers about a subject, with its proof verified here: it can leave nothing out and alter
+// nothing.
+//
+// Ask for the proof first, and then for the rest as of its log size: that is the same state, whatever comes
+// meanwhile, and a node that is behind says so.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "cli/shell/shell.h"
+#include "client/nodes/node_client.h"
+#include "crypto/policy.h"
+#include "ledger/proof/bundle.h"
+
+namespace circula::cli {
+
+struct ProvenAnswer {
+  ledger::BundleFacts facts;
+  std::string bundle;          // verbatim, for `circula verify`
+  std::uint64_t as_of_ms = 0;  // ledger time of the block that it shows
+  std::uint64_t height = 0;
+  std::uint64_t log_size = 0;  // with that block
+  UserMessage by;              // "checkpoint of size … of …, as of …"
+};
+
+// None when nothing names a policy: then an answer is shown as the node gave it, and says so.
+[[nodiscard]] Result<std::optional<crypto::Policy>> policy_if_named(Shell& shell);
+
+// The question as the API takes it, "?history=1".
+[[nodiscard]] std::string proof_query(const ledger::BundleQuestion& question);
+
+// E_PROOF and E_TRUST when the node's bundle does not prove an answer to this question.
+[[nodiscard]] Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
+                                                 const ledger::BundleQuestion& question,
+                                                 const crypto::Policy& policy);
+
+// Lines about what was shown, for people. `by` is empty when nothing was proven.
+[[nodiscard]] std::string proof_text(const UserMessage& by);
+
+}  // namespace circula::cli

@@ -1,0 +1,87 @@
+// Checks that the buyer gets the data, and that a freeze stops its access.
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <thread>
+
+#include "cli/shell/program.h"
+#include "client/files/local_file.h"
+#include "client/text/language.h"
+#include "crypto/try.h"
+#include "demo/market/demo_checks.h"
+#include "ledger/format/json_text.h"
+
+namespace circula::cli {
+namespace {
+
+Result<boost::json::object> act_in_demo(const Cluster& cluster, const std::string& member,
+                                        std::vector<std::string> words) {
+  words.insert(words.end(), {"--home", cluster.directory + "/cli", "--ctx", member, "--yes", "--json"});
+  CIRCULA_TRY(const auto text, run_command(words));
+  CIRCULA_TRY(const auto answer, ledger::parse_json(text));
+  return object_in(answer);
+}
+
+// "data" if the response is the sample, and otherwise the refusal's code.
+std::string fetched_from(const std::string& url, const node::HttpHeaders& headers) {
+  const std::size_t path = url.find('/', url.find("//") + 2);
+  auto client = node::HttpClient::make({url.substr(0, path)});
+  const auto reply = client ? client->get(url.substr(path), headers) : client.error();
+  if (reply && reply->body == kDemoArrivals) return "data";
+  return std::string(
+      ledger::name((reply ? error_of_problem(reply->status, reply->body) : reply.error()).code));
+}
+
+Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
+  const Cluster& cluster = demo.cluster;
+  const std::string &product = seller.product(), saved = cluster.directory + "/bought.csv";
+  CIRCULA_TRY(act_in_demo(cluster, "buyer",
+                          {"buy", product, "--forum", "@arbitrator", "--with", "provider,exchange-a"}));
+  CIRCULA_TRY(const auto download, act_in_demo(cluster, "buyer", {"download", product, "-o", saved}));
+  CIRCULA_TRY(const auto content, read_text(saved));
+  demo.report.check(
+      {"download", tr("Buyer downloads the file, and proves it against the ledger")},
+      content == kDemoArrivals && flag_at(download, "proven") && flag_at(download, "acknowledged"),
+      fmt::format("{} bytes", content.size()));
+
+  CIRCULA_TRY(const auto key, act_in_demo(cluster, "buyer", {"token", product}));
+  CIRCULA_TRY(const auto link, act_in_demo(cluster, "buyer", {"token", product, "--link"}));
+  const std::string api = text_at(object_at(key, "api"), "url");
+  const auto expect_access = [&](const CheckName& what, const std::string& expected) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+    const std::string both = fmt::format("API: {0}, link: {0}", expected);
+    std::string found;
+    while (found != both && std::chrono::steady_clock::now() < deadline && !interrupted()) {
+      if (!found.empty()) std::this_thread::sleep_for(std::chrono::milliseconds(100));
+      found = fmt::format("API: {}, link: {}",
+                          fetched_from(api, {{"Authorization", "Bearer " + text_at(key, "token")}}),
+                          fetched_from(text_at(link, "link"), {}));
+    }
+    demo.report.compare(what, found, both);
+  };
+  expect_access({"access", tr("Buyer's API key and link give the data")}, "data");
+  demo.report.compare({"no token", tr("A call without a key is refused")}, fetched_from(api, {}),
+                      "E_SESSION");
+
+  const std::string order_file = cluster.directory + "/inquiry.txt";
+  CIRCULA_TRY(write_text(order_file, "inquiry\n"));
+  CIRCULA_TRY(const auto order,
+              act_in_demo(cluster, "regulator",
+                          {"submit", "freeze", product, "--reason", "inquiry", "--document", order_file}));
+  expect_access({"frozen access", tr("Regulator's freeze stops both")}, "E_FROZEN");
+  CIRCULA_TRY(
+      act_in_demo(cluster, "regulator", {"submit", "unfreeze", text_at(order, "id"), "--reason", "closed"}));
+  expect_access({"restored access", tr("Lifting the freeze restores both")}, "data");
+  return {};
+}
+
+}  // namespace
+
+std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo) {
+  auto seller = DemoSeller::start(demo.cluster, demo.truth);
+  const auto done = seller ? buy_and_freeze(demo, **seller) : seller.error();
+  if (!done)
+    demo.report.fail({"delivery", tr("Buyer gets the data from the seller's connector")}, done.error());
+  return seller ? std::move(*seller) : nullptr;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,47 @@
+// The portal of the demo's first exchange. It has no mail server and no robots, so no notice leaves the machine.
+#pragma once
+
+#include <boost/json/fwd.hpp>
+#include <memory>
+
+#include "cli/consortium/cluster.h"
+#include "cli/shell/process.h"
+#include "demo/generator/generator_ledger_year.h"
+#include "node/http/http_client.h"
+
+namespace circula::cli {
+
+inline constexpr const char* kDemoPortalOperator = "exchange-a";
+
+// Writes the portal's settings, and lists it in those of the nodes. REQUIRES: the nodes have not started yet.
+[[nodiscard]] ledger::Result<void> configure_demo_portal(const Cluster& cluster, Language language);
+[[nodiscard]] std::string demo_portal_origin(const Cluster& cluster);
+
+// Stops the portal when it is destroyed.
+class DemoPortal {
+ public:
+  // Returns once the portal is ready.
+  [[nodiscard]] static ledger::Result<std::unique_ptr<DemoPortal>> start(const Cluster& cluster);
+  DemoPortal(const ProcessName& process, node::HttpClient client)
+      : process_(process), client_(std::move(client)) {}
+  DemoPortal(const DemoPortal&) = delete;
+  DemoPortal& operator=(const DemoPortal&) = delete;
+  ~DemoPortal();
+
+  // These send a token of the key, and return the body of a successful response.
+  [[nodiscard]] ledger::Result<std::string> get(const crypto::SigningKey& key, const std::string& target);
+  [[nodiscard]] ledger::Result<std::string> post(const crypto::SigningKey& key, const std::string& target,
+                                                 const boost::json::object& body);
+  [[nodiscard]] ledger::Result<std::string> upload(const crypto::SigningKey& key,
+                                                   const GeneratedDocument& document);
+
+ private:
+  [[nodiscard]] ledger::Result<std::string> ask(const crypto::SigningKey& key, std::string_view method,
+                                                const std::string& target, std::string_view content_type,
+                                                std::string_view body, node::HttpHeaders headers = {});
+
+  ProcessName process_;
+  node::HttpClient client_;
+};
+
+}  // namespace circula::cli

@@ -1,0 +1,40 @@
+// The demo's provider as a seller: its connector, with a sample file and a small API. The API is its own gateway: it asks
+// the connector about each call.
+#pragma once
+
+#include <memory>
+
+#include "cli/consortium/cluster.h"
+#include "demo/generator/generator_truth.h"
+#include "node/http/http_server.h"
+#include "node/runtime/worker.h"
+
+namespace circula::cli {
+
+inline constexpr std::string_view kDemoArrivals =
+    "route,stop,time\n12,Harbour,08:05\n12,Old Town,08:12\n31,Station,08:20\n";
+inline constexpr std::string_view kDemoApiPath = "/arrivals";
+
+// Stops both when it is destroyed.
+class DemoSeller {
+ public:
+  [[nodiscard]] static ledger::Result<std::unique_ptr<DemoSeller>> start(const Cluster& cluster,
+                                                                         const GeneratorTruth& truth);
+  DemoSeller() = default;
+  DemoSeller(const DemoSeller&) = delete;
+  DemoSeller& operator=(const DemoSeller&) = delete;
+  ~DemoSeller();
+
+  [[nodiscard]] const std::string& product() const { return product_; }
+  [[nodiscard]] std::string api_origin() const { return api_->origin(); }
+
+ private:
+  [[nodiscard]] ledger::Result<void> serve_api(std::uint16_t operator_port);
+
+  std::string product_;
+  std::optional<ProcessName> connector_;
+  node::Worker gateway_{"demo api"};
+  std::unique_ptr<node::HttpServer> api_;
+};
+
+}  // namespace circula::cli

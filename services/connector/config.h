@@ -1,0 +1,33 @@
+// connector.toml. Every setting has a default, so a local chain needs no file.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "cli/shell/command.h"
+#include "client/home/home.h"
+#include "services/common/config.h"
+
+namespace circula::cli::connector {
+
+struct ApiConfig {
+  std::string title;  // "pd-…", "as-…" or "en-…"
+  std::string url;
+  std::vector<std::string> logs;  // glob patterns
+};
+
+struct Config : service::Config {
+  std::vector<ApiConfig> apis;
+
+  [[nodiscard]] const ApiConfig* api_for(std::string_view title) const;
+};
+
+[[nodiscard]] std::span<const node::ConfigKey> config_keys();
+
+// Paths are relative to `directory`. E_CONFIG.
+[[nodiscard]] Result<Config> parse_config(std::string_view text, const std::string& directory);
+// Without a path, reads the home's connector.toml if there is one.
+[[nodiscard]] Result<Config> read_config(const Home& home, const std::string& path);
+
+}  // namespace circula::cli::connector

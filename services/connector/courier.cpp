@@ -1,0 +1,323 @@
+#include "services/connector/courier.h"
+
+#include <boost/json.hpp>
+
+#include "client/files/typed_reference.h"
+#include "crypto/try.h"
+#include "ledger/entitlements.h"
+#include "ledger/format/canonical.h"
+#include "ledger/trade/delivery.h"
+#include "ledger/trade/monthly.h"
+#include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
+#include "services/connector/address.h"
+
+namespace circula::cli::connector {
+namespace {
+
+namespace proto = ledger::proto;
+
+// How long before its deadline a later milestone's missing file becomes a problem.
+constexpr Seconds kMissingFileNotice = 3 * ledger::kSecondsPerDay;
+// A seller with thousands of open contracts polls less often, to stay within its budget at the node.
+constexpr std::uint64_t kRestPerListingMs = 10;
+// Calls wait for a new month to be started, so it ends the rest between rounds.
+constexpr std::chrono::milliseconds kCourierTick{200};
+
+// Nobody must be charged for a delivery that the connector would then refuse to serve.
+bool would_serve(const boost::json::object& permission) {
+  const auto allowed = check_allowed(permission);
+  return allowed || allowed.error().code == Code::E_NOT_DELIVERED;
+}
+
+void set_digest(proto::DataDigest& target, const crypto::Digest& digest, bool is_salted) {
+  target.set_suite(1);
+  target.set_salted(is_salted);
+  target.set_digest(std::string(digest.text()));
+}
+
+ContractStep delivery_step(const Deal& deal, std::uint32_t n, const proto::DeliveryComplete& complete,
+                           const std::string& process) {
+  ContractStep step{{deal.id, n}};
+  step.expected_version = deal.version;
+  proto::Delivery body = deal.delivery_body(n);
+  // Starting again records the current address, and after a rejection the new mode.
+  if (deal.milestone(n)->status() != proto::CONTRACT_STATUS_DELIVERING || deal.milestone(n)->rejected()) {
+    proto::DeliveryStart& start = *body.mutable_start();
+    start.set_mode(complete.has_content() ? deal.file_mode : proto::DELIVERY_MODE_API);
+    start.set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
+    start.set_provider_process(process);
+    start.set_consumer_process("token");
+    step.bodies.push_back(ledger::serialise_canonical(body));
+  }
+  *body.mutable_complete() = complete;
+  step.bodies.push_back(ledger::serialise_canonical(body));
+  return step;
+}
+
+Result<void> add_month(std::vector<ContractStep>& months, const std::string& contract, std::uint32_t n) {
+  if (std::ranges::any_of(months, [&](const ContractStep& step) {
+        return step.contract.id == contract && step.contract.milestone == n;
+      }))
+    return {};
+  months.push_back({{contract, n}});
+  return add_count(months.back(), 0);
+}
+
+bool is_metered_api(const ApiConfig* api) { return api != nullptr && !api->logs.empty(); }
+
+// The deadline is exclusive.
+Seconds last_second(const Deal& deal, std::uint32_t n) { return deal.milestone(n)->due_s() - 1; }
+
+// The same content may be published again for another period, as when the data has not changed.
+bool has_filled_another(const Deal& deal, std::uint32_t n, const Publication& file) {
+  return !file.period.empty() && std::ranges::any_of(deal.deliveries, [&](const auto& other) {
+    return other.first != n && other.second.digests.contains(std::string(file.digest.text())) &&
+           ledger::day_key(last_second(deal, other.first)).starts_with(file.period);
+  });
+}
+
+}  // namespace
+
+std::vector<std::uint32_t> milestones_to_deliver(const boost::json::object& contract) {
+  std::vector<std::uint32_t> milestones;
+  for (const boost::json::value& listed : array_at(contract, "tasks")) {
+    const boost::json::object& task = object_in(listed);
+    const std::string action = text_at(task, "action");
+    if (!task.contains("blocked") && (action == "deliver" || action == "deliver_again" || action == "finish"))
+      milestones.push_back(static_cast<std::uint32_t>(number_at(task, "milestone")));
+  }
+  return milestones;
+}
+
+bool awaits_connector(const Deal& deal, std::uint32_t n) {
+  const proto::MilestoneState* milestone = deal.milestone(n);
+  if (milestone == nullptr || milestone->status() > proto::CONTRACT_STATUS_DELIVERING ||
+      milestone->suspended())
+    return false;
+  const auto begun = deal.deliveries.find(n);
+  return begun == deal.deliveries.end() || origin_in_process(begun->second.start.provider_process());
+}
+
+std::optional<Publication> file_for_milestone(const Deal& deal, std::uint32_t n,
+                                              const Publications& for_contract,
+                                              const Publications& for_title) {
+  const auto of_period = [&](std::string_view period) {
+    const auto newest = newest_matching(for_title, [&](const Publication& one) {
+      return one.version == deal.title_version && one.period == period;
+    });
+    return newest && has_filled_another(deal, n, *newest) ? std::nullopt : newest;
+  };
+  auto file = newest_matching(for_contract, [&](const Publication& one) { return one.milestone == n; });
+  if (!file) file = of_period(ledger::day_key(last_second(deal, n)));
+  if (!file) file = of_period(ledger::month_key(last_second(deal, n)));
+  if (!file && n == 1) file = of_period("");
+  const auto earlier = deal.deliveries.find(n);
+  const bool was_rejected = file && earlier != deal.deliveries.end() &&
+                            earlier->second.complete.content().digest() == file->digest.text();
+  return was_rejected ? std::nullopt : file;
+}
+
+Courier::Courier(Site& site, std::function<bool()> may_deliver, std::string process,
+                 std::atomic<std::uint64_t>& delivered)
+    : site_(site),
+      may_deliver_(std::move(may_deliver)),
+      process_(std::move(process)),
+      uplink_(site, kWorkTimeout),
+      delivery_uplink_(site, kWorkTimeout),
+      delivered_(delivered),
+      worker_(
+          "courier", [this] { poll(); }, kCourierTick) {
+  worker_.post([] {});
+}
+
+void Courier::poll() {
+  const Seconds wall_month_s = ledger::month_around(wall_seconds()).from;
+  if (std::exchange(wall_month_s_, wall_month_s) == wall_month_s && node::mono_ms() < rest_until_ms_) return;
+  rest_until_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
+  Round round;
+  const auto done = work(round);
+  site_.problems.report("courier", ProblemKind::kLedger, "", done);
+  if (done) site_.problems.report("months", std::move(round.problems));
+}
+
+Result<void> Courier::work(Round& round) {
+  CIRCULA_TRY(round.now_s, uplink_.now_s());
+  CIRCULA_TRY(const auto jobs, find_jobs(round));
+  CIRCULA_TRY(find_new_months(round));
+  CIRCULA_TRY(submit(uplink_, count_record(), round.months, round));
+  // The node's clock may still be in the previous month.
+  const auto is_early = [](const ContractStep& step) {
+    return step.refusal && step.refusal->code == Code::E_TOO_SOON;
+  };
+  if (std::ranges::none_of(round.months, is_early)) started_month_s_ = ledger::month_around(round.now_s).from;
+  if (!is_delivering_.exchange(true))
+    deliverer_.post([this, jobs, now_s = round.now_s] { deliver(jobs, now_s); });
+  return {};
+}
+
+void Courier::deliver(const std::vector<Job>& jobs, Seconds now_s) {
+  Round round{now_s};
+  const auto done = record_deliveries(jobs, round);
+  site_.problems.report("deliverer", ProblemKind::kLedger, "", done);
+  if (done) {
+    site_.problems.report("deliveries", std::move(round.problems));
+    deals_ = std::move(round.deals);
+  }
+  is_delivering_ = false;
+}
+
+Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& round) {
+  for (std::size_t first = 0; first < jobs.size(); first += ledger::kEntitlementQuestionsMax) {
+    const auto batch =
+        std::span(jobs).subspan(first, std::min(ledger::kEntitlementQuestionsMax, jobs.size() - first));
+    std::vector<std::string> ids;
+    for (const Job& job : batch) ids.push_back(job.contract);
+    CIRCULA_TRY(const auto answer, ask_entitlements(delivery_uplink_.client, ids, {}, Freshness::kLatest));
+    for (std::size_t at = 0; at < batch.size(); ++at) {
+      const auto planned = plan(batch[at], object_in(array_at(answer, "entitlements")[at]), round);
+      if (planned) continue;
+      const bool is_local = planned.error().code == Code::E_DIGEST || planned.error().code == Code::E_FILE;
+      round.problems.push_back({is_local ? ProblemKind::kDamagedStore : ProblemKind::kUnproven,
+                                batch[at].contract, planned.error()});
+    }
+  }
+  if (round.deliveries.empty() || !may_deliver_()) return {};
+  // If the seller has withdrawn a file meanwhile, the next round plans again.
+  for (const auto& [job, digest] : round.files) {
+    CIRCULA_TRY(const bool is_served, site_.store.serves(job.contract, job.title, digest));
+    if (!is_served) return {};
+  }
+  return submit(delivery_uplink_, delivery_record(), round.deliveries, round);
+}
+
+// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
+Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
+  const std::uint64_t began_ms = node::mono_ms();
+  CIRCULA_TRY(const auto subjects,
+              uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + site_.home.settings.oid,
+                                     "subjects"));
+  rest_until_ms_ =
+      std::max(rest_until_ms_,
+               began_ms + std::min<std::uint64_t>((node::mono_ms() - began_ms) * kRestPerListingMs, 30'000));
+  std::vector<Job> jobs;
+  for (const boost::json::value& item : subjects) {
+    const boost::json::object& subject = object_in(item);
+    Job job{text_at(subject, "id"), text_at(object_at(subject, "fields"), "product"),
+            milestones_to_deliver(subject)};
+    const ApiConfig* api = site_.config.api_for(job.title);
+    for (const boost::json::value& listed : array_at(subject, "tasks")) {
+      const boost::json::object& task = object_in(listed);
+      const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
+      const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
+      if (action != "start_metering" || api == nullptr) continue;
+      if (!is_metered_api(api))
+        round.problems.push_back(
+            {ProblemKind::kUncounted, job.contract,
+             error(Code::E_CONFIG,
+                   UserMessage("the API of {} has no logs to count; add the setting logs", job.title))});
+      // An earlier month had no service, so it stays the buyer's to release.
+      else if (ledger::month_around(round.now_s)
+                   .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
+        CIRCULA_TRY(add_month(round.months, job.contract, n));
+      }
+    }
+    if (!job.milestones.empty() &&
+        (api != nullptr || site_.store.knows(job.title) || site_.store.knows(job.contract)))
+      jobs.push_back(std::move(job));
+  }
+  return jobs;
+}
+
+// Tasks follow ledger time, which an idle chain does not advance into the new month.
+Result<void> Courier::find_new_months(Round& round) {
+  const ledger::Period month = ledger::month_around(round.now_s);
+  if (month.from == started_month_s_ || site_.config.apis.empty()) return {};
+  CIRCULA_TRY(const auto contracts, own_metered_contracts(uplink_.client, site_.home.settings.oid, month));
+  for (const MeteredContract& contract : contracts) {
+    if (contract.seller != site_.home.settings.oid || contract.status != "funded" ||
+        !is_metered_api(site_.config.api_for(contract.product)))
+      continue;
+    CIRCULA_TRY(add_month(round.months, contract.id, contract.milestone));
+  }
+  return {};
+}
+
+// Plans at most one milestone, because each record expects the contract's version.
+Result<void> Courier::plan(const Job& job, const boost::json::object& entitlement, Round& round) {
+  const bool files = would_serve(object_at(entitlement, "files"));
+  const bool api = would_serve(object_at(entitlement, "api")) && site_.config.api_for(job.title) != nullptr;
+  if (!files && !api) {
+    const auto refusal =
+        check_allowed(object_at(entitlement, site_.config.api_for(job.title) != nullptr ? "api" : "files"));
+    round.problems.push_back({ProblemKind::kRefused, job.contract, refusal.error()});
+    return {};
+  }
+  Deal& deal = round.deals[job.contract] = deals_[job.contract];
+  if (deal.version == 0 || deal.version < number_at(entitlement, "version")) {
+    CIRCULA_TRY(deal, prove_deal(delivery_uplink_.client, job.contract));
+  }
+  CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));
+  if (deal.provider != site_.home.settings.oid || deal.title != title.id) return contradicted_node();
+  for (const std::uint32_t n : job.milestones) {
+    if (!awaits_connector(deal, n)) continue;
+    CIRCULA_TRY(const auto complete, consignment(deal, job, n, files, api, round));
+    if (!complete) continue;
+    round.deliveries.push_back(delivery_step(deal, n, *complete, process_));
+    break;
+  }
+  return {};
+}
+
+Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& deal, const Job& job,
+                                                                    std::uint32_t n, bool files, bool api,
+                                                                    Round& round) {
+  const proto::MilestoneState& milestone = *deal.milestone(n);
+  std::optional<proto::DeliveryComplete> complete;
+  CIRCULA_TRY(const auto for_contract, site_.store.publications(job.contract));
+  CIRCULA_TRY(const auto for_title, site_.store.publications(job.title));
+  if (const auto file = files ? file_for_milestone(deal, n, for_contract, for_title) : std::nullopt) {
+    CIRCULA_TRY(site_.store.open(*file));
+    round.files.emplace_back(job, file->digest);
+    set_digest(*complete.emplace().mutable_content(), file->digest, file->salt.has_value());
+    complete->set_size_bytes(file->size_bytes);
+  } else if (api && !milestone.rejected()) {
+    if (n > 1 && round.now_s < deal.milestone(n - 1)->due_s()) return complete;
+    CIRCULA_TRY(const auto digest, address_digest(site_.config.api_for(job.title)->url));
+    set_digest(*complete.emplace().mutable_endpoint(), digest, false);
+  } else if (milestone.rejected()) {
+    round.problems.push_back(
+        {ProblemKind::kNoFile, deal.id,
+         error(
+             Code::E_NOT_FOUND,
+             UserMessage(
+                 "the buyer has rejected milestone {}; publish a corrected file, or deliver it again by hand",
+                 n))});
+  } else if (n == 1 || round.now_s + kMissingFileNotice >= milestone.due_s()) {
+    round.problems.push_back(
+        {ProblemKind::kNoFile, deal.id,
+         error(Code::E_NOT_FOUND, UserMessage("no file is published for milestone {}; run `circula connector "
+                                              "publish FILE --for {} --milestone {}`",
+                                              n, deal.id, n))});
+  }
+  return complete;
+}
+
+// The dry run refuses what needs a person's signature, such as important data.
+Result<void> Courier::submit(Uplink& uplink, const RecordInput& record, std::vector<ContractStep>& steps,
+                             Round& round) {
+  CIRCULA_TRY(uplink.submit(record, steps));
+  for (const ContractStep& step : steps) {
+    if (step.refusal) {
+      round.problems.push_back({ProblemKind::kRefused, step.contract.id, *step.refusal});
+      continue;
+    }
+    ++delivered_;
+    node::log_event(node::LogLevel::kInfo,
+                    record.type == ledger::kRecordDelivery ? "delivered" : "metering_started",
+                    {{"contract", step.contract.id}, {"milestone", step.contract.milestone}});
+  }
+  return {};
+}
+
+}  // namespace circula::cli::connector

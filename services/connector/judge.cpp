@@ -1,0 +1,158 @@
+#include "services/connector/judge.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "crypto/try.h"
+#include "ledger/trade/monthly.h"
+#include "node/runtime/clock.h"
+#include "services/connector/token.h"
+
+namespace circula::cli::connector {
+namespace {
+
+using ledger::Permission;
+
+Error foreign_token() {
+  return error(Code::E_NOT_PARTY,
+               "the token's key does not belong to the recipient of a deal that this connector serves");
+}
+
+Error unproven_entitlement() {
+  return error(Code::E_UNAVAILABLE, "the connector cannot prove this entitlement yet");
+}
+
+// A metered month starts with its hold, which the seller's first count pins.
+bool is_proven_milestone(const Deal& deal, std::uint32_t n, Seconds now_s) {
+  const auto* milestone = deal.milestone(n);
+  if (milestone == nullptr) return false;
+  if (!ledger::is_metered(*milestone)) return ledger::has_standing_delivery(*milestone);
+  return milestone->status() == ledger::proto::CONTRACT_STATUS_DELIVERING &&
+         ledger::month_around(now_s).contains(milestone->due_s());
+}
+
+Result<Permission> proven_permission(const Decision& decision, const boost::json::object& reported,
+                                     bool is_in_terms, Seconds key_end_s) {
+  CIRCULA_TRY(check_allowed(reported));
+  const Deal& deal = *decision.deal;
+  Permission permission{
+      std::clamp<Seconds>(std::min(signed_at(reported, "end_s"), key_end_s), 0, deal.end_s)};
+  for (const boost::json::value& n : array_at(reported, "milestones")) {
+    if (n.is_int64() && is_proven_milestone(deal, static_cast<std::uint32_t>(n.get_int64()), decision.time_s))
+      permission.milestones.push_back(static_cast<std::uint32_t>(n.get_int64()));
+  }
+  const auto* first = deal.milestone(1);
+  if (!is_in_terms || !deal.is_running || (first != nullptr && permission.milestones.empty()))
+    return unproven_entitlement();
+  if (first == nullptr || !ledger::is_metered(*first)) return permission;
+  permission.end_s = std::min(permission.end_s, ledger::month_around(decision.time_s).to);
+  permission.units_max = number_at(reported, "units_max");
+  permission.units = number_at(reported, "units");
+  return permission;
+}
+
+}  // namespace
+
+Seconds Decision::now_s() const { return is_scripted ? time_s : std::max(time_s, wall_seconds()); }
+
+Result<const Publications*> Judge::published_for(const std::string& id) {
+  if (const auto known = published_.find(id); known != published_.end()) return &known->second;
+  CIRCULA_TRY(auto publications, site_.store.publications(id));
+  return &(published_[id] = std::move(publications));
+}
+
+Result<void> Judge::identify(const Question& question, const boost::json::object& entitlement,
+                             const boost::json::object& key, bool may_prove, Decision& decision) {
+  if (question.previous) decision.deal = question.previous->deal;
+  CIRCULA_TRY(check_allowed(key));
+  const std::string& own = site_.home.settings.oid;
+  if (text_at(entitlement, "provider") != own || text_at(entitlement, "recipient") != text_at(key, "oid"))
+    return foreign_token();
+  if (decision.deal && (!may_prove || decision.deal->version >= number_at(entitlement, "version"))) return {};
+
+  const auto prove = [&]() -> Result<Deal> {
+    CIRCULA_TRY(auto deal, prove_deal(uplink_.client, question.claimant.subject));
+    CIRCULA_TRY(const auto owner,
+                decision.deal ? deal.recipient : prove_key_owner(uplink_.client, question.claimant.key));
+    if (deal.provider == own && deal.recipient == owner) return deal;
+    return contradicted_node();
+  };
+  auto proven = prove();
+  site_.problems.report("proofs", ProblemKind::kUnproven, question.claimant.subject, proven);
+  if (proven) decision.deal = std::make_shared<const Deal>(std::move(*proven));
+  return decision.deal ? Result<void>() : unproven_entitlement();
+}
+
+// A contract receives what the ledger says was delivered; other deals, the newest file of the current version.
+Result<void> Judge::offer_files(const boost::json::object& entitlement, Decision& decision) {
+  const Deal& deal = *decision.deal;
+  CIRCULA_TRY(const auto* for_title, published_for(decision.title));
+  if (deal.milestone(1) == nullptr) {
+    const auto newest = newest_matching(*for_title, [&](const Publication& one) {
+      return one.version == number_at(entitlement, "title_version");
+    });
+    if (newest) decision.offered.push_back({0, newest});
+    return {};
+  }
+  CIRCULA_TRY(const auto* for_contract, published_for(deal.id));
+  for (const std::uint32_t n : decision.files->milestones) {
+    const auto* file = deal.delivered_file(n);
+    if (file == nullptr) continue;
+    const auto is_delivered = [&](const Publication& one) {
+      return one.digest.text() == file->content().digest();
+    };
+    const auto own = newest_matching(*for_contract, is_delivered);
+    const auto of_version = [&](const Publication& one) {
+      return one.version == deal.title_version && is_delivered(one);
+    };
+    const auto served = own ? own : newest_matching(*for_title, of_version);
+    const bool is_listed =
+        std::ranges::any_of(*for_contract, is_delivered) || std::ranges::any_of(*for_title, of_version);
+    decision.offered.push_back({n, served, is_listed && !served});
+  }
+  return {};
+}
+
+Result<std::vector<DecisionPtr>> Judge::decide(std::span<const Question> questions,
+                                               std::uint64_t prove_until_ms) {
+  std::vector<std::string> subjects;
+  std::vector<crypto::PublicKey> keys;
+  for (const Question& question : questions) {
+    subjects.push_back(question.claimant.subject);
+    keys.push_back(question.claimant.key);
+  }
+  const std::uint64_t asked_ms = node::mono_ms();
+  CIRCULA_TRY(const auto answer, ask_entitlements(uplink_.client, subjects, keys, Freshness::kLatest));
+  published_.clear();
+  std::vector<DecisionPtr> decisions;
+  for (std::size_t at = 0; at < questions.size(); ++at) {
+    const boost::json::object& entitlement = object_in(array_at(answer, "entitlements")[at]);
+    const boost::json::object& key = object_in(array_at(answer, "keys")[at]);
+    Decision decision;
+    decision.asked_ms = asked_ms;
+    decision.time_s = std::min(static_cast<Seconds>(number_at(answer, "time_ms") / 1000), ledger::kTimeMax);
+    decision.is_scripted = text_at(answer, "clock") == "scripted" && site_.home.settings.clock == "scripted";
+    decision.title = text_at(entitlement, "title");
+    decision.key = identify(questions[at], entitlement, key, node::mono_ms() < prove_until_ms, decision);
+    const auto title = ledger::parse_object_name(decision.title);
+    if (decision.key && (!title || title->id != decision.deal->title)) decision.key = unproven_entitlement();
+    if (decision.key) {
+      const Seconds key_end_s = signed_at(key, "end_s");
+      decision.files = proven_permission(decision, object_at(entitlement, "files"),
+                                         decision.deal->allows_files(), key_end_s);
+      decision.api =
+          proven_permission(decision, object_at(entitlement, "api"), decision.deal->allows_api, key_end_s);
+    } else {
+      decision.files = decision.api = decision.key.error();
+    }
+    if (decision.files) {
+      const auto offered = offer_files(entitlement, decision);
+      site_.problems.report(decision.title, ProblemKind::kDamagedStore, decision.title, offered);
+      if (!offered) decision.files = damaged_store();
+    }
+    decisions.push_back(std::make_shared<const Decision>(std::move(decision)));
+  }
+  return decisions;
+}
+
+}  // namespace circula::cli::connector

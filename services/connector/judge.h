@@ -1,0 +1,66 @@
+// Turns a node's entitlements into decisions. The node's word suffices to refuse, but never to admit: the parties,
+// the title, the end and each milestone's delivery must also be proven.
+//
+// Thread rule: one thread for each judge.
+#pragma once
+
+#include <memory>
+
+#include "ledger/entitlements.h"
+#include "services/connector/site.h"
+
+namespace circula::cli::connector {
+
+// A key that asks for access under a deal.
+struct Claimant {
+  std::string subject;
+  crypto::PublicKey key{};
+  friend auto operator<=>(const Claimant&, const Claimant&) = default;
+};
+
+struct OfferedFile {
+  std::uint32_t milestone = 0;
+  std::optional<Publication> publication;  // none if the store lacks what was delivered
+  bool is_withdrawn = false;               // which is then the reason
+};
+
+struct Decision {
+  std::uint64_t asked_ms = 0;        // by the monotonic clock
+  ledger::Seconds time_s = 0;        // the node's
+  bool is_scripted = false;          // then `time_s` is the only clock
+  std::shared_ptr<const Deal> deal;  // null unless the key is proven to be its recipient's
+  Result<void> key;                  // whether the key can act for the recipient now
+  std::string title;
+  Result<ledger::Permission> files, api;
+  std::vector<OfferedFile> offered;
+
+  [[nodiscard]] ledger::Seconds now_s() const;
+};
+using DecisionPtr = std::shared_ptr<const Decision>;
+
+struct Question {
+  Claimant claimant;
+  DecisionPtr previous;  // its proofs are reused; may be null
+};
+
+class Judge {
+ public:
+  explicit Judge(Site& site) : site_(site), uplink_(site, kDecisionTimeout) {}
+
+  // One decision for each of at most kEntitlementQuestionsMax questions. After `prove_until_ms`, a changed deal keeps
+  // its previous proof, so that proofs cannot delay other refusals.
+  [[nodiscard]] Result<std::vector<DecisionPtr>> decide(std::span<const Question> questions,
+                                                        std::uint64_t prove_until_ms);
+
+ private:
+  [[nodiscard]] Result<void> identify(const Question& question, const boost::json::object& entitlement,
+                                      const boost::json::object& key, bool may_prove, Decision& decision);
+  [[nodiscard]] Result<void> offer_files(const boost::json::object& entitlement, Decision& decision);
+  [[nodiscard]] Result<const Publications*> published_for(const std::string& id);
+
+  Site& site_;
+  Uplink uplink_;
+  std::map<std::string, Publications> published_;  // during one call of decide()
+};
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,107 @@
+#include "services/connector/publish.h"
+
+#include <filesystem>
+
+#include "client/files/data_digest_file.h"
+#include "client/files/local_file.h"
+#include "client/nodes/metered_contracts.h"
+#include "client/proofs/proven_fields.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/trade/monthly.h"
+
+namespace circula::cli::connector {
+namespace {
+
+using ledger::ObjectKind;
+
+// Each of these completes the publication, and returns whether its data is personal.
+Result<bool> aim_at_contract(NodeClient& client, const PublishTarget& target, Publication& publication) {
+  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto deal, prove_deal(client, target.id));
+  if (deal.provider != home.settings.oid)
+    return error(Code::E_ROLE,
+                 UserMessage("you are not the seller of {}; select the seller's home", target.id));
+  if (!deal.allows_files() || ledger::is_metered(*deal.milestone(1)))
+    return error(Code::E_SCOPE_EXCEEDS, "the terms do not allow delivery as a file");
+  publication.milestone = target.milestone == 0 && deal.milestone(2) == nullptr ? 1 : target.milestone;
+  if (deal.milestone(publication.milestone) == nullptr)
+    return error(Code::E_USAGE, UserMessage("{} has the milestones 1 to {}; choose one with --milestone",
+                                            target.id, deal.contract.milestones_size()));
+  return is_personal_title(client, deal.title, deal.title_version);
+}
+
+// 0 if there is no such product. One with a withheld title has no proof, but its buyers are still owed the data.
+Result<std::uint32_t> product_versions(NodeClient& client, const ledger::ObjectId& id) {
+  const auto proven = proven_fields<ledger::proto::ProductState>(client, ledger::product_key(id));
+  if (proven) return *proven ? (*proven)->versions() : 0;
+  if (proven.error().code != Code::E_WITHHELD) return proven.error();
+  CIRCULA_TRY(const auto reported, client.get("/v1/subjects/" + ledger::product_key(id)));
+  return static_cast<std::uint32_t>(number_at(object_at(reported, "fields"), "versions"));
+}
+
+Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, const PublishTarget& target,
+                            Publication& publication) {
+  CIRCULA_TRY(const auto versions, product_versions(client, id));
+  if (versions == 0) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", target.id));
+  if (target.version > versions)
+    return error(Code::E_USAGE, UserMessage("{} has the versions 1 to {}; choose one with --product-version",
+                                            target.id, versions));
+  publication.version = target.version == 0 ? versions : target.version;
+  return is_personal_title(client, id, publication.version);
+}
+
+Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) {
+  const bool is_title = kind == ObjectKind::kProduct || kind == ObjectKind::kAsset;
+  if (!is_title && kind != ObjectKind::kCatalogue && kind != ObjectKind::kContract)
+    return error(
+        Code::E_USAGE,
+        UserMessage(
+            "a file cannot be published for {}; name a product, an asset, a catalogue entry or a contract",
+            target.id));
+  const char* const misplaced = target.version != 0 && kind != ObjectKind::kProduct      ? "--product-version"
+                                : target.milestone != 0 && kind != ObjectKind::kContract ? "--milestone"
+                                : !target.month.empty() && !is_title                     ? "--month"
+                                : !target.date.empty() && !is_title                      ? "--date"
+                                                                                         : nullptr;
+  if (misplaced == nullptr) return {};
+  return error(Code::E_USAGE, UserMessage("{} does not apply to {}; leave it out", misplaced, target.id));
+}
+
+}  // namespace
+
+Result<Publication> plan_publication(Names& names, const std::string& path, const PublishTarget& target) {
+  CIRCULA_TRY(const auto name, ledger::parse_object_name(target.id));
+  CIRCULA_TRY(check_target_options(name.kind, target));
+  if (std::filesystem::is_directory(path))
+    return error(Code::E_FILE,
+                 UserMessage("{} is a directory; publish an archive of it, such as a .zip file", path));
+  CIRCULA_TRY(const auto size_bytes, file_bytes(path));
+  if (size_bytes == 0)
+    return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
+  Publication publication{std::filesystem::path(path).filename()};
+  publication.size_bytes = size_bytes;
+  publication.period = target.date;
+  if (!target.month.empty()) {
+    CIRCULA_TRY(const auto month, billing_month(names, target.month));
+    publication.period = ledger::month_key(month.from);
+  }
+  NodeClient& client = names.client();
+  // The digest of shared data never reaches the ledger.
+  Result<bool> is_personal = false;
+  if (name.kind == ObjectKind::kContract) {
+    is_personal = aim_at_contract(client, target, publication);
+  } else if (name.kind == ObjectKind::kProduct) {
+    is_personal = aim_at_product(client, name.id, target, publication);
+  } else {
+    CIRCULA_TRY(const auto kind, subject_kind(target.id));
+    CIRCULA_TRY(names.subject(kind + "/" + target.id));
+    if (name.kind == ObjectKind::kAsset) is_personal = is_personal_title(client, name.id, 0);
+  }
+  if (!is_personal) return is_personal.error();
+  if (*is_personal) {
+    CIRCULA_TRY(publication.salt, kept_salt(path + ".salt"));
+  }
+  return publication;
+}
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,216 @@
+#include "services/connector/routes.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "node/runtime/event_log.h"
+#include "node/runtime/metrics.h"
+
+namespace circula::cli::connector {
+namespace {
+
+using node::Request;
+using node::Response;
+
+// A gateway passes on only 401, 403 and 503, and the table's remedies are for those who submit records.
+Response refusal_response(const Error& refusal, const std::string& trace) {
+  ledger::OutcomeRow row = ledger::outcome_row(refusal.code);
+  if (refusal.code == Code::E_SESSION) {
+    row.english = "Invalid token";
+    row.remedy = "Create an API key or a link on the deal's page, or with `circula token`.";
+  } else if (refusal.code == Code::E_UNAVAILABLE || refusal.code == Code::E_QUOTA) {
+    row.english = "Temporarily unavailable";
+    row.remedy = "Retry shortly. If the fault persists, contact the provider.";
+  } else {
+    row.http_status = refusal.code == Code::E_NOT_FOUND ? 404 : 403;
+    row.retryable = false;
+    row.remedy = "Check the deal's page, or contact the provider.";
+  }
+  Response response = Response::problem(refusal, trace, row);
+  response.headers.emplace_back("Circula-Code", row.name);
+  return response;
+}
+
+Response json_response(const boost::json::object& body) {
+  return Response::json(200, boost::json::serialize(body));
+}
+
+constexpr std::string_view kContactPage =
+    "This is a Circula connector. To obtain its data, order the product at your data exchange, and then open "
+    "the deal's "
+    "page or run `circula download`.\n\n"
+    "这是一个 Circula 连接器。如需获取数据，请先在数据交易所订购该产品，然后打开交易页面，或运行 `circula "
+    "download`。\n";
+
+}  // namespace
+
+Routes::Routes(Site& site, Gate& gate, Meter& meter, Sender& sender, prometheus::Registry& metrics)
+    : site_(site),
+      gate_(gate),
+      meter_(meter),
+      sender_(sender),
+      responses_(node::counter_family(metrics, "circula_connector_responses_total",
+                                      "Responses to requests for data, by route and outcome code")) {}
+
+std::vector<node::Route> Routes::table() {
+  using node::Method;
+  using node::Visibility;
+  return {
+      {Method::get, "/v1/access", Visibility::public_, "List what a token gives access to",
+       admitting("access", Scope::kAccess, &Routes::list_access)},
+      {Method::get, "/v1/files/{milestone}/{name}", Visibility::public_, "Download a file",
+       admitting("files", Scope::kAccess, &Routes::send_file)},
+      {Method::get, "/v1/links/{token}/{milestone}/{name}", Visibility::public_, "Download a file by a link",
+       admitting("links", Scope::kLink, &Routes::send_file)},
+      {Method::post, "/v1/revocations", Visibility::public_, "Revoke older tokens",
+       admitting("revocations", Scope::kRevoke, &Routes::revoke)},
+      {Method::get,
+       "/v1/authorize",
+       Visibility::operator_,
+       "Authorise an API call",
+       admitting("authorize", Scope::kAccess, &Routes::authorise),
+       {{"of", "the id of the API's product, asset or catalogue entry", "", true}}},
+      {Method::get, std::string(kContactPath), Visibility::public_, "Explain this service",
+       [](const Request&, const node::Respond& respond) {
+         respond(Response::text(200, std::string(kContactPage)));
+       }},
+  };
+}
+
+node::Handler Routes::admitting(const char* route, Scope scope, Serve serve) {
+  prometheus::Counter& admitted = responses_.Add({{"route", route}, {"code", "E_OK"}});
+  return [this, route, scope, serve, &admitted](Request arrived, const node::Respond& respond) {
+    const auto request = std::make_shared<const Request>(std::move(arrived));
+    Answered done = [&responses = responses_, route, &admitted, request, respond](Result<Response> response) {
+      (response
+           ? admitted
+           : responses.Add({{"route", route}, {"code", std::string(ledger::name(response.error().code))}}))
+          .Increment();
+      respond(response ? std::move(*response) : refusal_response(response.error(), request->trace));
+    };
+    const auto token = scope == Scope::kLink ? request->params.at("token") : request->bearer_token();
+    if (!token)
+      return done(
+          error(Code::E_SESSION, "the request has no token; send it as `Authorization: Bearer TOKEN`"));
+    gate_.admit(*token, scope, request->remote,
+                [this, serve, request, done = std::move(done)](const Result<Gate::Pass>& pass) {
+                  pass ? (this->*serve)(*request, *pass, done) : done(pass.error());
+                });
+  };
+}
+
+Result<Publication> Routes::stored(const Gate::Pass& pass, const OfferedFile& file) {
+  if (file.is_withdrawn) return withdrawn_file();
+  const std::string& id = pass.token.subject;
+  Result<Publication> found =
+      error(Code::E_NOT_FOUND, UserMessage("the file delivered for milestone {} is not in the store; run "
+                                           "`circula connector publish FILE --for {} --milestone {}`",
+                                           file.milestone, id, file.milestone));
+  if (file.publication) found = *file.publication;
+  site_.problems.report(fmt::format("{}/{}", id, file.milestone), ProblemKind::kNoFile, id, found);
+  return found ? found : damaged_store();
+}
+
+Result<boost::json::array> Routes::files_of(const Gate::Pass& pass) {
+  CIRCULA_TRY(const auto decision, gate_.check(pass, &Decision::files));
+  if (decision->offered.empty())
+    return error(Code::E_NOT_DELIVERED, "the provider has not published a file for this deal");
+  boost::json::array files;
+  for (const OfferedFile& file : decision->offered) {
+    const auto publication = stored(pass, file);
+    if (!publication) continue;
+    boost::json::object view{{"milestone", file.milestone},
+                             {"name", publication->name},
+                             {"size_bytes", std::to_string(publication->size_bytes)},
+                             {"digest", crypto::to_hex(publication->digest.view())}};
+    if (publication->salt) view["salt"] = crypto::to_hex(publication->salt->view());
+    files.push_back(std::move(view));
+  }
+  if (files.empty()) return decision->offered.back().is_withdrawn ? withdrawn_file() : damaged_store();
+  return files;
+}
+
+Result<boost::json::object> Routes::api_of(const Gate::Pass& pass) {
+  CIRCULA_TRY(const auto decision, gate_.check(pass, &Decision::api));
+  const ApiConfig* api = site_.config.api_for(decision->title);
+  if (api == nullptr)
+    return error(Code::E_NOT_DELIVERED, "the provider has not connected an API for this deal");
+  boost::json::object view{{"url", api->url}};
+  if (!decision->api->units_max) return view;
+  view["remaining_calls"] = std::to_string(
+      meter_.allowances(api->title, decision->time_s)->remaining(pass.token.subject, *decision->api));
+  return view;
+}
+
+void Routes::list_access(const Request& /*request*/, const Gate::Pass& pass, const Answered& done) {
+  const auto files = files_of(pass);
+  const auto api = api_of(pass);
+  if (!files && !api) return done(files.error().code == Code::E_SCOPE_EXCEEDS ? api.error() : files.error());
+  boost::json::object access{{"subject", pass.token.subject}};
+  access["files"] = files ? *files : boost::json::array();
+  if (api) access["api"] = *api;
+  if (const auto decision = gate_.check(pass, &Decision::files)) {
+    boost::json::array withdrawn;
+    for (const OfferedFile& file : (*decision)->offered) {
+      if (file.is_withdrawn) withdrawn.push_back(file.milestone);
+    }
+    if (!withdrawn.empty()) access["withdrawn"] = std::move(withdrawn);
+  }
+  done(json_response(access));
+}
+
+void Routes::send_file(const Request& request, const Gate::Pass& pass, const Answered& done) {
+  const auto decision = gate_.check(pass, &Decision::files);
+  if (!decision) return done(decision.error());
+  for (const OfferedFile& file : (*decision)->offered) {
+    if (std::to_string(file.milestone) != request.params.at("milestone")) continue;
+    const auto publication = stored(pass, file);
+    if (!publication) return done(publication.error());
+    if (publication->name == request.params.at("name")) return sender_.send(request, pass, file, done);
+  }
+  done(error(Code::E_NOT_FOUND,
+             "no file of this name was delivered for this milestone; GET /v1/access lists the files"));
+}
+
+Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& pass) {
+  if (site_.config.api_for(title) == nullptr) {
+    node::log_event(node::LogLevel::kError, "unknown_api", {{"of", title}});
+    return error(Code::E_UNAVAILABLE,
+                 "the gateway names an API that is not in the connector's configuration");
+  }
+  const auto checked = gate_.check(pass, &Decision::api);
+  // The seller is about to deliver, so a client should retry.
+  if (!checked && checked.error().code == Code::E_NOT_DELIVERED)
+    return error(Code::E_UNAVAILABLE, checked.error().detail);
+  if (!checked) return checked.error();
+  const Decision& decision = **checked;
+  if (decision.title != title) return error(Code::E_NOT_PARTY, "the token is for another product");
+  const Seconds time_s = std::min(decision.now_s(), decision.api->end_s - 1);
+  Response response;
+  if (decision.api->units_max) {
+    const auto month = meter_.allowances(title, time_s);
+    CIRCULA_TRY(month->take(pass.token.subject, *decision.api));
+    response.on_sent = [month, contract = pass.token.subject, time_s] { month->confirm(contract, time_s); };
+  }
+  response.status = 204;
+  response.is_bare = true;
+  response.headers = {{"Circula-Contract", pass.token.subject},
+                      {"Circula-Time", ledger::format_time(time_s)}};
+  return response;
+}
+
+void Routes::authorise(const Request& request, const Gate::Pass& pass, const Answered& done) {
+  done(admit_call(request.query.at("of"), pass));
+}
+
+void Routes::revoke(const Request& /*request*/, const Gate::Pass& pass, const Answered& done) {
+  revoker_.post([this, pass, done] {
+    const auto before_s = gate_.revoke(pass);
+    if (!before_s) return done(before_s.error());
+    done(json_response({{"subject", pass.token.subject}, {"before_s", std::to_string(*before_s)}}));
+  });
+}
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,53 @@
+// What all parts of a running connector share.
+#pragma once
+
+#include <chrono>
+
+#include "client/drafts/contract_batch.h"
+#include "client/nodes/names.h"
+#include "crypto/try.h"
+#include "services/connector/config.h"
+#include "services/connector/problems.h"
+#include "services/connector/store.h"
+
+namespace circula::cli::connector {
+
+// With one node's timeout, this keeps the time to notice a freeze below 10 seconds.
+inline constexpr std::chrono::seconds kPollInterval{3};
+inline constexpr std::chrono::seconds kDecisionTimeout{3};
+inline constexpr std::chrono::seconds kWorkTimeout{20};
+
+struct Site {
+  const Config config;
+  const Home home;
+  const crypto::Digest chain_id;
+  const NodeClient nodes;  // the model for each Uplink
+  Store store{config.store};
+  Problems problems = {};
+};
+
+// One thread's connection to the nodes. It has a shell of its own, because a shell belongs to one thread.
+struct Uplink {
+  Uplink(const Site& site, std::chrono::seconds timeout)
+      : shell(site.nodes.shell()), client(site.nodes.for_service(shell, timeout)), names(client, site.home) {}
+  Uplink(const Uplink&) = delete;
+  Uplink& operator=(const Uplink&) = delete;
+
+  // Starts a round of work, at a node that is up to date.
+  [[nodiscard]] Result<ledger::Seconds> now_s() {
+    CIRCULA_TRY(client.choose_current_node());
+    return billing_time(names);
+  }
+
+  // Signs with the system key alone, whatever other keys the home has.
+  [[nodiscard]] Result<void> submit(RecordInput record, std::span<ContractStep> steps) {
+    record.author_usages = {"system"};
+    return submit_steps(names, record, steps);
+  }
+
+  Shell shell;
+  NodeClient client;
+  Names names;
+};
+
+}  // namespace circula::cli::connector

@@ -1,0 +1,20 @@
+// A backup is a store of its own, so copying serves both to back up and to restore.
+#pragma once
+
+#include "services/portal/store.h"
+
+namespace circula::cli::portal {
+
+struct CopiedStore {
+  std::int64_t documents = 0, messages = 0;
+  std::vector<std::string> damaged = {};  // the paths of the files that were left out
+};
+
+enum class Source : std::uint8_t { kStore, kBackup };
+
+// A store may be in use. `to` must not exist or be empty, and is complete if it has the database.
+// Every file is checked against its digest. A damaged file's uploads stay listed, so that it can be put back.
+[[nodiscard]] Result<CopiedStore> copy_store(Source source, const std::string& from, const std::string& to,
+                                             const StoreOwner& owner);
+
+}  // namespace circula::cli::portal

@@ -1,0 +1,194 @@
+#include "services/portal/config.h"
+
+#include <fmt/format.h>
+#include <re2/re2.h>
+#include <boost/url/parse.hpp>
+
+#include "crypto/encoding.h"
+#include "ledger/values/currency.h"
+#include "ledger/values/text.h"
+#include "services/common/config_reader.h"
+
+namespace circula::cli::portal {
+namespace {
+
+constexpr node::ConfigKey kPortalKeys[] = {
+    service::kNodesKey,
+    {"public_node", "string", "",
+     "URL of the node that members use, for the signing app and the links in notices. The default is the "
+     "first node."},
+    {"store", "string", "portal", "Directory for the database and the documents."},
+    {"listen.http", "string", "127.0.0.1:8480",
+     "Address for members. A non-loopback address requires http.certificate. Alternatively, listen on "
+     "loopback and terminate TLS in a reverse proxy on the same machine, which must set `X-Real-IP`."},
+    {"listen.operator", "string", "127.0.0.1:8481", "Address for metrics; loopback only."},
+    {"http.origin", "string", "", "Public URL of the portal, such as `https://portal.example.org`."},
+    service::kCertificateKey,
+    service::kPrivateKeyKey,
+    {"cache_seconds", "integer", "60",
+     "How long access continues while no node answers, from 10 to 3,600. A revoked key can go unnoticed for "
+     "that long."},
+    {"identity.name", "string", "",
+     "Name on pages and in notices. The default is the operator's name on the ledger."},
+    {"identity.name_en", "string", "", "The same in English. The default is identity.name."},
+    {"identity.logo", "string", "", "PNG, JPEG or SVG file of at most 64 KiB."},
+    {"identity.invitation", "string", "", "Invitation to join, in plain text of at most 1,000 bytes."},
+    {"identity.invitation_en", "string", "", "The same in English. The default is identity.invitation."},
+    {"identity.phone", "string", "", "Telephone number for customers."},
+    {"identity.email", "string", "", "Mail address for customers."},
+    {"identity.address", "string", "", "Postal address."},
+    {"bank_accounts", "list", "",
+     "Public details for deposits, as tables with the keys `currency`, `bank`, `holder` and `number`."},
+    {"mail.url", "string", "",
+     "SMTP server: `smtp://HOST:587`, which must offer STARTTLS unless it is on loopback and has no "
+     "mail.user, or "
+     "`smtps://HOST:465`. Without it, no mail is sent."},
+    {"mail.from", "string", "", "Sender's address. Many providers require it to equal mail.user."},
+    {"mail.user", "string", "", "User name for SMTP authentication."},
+    {"mail.password_file", "string", "", "File with that user's password. A change needs no restart."},
+    {"mail.auth", "string", "",
+     "Authentication mechanism: `PLAIN`, `LOGIN`, `CRAM-MD5`, `DIGEST-MD5`, `NTLM` or `GSSAPI`. The default "
+     "is one of the first two, if the server offers it."},
+    {"mail.ca_file", "string", "",
+     "PEM file with the authorities that the SMTP server's certificate may come from, instead of the "
+     "system's."},
+    {"robots.wecom", "list", "",
+     "Origins that WeCom webhooks may have, normally `https://qyapi.weixin.qq.com`."},
+    {"robots.dingtalk", "list", "",
+     "Origins that DingTalk webhooks may have, normally `https://oapi.dingtalk.com`."},
+    {"robots.feishu", "list", "",
+     "Origins that Feishu webhooks may have, normally `https://open.feishu.cn`."},
+    {"robots.ca_file", "string", "", "As mail.ca_file, for webhooks."},
+    {"limits.requests_per_minute", "integer", "1200",
+     "Requests from one IPv4 address or IPv6 /64 network. One organisation has half as many."},
+    {"limits.applications_per_day", "integer", "10", "Applications from one such address."},
+    {"limits.organisation_mib", "integer", "1024", "Documents of one organisation."},
+    {"limits.reserve_mib", "integer", "256", "Free disk space that is kept for messages and notices."},
+    service::kLogLevelKey,
+    service::kLogFormatKey,
+};
+
+class PortalConfigReader : service::ConfigReader {
+ public:
+  PortalConfigReader(const toml::table& table, const std::string& directory, std::vector<Error>& faults)
+      : ConfigReader(table, directory, kPortalKeys, faults) {}
+
+  Config read() {
+    constexpr int kMibShift = 20;
+    Config config;
+    read_common(config);
+    if (const std::string url = line_of("public_node"); !url.empty()) {
+      const auto origin = node::secure_origin(url);
+      origin ? (void)(config.public_node = *origin) : fault(origin.error().detail, "public_node");
+    }
+    read_identity(config);
+    read_bank_accounts(config);
+    read_mail(config.mail);
+    for (const std::string_view kind : kRobots) {
+      if (auto origins = origins_of(fmt::format("robots.{}", kind)); !origins.empty())
+        config.robot_origins.emplace(kind, std::move(origins));
+    }
+    config.robots_ca_file = path_of("robots.ca_file");
+    config.requests_per_minute = limit_of("limits.requests_per_minute");
+    config.applications_per_day = limit_of("limits.applications_per_day");
+    config.organisation_bytes = limit_of("limits.organisation_mib") << kMibShift;
+    config.reserve_bytes = limit_of("limits.reserve_mib") << kMibShift;
+    return config;
+  }
+
+ private:
+  std::string line_of(const std::string& key, std::size_t bytes_max = 200) {
+    auto text = value_of<std::string>(key, "");
+    if (const auto checked = ledger::check_plain_text(text, bytes_max, key); !checked)
+      fault(checked.error().detail, key);
+    return text;
+  }
+
+  std::uint64_t limit_of(const std::string& key) {
+    const std::uint64_t limit = count_of(key, crypto::u64_from_decimal(default_of(key)).value());
+    if (limit > 1'000'000'000) fault("the value must be at most 1,000,000,000", key);
+    return limit;
+  }
+
+  void read_identity(Config& config) {
+    config.name = line_of("identity.name");
+    config.name_en = line_of("identity.name_en");
+    config.logo_file = path_of("identity.logo");
+    config.invitation = line_of("identity.invitation", 1000);
+    config.invitation_en = line_of("identity.invitation_en", 1000);
+    for (const std::string field : {"phone", "email", "address"})
+      config.contact[field] = line_of("identity." + field);
+  }
+
+  void read_bank_accounts(Config& config) {
+    const auto list = table_["bank_accounts"];
+    if (list && !list.is_array())
+      fault("start each account with the line [[bank_accounts]]", "bank_accounts");
+    for (std::size_t at = 0; list[at]; ++at) {
+      const std::string entry = fmt::format("bank_accounts[{}]", at);
+      boost::json::object account;
+      bool is_complete = list[at].is_table() && list[at].as_table()->size() == 4;
+      for (const std::string_view field : {"currency", "bank", "holder", "number"}) {
+        const std::string text = line_of(fmt::format("{}.{}", entry, field));
+        is_complete = is_complete && !text.empty();
+        account[field] = text;
+      }
+      if (!is_complete)
+        return fault("an account must have the keys currency, bank, holder and number", entry);
+      if (!ledger::currency_decimals(account["currency"].get_string()))
+        fault("expected a currency code such as CNY", entry + ".currency");
+      config.bank_accounts.push_back(std::move(account));
+    }
+  }
+
+  void read_mail(MailConfig& mail) {
+    mail = {line_of("mail.url"),           line_of("mail.from"),    line_of("mail.user"),
+            path_of("mail.password_file"), path_of("mail.ca_file"), line_of("mail.auth")};
+    if (!table_.contains("mail")) return;
+    const auto url = boost::urls::parse_uri(mail.url);
+    if (!url || (url->scheme() != "smtp" && url->scheme() != "smtps") || url->host().empty() ||
+        url->has_userinfo())
+      return fault("expected smtp://HOST:PORT or smtps://HOST:PORT, without a user name or password",
+                   "mail.url");
+    mail.is_loopback = url->host() == "127.0.0.1" || url->host() == "localhost";
+    if (!is_mail_address(mail.from)) fault("expected one address, such as notices@example.org", "mail.from");
+    if (mail.user.empty() != mail.password_file.empty())
+      fault("set both mail.user and mail.password_file, or neither", "mail.user");
+    constexpr std::string_view kMechanisms[] = {"PLAIN", "LOGIN", "CRAM-MD5", "DIGEST-MD5", "NTLM", "GSSAPI"};
+    if (!mail.auth.empty() && std::ranges::count(kMechanisms, mail.auth) == 0)
+      fault(UserMessage("{} must be one of {}", "mail.auth", fmt::to_string(fmt::join(kMechanisms, ", "))),
+            "mail.auth");
+  }
+};
+
+}  // namespace
+
+std::vector<std::string> Config::channel_kinds() const {
+  std::vector<std::string> kinds;
+  if (!mail.url.empty()) kinds.emplace_back(kMail);
+  for (const std::string_view kind : kRobots) {
+    if (robot_origins.contains(kind)) kinds.emplace_back(kind);
+  }
+  return kinds;
+}
+
+std::span<const node::ConfigKey> config_keys() { return kPortalKeys; }
+
+Result<Config> parse_config(std::string_view text, const std::string& directory) {
+  CIRCULA_TRY(const auto table, node::parse_settings(text));
+  std::vector<Error> faults;
+  Config config = PortalConfigReader(table, directory, faults).read();
+  if (!faults.empty()) return faults.front();
+  return config;
+}
+
+Result<Config> read_config(const Home& home, const std::string& path) {
+  return service::read_config_file(home, path, "portal.toml", &parse_config);
+}
+
+bool is_mail_address(std::string_view text) {
+  static const RE2 address(R"([\w+'-]+(\.[\w+'-]+)*@[[:alnum:]-]+(\.[[:alnum:]-]+)+)");
+  return text.size() <= 254 && RE2::FullMatch(re2::StringPiece(text.data(), text.size()), address);
+}
+
+}  // namespace circula::cli::portal

@@ -1,0 +1,49 @@
+// portal.toml. Every setting has a default, so a local chain needs no file.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <map>
+#include <span>
+
+#include "cli/shell/command.h"
+#include "client/home/home.h"
+#include "services/common/config.h"
+
+namespace circula::cli::portal {
+
+inline constexpr std::string_view kMail = "mail";
+inline constexpr std::string_view kRobots[] = {"wecom", "dingtalk", "feishu"};
+
+struct MailConfig {
+  std::string url;  // empty: no mail
+  std::string from, user;
+  std::string password_file, ca_file;
+  std::string auth;  // a SASL mechanism; empty: automatic
+  bool is_loopback = false;
+};
+
+struct Config : service::Config {
+  std::string public_node;  // an origin; empty for the first node
+  std::string name, name_en, logo_file, invitation, invitation_en;
+  boost::json::object contact;
+  boost::json::array bank_accounts;
+  MailConfig mail;
+  std::map<std::string, std::vector<std::string>, std::less<>>
+      robot_origins;  // by kind, for those that have any
+  std::string robots_ca_file;
+  std::uint64_t requests_per_minute = 0, applications_per_day = 0, organisation_bytes = 0, reserve_bytes = 0;
+
+  [[nodiscard]] std::vector<std::string> channel_kinds() const;
+};
+
+[[nodiscard]] std::span<const node::ConfigKey> config_keys();
+
+// Paths are relative to `directory`. E_CONFIG.
+[[nodiscard]] Result<Config> parse_config(std::string_view text, const std::string& directory);
+// Without a path, reads the home's portal.toml if there is one.
+[[nodiscard]] Result<Config> read_config(const Home& home, const std::string& path);
+
+// One plain address in ASCII, which is safe in an SMTP command and a header.
+[[nodiscard]] bool is_mail_address(std::string_view text);
+
+}  // namespace circula::cli::portal

@@ -1,0 +1,12 @@
+// Finds the records that disclose uploads.
+#pragma once
+
+#include "client/nodes/node_client.h"
+#include "services/portal/erasure.h"
+
+namespace circula::cli::portal {
+
+// Fills in `used_by`. Nodes have no index of documents, so this may read the whole change feed.
+[[nodiscard]] Result<void> find_disclosures(NodeClient& client, std::vector<UploadUse>& uploads);
+
+}  // namespace circula::cli::portal

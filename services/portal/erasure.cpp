@@ -1,0 +1,79 @@
+#include "services/portal/erasure.h"
+
+#include "services/portal/notice_queue.h"
+
+namespace circula::cli::portal {
+
+int erase_document(Sql& sql, const std::string& digest) {
+  int rows = 0;
+  for (const std::string& sha256 :
+       sql.texts("SELECT DISTINCT sha256 FROM uploads WHERE digest = ?1 OR sha256 = ?1", digest)) {
+    sql.run("INSERT OR IGNORE INTO erased SELECT digest FROM uploads WHERE sha256 = ?1 UNION SELECT ?1",
+            sha256);
+    rows += sql.run("DELETE FROM uploads WHERE sha256 = ?", sha256);
+  }
+  return rows;
+}
+
+// `document` stays for uploads_of_thread(), so that an incomplete erasure can be repeated.
+int erase_thread(Sql& sql, const std::string& id) {
+  return sql.run(
+      "UPDATE messages SET text = NULL, offer_minor = NULL, accepts = NULL WHERE thread = ? AND text NOT "
+      "NULL",
+      id);
+}
+
+int erase_application(Sql& sql, const std::string& id) {
+  if (sql.run("DELETE FROM applications WHERE id = ?", id) == 0) return 0;
+  sql.run("UPDATE rebuild SET is_due = 1");
+  sql.run("DELETE FROM listed_threads WHERE thread = ?", id);
+  sql.run("DELETE FROM recipients WHERE party = ?", id);
+  return 1 + sql.run("DELETE FROM messages WHERE thread = ?", id) +
+         sql.run("DELETE FROM uploads WHERE owner = ?", id);
+}
+
+int erase_organisation(Sql& sql, const std::string& oid) {
+  int rows = sql.run(
+      "UPDATE messages SET text = NULL, document = NULL, offer_minor = NULL, accepts = NULL WHERE sender = ? "
+      "AND text NOT NULL",
+      oid);
+  for (const std::string& id : sql.texts("SELECT id FROM applications WHERE oid = ?", oid))
+    rows += erase_application(sql, id);
+  for (const char* statement :
+       {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
+        "DELETE FROM listed_threads WHERE party = ?"})
+    rows += sql.run(statement, oid);
+  sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
+  return rows;
+}
+
+std::vector<UploadUse> uploads_of_thread(Sql& sql, const std::string& id) {
+  std::vector<UploadUse> uploads;
+  for (auto row = sql.query(
+           "SELECT digest, owner, (SELECT 'thread/' || thread FROM messages "
+           "WHERE sender = owner AND document = digest AND text NOT NULL) AS used_by "
+           "FROM uploads WHERE (digest, owner) IN (SELECT document, sender FROM messages WHERE thread = ?)",
+           id);
+       row.executeStep();)
+    uploads.push_back({text_in(row, "digest"), text_in(row, "owner"), text_in(row, "used_by")});
+  return uploads;
+}
+
+std::vector<UploadUse> uploads_of_organisation(Sql& sql, const std::string& oid) {
+  std::vector<UploadUse> uploads;
+  for (const std::string& digest : sql.texts("SELECT digest FROM uploads WHERE owner = ?", oid))
+    uploads.push_back({digest, oid});
+  return uploads;
+}
+
+int erase_unused_uploads(Sql& sql, const std::string& id, const std::vector<UploadUse>& uploads) {
+  int rows = 0;
+  for (const UploadUse& upload : uploads) {
+    if (upload.used_by.empty())
+      rows += sql.run("DELETE FROM uploads WHERE digest = ? AND owner = ?", upload.digest, upload.owner);
+  }
+  sql.run("UPDATE messages SET document = NULL WHERE thread = ? AND text IS NULL", id);
+  return rows;
+}
+
+}  // namespace circula::cli::portal

@@ -1,0 +1,37 @@
+// Composes notices, and queues them for a party's channels in the transaction of their cause.
+//
+// A notice names no amount, counterparty or message text, because mail servers and chat groups are outside the consortium.
+#pragma once
+
+#include <boost/json/object.hpp>
+
+#include "client/text/language.h"
+#include "services/portal/store.h"
+
+namespace circula::cli::portal {
+
+struct Notice {
+  std::function<std::string()> text;  // in the output language
+  std::string link;                   // an address in the web UI, such as "#/tasks"
+  bool is_deferrable = false;         // left to the daily summary, if the party prefers that
+};
+
+// `task` is as the node reports it, and `id` is its subject's.
+[[nodiscard]] Notice task_notice(const std::string& id, const boost::json::object& task, bool is_reminder);
+[[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
+[[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
+[[nodiscard]] Notice decision_notice(bool is_approved);
+
+// To all of the party's channels, or only to `channel`.
+void notify(Sql& sql, const std::string& party, const Notice& notice, std::int64_t channel = 0);
+// Adds a channel to an existing recipient, and returns its id.
+std::int64_t add_channel(Sql& sql, const std::string& party, std::string_view kind,
+                         const std::string& address, const std::string& secret);
+// For the parties whose hour has come today.
+void queue_summaries(Sql& sql, std::int64_t ledger_ms);
+
+[[nodiscard]] inline Language language_named(std::string_view name) {
+  return name == "en" ? Language::kEnglish : Language::kChinese;
+}
+
+}  // namespace circula::cli::portal

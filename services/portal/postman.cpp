@@ -1,0 +1,146 @@
+#include "services/portal/postman.h"
+
+#include <fmt/format.h>
+
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
+#include "services/portal/call.h"
+#include "services/portal/mail.h"
+#include "services/portal/notice_queue.h"
+#include "services/portal/notices.h"
+#include "services/portal/robots.h"
+
+namespace circula::cli::portal {
+namespace {
+
+constexpr int kLanesPerKind = 4;
+constexpr std::uint64_t kLanePauseMs = 5000;
+constexpr std::size_t kMailTextBytesMax = 65'536;
+
+}  // namespace
+
+struct Postman::Letter {
+  std::int64_t channel = 0;
+  std::string address, secret;
+
+  std::vector<std::int64_t> notices = {};
+  std::int64_t first_created_ms = 0;
+  std::string sender = {}, subject = {}, text = {};
+};
+
+Postman::Lane::Lane(Postman& postman, std::string its_kind, int its_number)
+    : kind(std::move(its_kind)),
+      number(its_number),
+      transfer(postman.is_stopping_),
+      worker(
+          "notices", [this, &postman] { postman.drain(*this); }, std::chrono::milliseconds(500)) {}
+
+Postman::Postman(Site& site, std::string mail_password)
+    : site_(site), mail_account_(site.config.mail, std::move(mail_password)) {
+  for (const std::string& kind : site.config.channel_kinds()) {
+    for (int number = 0; number < kLanesPerKind; ++number) lanes_.emplace_back(*this, kind, number);
+  }
+}
+
+Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
+  return site_.store.write([&](Sql& sql) -> Result<std::optional<Letter>> {
+    auto row = sql.query(
+        "SELECT * FROM channels JOIN recipients USING (party) WHERE kind = ? AND due_ms <= ? AND id % ? = ? "
+        "ORDER BY due_ms LIMIT 1",
+        lane.kind, now_ms(), kLanesPerKind, lane.number);
+    if (!row.executeStep()) return std::optional<Letter>();
+    Letter letter{number_in(row, "id"), text_in(row, "address"), text_in(row, "secret")};
+    const LanguageScope language(language_named(text_in(row, "language")));
+    const bool is_mail = lane.kind == kMail;
+    const auto shown = [&](const std::string& name) { return is_mail ? name : inert_name(name); };
+    const std::string mark = tr("[Possible repeat]") + " ";
+    bool is_repeat = false;
+    letter.sender = output_language() == Language::kEnglish ? site_.config.name_en : site_.config.name;
+    letter.text = shown(letter.sender);
+
+    // An applicant has no name. The links open a node's pages, which cannot sign.
+    if (const std::string name = text_in(row, "name"); !name.empty())
+      letter.text += "\n" + tr("Recipient: {}", shown(name)) + "\n" +
+                     tr("To sign, paste a link into the search box of the signing app.");
+    // New notices go first, and together. Without any, the channel is due for its earliest retry.
+    for (auto notice =
+             sql.query("SELECT * FROM notices LEFT JOIN refused_notices USING (id) WHERE channel = ? "
+                       "ORDER BY retry_ms NULLS FIRST, id",
+                       letter.channel);
+         notice.executeStep();) {
+      const bool is_first = letter.notices.empty();
+      if (!is_first && !notice.isColumnNull("retry_ms")) break;
+      const std::string text = text_in(notice, "text");
+      const std::string part =
+          fmt::format("\n\n{}\n{}/{}", text, site_.config.public_node, text_in(notice, "link"));
+      if (!is_first &&
+          mark.size() + letter.text.size() + part.size() > (is_mail ? kMailTextBytesMax : kRobotTextBytesMax))
+        break;
+      letter.text += part;
+      is_repeat = is_repeat || number_in(notice, "maybe_sent") != 0;
+      letter.notices.push_back(number_in(notice, "id"));
+      if (!is_first) continue;
+      letter.first_created_ms = number_in(notice, "created_ms");
+      letter.subject = text.substr(0, text.find('\n'));
+    }
+    if (const std::size_t count = letter.notices.size(); count > 1)
+      letter.subject = tr("{}; further notices: {}", letter.subject, count - 1);
+    if (is_repeat) {
+      letter.subject.insert(0, mark);
+      letter.text.insert(0, mark);
+    }
+    for (const std::int64_t id : letter.notices)
+      sql.run("UPDATE notices SET maybe_sent = maybe_sent + 1 WHERE id = ?", id);
+    sql.run("UPDATE channels SET due_ms = ? WHERE id = ?", now_ms() + kChannelGapMs, letter.channel);
+    return std::optional(std::move(letter));
+  });
+}
+
+std::optional<SendFailure> Postman::send(Lane& lane, const Letter& letter) {
+  const Config& config = site_.config;
+  if (lane.kind == kMail) {
+    const std::string identity =
+        fmt::format("{}/{}/{}", letter.address, fmt::join(letter.notices, ","), letter.first_created_ms);
+    const Mail mail{letter.sender,      config.mail.from,
+                    letter.address,     letter.subject,
+                    letter.text + "\n", crypto::to_hex(crypto::sha256(identity).view()).substr(0, 32),
+                    now_ms() / 1000};
+    return mail_account_.send(lane.transfer, letter.address, mail_message(mail));
+  }
+  // The operator may have removed the host since.
+  if (const auto listed = check_webhook(config, lane.kind, letter.address); !listed)
+    return SendFailure{listed.error().detail};
+  const RobotRequest request = robot_request(lane.kind, letter.address, letter.secret, letter.text, now_ms());
+  return robot_failure(lane.kind, lane.transfer.post_json(request.url, request.body, config.robots_ca_file));
+}
+
+Result<void> Postman::record(const Letter& letter, const std::optional<SendFailure>& failure) {
+  return site_.store.write([&](Sql& sql) -> Result<void> {
+    record_attempt(sql, letter.channel, letter.notices, failure);
+    return {};
+  });
+}
+
+void Postman::drain(Lane& lane) {
+  while (!is_stopping_ && node::mono_ms() >= lane.paused_until_ms) {
+    const auto letter = claim(lane);
+    if (letter && !*letter) return;
+    const auto failure = letter ? send(lane, **letter) : std::nullopt;
+    const auto recorded = letter ? record(**letter, failure) : letter.error();
+    if (!recorded)
+      node::log_event(node::LogLevel::kError, "store_failed", {{"reason", recorded.error().detail.text()}});
+    if (failure)
+      node::log_event(node::LogLevel::kWarn, "notice_not_sent",
+                      {{"kind", lane.kind},
+                       {"channel", (*letter)->channel},
+                       {"reason", failure->reason.text()},
+                       {"detail", failure->detail}});
+    if (letter && !failure) ++sent_;
+    if (!recorded || (failure && failure->scope >= SendFailure::Scope::kServer))
+      lane.paused_until_ms = node::mono_ms() + kLanePauseMs;
+  }
+}
+
+}  // namespace circula::cli::portal

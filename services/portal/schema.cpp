@@ -1,0 +1,102 @@
+// The portal's tables. A released migration never changes; append another. Earlier releases refuse a
+// migrated store, so a table that they can ignore belongs in the additions instead.
+//
+// A "party" is an organisation's code or an application's id. Times named _ms are the wall clock, except in `tasks`.
+#include "services/portal/store.h"
+
+namespace circula::cli::portal {
+namespace {
+
+constexpr const char* kMigrations[] = {R"sql(
+CREATE TABLE portal (chain_id TEXT NOT NULL, operator TEXT NOT NULL,
+  is_restored INTEGER NOT NULL) STRICT;  -- from a backup, and the tasks have not been swept since
+
+CREATE TABLE uploads (
+  digest TEXT, owner TEXT,  -- a party
+  sha256 TEXT NOT NULL, size_bytes INTEGER NOT NULL, name TEXT NOT NULL, salt TEXT NOT NULL, restricted INTEGER NOT NULL,
+  PRIMARY KEY (digest, owner)) STRICT, WITHOUT ROWID;
+CREATE INDEX uploads_of_owner ON uploads (owner, size_bytes);
+CREATE INDEX uploads_of_file ON uploads (sha256);
+-- The organisations that are asked to sign a draft file with the upload.
+CREATE TABLE upload_readers (
+  digest TEXT, owner TEXT, oid TEXT, PRIMARY KEY (digest, owner, oid),
+  FOREIGN KEY (digest, owner) REFERENCES uploads ON DELETE CASCADE) STRICT, WITHOUT ROWID;
+CREATE TABLE deleted_files (sha256 TEXT NOT NULL) STRICT;  -- until Store::purge()
+CREATE TRIGGER upload_deleted AFTER DELETE ON uploads BEGIN INSERT INTO deleted_files VALUES (old.sha256); END;
+CREATE TABLE erased (digest TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
+
+CREATE TABLE messages (
+  thread TEXT, seq INTEGER, sender TEXT NOT NULL, nonce TEXT NOT NULL, time_ms INTEGER NOT NULL,
+  text TEXT,  -- null once erased
+  document TEXT, offer_minor INTEGER, accepts INTEGER,
+  PRIMARY KEY (thread, seq), UNIQUE (thread, sender, nonce)) STRICT;
+CREATE INDEX messages_of_sender ON messages (sender, time_ms);
+-- Whose list of threads has the thread. It grants no access.
+CREATE TABLE listed_threads (
+  party TEXT, thread TEXT, read_seq INTEGER NOT NULL DEFAULT 0, unread INTEGER NOT NULL DEFAULT 0, last_ms INTEGER NOT NULL,
+  PRIMARY KEY (party, thread)) STRICT, WITHOUT ROWID;
+
+CREATE TABLE applications (
+  id TEXT PRIMARY KEY, kind TEXT NOT NULL, oid TEXT NOT NULL, reviewer TEXT NOT NULL, status TEXT NOT NULL,
+  reason TEXT NOT NULL, licence TEXT NOT NULL,  -- a digest, or empty
+  form TEXT NOT NULL,  -- JSON
+  created_ms INTEGER NOT NULL, expires_ms INTEGER NOT NULL) STRICT;
+CREATE INDEX applications_of_status ON applications (status, reviewer, created_ms);
+CREATE TABLE key_names (oid TEXT, public_key TEXT, name TEXT NOT NULL, PRIMARY KEY (oid, public_key)) STRICT, WITHOUT ROWID;
+
+CREATE TABLE recipients (
+  party TEXT PRIMARY KEY, name TEXT NOT NULL, language TEXT NOT NULL,
+  roles TEXT NOT NULL DEFAULT '',  -- the organisation's kinds, each followed by a space
+  immediate INTEGER NOT NULL DEFAULT 1, summary_hour INTEGER, summary_day INTEGER NOT NULL DEFAULT 0) STRICT, WITHOUT ROWID;
+CREATE TABLE channels (
+  id INTEGER PRIMARY KEY AUTOINCREMENT, party TEXT NOT NULL REFERENCES recipients ON DELETE CASCADE,
+  kind TEXT NOT NULL, address TEXT NOT NULL, secret TEXT NOT NULL,
+  due_ms INTEGER,  -- of the next attempt; null while no notice waits
+  not_before_ms INTEGER NOT NULL DEFAULT 0, failures INTEGER NOT NULL DEFAULT 0, error TEXT NOT NULL DEFAULT '') STRICT;
+CREATE INDEX channels_of_party ON channels (party);
+CREATE INDEX due_channels ON channels (kind, due_ms) WHERE due_ms IS NOT NULL;
+-- Those not yet sent.
+CREATE TABLE notices (
+  id INTEGER PRIMARY KEY AUTOINCREMENT, channel INTEGER NOT NULL REFERENCES channels ON DELETE CASCADE,
+  created_ms INTEGER NOT NULL, text TEXT NOT NULL, link TEXT NOT NULL,
+  maybe_sent INTEGER NOT NULL) STRICT;  -- the attempts whose result is unknown
+CREATE INDEX notices_of_channel ON notices (channel);
+
+-- The open tasks that have been announced. Times are the ledger's.
+CREATE TABLE tasks (
+  subject TEXT, task TEXT, actor TEXT, fingerprint INTEGER NOT NULL, due_ms INTEGER NOT NULL, remind_ms INTEGER NOT NULL,
+  PRIMARY KEY (subject, task, actor)) STRICT, WITHOUT ROWID;
+CREATE INDEX tasks_of_actor ON tasks (actor, due_ms)
+)sql"};
+
+constexpr const char* kAdditions = R"sql(
+-- The parties and agents of a thread when a message was written, separated by commas.
+CREATE TABLE IF NOT EXISTS audiences (
+  thread TEXT, seq INTEGER, parties TEXT NOT NULL, PRIMARY KEY (thread, seq),
+  FOREIGN KEY (thread, seq) REFERENCES messages ON DELETE CASCADE) STRICT, WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS listings_of_thread ON listed_threads (thread);
+-- Release 0.4.0 stores no audience, but lists a thread for each recipient of a message, except the operator.
+INSERT INTO audiences
+  SELECT thread, seq, (SELECT group_concat(party) FROM (
+    SELECT party FROM listed_threads WHERE thread = message.thread
+    UNION SELECT sender FROM messages WHERE thread = message.thread
+    UNION SELECT operator FROM portal))
+  FROM messages message WHERE NOT EXISTS (SELECT 1 FROM audiences WHERE thread = message.thread AND seq = message.seq);
+
+-- Notices that were part of a refused message. Each is now sent alone.
+CREATE TABLE IF NOT EXISTS refused_notices (
+  id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,
+  refusals INTEGER NOT NULL,  -- while it was alone
+  retry_ms INTEGER NOT NULL) STRICT;
+
+-- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
+CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due
+)sql";
+
+}  // namespace
+
+std::span<const char* const> schema_migrations() { return kMigrations; }
+
+const char* schema_additions() { return kAdditions; }
+
+}  // namespace circula::cli::portal

@@ -1,0 +1,107 @@
+#include "services/portal/watcher.h"
+
+#include <boost/json.hpp>
+
+#include "client/proofs/current_voters.h"
+#include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
+#include "services/portal/applications.h"
+#include "services/portal/notice_queue.h"
+#include "services/portal/notices.h"
+
+namespace circula::cli::portal {
+namespace {
+
+constexpr std::uint64_t kPollMs = 2000, kHousekeepingMs = 5000, kSweepRestMsMin = 5000;
+// Sweeps take at most a quarter of the time, because the node charges them to the operator's budget.
+constexpr std::uint64_t kSweepRestFactor = 3;
+
+}  // namespace
+
+Watcher::Watcher(Site& site, const NodeClient& model)
+    : site_(site),
+      nodes_(model, std::chrono::seconds(20), 0),
+      policy_source_(model, std::chrono::seconds(5)),
+      worker_(
+          "watcher", [this] { tick(); }, std::chrono::milliseconds(100)) {}
+
+Result<void> Watcher::poll() {
+  CIRCULA_TRY(site_.nodes.get("/v1/readers"));  // for readiness
+  CIRCULA_TRY(const auto clock, site_.nodes.get("/v1/clock"));
+  // The time of an idle chain does not advance.
+  ledger_ms_ =
+      std::max(signed_at(clock, "ledger_time_ms"), text_at(clock, "clock") == "scripted" ? 0 : now_ms());
+  // Two, because the node's lists include a block only once it is final.
+  if (const std::string height = text_at(clock, "height"); std::exchange(height_, height) != height)
+    sweeps_owed_ = 2;
+  CIRCULA_TRY(tasks_.read_head(ledger_ms_));
+  CIRCULA_TRY(duties_.read_head(ledger_ms_));
+  if (node::mono_ms() < next_housekeeping_ms_) return {};
+  next_housekeeping_ms_ = node::mono_ms() + kHousekeepingMs;
+  return keep_house();
+}
+
+Result<void> Watcher::keep_house() {
+  CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
+  site_.is_exchange =
+      std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
+  poll_voters(policy_source_.client);  // the portal hands its policy to new members
+  return settle_applications(site_, nodes_);
+}
+
+void Watcher::maintain_store() {
+  if (node::mono_ms() < next_maintenance_ms_) return;
+  auto done = site_.store.write([&](Sql& sql) -> Result<void> {
+    // Every member's request starts with this table.
+    (void)sql.number("SELECT count(*) FROM applications WHERE id = ''");
+    drop_undeliverable(sql, site_.config);
+    return {};
+  });
+  // Members can still read from a full disk.
+  is_store_usable_ = done || done.error().code == Code::E_DISK_FULL;
+  if (is_store_usable_) done = site_.store.purge(Store::Waits::kNo);
+  if (!done)
+    node::log_event(node::LogLevel::kError, "store_failed", {{"reason", done.error().detail.text()}});
+  next_maintenance_ms_ = node::mono_ms() + kHousekeepingMs;
+}
+
+Result<void> Watcher::sweep() {
+  if (sweeping_ == nullptr) {
+    if (node::mono_ms() < next_sweep_ms_) return {};
+    sweep_began_ms_ = now_ms();
+    sweep_busy_ms_ = 0;
+    if (sweeps_owed_ > 0 || tasks_.has_due_reminder(ledger_ms_) || duties_.has_due_reminder(ledger_ms_))
+      sweeping_ = &tasks_;
+    sweeps_owed_ = std::max(sweeps_owed_ - 1, 0);
+  }
+  while (sweeping_ != nullptr) {
+    const std::uint64_t began_ms = node::mono_ms();
+    if (began_ms >= next_poll_ms_) return {};
+    CIRCULA_TRY(const bool has_ended, sweeping_->sweep(ledger_ms_));
+    sweep_busy_ms_ += node::mono_ms() - began_ms;
+    if (has_ended) sweeping_ = sweeping_ == &tasks_ ? &duties_ : nullptr;
+    if (sweeping_ == nullptr) ++sweeps_;
+  }
+  followed_until_ms_ = sweep_began_ms_;
+  next_sweep_ms_ = node::mono_ms() + std::max(kSweepRestMsMin, kSweepRestFactor * sweep_busy_ms_);
+  // Now their counts are current.
+  return site_.store.write([&](Sql& sql) -> Result<void> {
+    queue_summaries(sql, ledger_ms_);
+    sql.run("UPDATE portal SET is_restored = 0 WHERE is_restored");
+    return {};
+  });
+}
+
+void Watcher::tick() {
+  maintain_store();
+  const bool polls = node::mono_ms() >= next_poll_ms_;
+  if (is_failing_ && !polls) return;
+  Result<void> done = polls ? poll() : Result<void>();
+  if (polls) next_poll_ms_ = node::mono_ms() + kPollMs;
+  if (done) done = sweep();
+  is_failing_ = !done;
+  if (!done)
+    node::log_event(node::LogLevel::kWarn, "ledger_not_followed", {{"reason", done.error().detail.text()}});
+}
+
+}  // namespace circula::cli::portal
