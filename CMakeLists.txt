@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 
-option(CIRCULA_QUICK "Compile quickly: leave node, cli and the tests unoptimised, and prefer Clang 16" OFF)
+option(CIRCULA_QUICK "Compile quickly: leave the layers above the ledger and the tests unoptimised, and prefer Clang 16" OFF)
 if(CIRCULA_QUICK AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(CIRCULA_CLANG clang++-16)
   if(CIRCULA_CLANG)
@@ -30,12 +30,17 @@ include(Precompiled)   # circula_precompile()
 include(Layer)         # circula_layer(), circula_test()
 include(Web)           # circula_web: the pages, as a part of the program
 
-# A layer links only what stands below it: crypto <- ledger <- node <- cli; consensus stands alone.
+# docs/internals/architecture.md lists what each layer may use.
 add_subdirectory(crypto)
 add_subdirectory(ledger)
 add_subdirectory(consensus)
-add_subdirectory(node)
-add_subdirectory(cli)
+block()
+  # Without optimisation, most of the time goes into templates that each group instantiates again.
+  set(circula_group_range 22 34)
+  foreach(layer node client readers services cli demo)
+    add_subdirectory(${layer})
+  endforeach()
+endblock()
 
 if(CIRCULA_PACKAGE)
   include(Package)

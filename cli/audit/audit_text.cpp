@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <span>
 
+#include "cli/shell/shell.h"
 #include "client/text/columns.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/shell/shell.h"
 #include "client/nodes/node_client.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"

@@ -3,6 +3,7 @@
 
 #include <boost/json/array.hpp>
 
+#include "cli/shell/shell.h"
 #include "client/nodes/node_client.h"
 #include "ledger/format/genesis.pb.h"
 

@@ -74,7 +74,7 @@ class UpgradeStep {
       CIRCULA_TRY(auto draft, load_or_create(margin_ms));
       CIRCULA_TRY(const auto absent, sign_locally(draft));
       if (!absent.empty()) return ask_for_signatures(draft, absent);
-      const auto submitted = draft.submit(request_.client, request_.home);
+      const auto submitted = draft.submit(request_.shell, request_.client, request_.home);
       if (submitted) return activate(draft.rules().from_ms());
       if (submitted.error().code != Code::E_TOO_SOON || margin_ms > kMailMarginMs) return submitted.error();
       CIRCULA_TRY(auto council, Council::now(request_.names));

@@ -9,6 +9,7 @@
 #include "cli/consortium/official_holidays.h"
 #include "cli/shell/command.h"
 #include "cli/shell/problem.h"
+#include "cli/shell/scheme_option.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
 #include "client/files/local_file.h"

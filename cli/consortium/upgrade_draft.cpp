@@ -91,10 +91,10 @@ Result<void> UpgradeDraft::sign(const ledger::KeyHandle& key) {
   return resolution_ ? resolution_->sign(key) : plan_.sign(key);
 }
 
-Result<void> UpgradeDraft::submit(NodeClient& client, const Home& home) const {
+Result<void> UpgradeDraft::submit(Shell& shell, NodeClient& client, const Home& home) const {
   if (resolution_) {
     CIRCULA_TRY(check_before_sending(client, *resolution_, {}));
-    return submit_quietly(client.shell(), client, home, *resolution_);
+    return submit_quietly(shell, client, home, *resolution_);
   }
   CIRCULA_TRY(client.post_bytes("/v1/rules?chain=" + crypto::to_hex(plan_.chain_id.view()),
                                 ledger::serialise_canonical(plan_.agreed())));

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/shell/shell.h"
 #include "client/drafts/draft_file.h"
 #include "client/drafts/rules_plan.h"
 #include "client/nodes/node_client.h"
@@ -41,7 +42,7 @@ class UpgradeDraft {
   [[nodiscard]] std::uint64_t deadline_ms(std::uint64_t lead_ms, std::uint64_t lifetime_ms) const;
 
   [[nodiscard]] Result<void> sign(const ledger::KeyHandle& key);
-  [[nodiscard]] Result<void> submit(NodeClient& client, const Home& home) const;
+  [[nodiscard]] Result<void> submit(Shell& shell, NodeClient& client, const Home& home) const;
 
  private:
   UpgradeDraft() = default;

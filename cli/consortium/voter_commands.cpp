@@ -10,6 +10,7 @@
 #include "cli/records/record_kind.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
+#include "cli/submit/draft_answer.h"
 #include "cli/summaries/telling.h"
 #include "client/files/local_file.h"
 #include "client/text/columns.h"

@@ -116,7 +116,7 @@ Result<void> add_withholding(NodeClient& client, const node::NodeConfig& config,
         Code::E_USAGE,
         UserMessage("{} cannot be withheld, because it is in the genesis, which every verifier needs",
                     quoted_text(text)));
-  client.shell().terminal().note(tr("Withholding {}", quoted_text(text)));
+  client.context().note(tr("Withholding {}", quoted_text(text)));
   if (!node::WithheldTexts(list).has(text)) list.push_back(added);
   return {};
 }

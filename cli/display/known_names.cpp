@@ -1,11 +1,13 @@
 #include "cli/display/known_names.h"
 
+#include <boost/json.hpp>
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/format/subject.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/object_id.h"
+#include "ledger/values/visible_text.h"
 
 namespace circula::cli {
 namespace {
@@ -84,6 +86,13 @@ std::string KnownNames::whole_id(const std::string& id) const {
 std::string KnownNames::owner_of(const ledger::PublicKey& key) const {
   const auto found = keys_.find(key);
   return found == keys_.end() ? std::string{} : found->second;
+}
+
+boost::json::object named(const std::string& id, const KnownNames& names) {
+  boost::json::object object{{"id", names.whole_id(id)}};
+  const std::string name = ledger::visible_text(names.recorded(id));
+  if (!name.empty()) object["name"] = name;
+  return object;
 }
 
 }  // namespace circula::cli

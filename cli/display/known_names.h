@@ -2,6 +2,7 @@
 // reader's own home and genesis have it, or as a verified proof shows it. Nobody's word is taken.
 #pragma once
 
+#include <boost/json/fwd.hpp>
 #include <functional>
 #include <map>
 #include <string>
@@ -48,5 +49,8 @@ class KnownNames {
   std::map<std::string, Titled> objects_;
   std::map<ledger::PublicKey, std::string> keys_;
 };
+
+// {"id", "name"} of an organisation or an object; without a name where no proof shows one.
+[[nodiscard]] boost::json::object named(const std::string& id, const KnownNames& names);
 
 }  // namespace circula::cli

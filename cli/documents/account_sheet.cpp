@@ -1,4 +1,5 @@
 // What went through an account at an exchange.
+#include "cli/display/known_names.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
 #include "client/text/amount.h"

@@ -1,5 +1,6 @@
 #include "cli/documents/asset_sheet.h"
 
+#include "cli/display/known_names.h"
 #include "client/text/amount.h"
 #include "client/text/document_text.h"
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/display/known_names.h"
 #include "cli/display/subject_words.h"
 #include "client/text/amount.h"
 #include "client/text/document_text.h"

@@ -1,6 +1,7 @@
 // What an organisation earned.
 #include <map>
 
+#include "cli/display/known_names.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
 #include "client/text/amount.h"

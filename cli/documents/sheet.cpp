@@ -1,5 +1,6 @@
 #include "cli/documents/sheet.h"
 
+#include "cli/display/known_names.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/field_rows.h"
 #include "cli/proofs/dated_proof.h"

@@ -1,4 +1,5 @@
 // Who holds a right, and whether a certificate stands.
+#include "cli/display/known_names.h"
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
 #include "cli/proofs/dated_proof.h"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/feed/change_reader.h"
+#include "cli/shell/shell.h"
 
 namespace circula::cli {
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "cli/import/batch.h"
+#include "cli/shell/shell.h"
 
 namespace circula::cli::importing {
 

@@ -8,6 +8,7 @@
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_report.h"
 #include "cli/import/import_words.h"
+#include "cli/reconcile/reader_options.h"
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
 #include "client/nodes/chain_feature.h"
@@ -89,7 +90,7 @@ Result<RunOptions> run_options(const Arguments& arguments) {
 
 Result<SheetOptions> sheet_options(const imports::Kind& kind, const Arguments& arguments, Names& names) {
   SheetOptions options;
-  CIRCULA_TRY(tables::read_options(arguments, options.table));
+  CIRCULA_TRY(read_table_options(arguments, options.table));
   CIRCULA_TRY(options.headings, assignments(kind, arguments, "column"));
   for (const std::string_view role : kBookingRoles)
     options.table.columns.insert(options.headings.extract(std::string(role)));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/import/planning.h"
+#include "cli/shell/shell.h"
 
 namespace circula::cli::importing {
 

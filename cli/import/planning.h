@@ -1,6 +1,7 @@
 // Plans a sheet against the ledger. The node supplies only the state: the records are built here, from the file.
 #pragma once
 
+#include "cli/shell/shell.h"
 #include "client/nodes/node_client.h"
 #include "readers/imports/import_sheet.h"
 

@@ -2,7 +2,7 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
-#include "client/drafts/contract_batch.h"
+#include "cli/metering/batch_command.h"
 #include "client/files/data_digest_file.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
@@ -89,7 +89,7 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(auto step, settling_step(names, *contract, invoices));
     batch.steps.push_back(std::move(step));
   }
-  return run_contract_batch(names, arguments, std::move(batch));
+  return run_contract_batch(shell, names, arguments, std::move(batch));
 }
 
 constexpr Option kBillRunOptions[] = {

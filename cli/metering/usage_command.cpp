@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <fstream>
 
-#include "client/drafts/contract_batch.h"
+#include "cli/metering/batch_command.h"
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
@@ -180,7 +180,7 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   batch.facts["idle"] = idle;
   if (idle != 0 && !arguments.has("idle"))
     shell.terminal().note(tr("Funded contracts without calls: {}. Use --idle to count them as 0.", idle));
-  return run_contract_batch(names, arguments, std::move(batch));
+  return run_contract_batch(shell, names, arguments, std::move(batch));
 }
 
 constexpr Option kGatewayLogOptions[] = {

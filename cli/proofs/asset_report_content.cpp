@@ -1,5 +1,6 @@
 #include "cli/proofs/asset_report_content.h"
 
+#include "cli/display/known_names.h"
 #include "cli/statements/statement_csv.h"
 #include "client/text/amount.h"
 #include "client/text/columns.h"

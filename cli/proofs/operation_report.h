@@ -2,6 +2,7 @@
 // "Operation reports"). sdk/js/src/content/operation_report.ts must compute the same report.
 #pragma once
 
+#include "cli/display/known_names.h"
 #include "cli/proofs/asset_report.h"
 #include "cli/proofs/proven_content.h"
 #include "cli/shell/problem.h"

@@ -1,6 +1,7 @@
 // An operation's report as text, JSON, CSV and the values of its document.
 #include <fmt/core.h>
 
+#include "cli/display/known_names.h"
 #include "cli/proofs/operation_report.h"
 #include "cli/statements/statement_csv.h"
 #include "client/text/columns.h"

@@ -57,7 +57,7 @@ Result<int> renew(Shell& shell, const Arguments& arguments) {
     text += tr("  node {}", member.node_id()) + "  " + member.oid() + "\n";
   }
   text += tr("These voters are proven from genesis up to a final log of {} entries.\n", proven.log_size);
-  text += majority_handovers_text(shell.terminal(), proven);
+  text += shell.majority_handovers_text(proven.in_need);
   shell.answer(
       "policy",
       {{"policy", path}, {"log_size", std::to_string(proven.log_size)}, {"voters", std::move(voters)}},

@@ -8,6 +8,7 @@
 #include "cli/display/sheet_text.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/proven_pledges.h"
+#include "cli/shell/shell.h"
 #include "cli/statements/statement_csv.h"
 #include "client/nodes/node_client.h"
 #include "client/nodes/witness_policy.h"

@@ -15,6 +15,26 @@
 namespace circula::cli {
 namespace {
 
+// "&at=…", "&from=…&to=…" out of --as-of, --from and --to. A plain number is a height.
+Result<std::string> point_query(const Arguments& arguments) {
+  std::string query;
+  for (const std::string option : {"from", "to"}) {
+    if (!arguments.has(option)) continue;
+    auto point = point_option(arguments, option);
+    if (!point) return point.error();
+    query += "&" + option + "=" + percent_encoded(*point);
+  }
+  if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
+    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
+  }
+  if (arguments.has("as-of")) {
+    auto point = as_of_option(arguments);
+    if (!point) return point.error();
+    query += (point->and_at ? "&at=" : "&to=") + percent_encoded(point->text);
+  }
+  return query;
+}
+
 struct Proven {
   std::vector<ledger::HistoryRow> rows;  // those that were asked for
   UserMessage by;

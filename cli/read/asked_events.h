@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/shell/command.h"
 #include "client/nodes/names.h"
 #include "crypto/policy.h"
 #include "ledger/state/log_index.h"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "cli/display/title_text.h"
+#include "cli/shell/command.h"
 #include "client/nodes/names.h"
 #include "crypto/policy.h"
 

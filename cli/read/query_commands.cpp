@@ -18,6 +18,7 @@
 #include "cli/reports/statement_command.h"
 #include "cli/shell/command.h"
 #include "cli/shell/end_option.h"
+#include "cli/shell/time_option.h"
 #include "cli/summaries/state_notes.h"
 #include "cli/summaries/telling.h"
 #include "client/files/local_file.h"
@@ -35,6 +36,29 @@
 
 namespace circula::cli {
 namespace {
+
+Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
+  if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
+    return one.error();
+  if (arguments.has("from") != arguments.has("to"))
+    return error(Code::E_USAGE, "a period requires both --from and --through");
+  const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
+             before = time_option(arguments, "before");
+  const auto height = arguments.number("height");
+  for (const auto* time : {&from, &to, &before}) {
+    if (!*time) return time->error();
+  }
+  if (!height) return height.error();
+  const auto milliseconds = [](ledger::Seconds time) {
+    return static_cast<std::uint64_t>(std::max<ledger::Seconds>(time, 0)) * 1000;
+  };
+  if (arguments.has("from"))
+    return ledger::BundleQuestion(ledger::AskPeriod{milliseconds(*from), milliseconds(*to)});
+  if (arguments.has("before")) return ledger::BundleQuestion(ledger::AskBefore{milliseconds(*before)});
+  if (arguments.has("height")) return ledger::BundleQuestion(ledger::AskHeight{*height});
+  if (arguments.has("history")) return ledger::BundleQuestion(ledger::AskHistory{});
+  return ledger::BundleQuestion(ledger::AskState{});
+}
 
 struct Reading {
   Home home;

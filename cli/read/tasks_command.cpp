@@ -21,7 +21,7 @@ namespace circula::cli {
 namespace {
 
 // The start of the command that issues the attestation of a task `attest_KIND`.
-std::string attest_command_row(const Shell& shell, const boost::json::object& task) {
+std::string attest_command_row(const ClientContext& context, const boost::json::object& task) {
   const boost::json::object& scope = object_at(task, "scope");
   if (!ledger::parse_object_name(text_at(scope, "subject"))) return {};
   const std::string action = text_at(task, "action");
@@ -32,7 +32,7 @@ std::string attest_command_row(const Shell& shell, const boost::json::object& ta
                        words.back());
   if (ledger::check_oid(text_at(scope, "recipient")))
     words.insert(words.end(), {"--recipient", text_at(scope, "recipient")});
-  return "  " + tr("  Next: {}\n", shell.next_command(std::move(words)) + " …");
+  return "  " + tr("  Next: {}\n", context.next_command(std::move(words)) + " …");
 }
 
 std::string task_rows(Names& names, const std::string& id, const boost::json::object& task) {
@@ -59,7 +59,7 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
     text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
                         quoted_text(translated(node::detail_at(blocked))));
-  return text + attest_command_row(names.client().shell(), task);
+  return text + attest_command_row(names.client().context(), task);
 }
 
 // The payment that a task of a clearing cycle concerns, and the command that records it.
@@ -77,13 +77,13 @@ std::string clearing_payment_rows(Names& names, const boost::json::object& subje
   if (!ledger::check_oid(from) || !ledger::check_oid(to)) return {};
   const std::string amount =
       amount_text(signed_at(payment, "amount_minor"), code_text(text_at(cycle, "currency")));
-  const std::string command = names.client().shell().next_command(
+  const std::string command = names.client().context().next_command(
       {"submit", "clearing", pays ? "paid" : "received", id, "--from", from, "--to", to});
   return "    " + tr("Payment: {} from {} to {}\n", amount, names.described(from), names.described(to)) +
          "  " + tr("  Next: {}\n", command + " --reference …");
 }
 
-std::string awaited_draft_rows(Names& names, const boost::json::object& subject) {
+std::string awaited_draft_rows(Shell& shell, Names& names, const boost::json::object& subject) {
   if (text_at(subject, "kind") != "approval") return {};
   const boost::json::object& fields = object_at(subject, "fields");
   const auto bytes = crypto::from_hex(text_at(fields, "draft"));
@@ -92,7 +92,6 @@ std::string awaited_draft_rows(Names& names, const boost::json::object& subject)
   if (!bytes || !ledger::parse_object_name(id) ||
       !record.ParseFromString(std::string(crypto::as_text(*bytes))))
     return {};
-  Shell& shell = names.client().shell();
   const std::string summary =
       tr("Draft from {}: {}", names.described(code_text(text_at(fields, "requester"))),
          words_of(record, telling_of(names)).says);
@@ -102,7 +101,7 @@ std::string awaited_draft_rows(Names& names, const boost::json::object& subject)
 
 }  // namespace
 
-std::string tasks_text(Names& names, const boost::json::array& subjects) {
+std::string tasks_text(Shell& shell, Names& names, const boost::json::array& subjects) {
   std::multimap<std::uint64_t, std::string> by_deadline;
   for (const boost::json::value& subject : subjects) {
     for (const boost::json::value& item : array_at(object_in(subject), "tasks")) {
@@ -110,7 +109,7 @@ std::string tasks_text(Names& names, const boost::json::array& subjects) {
       by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
                           task_rows(names, text_at(object_in(subject), "id"), task) +
                               clearing_payment_rows(names, object_in(subject), task) +
-                              awaited_draft_rows(names, object_in(subject)));
+                              awaited_draft_rows(shell, names, object_in(subject)));
     }
   }
   std::string text;
@@ -137,7 +136,7 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
     target += "&for=" + percent_encoded(text_at(caller, "oid"));
   }
   CIRCULA_TRY(const auto subjects, client.get_all(target, "subjects"));
-  const std::string text = shell.json() ? std::string() : tasks_text(names, subjects);
+  const std::string text = shell.json() ? std::string() : tasks_text(shell, names, subjects);
   shell.answer("tasks", {{"subjects", subjects}}, text.empty() ? tr("No pending tasks.\n") : text);
   return 0;
 }

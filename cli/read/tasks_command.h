@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/shell/command.h"
+#include "cli/shell/shell.h"
 #include "client/nodes/names.h"
 
 namespace circula::cli {
@@ -9,6 +10,6 @@ namespace circula::cli {
 [[nodiscard]] Result<int> show_tasks(Shell& shell, const Arguments& arguments);
 
 // Formats the subjects returned by GET /v1/tasks, earliest deadline first. Empty if they have no tasks.
-[[nodiscard]] std::string tasks_text(Names& names, const boost::json::array& subjects);
+[[nodiscard]] std::string tasks_text(Shell& shell, Names& names, const boost::json::array& subjects);
 
 }  // namespace circula::cli

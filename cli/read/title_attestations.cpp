@@ -33,7 +33,7 @@ std::string attestation_rows(Names& names, const Telling& telling, const boost::
     text += tr("    Covers version {} of {}\n", version, versions);
   const std::string key = text_at(subject, "subject");
   if (number_at(subject, "version") > 1 && ledger::is_subject_key(key))
-    text += tr("    Earlier entries: {}\n", names.client().shell().next_command({"history", key}));
+    text += tr("    Earlier entries: {}\n", names.client().context().next_command({"history", key}));
   return text;
 }
 

@@ -261,7 +261,7 @@ std::string registration_tasks(const Asked& asked, const std::string& path) {
   if (asked.arguments.has("as-of") || asked.shell.json()) return {};
   const auto subjects =
       asked.client.get_all("/v1/tasks?kind=asset,product,objection,title_request&of=" + path, "subjects");
-  return subjects ? tasks_text(asked.names, *subjects)
+  return subjects ? tasks_text(asked.shell, asked.names, *subjects)
                   : tr("Pending tasks are unavailable ({}).\n", ledger::name(subjects.error().code));
 }
 

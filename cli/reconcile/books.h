@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "cli/shell/shell.h"
 #include "client/nodes/names.h"
 #include "readers/statements/comparison.h"
 

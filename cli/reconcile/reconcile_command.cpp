@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/reconcile/reader_options.h"
 #include "cli/reconcile/report.h"
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
@@ -114,7 +115,7 @@ Result<void> save_profile(const std::string& path, const ReadOptions& options) {
 }
 
 Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
-  const auto options = read_options(arguments);
+  const auto options = read_statement_options(arguments);
   if (!options) return options.error();
   const std::string path = arguments.text("FILE");
   const auto bytes = read_text(path, tables::limit("file_bytes"));

@@ -34,7 +34,7 @@ bool determines_minor_units(const std::string& text, const std::string& currency
 
 Result<void> verify_deal_currency(Names& names, const std::string& deal, const std::string& currency,
                                   const std::string& text) {
-  CIRCULA_TRY(const auto policy, policy_if_named(names.client().shell()));
+  CIRCULA_TRY(const auto policy, policy_if_named(names.client().context()));
   if (!policy) return {};
   CIRCULA_TRY(const auto kind, subject_kind(deal));
   CIRCULA_TRY(const auto subject, subject_key(names, kind + "/" + deal));

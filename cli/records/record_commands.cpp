@@ -6,6 +6,7 @@
 #include "cli/records/record_kind.h"
 #include "cli/shell/command.h"
 #include "cli/shell/duration.h"
+#include "cli/submit/draft_answer.h"
 #include "cli/submit/rules_submission.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/proposing_record.h"

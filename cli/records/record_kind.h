@@ -14,6 +14,7 @@
 
 #include "cli/records/body_field.h"
 #include "cli/shell/command.h"
+#include "cli/shell/shell.h"
 #include "client/drafts/drafting.h"
 #include "ledger/values/feature.h"
 

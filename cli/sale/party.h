@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/shell/shell.h"
 #include "client/drafts/drafting.h"
 #include "client/nodes/names.h"
 

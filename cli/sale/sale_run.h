@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/sale/party.h"
+#include "cli/shell/shell.h"
 #include "ledger/market/tariff.pb.h"
 #include "ledger/values/calendar.h"
 

@@ -1,9 +1,8 @@
 // `circula connector`: the seller's commands.
+#include "cli/services/service_start.h"
 #include "cli/services/store_commands.h"
 #include "crypto/try.h"
-#include "services/common/host.h"
 #include "services/connector/service.h"
-#include "services/connector/token.h"
 
 namespace circula::cli {
 namespace connector {
@@ -16,10 +15,8 @@ Result<int> run_connector(Shell& shell, const Arguments& arguments) {
     return error(Code::E_CONFIG,
                  "a delivery would record an address that no buyer can reach; set the connector's public URL",
                  "http.origin");
-  CIRCULA_TRY(const auto chain_id, chain_of(home));
-  CIRCULA_TRY(auto nodes, service::prepare(shell, home, config, "connector"));
-  Site site{std::move(config), home, chain_id, std::move(nodes)};
-  CIRCULA_TRY(serve(site, shell.terminal()));
+  CIRCULA_TRY(const auto launch, service::prepare(shell, home, config, "connector"));
+  CIRCULA_TRY(serve(std::move(config), launch));
   return 0;
 }
 

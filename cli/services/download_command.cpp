@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "cli/services/recipient.h"
+#include "cli/shell/shell.h"
 #include "client/drafts/contract_batch.h"
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
@@ -197,8 +198,8 @@ bool acknowledge(Names& names, const Recipient& recipient, std::uint32_t n) {
   auto sent = submit_steps(names, delivery_record(), {&step, 1}, recipient.key());
   if (sent && step.refusal) sent = *step.refusal;
   if (!sent)
-    names.client().shell().terminal().complain(tr("warning: the receipt was not acknowledged: {}\n",
-                                                  shown_sentence(translated(sent.error().detail))));
+    names.client().context().warn(tr("warning: the receipt was not acknowledged: {}\n",
+                                     shown_sentence(translated(sent.error().detail))));
   return sent.has_value();
 }
 
@@ -222,11 +223,10 @@ std::string download_text(Shell& shell, const Deal& deal, const WantedFile& want
 }
 
 // The acceptance period also runs while the file is frozen, withdrawn or unreachable.
-void warn_of_acceptance(NodeClient& client, const Home& home, const std::string& id,
+void warn_of_acceptance(Shell& shell, NodeClient& client, const Home& home, const std::string& id,
                         const Arguments& arguments) {
   const auto deal = prove_deal(client, id);
   if (!deal || deal->recipient != home.settings.oid) return;
-  Shell& shell = client.shell();
   for (std::uint32_t n = 1; const auto* milestone = deal->milestone(n); ++n) {
     const std::string number = std::to_string(n);
     if (milestone->status() != ledger::proto::CONTRACT_STATUS_DELIVERED ||
@@ -241,9 +241,8 @@ void warn_of_acceptance(NodeClient& client, const Home& home, const std::string&
   }
 }
 
-Result<int> download_deal(Names& names, const std::string& id, const Arguments& arguments) {
+Result<int> download_deal(Shell& shell, Names& names, const std::string& id, const Arguments& arguments) {
   NodeClient& client = names.client();
-  Shell& shell = client.shell();
   CIRCULA_TRY(await_files(client, id, kDeliveryPatience));
   CIRCULA_TRY(auto recipient, Recipient::make(client, id, arguments));
   CIRCULA_TRY(const auto file, offered_file(recipient));
@@ -271,9 +270,9 @@ Result<int> download_file(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home);
   CIRCULA_TRY(const auto id, named_deal(names, arguments));
-  auto done = download_deal(names, id, arguments);
+  auto done = download_deal(shell, names, id, arguments);
   if (!done && !shell.json() && done.error().code != Code::E_FILE && done.error().code != Code::E_USAGE)
-    warn_of_acceptance(client, home, id, arguments);
+    warn_of_acceptance(shell, client, home, id, arguments);
   return done;
 }
 

@@ -1,13 +1,12 @@
 // `circula portal`: the operator's commands.
 #include <boost/json.hpp>
 
+#include "cli/services/service_start.h"
 #include "cli/shell/problem.h"
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
-#include "ledger/storage/directory.h"
-#include "services/common/host.h"
 #include "services/common/jwt.h"
 #include "services/portal/backup.h"
 #include "services/portal/disclosures.h"
@@ -55,19 +54,8 @@ Result<int> run_portal(Shell& shell, const Arguments& arguments) {
   const Home& home = installed.home;
   Config& config = installed.config;
   CIRCULA_TRY(fill_defaults(config, home, shell));
-  CIRCULA_TRY(const auto model, service::prepare(shell, home, config, "portal"));
-  CIRCULA_TRY(const auto store, Store::open(config.store, installed.owner()));
-  CIRCULA_TRY([[maybe_unused]] const auto lock,
-              ledger::DirectoryLock::take(ledger::system_disk(), config.store));
-  CIRCULA_TRY(store->remove_orphans());
-  const std::uint64_t cache_seconds = config.cache_seconds;
-  Site site{std::move(config),
-            installed.chain_id,
-            home.settings.oid,
-            std::ranges::count(home.settings.kinds, "exchange") != 0,
-            *store,
-            Nodes(model, std::chrono::seconds(3), cache_seconds)};
-  CIRCULA_TRY(serve(site, model, shell));
+  CIRCULA_TRY(const auto launch, service::prepare(shell, home, config, "portal"));
+  CIRCULA_TRY(serve(config, launch));
   return 0;
 }
 
@@ -114,7 +102,7 @@ Result<void> search_ledger(Shell& shell, const Config& config, std::vector<Uploa
   if (uploads.empty()) return {};
   CIRCULA_TRY(const auto model,
               config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
-  NodeClient client = model.for_service(shell, std::chrono::seconds(20));
+  NodeClient client = model.for_service(std::chrono::seconds(20));
   return find_disclosures(client, uploads);
 }
 

@@ -39,7 +39,7 @@ Result<std::string> only_contract_of(NodeClient& client, const std::string& own,
 
 // A system key is meant for programs, and revoking it disturbs nobody's signatures.
 Result<ledger::KeyHandle> token_key(NodeClient& client, const Home& home, const Arguments& arguments) {
-  if (arguments.has("key")) return find_key(client.shell(), home, arguments.text("key"));
+  if (arguments.has("key")) return find_key(client.context(), home, arguments.text("key"));
   const std::vector<std::string> usages{"system", "cdo", "officer", "finance"};
   CIRCULA_TRY(const auto own, keys_for(home, usages));
   std::vector<crypto::PublicKey> keys;
@@ -48,7 +48,8 @@ Result<ledger::KeyHandle> token_key(NodeClient& client, const Home& home, const 
   }
   CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, keys, Freshness::kAny));
   for (std::size_t at = 0; at < keys.size(); ++at) {
-    if (check_allowed(object_in(array_at(answer, "keys")[at]))) return open_key(client.shell(), own[at].path);
+    if (check_allowed(object_in(array_at(answer, "keys")[at])))
+      return open_key(client.context(), own[at].path);
   }
   return check_allowed(object_in(array_at(answer, "keys").front())).error();
 }
@@ -64,7 +65,7 @@ Result<boost::json::object> connector_answer(const Result<node::HttpReply>& repl
 }  // namespace
 
 Result<std::string> named_deal(Names& names, const Arguments& arguments) {
-  CIRCULA_TRY(const auto home, names.client().shell().home());
+  CIRCULA_TRY(const auto home, names.client().context().home());
   CIRCULA_TRY(const auto id, names.object(arguments.id("ID")));
   if (id.starts_with("pd-") || id.starts_with("as-") || id.starts_with("ls-"))
     return only_contract_of(names.client(), home.settings.oid, id);
@@ -87,13 +88,13 @@ Result<void> await_files(NodeClient& client, const std::string& id, std::chrono:
       return error(Code::E_NOT_DELIVERED,
                    UserMessage("{}; ask the seller whether its connector is running and has the file",
                                allowed.error().detail));
-    if (is_first) client.shell().terminal().note(tr("Waiting for the seller's connector to deliver"));
+    if (is_first) client.context().note(tr("Waiting for the seller's connector to deliver"));
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
   }
 }
 
 Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, const Arguments& arguments) {
-  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto home, client.context().home());
   CIRCULA_TRY(const auto chain_id, chain_of(home));
   CIRCULA_TRY(auto deal, prove_deal(client, id));
   if (deal.recipient != home.settings.oid)
@@ -112,7 +113,8 @@ Result<std::string> Recipient::token(Scope scope, Seconds lifetime_s, Seconds be
 Result<node::HttpClient*> Recipient::connector() {
   if (connector_) return &*connector_;
   node::HttpClientOptions options;
-  CIRCULA_TRY(options.url, find_connector(*client_, deal_, *arguments_));
+  CIRCULA_TRY(options.url, arguments_->has("connector") ? connector_origin(arguments_->text("connector"))
+                                                        : find_connector(*client_, deal_));
   options.timeout = std::chrono::seconds(70);  // the connector may have to hash the file again
   options.body_bytes_max = std::size_t{1} << 20;
   CIRCULA_TRY(connector_, node::HttpClient::make(std::move(options)));

@@ -3,6 +3,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "cli/shell/command.h"
 #include "client/nodes/names.h"
 #include "services/connector/deal.h"
 #include "services/connector/token.h"
@@ -13,6 +14,8 @@ inline constexpr Option kDealOption = {
     "ID", "",
     "Contract, standalone licence or sharing request; or a product or listing of which you have one contract",
     Take::kValue, true};
+inline constexpr Option kConnectorOption = {"--connector", "URL",
+                                            "Use this connector (default: the one that the ledger names)"};
 inline constexpr Option kTokenKeyOption = {"--key", "KEY",
                                            "Sign with this key from the home (name or public key)"};
 inline constexpr Option kFileMilestoneOption = {

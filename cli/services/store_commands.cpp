@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/shell/shell.h"
 #include "client/files/data_digest_file.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"

@@ -5,6 +5,7 @@
 
 #include "cli/services/recipient.h"
 #include "cli/shell/duration.h"
+#include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"

@@ -12,15 +12,10 @@
 #include <string_view>
 #include <vector>
 
+#include "client/result.h"
 #include "crypto/user_message.h"
-#include "ledger/values/outcome.h"
 
 namespace circula::cli {
-
-using ledger::Code;
-using ledger::Error;
-using ledger::error;
-using ledger::Result;
 
 class Shell;
 

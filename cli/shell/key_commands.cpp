@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
+#include "cli/shell/scheme_option.h"
 #include "client/files/local_file.h"
 #include "client/home/external_key.h"
 #include "client/home/key_store.h"

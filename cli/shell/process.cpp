@@ -10,7 +10,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstddef>
@@ -32,10 +31,6 @@ using ledger::Result;
 
 constexpr std::chrono::milliseconds kProcessPoll{20};
 constexpr const char* kStartedSuffix = ".started";
-
-std::atomic<bool> was_interrupted = false;
-static_assert(std::atomic<bool>::is_always_lock_free, "a handler writes it, threads read it");
-void remember(int) { was_interrupted = true; }
 
 struct ProcessState {
   char state = '?';
@@ -201,14 +196,5 @@ std::size_t stop_processes(const std::vector<ProcessName>& processes, std::chron
   }
   return killed;
 }
-
-void watch_for_interrupts() {
-  struct sigaction action {};
-  action.sa_handler = remember;
-  sigemptyset(&action.sa_mask);
-  for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaction(number, &action, nullptr);
-}
-
-bool interrupted() { return was_interrupted; }
 
 }  // namespace circula::cli

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "ledger/values/outcome.h"
+#include "services/common/interrupts.h"
 
 namespace circula::cli {
 
@@ -48,9 +49,5 @@ enum class Outlives : std::uint8_t { kYes, kNo };
 // SIGTERM to all, then waits; SIGKILL to those that outlast the time. The number of those.
 [[nodiscard]] std::size_t stop_processes(const std::vector<ProcessName>& processes,
                                          std::chrono::milliseconds patience);
-
-// From the first call on, SIGINT, SIGTERM and SIGHUP no longer end this process but are remembered.
-void watch_for_interrupts();
-[[nodiscard]] bool interrupted();
 
 }  // namespace circula::cli

@@ -7,8 +7,6 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/private_file.h"
-#include "crypto/try.h"
-#include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
 namespace {
@@ -132,32 +130,13 @@ std::string Shell::next_command(std::vector<std::string> words) const {
   return terminal_.command(words);
 }
 
-Result<std::string> Shell::policy_text() {
-  CIRCULA_TRY(const auto path, policy_path());
-  CIRCULA_TRY(const auto text, read_text(path, crypto::Policy::kMaxBytes));
-  return text == overridden_policy_ ? policy_override_ : text;
-}
-
-Result<void> Shell::override_policy(std::string text) {
-  CIRCULA_TRY(const auto path, policy_path());
-  CIRCULA_TRY(overridden_policy_, read_text(path, crypto::Policy::kMaxBytes));
-  policy_override_ = std::move(text);
-  return {};
-}
-
-Result<crypto::Policy> Shell::trust_policy() {
-  auto path = policy_path();
-  if (!path) return path.error();
-  auto text = policy_text();
-  if (!text) return text.error();
-  auto policy = ledger::read_policy(*text);
-  if (!policy)
-    return error(policy.error().code, UserMessage("{}: {}", *path, policy.error().detail), "policy");
-  return policy;
-}
-
 bool Shell::has_passphrase_source() const {
   return !setting("passphrase-file", "CIRCULA_PASSPHRASE_FILE").empty();
+}
+
+Result<std::string> Shell::known_passphrase() {
+  if (passphrase_ || file_bytes(setting("passphrase-file", "CIRCULA_PASSPHRASE_FILE"))) return passphrase();
+  return error(Code::E_KEY_FILE, "the key is encrypted; restart the service with --passphrase-file");
 }
 
 Result<std::string> Shell::new_passphrase() {
@@ -192,6 +171,24 @@ Result<std::string> Shell::passphrase() {
   if (text->empty()) return error(Code::E_KEY_FILE, "the passphrase is empty");
   passphrase_ = *text;
   return *text;
+}
+
+std::string Shell::majority_handovers_text(std::span<const std::uint64_t> heights) const {
+  std::string text;
+  for (const std::uint64_t height : heights)
+    text += tr(
+        "{} The voter change at block {} was signed by a majority only, because no quorum was available.\n",
+        terminal_.attention(), height);
+  return text;
+}
+
+void Shell::report_new_voters(const std::string& policy_file, bool is_saved,
+                              std::span<const std::uint64_t> majority_handovers) {
+  if (json_) return;
+  note(majority_handovers_text(majority_handovers) +
+       (is_saved ? tr("The voters have changed; renewed {} from their proof", policy_file)
+                 : tr("The voters have changed. To verify new proofs offline, update {} with `{}`",
+                      policy_file, next_command({"policy", "renew"}))));
 }
 
 }  // namespace circula::cli

@@ -14,14 +14,13 @@
 #include "cli/shell/command.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/terminal.h"
-#include "client/home/home.h"
-#include "crypto/policy.h"
+#include "client/home/client_context.h"
 
 namespace circula::cli {
 
 using Environment = std::function<std::optional<std::string>(const std::string& name)>;
 
-class Shell {
+class Shell final : public ClientContext {
  public:
   Shell(Terminal& terminal, Environment environment, const Arguments& globals);
 
@@ -37,24 +36,26 @@ class Shell {
   // Returns whether it arrived.
   [[nodiscard]] bool tell(std::string_view schema, const boost::json::object& object, std::string_view text);
 
-  [[nodiscard]] Result<Home> home();
+  [[nodiscard]] Result<Home> home() override;
   // The directory that --home names, where contexts.json stands.
   [[nodiscard]] std::string base_directory() const;
-  // E_USAGE when nothing says which node.
-  [[nodiscard]] Result<std::string> url();
+  [[nodiscard]] Result<std::string> url() override;
   [[nodiscard]] Result<std::string> operator_url();
-  [[nodiscard]] Result<std::string> policy_path();
-  [[nodiscard]] Result<crypto::Policy> trust_policy();
-  [[nodiscard]] Result<std::string> policy_text();
-  // Uses this text in place of the policy's file, until that file changes.
-  [[nodiscard]] Result<void> override_policy(std::string text);
+  [[nodiscard]] Result<std::string> policy_path() override;
   // The passphrase of key files, asked for once.
-  [[nodiscard]] Result<std::string> passphrase();
+  [[nodiscard]] Result<std::string> passphrase() override;
   // The same for keys that are made now: typed twice, since nothing tells of a slip later.
-  [[nodiscard]] Result<std::string> new_passphrase();
+  [[nodiscard]] Result<std::string> new_passphrase() override;
+  // The passphrase, if it is available without asking.
+  [[nodiscard]] Result<std::string> known_passphrase();
   [[nodiscard]] bool has_passphrase_source() const;
   // A command that comes next, to be pasted: in the home and context that this one was given.
-  [[nodiscard]] std::string next_command(std::vector<std::string> words) const;
+  [[nodiscard]] std::string next_command(std::vector<std::string> words) const override;
+  void note(std::string_view line) override { terminal_.note(line); }
+  void warn(std::string_view text) override { terminal_.complain(text); }
+  void report_new_voters(const std::string& policy_file, bool is_saved,
+                         std::span<const std::uint64_t> majority_handovers) override;
+  [[nodiscard]] std::string majority_handovers_text(std::span<const std::uint64_t> heights) const;
 
  private:
   // The option, or the environment's variable.
@@ -67,7 +68,6 @@ class Shell {
   Language language_;
   std::optional<Home> home_;
   std::optional<std::string> passphrase_;
-  std::string overridden_policy_, policy_override_;
 };
 
 }  // namespace circula::cli

@@ -9,6 +9,7 @@
 
 #include "client/files/local_file.h"
 #include "client/text/language.h"
+#include "client/text/typed_text.h"
 
 namespace circula::cli {
 namespace {
@@ -186,6 +187,13 @@ ledger::Result<std::string> Terminal::ask_secret(std::string_view question) {
 
 ledger::Result<std::string> Terminal::read_stdin(std::size_t bytes_max) {
   return read_stream(streams_.in, "stdin", bytes_max);
+}
+
+void warn_if_flattened(Terminal& terminal, std::string_view option, std::string_view text) {
+  if (text.find(typed_name(text)) == std::string_view::npos)
+    terminal.complain(
+        tr("{} Line breaks, tabs and wide or repeated spaces in {} were replaced with single spaces.\n",
+           terminal.attention(), option));
 }
 
 }  // namespace circula::cli

@@ -106,4 +106,7 @@ class Terminal {
   bool is_finished_ = false;
 };
 
+// Warns if typed_name() changes more than the ends of an option's text.
+void warn_if_flattened(Terminal& terminal, std::string_view option, std::string_view text);
+
 }  // namespace circula::cli

@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "cli/shell/command.h"
 #include "client/nodes/names.h"
 #include "ledger/format/subject_key.h"
 

@@ -4,6 +4,7 @@
 // is final and has succeeded.
 #pragma once
 
+#include "cli/shell/shell.h"
 #include "cli/submit/submission.h"
 
 namespace circula::cli {

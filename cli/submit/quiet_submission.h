@@ -1,6 +1,7 @@
 // Submissions that are one step of a longer command, and print no result of their own.
 #pragma once
 
+#include "cli/shell/shell.h"
 #include "client/drafts/draft_file.h"
 #include "client/nodes/node_client.h"
 

@@ -1,6 +1,7 @@
 // New rules as a node has them: what is agreed, and what the step waits for.
 #pragma once
 
+#include "cli/shell/shell.h"
 #include "client/drafts/rules_plan.h"
 #include "client/nodes/node_client.h"
 

@@ -72,7 +72,7 @@ std::optional<Code> outcome_in(const boost::json::object& row) {
 // Whether the receipt shows this record with the outcome that the node told. E_PROOF when it shows something
 // else or nothing; other errors when nobody here can tell, as after a recovery that the user has not accepted.
 Result<void> check_receipt(NodeClient& client, const std::string& receipt, boost::json::object& row) {
-  CIRCULA_TRY(auto policy, client.shell().trust_policy());
+  CIRCULA_TRY(auto policy, client.context().trust_policy());
   const auto verdict = verify_current(client, ledger::verify_receipt, receipt, policy);
   CIRCULA_TRY(verdict.result());
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
@@ -233,20 +233,6 @@ void remove_entry(Shell& shell, const OutboxEntry& entry) {
 }
 
 }  // namespace
-
-Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft) {
-  auto missing = draft.missing();
-  auto keys = list_keys(home);
-  if (!missing) return missing.error();
-  if (!keys) return keys.error();
-  for (const StoredKey& stored : *keys) {
-    if (!is_record_usage(stored.usage)) continue;
-    if (std::find(missing->begin(), missing->end(), stored.key) == missing->end()) continue;
-    CIRCULA_TRY(auto key, open_key(shell, stored.path));
-    CIRCULA_TRY(draft.sign(key));
-  }
-  return {};
-}
 
 Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Telling& telling) {
   auto missing = draft.missing();

@@ -7,15 +7,13 @@
 #include <string>
 
 #include "cli/shell/command.h"
+#include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
-#include "client/drafts/draft_file.h"
+#include "client/drafts/drafting.h"
 #include "client/drafts/outbox.h"
 #include "client/nodes/node_client.h"
 
 namespace circula::cli {
-
-// Signs with every key of the home that the draft asks for.
-[[nodiscard]] Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft);
 
 // E_CHAIN if the home belongs to another chain.
 [[nodiscard]] Result<void> check_own_chain(const Home& home, const Digest& chain_id);

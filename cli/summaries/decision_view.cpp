@@ -4,7 +4,6 @@
 #include <boost/json.hpp>
 
 #include "cli/summaries/summary.h"
-#include "client/nodes/names.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "ledger/format/json_view.h"
@@ -66,18 +65,6 @@ std::string membership_consequences() {
 }
 
 }  // namespace
-
-NameOf names_of(const Home& home) {
-  std::map<std::string, std::string> names;
-  if (const auto aliases = read_aliases(home)) {
-    for (const auto& [alias, oid] : *aliases) names.emplace(oid, alias);
-  }
-  return [names = std::move(names)](const std::string& oid) {
-    const std::string code = ledger::check_oid(oid) ? oid : quoted_text(oid);
-    const auto found = names.find(oid);
-    return found == names.end() ? code : "@" + shown_sentence(found->second) + " (" + code + ")";
-  };
-}
 
 DecisionText decision_text(const proto::Proposal& proposal, const NameOf& name) {
   if (proposal.subject_case() == proto::Proposal::SUBJECT_NOT_SET) return {tr("Unknown proposal type"), ""};

@@ -10,16 +10,12 @@
 #include <string>
 #include <vector>
 
-#include "client/home/home.h"
+#include "client/nodes/names.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/envelope.pb.h"
 #include "ledger/format/genesis.pb.h"
 
 namespace circula::cli {
-
-// An organisation as a sentence calls it: "@bank-02 (9199…)" when the home has a name for it, else its code.
-using NameOf = std::function<std::string(const std::string& oid)>;
-[[nodiscard]] NameOf names_of(const Home& home);
 
 struct DecisionText {
   std::string change;   // what changes, one sentence

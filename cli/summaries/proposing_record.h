@@ -6,6 +6,7 @@
 
 #include <string>
 
+#include "cli/shell/shell.h"
 #include "client/drafts/draft_file.h"
 #include "client/home/home.h"
 #include "client/nodes/node_client.h"

@@ -11,8 +11,8 @@
 namespace circula::cli {
 namespace {
 
-Telling verifying_telling(Shell& shell, NodeClient* client, NameOf alias) {
-  const auto policy = shell.trust_policy();
+Telling verifying_telling(ClientContext& context, NodeClient* client, NameOf alias) {
+  const auto policy = context.trust_policy();
   const auto proofs = std::make_shared<NameProofs>(policy ? std::optional(*policy) : std::nullopt, client);
   return {{std::move(alias), [proofs](const std::string& subject) { return proofs->state(subject); }},
           proofs,
@@ -54,7 +54,7 @@ ledger::Error with_names(ledger::Error refusal, const Telling& telling) {
 }
 
 Telling telling_of(Names& names) {
-  Telling telling = verifying_telling(names.client().shell(), &names.client(),
+  Telling telling = verifying_telling(names.client().context(), &names.client(),
                                       [&names](const std::string& oid) { return names.display(oid); });
   telling.reported = [&names](const std::string& path) {
     if (!is_plain_path(path)) return boost::json::object();

@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 #include <memory>
 
+#include "cli/shell/shell.h"
 #include "cli/summaries/name_proofs.h"
 #include "client/nodes/names.h"
 

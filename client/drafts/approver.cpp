@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/shell/shell.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/reviewed_state.h"
@@ -84,7 +83,7 @@ std::optional<crypto::PublicKey> find_approver(const boost::json::object& dry_ru
     choices += (choices.empty() ? "" : ", ") + search.names.described(oid);
   }
   if (qualified.size() > 1)
-    search.names.client().shell().terminal().note(
+    search.names.client().context().note(
         tr("Several organisations can give the required approval. Choose one with --signer: {}", choices));
   return qualified.size() == 1 ? std::optional(qualified.front()) : std::nullopt;
 }

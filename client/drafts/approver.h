@@ -26,7 +26,7 @@ struct ApproverSearch {
   std::function<Result<boost::json::object>(const crypto::PublicKey&)> dry_run_with;  // as a further signer
 };
 
-// The key of the only organisation that qualifies. If several do, it lists them on the terminal and returns none.
+// The key of the only organisation that qualifies. If several do, it lists them in a note and returns none.
 [[nodiscard]] std::optional<crypto::PublicKey> find_approver(const boost::json::object& dry_run,
                                                              const ApproverSearch& search);
 

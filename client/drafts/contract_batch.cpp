@@ -1,12 +1,8 @@
 #include "client/drafts/contract_batch.h"
 
-#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <thread>
 
-#include "cli/submit/submission.h"
-#include "client/text/language.h"
-#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
@@ -15,8 +11,6 @@
 
 namespace circula::cli {
 namespace {
-
-enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
 
 // A dry run takes 64 records.
 constexpr std::size_t kStepsPerDryRun = 32;
@@ -45,8 +39,8 @@ Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const>
 
 Result<boost::json::object> post_batch(NodeClient& client, DraftFile draft, BatchPass pass) {
   if (pass == BatchPass::kSubmit) {
-    CIRCULA_TRY(const auto home, client.shell().home());
-    CIRCULA_TRY(sign_with_own_keys(client.shell(), home, draft));
+    CIRCULA_TRY(const auto home, client.context().home());
+    CIRCULA_TRY(sign_with_own_keys(client.context(), home, draft));
   } else {
     CIRCULA_TRY(const auto keys, draft.required());
     for (const PublicKey& key : keys) draft.signatures[key] = Signature{};
@@ -84,20 +78,19 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
   return {};
 }
 
-Result<void> send_steps(Names& names, const Arguments& arguments, const RecordInput& record,
+}  // namespace
+
+Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput& record,
                         std::span<ContractStep> all, BatchPass pass) {
   std::vector<ContractStep*> pending;
   for (ContractStep& step : all) {
     if (is_pending_step(step)) pending.push_back(&step);
   }
   if (pending.empty()) return {};
-  DraftingOptions options;
-  options.author_key = arguments.text("key");
-  options.signers = arguments.list("signer");
   options.lifetime_ms = 3'600'000;  // a delayed total would replace a newer one
   options.dry_run = false;
   NodeClient& client = names.client();
-  CIRCULA_TRY(const auto model, draft_record(client.shell(), client, names, record, options));
+  CIRCULA_TRY(const auto model, draft_record(client.context(), client, names, record, options));
   const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
   for (std::size_t at = 0; at < pending.size(); at += size) {
     const auto steps = std::span(pending).subspan(at, std::min(size, pending.size() - at));
@@ -107,44 +100,6 @@ Result<void> send_steps(Names& names, const Arguments& arguments, const RecordIn
   }
   return {};
 }
-
-// Refusals come first, because a long list is cut short.
-std::string steps_text(Names& names, const ContractBatch& batch, const std::string& own) {
-  constexpr std::size_t kListedMax = 50;
-  std::string text = batch.summary;
-  std::size_t listed = 0;
-  for (const bool is_refused : {true, false}) {
-    for (const ContractStep& step : batch.steps) {
-      if (step.refusal.has_value() != is_refused || ++listed > kListedMax) continue;
-      const MeteredContract& contract = step.contract;
-      text += fmt::format(
-          "  {}  {}  {}\n", code_text(short_id(contract.id)),
-          names.described(code_text(contract.buyer == own ? contract.seller : contract.buyer)), step.figure);
-      if (step.refusal)
-        text += fmt::format("    {}: {}\n", ledger::name(step.refusal->code),
-                            shown_sentence(translated(step.refusal->detail)));
-    }
-  }
-  return listed > kListedMax
-             ? text + tr("  Further contracts: {}. Use --json to list all.\n", listed - kListedMax)
-             : text;
-}
-
-boost::json::object step_json(const ContractStep& step, bool is_dry_run) {
-  boost::json::object row = step.facts;
-  row["contract"] = step.contract.id;
-  row["milestone"] = step.contract.milestone;
-  row["status"] = is_dry_run ? "ready" : "submitted";
-  if (step.bodies.empty()) row["status"] = "unchanged";
-  if (step.refusal) {
-    row["status"] = "refused";
-    row["code"] = ledger::name(step.refusal->code);
-    node::put_detail(row, step.refusal->detail);
-  }
-  return row;
-}
-
-}  // namespace
 
 RecordInput count_record() {
   return {
@@ -169,38 +124,10 @@ Result<void> add_count(ContractStep& step, std::uint64_t units, const std::optio
 
 Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps,
                           const std::optional<PublicKey>& author) {
-  Arguments arguments;
-  if (author) arguments.set("key", {crypto::to_hex(author->view())});
-  CIRCULA_TRY(send_steps(names, arguments, record, steps, BatchPass::kDryRun));
-  return send_steps(names, arguments, record, steps, BatchPass::kSubmit);
-}
-
-Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch) {
-  constexpr int kExitRefused = 4;
-  Shell& shell = names.client().shell();
-  CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kDryRun));
-  bool is_dry_run = arguments.has("dry-run");
-  if (!is_dry_run && !batch.question.empty() && shell.terminal().has_person() &&
-      std::ranges::any_of(batch.steps, is_pending_step)) {
-    CIRCULA_TRY(const bool agrees,
-                shell.terminal().confirm_typed(steps_text(names, batch, home.settings.oid), batch.question));
-    is_dry_run = !agrees;
-  }
-  if (!is_dry_run) {
-    CIRCULA_TRY(send_steps(names, arguments, batch.record, batch.steps, BatchPass::kSubmit));
-  }
-  boost::json::array& rows = batch.facts["contracts"].emplace_array();
-  std::map<std::string, std::size_t> by_status;
-  for (const ContractStep& step : batch.steps)
-    ++by_status[text_at(rows.emplace_back(step_json(step, is_dry_run)).get_object(), "status")];
-  const std::size_t unchanged = by_status["unchanged"], refused = by_status["refused"];
-  const std::string totals = is_dry_run ? tr("Nothing was submitted. Ready: {}; unchanged: {}; refused: {}\n",
-                                             by_status["ready"], unchanged, refused)
-                                        : tr("Submitted: {}; unchanged: {}; refused: {}\n",
-                                             by_status["submitted"], unchanged, refused);
-  shell.answer(batch.schema, batch.facts, steps_text(names, batch, home.settings.oid) + totals);
-  return refused == 0 ? 0 : kExitRefused;
+  DraftingOptions options;
+  if (author) options.author_key = crypto::to_hex(author->view());
+  CIRCULA_TRY(send_steps(names, options, record, steps, BatchPass::kDryRun));
+  return send_steps(names, options, record, steps, BatchPass::kSubmit);
 }
 
 }  // namespace circula::cli

@@ -1,4 +1,4 @@
-// Submits one step for each of many contracts, and reports the results.
+// Submits one step for each of many contracts.
 //
 // It keeps no outbox and no receipts: the ledger accepts a final count or a settlement only once, and repeating a
 // running total changes nothing. After an interruption, the user runs the command again.
@@ -10,13 +10,6 @@
 #include "client/nodes/metered_contracts.h"
 
 namespace circula::cli {
-
-inline constexpr Option kBatchDryRun = {"--dry-run", "", "Show the result without submitting anything",
-                                        Take::kFlag};
-inline constexpr Option kBatchKey = {"--key", "KEY",
-                                     "Use this key from the home as the author (name or public key)"};
-inline constexpr Option kBatchSigner = {
-    "--signer", "KEY", "Also sign with this key from the home: @org:usage or a public key", Take::kList};
 
 struct ContractStep {
   MeteredContract contract;
@@ -38,21 +31,14 @@ struct ContractStep {
 [[nodiscard]] Result<void> add_count(ContractStep& step, std::uint64_t units,
                                      const std::optional<Digest>& log = {});
 
-struct ContractBatch {
-  RecordInput record;  // with a placeholder body
-  std::string schema;
-  std::string summary = {};
-  boost::json::object facts = {};
-  std::string question = {};  // asked on a terminal, if the records cannot be taken back
-  std::vector<ContractStep> steps = {};
-};
+enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
 
-// Sends the steps that pass a dry run, with the author's signature alone, and notes each refusal in its step.
+// Sends the pending steps, and notes each refusal in its step.
+[[nodiscard]] Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput& record,
+                                      std::span<ContractStep> all, BatchPass pass);
+// Sends the steps that pass a dry run, with the author's signature alone.
 [[nodiscard]] Result<void> submit_steps(Names& names, const RecordInput& record,
                                         std::span<ContractStep> steps,
                                         const std::optional<PublicKey>& author = {});
-
-// Sends the steps that pass a dry run, and prints the answer. Returns the exit code.
-[[nodiscard]] Result<int> run_contract_batch(Names& names, const Arguments& arguments, ContractBatch batch);
 
 }  // namespace circula::cli

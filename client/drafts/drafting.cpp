@@ -4,18 +4,12 @@
 #include <boost/json.hpp>
 #include <set>
 
-#include "cli/shell/remedy.h"
-#include "cli/summaries/decision_view.h"
-#include "cli/summaries/shown_draft.h"
 #include "client/drafts/approver.h"
-#include "client/drafts/inbox.h"
 #include "client/drafts/mandate_choice.h"
-#include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/nodes/key_directory.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/language.h"
-#include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/families.h"
@@ -88,8 +82,9 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
 }
 
 // A home can contain unregistered, revoked and expired keys. If the author is one, returns the next suitable key.
-std::optional<PublicKey> replace_invalid_author(Shell& shell, const Home& home, const RecordInput& input,
-                                                const PublicKey& author, const boost::json::object& outcome) {
+std::optional<PublicKey> replace_invalid_author(ClientContext& context, const Home& home,
+                                                const RecordInput& input, const PublicKey& author,
+                                                const boost::json::object& outcome) {
   const std::string code = text_at(outcome, "code");
   const bool is_unknown = code == "E_KEY_UNKNOWN";
   if (text_at(outcome, "field") != "author" ||
@@ -102,10 +97,9 @@ std::optional<PublicKey> replace_invalid_author(Shell& shell, const Home& home, 
   const bool is_being_added =
       text_at(object_at(input.body, "add"), "public_key") == crypto::to_hex(author.view());
   if (!is_being_added) {
-    shell.terminal().note(is_unknown
-                              ? tr("The key {} is not registered. A member can add it with: {}", tried->name,
-                                   shell.next_command({"submit", "key", "add", tried->name}))
-                              : tr("The key {} is revoked, expired or not yet valid.", tried->name));
+    context.note(is_unknown ? tr("The key {} is not registered. A member can add it with: {}", tried->name,
+                                 context.next_command({"submit", "key", "add", tried->name}))
+                            : tr("The key {} is revoked, expired or not yet valid.", tried->name));
   }
   return ++tried == keys->end() ? std::nullopt : std::optional(tried->key);
 }
@@ -189,30 +183,11 @@ Bytes record_with_signers(proto::Record record, const std::set<PublicKey>& signe
   return ledger::serialise_canonical(record);
 }
 
-std::string refused_draft_advice(Shell& shell, const Error& refusal, const std::string& path) {
-  const UserMessage remedy = fitting_remedy(refusal, "draft");
-  return (remedy.empty() ? ""
-                         : "  " + advice_rows(translated(remedy), {2, 4, shell.terminal().width()}) + "\n") +
-         tr("  Next: create a corrected draft. If the cause is temporary, check this one again: {}\n",
-            shell.next_command({"draft", "show", path}));
-}
-
-std::string signing_advice(Shell& shell, const DraftFile& file, std::size_t signers,
-                           const std::string& path) {
-  auto client = NodeClient::make(shell);
-  const bool suits_inbox = signers > 1 && file.records.size() == 1 &&
-                           file.records.front().size() <= ledger::kApprovalDraftBytesMax && client &&
-                           check_has_inbox(*client);
-  const std::string sign = shell.next_command({"sign", path});
-  if (!suits_inbox) return tr("  Next: {}\n", sign);
-  return tr("  Next: {}\n", shell.next_command({"approval", "ask", path})) +
-         tr("  Or sign the file, and pass it to each of the other signers: {}\n", sign);
-}
-
 }  // namespace
 
 Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home, KeyDirectory& directory,
-                                 const PublicKey& author, std::set<PublicKey>& signers, Shell& shell) {
+                                 const PublicKey& author, std::set<PublicKey>& signers,
+                                 ClientContext& context) {
   bool added = false;
   for (const boost::json::value& item : array_at(dry, "requirements")) {
     const boost::json::object& requirement = object_in(item);
@@ -222,9 +197,9 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
     const auto usages = texts(array_at(requirement, "usages"));
     const auto keys = candidates(home, directory, oid, usages);
     if (!keys) {
-      shell.terminal().note(tr("A signature is required from {} ({}). Choose the signer with --signer.",
-                               ledger::check_oid(oid) ? names_of(home)(oid) : translated_report(oid),
-                               keys.error().detail));
+      context.note(tr("A signature is required from {} ({}). Choose the signer with --signer.",
+                      ledger::check_oid(oid) ? names_of(home)(oid) : translated_report(oid),
+                      keys.error().detail));
       continue;
     }
     const auto signs = [&](const PublicKey& key) { return key == author || signers.contains(key); };
@@ -238,7 +213,7 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
       --left;
     }
     if (left > 0) {
-      shell.terminal().note(
+      context.note(
           tr("{} has too few keys on the ledger. Signatures still required: {}", names_of(home)(oid), left));
     }
   }
@@ -255,50 +230,6 @@ Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, 
     if (text_at(shown, "code") != "E_OK") break;
   }
   return shown;
-}
-
-std::string forecast_text(const boost::json::object& dry_run, const Telling& telling, std::size_t width) {
-  if (dry_run.empty()) return {};
-  const auto refusal = predicted_refusal(dry_run);
-  if (!refusal) return tr("  Dry run: the record would succeed.\n");
-  const std::string sentence = tr("Dry run: the record would be refused: {} {}", ledger::name(refusal->code),
-                                  with_names(*refusal, telling).detail) +
-                               field_suffix(refusal->field);
-  return "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
-}
-
-Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string& path, DraftIntro intro) {
-  const Informant informant(shell, drafted.draft);
-  DraftFile file = drafted.draft;
-  file.proofs = informant.telling().proofs->proofs_for(file);
-  const bool was_signed = is_signed_draft(path);
-  CIRCULA_TRY(write_text(path, write_draft(file)));
-  if (was_signed)
-    shell.terminal().note(tr("{} {} replaces a signed draft. All signers must sign again.",
-                             shell.terminal().attention(), path));
-  CIRCULA_TRY(auto required, drafted.draft.required());
-  const auto refusal = predicted_refusal(drafted.dry_run);
-  std::string text = intro.text + path + "\n" +
-                     (refusal ? tr("  Draft saved, but it cannot succeed now.\n")
-                              : tr("  Draft saved. Submit it after every signer has signed.\n"));
-  boost::json::array signers;
-  for (const PublicKey& key : required) {
-    text += tr("  Required signer: {}\n", informant.signer(drafted.draft, key));
-    const auto hint = drafted.draft.oid_hints.find(key);
-    signers.push_back(
-        boost::json::object{{"key", crypto::to_hex(key.view())},
-                            {"oid", hint == drafted.draft.oid_hints.end() ? std::string{} : hint->second}});
-  }
-  text += forecast_text(drafted.dry_run, informant.telling(), shell.terminal().width());
-  text += refusal ? refused_draft_advice(shell, *refusal, path)
-                  : signing_advice(shell, file, required.size(), path);
-  boost::json::object answer = std::move(intro.more);
-  answer["draft"] = path;
-  answer["record"] = crypto::to_hex(drafted.draft.record_ids().front().view());
-  answer["required"] = std::move(signers);
-  answer["dry_run"] = drafted.dry_run;
-  shell.answer("draft", answer, text);
-  return 0;
 }
 
 Result<DraftFile> clock_draft(const Digest& chain_id, const PublicKey& author, std::uint64_t to_ms) {
@@ -320,9 +251,9 @@ Result<DraftFile> clock_draft(const Digest& chain_id, const PublicKey& author, s
   return draft;
 }
 
-Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, const RecordInput& input,
-                             const DraftingOptions& options) {
-  CIRCULA_TRY(auto home, shell.home());
+Result<Drafted> draft_record(ClientContext& context, NodeClient& client, Names& names,
+                             const RecordInput& input, const DraftingOptions& options) {
+  CIRCULA_TRY(auto home, context.home());
   CIRCULA_TRY(auto body, encode_body(input));
   CIRCULA_TRY(auto time, chain_time(client, home));
   CIRCULA_TRY(auto author, author_key(home, input, options));
@@ -366,14 +297,14 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
     drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
-    if (const auto other = replace_invalid_author(shell, home, input, author, drafted.dry_run);
+    if (const auto other = replace_invalid_author(context, home, input, author, drafted.dry_run);
         other && options.author_key.empty()) {
       author = *other;
       record.set_author(bytes_text(author));
       continue;
     }
     const bool dropped = drop_early_signers(drafted.dry_run, directory, named, known_policies, signers);
-    CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, shell));
+    CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, context));
     if (added || dropped) continue;
     const auto approver = options.adds_approver ? find_approver(drafted.dry_run, search) : std::nullopt;
     if (!approver) break;
@@ -389,6 +320,17 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
   drafted.draft.oid_hints[author] = home.settings.oid;
   return drafted;
+}
+
+Result<void> sign_with_own_keys(ClientContext& context, const Home& home, DraftFile& draft) {
+  CIRCULA_TRY(const auto missing, draft.missing());
+  CIRCULA_TRY(const auto keys, list_keys(home));
+  for (const StoredKey& stored : keys) {
+    if (!is_record_usage(stored.usage) || std::ranges::count(missing, stored.key) == 0) continue;
+    CIRCULA_TRY(auto key, open_key(context, stored.path));
+    CIRCULA_TRY(draft.sign(key));
+  }
+  return {};
 }
 
 }  // namespace circula::cli

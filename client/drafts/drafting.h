@@ -2,7 +2,7 @@
 //
 // Who must sign is found by asking a node what the record would need (dry run), and by taking for each
 // organisation that it names a key of a right usage: out of the home for one's own, from the ledger for
-// others. Nothing is signed here.
+// others.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -10,7 +10,6 @@
 #include <string>
 #include <vector>
 
-#include "cli/summaries/telling.h"
 #include "client/drafts/draft_file.h"
 #include "client/drafts/dry_run.h"
 #include "client/nodes/key_directory.h"
@@ -45,16 +44,8 @@ struct Drafted {
   boost::json::object dry_run;
 };
 
-[[nodiscard]] Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names,
+[[nodiscard]] Result<Drafted> draft_record(ClientContext& context, NodeClient& client, Names& names,
                                            const RecordInput& input, const DraftingOptions& options);
-
-// Writes the draft and answers the shell: who must sign, and what would happen now.
-struct DraftIntro {
-  std::string text;          // comes first
-  boost::json::object more;  // further fields
-};
-[[nodiscard]] Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string& path,
-                                       DraftIntro intro = {});
 
 // What the node says would happen to the draft now, whoever has signed; of several records the first that
 // would fail. Empty when the node says nothing of it.
@@ -63,13 +54,13 @@ struct DraftIntro {
 // Adds keys for the unmet requirements of a record's dry run, and returns whether it added any.
 [[nodiscard]] Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home,
                                                KeyDirectory& directory, const PublicKey& author,
-                                               std::set<PublicKey>& signers, Shell& shell);
-// "now it would succeed", or why not, as a line.
-[[nodiscard]] std::string forecast_text(const boost::json::object& dry_run, const Telling& telling,
-                                        std::size_t width);
+                                               std::set<PublicKey>& signers, ClientContext& context);
 
 // A record 39 CLOCK: its author moves the time of a scripted chain to `to_ms`.
 [[nodiscard]] Result<DraftFile> clock_draft(const Digest& chain_id, const PublicKey& author,
                                             std::uint64_t to_ms);
+
+// Signs with every key of the home that the draft asks for.
+[[nodiscard]] Result<void> sign_with_own_keys(ClientContext& context, const Home& home, DraftFile& draft);
 
 }  // namespace circula::cli

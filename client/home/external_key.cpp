@@ -10,9 +10,9 @@
 #include <map>
 #include <mutex>
 
-#include "cli/shell/command.h"
 #include "client/files/local_file.h"
 #include "client/home/subprocess.h"
+#include "client/result.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
@@ -197,14 +197,14 @@ Result<ExternalKey> read_external_key(const std::string& path) {
   return key;
 }
 
-ledger::KeyHandle external_signer(Terminal& terminal, const ExternalKey& key) {
-  const auto sign_unless_failed = [&terminal,
+ledger::KeyHandle external_signer(ClientContext& context, const ExternalKey& key) {
+  const auto sign_unless_failed = [&context,
                                    key](crypto::ByteView message) -> Result<crypto::MemberSignature> {
     static std::mutex mutex;
     static std::map<std::string, Error> failures;  // by signer; see invariant 3
     const std::lock_guard lock(mutex);
     if (const auto failure = failures.find(key.signer); failure != failures.end()) return failure->second;
-    terminal.note(tr("Signing with {}, key id {}", signer_program(key), key.id));
+    context.note(tr("Signing with {}, key id {}", signer_program(key), key.id));
     auto signature = request_signature(key, message);
     if (!signature) failures.emplace(key.signer, signature.error());
     return signature;

@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/shell/terminal.h"
+#include "client/home/client_context.h"
 #include "ledger/format/key_handle.h"
 
 namespace circula::cli {
@@ -34,7 +34,7 @@ struct ExternalKey {
 [[nodiscard]] std::string external_key_text(const ExternalKey& key);
 [[nodiscard]] ledger::Result<ExternalKey> read_external_key(const std::string& path);
 
-// Announces each signature on the terminal, which must outlive the result.
-[[nodiscard]] ledger::KeyHandle external_signer(Terminal& terminal, const ExternalKey& key);
+// Announces each signature to the context, which must outlive the result.
+[[nodiscard]] ledger::KeyHandle external_signer(ClientContext& context, const ExternalKey& key);
 
 }  // namespace circula::cli

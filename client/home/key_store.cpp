@@ -77,10 +77,10 @@ Result<void> write_public(const Home& home, const std::string& name, const crypt
 }
 
 // Empty unless the key file is encrypted.
-Result<std::string> passphrase_for(Shell& shell, const std::string& path) {
+Result<std::string> passphrase_for(ClientContext& context, const std::string& path) {
   const auto encrypted = crypto::key_file_is_encrypted(path);
   if (!encrypted) return key_error(encrypted.error());
-  return *encrypted ? shell.passphrase() : std::string();
+  return *encrypted ? context.passphrase() : std::string();
 }
 
 }  // namespace
@@ -98,19 +98,12 @@ Result<void> require_private_key(const std::string& path) {
                                              path));
 }
 
-Result<crypto::Scheme> scheme_option(const Arguments& arguments) {
-  const std::string name = arguments.text("scheme", "ed25519");
-  if (name == "ed25519") return crypto::Scheme::kEd25519;
-  if (name == "sm2") return crypto::Scheme::kSm2;
-  return error(Code::E_USAGE, UserMessage("--scheme must be ed25519 or sm2, not \"{}\"", name));
-}
-
-Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::string& name,
+Result<ledger::KeyHandle> make_key(ClientContext& context, const Home& home, const std::string& name,
                                    std::string_view usage, bool encrypted, crypto::Scheme scheme) {
   CIRCULA_TRY(check_new_key_name(home, name));
   std::optional<std::string> passphrase;
   if (encrypted) {
-    CIRCULA_TRY(passphrase, shell.new_passphrase());
+    CIRCULA_TRY(passphrase, context.new_passphrase());
   }
   CIRCULA_TRY(make_keys_directory(home));
   const auto save = [&](auto made) -> Result<ledger::KeyHandle> {
@@ -124,10 +117,10 @@ Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::st
   return key;
 }
 
-Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const std::string& name,
+Result<ledger::KeyHandle> make_key_once(ClientContext& context, const Home& home, const std::string& name,
                                         std::string_view usage, bool encrypted, crypto::Scheme scheme) {
   const std::string path = key_path(home.path("keys/" + name));
-  if (!exists(path)) return make_key(shell, home, name, usage, encrypted, scheme);
+  if (!exists(path)) return make_key(context, home, name, usage, encrypted, scheme);
   if (encrypted && !is_external_key(path)) {
     const auto is_encrypted = crypto::key_file_is_encrypted(path);
     if (!is_encrypted) return key_error(is_encrypted.error());
@@ -135,7 +128,7 @@ Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const st
       return error(Code::E_KEY_FILE,
                    UserMessage("{} already exists without a passphrase; use a new home", path));
   }
-  CIRCULA_TRY(auto key, open_key(shell, path));
+  CIRCULA_TRY(auto key, open_key(context, path));
   if (key.scheme() != scheme && !is_external_key(path))
     return error(Code::E_KEY_FILE,
                  UserMessage("{} already exists and is an {} key; use that scheme or a new home", path,
@@ -163,12 +156,12 @@ Result<StoredKey> link_key(const Home& home, const std::string& name, std::strin
   return StoredKey{name, std::string(usage), key.public_key, path};
 }
 
-Result<ledger::proto::Member> make_node_keys(Shell& shell, const std::string& node_directory) {
+Result<ledger::proto::Member> make_node_keys(ClientContext& context, const std::string& node_directory) {
   Home place;
   place.directory = node_directory;
   ledger::proto::Member node;
   for (const std::string_view name : kNodeKeyNames) {
-    auto key = make_key_once(shell, place, std::string(name), name, false);
+    auto key = make_key_once(context, place, std::string(name), name, false);
     if (!key) return key.error();
     const std::string bytes(key->public_key().text());
     if (name == "node") node.set_node_key(bytes);
@@ -227,33 +220,33 @@ Result<std::vector<StoredKey>> list_keys(const Home& home) {
   return keys;
 }
 
-Result<ledger::KeyHandle> open_key(Shell& shell, const std::string& path) {
+Result<ledger::KeyHandle> open_key(ClientContext& context, const std::string& path) {
   if (is_external_key(path)) {
     CIRCULA_TRY(const auto external, read_external_key(path));
-    return external_signer(shell.terminal(), external);
+    return external_signer(context, external);
   }
-  CIRCULA_TRY(const auto passphrase, passphrase_for(shell, path));
+  CIRCULA_TRY(const auto passphrase, passphrase_for(context, path));
   auto key = crypto::read_member_key_file(path, passphrase);
   if (!key) return key_error(key.error());
   return ledger::KeyHandle::owning(std::move(*key));
 }
 
-Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path) {
-  CIRCULA_TRY(const auto passphrase, passphrase_for(shell, path));
+Result<crypto::SigningKey> open_key_file(ClientContext& context, const std::string& path) {
+  CIRCULA_TRY(const auto passphrase, passphrase_for(context, path));
   auto key = crypto::read_key_file(path, passphrase);
   if (!key) return key_error(key.error());
   return std::move(*key);
 }
 
-Result<ledger::KeyHandle> find_key(Shell& shell, const Home& home, const std::string& wanted) {
+Result<ledger::KeyHandle> find_key(ClientContext& context, const Home& home, const std::string& wanted) {
   auto keys = list_keys(home);
   if (!keys) return keys.error();
   std::vector<std::string> names;
   for (const StoredKey& key : *keys) {
-    if (key.name == wanted || crypto::to_hex(key.key.view()) == wanted) return open_key(shell, key.path);
+    if (key.name == wanted || crypto::to_hex(key.key.view()) == wanted) return open_key(context, key.path);
     names.push_back(key.name);
   }
-  if (exists(wanted)) return open_key(shell, wanted);
+  if (exists(wanted)) return open_key(context, wanted);
   return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", wanted, home.path("keys"))
                                      .followed_by(ledger::nearest_name_hint(wanted, names)));
 }

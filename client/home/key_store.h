@@ -12,8 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/shell/command.h"
-#include "cli/shell/shell.h"
+#include "client/home/client_context.h"
 #include "crypto/ed25519.h"
 #include "ledger/format/genesis.pb.h"
 #include "ledger/format/key_handle.h"
@@ -37,17 +36,15 @@ struct StoredKey {
 // E_KEY_FILE if the path refers to an external key.
 [[nodiscard]] Result<void> require_private_key(const std::string& path);
 
-inline constexpr Option kSchemeOption = {
-    "--scheme", "SCHEME", "Create record keys of this scheme: ed25519 (default), or sm2 from rules 4"};
-[[nodiscard]] Result<crypto::Scheme> scheme_option(const Arguments& arguments);
-
-// Makes keys/NAME.pem; encrypted when `encrypted`, with the shell's passphrase. E_KEY_FILE when it is there.
-[[nodiscard]] Result<ledger::KeyHandle> make_key(Shell& shell, const Home& home, const std::string& name,
-                                                 std::string_view usage, bool encrypted,
+// Makes keys/NAME.pem; encrypted when `encrypted`, with the context's passphrase. E_KEY_FILE when it is there.
+[[nodiscard]] Result<ledger::KeyHandle> make_key(ClientContext& context, const Home& home,
+                                                 const std::string& name, std::string_view usage,
+                                                 bool encrypted,
                                                  crypto::Scheme scheme = crypto::Scheme::kEd25519);
 // The same, but reuses a key that was linked, or left by an interrupted command.
-[[nodiscard]] Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const std::string& name,
-                                                      std::string_view usage, bool encrypted,
+[[nodiscard]] Result<ledger::KeyHandle> make_key_once(ClientContext& context, const Home& home,
+                                                      const std::string& name, std::string_view usage,
+                                                      bool encrypted,
                                                       crypto::Scheme scheme = crypto::Scheme::kEd25519);
 // Probes the signer and writes keys/NAME.signer. E_KEY_FILE if the home already has the name or the key.
 [[nodiscard]] Result<StoredKey> link_key(const Home& home, const std::string& name, std::string_view usage,
@@ -55,18 +52,20 @@ inline constexpr Option kSchemeOption = {
 // The four keys of a node, in keys/ of its directory, without a passphrase, since it starts by itself;
 // returns their public halves.
 // Those that are there stay.
-[[nodiscard]] Result<ledger::proto::Member> make_node_keys(Shell& shell, const std::string& node_directory);
+[[nodiscard]] Result<ledger::proto::Member> make_node_keys(ClientContext& context,
+                                                           const std::string& node_directory);
 // Out of the home into that of another person of the organisation. E_KEY_FILE when a key is there already.
 [[nodiscard]] Result<StoredKey> move_key(const Home& home, const std::string& name, const Home& other);
 // By name, ascending; then those of the node.
 [[nodiscard]] Result<std::vector<StoredKey>> list_keys(const Home& home);
 // Opens a key of either kind. An external signer does not run until a signature is requested.
-[[nodiscard]] Result<ledger::KeyHandle> open_key(Shell& shell, const std::string& path);
+[[nodiscard]] Result<ledger::KeyHandle> open_key(ClientContext& context, const std::string& path);
 // For callers that need an Ed25519 private key itself.
-[[nodiscard]] Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path);
+[[nodiscard]] Result<crypto::SigningKey> open_key_file(ClientContext& context, const std::string& path);
 
 // `wanted` is a key's name in the home, a path, or a public key in hex that the home has.
-[[nodiscard]] Result<ledger::KeyHandle> find_key(Shell& shell, const Home& home, const std::string& wanted);
+[[nodiscard]] Result<ledger::KeyHandle> find_key(ClientContext& context, const Home& home,
+                                                 const std::string& wanted);
 
 // The home's keys with one of these usages, in the order of these; the first of them. E_KEY_FILE without any.
 [[nodiscard]] Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::string> usages);

@@ -264,4 +264,16 @@ Result<void> Names::resolve_aliases(boost::json::value& document) {
   return {};
 }
 
+NameOf names_of(const Home& home) {
+  std::map<std::string, std::string> names;
+  if (const auto aliases = read_aliases(home)) {
+    for (const auto& [alias, oid] : *aliases) names.emplace(oid, alias);
+  }
+  return [names = std::move(names)](const std::string& oid) {
+    const std::string code = ledger::check_oid(oid) ? oid : quoted_text(oid);
+    const auto found = names.find(oid);
+    return found == names.end() ? code : "@" + shown_sentence(found->second) + " (" + code + ")";
+  };
+}
+
 }  // namespace circula::cli

@@ -81,4 +81,8 @@ class Names {
 // The kind of subjects that an object's prefix names: "asset" of "as-".
 [[nodiscard]] Result<std::string> subject_kind(std::string_view object);
 
+// An organisation as a sentence calls it: "@bank-02 (9199…)" when the home has a name for it, else its code.
+using NameOf = std::function<std::string(const std::string& oid)>;
+[[nodiscard]] NameOf names_of(const Home& home);
+
 }  // namespace circula::cli

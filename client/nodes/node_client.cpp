@@ -54,14 +54,14 @@ std::vector<std::string> split_urls(const std::string& urls) {
 }
 
 // What may help when nobody answers where the node of this home listens; empty: another node was asked.
-UserMessage own_node_hint(const Shell& shell, const Home& home, const std::string& url) {
+UserMessage own_node_hint(const ClientContext& context, const Home& home, const std::string& url) {
   const auto config = node::read_config(home.path("node/node.toml"));
   if (!config || !url.ends_with("://" + config->listen_http.text())) return {};
   if (!config->http_certificate.empty() && url.starts_with("http://"))
     return UserMessage("\nThis home's node uses TLS; set its address with `{}`",
-                       shell.next_command({"context", "set", "--node", "https://NAME:PORT"}));
+                       context.next_command({"context", "set", "--node", "https://NAME:PORT"}));
   return UserMessage("\nIf this home's node is not running, start it with `{}`",
-                     shell.next_command({"node", "run"}));
+                     context.next_command({"node", "run"}));
 }
 
 bool another_node_may_serve(std::string_view method, std::uint16_t status) {
@@ -110,12 +110,12 @@ Result<node::HttpReply> read_with_retries(const std::function<Result<node::HttpR
 }
 
 // A request for a proof also asks for the outside witnesses that the trust policy requires.
-std::string with_required_witnesses(Shell& shell, const std::string& target) {
+std::string with_required_witnesses(ClientContext& context, const std::string& target) {
   const std::string path = target.substr(0, target.find('?'));
   const bool is_proof = path.starts_with("/v1/proofs/") || path == "/v1/changes" ||
                         (path.starts_with("/v1/records/") && path.ends_with("/receipt"));
   if (!is_proof) return target;
-  const auto policy = shell.trust_policy();
+  const auto policy = context.trust_policy();
   const RequiredWitnesses required = policy ? required_witnesses(*policy) : RequiredWitnesses{};
   if (required.keys.empty()) return target;
   return target + (path == target ? "?" : "&") + witness_query(required);
@@ -149,22 +149,22 @@ Error error_of_problem(std::uint16_t status, std::string_view body) {
   return error(*code, node::detail_at(*problem), field);
 }
 
-Result<NodeClient> NodeClient::make(Shell& shell) {
-  CIRCULA_TRY(auto url, shell.url());
-  return make_for(shell, url);
+Result<NodeClient> NodeClient::make(ClientContext& context) {
+  CIRCULA_TRY(auto url, context.url());
+  return make_for(context, url);
 }
 
-Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
-  CIRCULA_TRY(auto home, shell.home());
-  NodeClient client(shell, std::move(home));
+Result<NodeClient> NodeClient::make_for(ClientContext& context, const std::string& url) {
+  CIRCULA_TRY(auto home, context.home());
+  NodeClient client(context, std::move(home));
   client.urls_ = split_urls(url);
   if (client.urls_.empty()) return error(Code::E_USAGE, "no node URL was specified");
   client.sessions_.resize(client.urls_.size());
   return client;
 }
 
-NodeClient NodeClient::for_service(Shell& shell, std::chrono::milliseconds timeout) const {
-  NodeClient client(shell, home_);
+NodeClient NodeClient::for_service(std::chrono::milliseconds timeout) const {
+  NodeClient client(*context_, home_);
   client.urls_ = urls_;
   client.sessions_.resize(urls_.size());
   client.timeout_ = timeout;
@@ -231,7 +231,7 @@ Error NodeClient::with_hint(const Error& failure) const {
   if (failure.detail.text().find("certificate verify failed") != std::string::npos)
     return error(Code::E_CONNECT, failure.detail, "certificate");
   return error(Code::E_CONNECT,
-               UserMessage("{}{}", failure.detail, own_node_hint(*shell_, home_, urls_.front())));
+               UserMessage("{}{}", failure.detail, own_node_hint(*context_, home_, urls_.front())));
 }
 
 Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
@@ -262,7 +262,7 @@ Result<node::HttpReply> NodeClient::ask(const Request& request) {
   return read_with_retries([&] {
     auto reply = ask_each_node(request);
     if (reply && is_building_views(*reply) && !std::exchange(has_explained, true))
-      shell_->terminal().note(tr("Waiting for the node to update its views"));
+      context_->note(tr("Waiting for the node to update its views"));
     return reply;
   });
 }
@@ -322,7 +322,7 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
     return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}",
                                             text_at(challenge, "chain_id"), home_.settings.chain_id));
   }
-  CIRCULA_TRY(auto key, open_key(*shell_, stored.path));
+  CIRCULA_TRY(auto key, open_key(*context_, stored.path));
   const std::uint64_t expires_ms = number_at(challenge, "expires_ms");
   CIRCULA_TRY(const auto signature, key.sign(node::session_statement(*chain, origin, *nonce, expires_ms)));
   const boost::json::object claim{{"key", crypto::to_hex(key.public_key().view())},
@@ -341,7 +341,7 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
 }
 
 Result<std::string> NodeClient::get_text(const std::string& target, Freshness freshness) {
-  const std::string requested = with_required_witnesses(*shell_, target);
+  const std::string requested = with_required_witnesses(*context_, target);
   CIRCULA_TRY(auto reply, ask({"GET", requested, {}, freshness}));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);
@@ -355,7 +355,7 @@ Result<boost::json::object> NodeClient::get(const std::string& target, Freshness
   CIRCULA_TRY(auto text, get_text(target, freshness));
   CIRCULA_TRY(auto answer, object_of(target, text));
   if (flag_at(answer, "incomplete"))
-    shell_->terminal().complain(
+    context_->warn(
         tr("warning: the list is incomplete because of a bug in a rule; report it to the node operator\n"));
   return answer;
 }
@@ -407,49 +407,6 @@ ledger::ObjectKindOf kind_of_sold(NodeClient& client) {
       place->second = ledger::ObjectKind::kProduct;
     return place->second;
   };
-}
-
-std::string text_at(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* value = object.if_contains(key);
-  if (value == nullptr) return {};
-  if (value->is_string()) return std::string(value->get_string());
-  return value->is_structured() || value->is_null() ? std::string{} : boost::json::serialize(*value);
-}
-
-std::uint64_t number_at(const boost::json::object& object, std::string_view key) {
-  auto number = crypto::u64_from_decimal(text_at(object, key));
-  return number ? *number : 0;
-}
-
-std::int64_t signed_at(const boost::json::object& object, std::string_view key) {
-  const std::string text = text_at(object, key);
-  const bool negative = text.starts_with('-');
-  auto number = crypto::u64_from_decimal(std::string_view(text).substr(negative ? 1 : 0));
-  if (!number) return 0;
-  return negative ? -static_cast<std::int64_t>(*number) : static_cast<std::int64_t>(*number);
-}
-
-bool flag_at(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* value = object.if_contains(key);
-  return value != nullptr && value->is_bool() && value->get_bool();
-}
-
-const boost::json::object& object_at(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* value = object.if_contains(key);
-  static const boost::json::value kNothing;
-  return object_in(value == nullptr ? kNothing : *value);
-}
-
-const boost::json::object& object_in(const boost::json::value& item) {
-  static const boost::json::object kNone;
-  const boost::json::object* object = item.if_object();
-  return object == nullptr ? kNone : *object;
-}
-
-const boost::json::array& array_at(const boost::json::object& object, std::string_view key) {
-  static const boost::json::array kNone;
-  const boost::json::value* value = object.if_contains(key);
-  return value != nullptr && value->is_array() ? value->get_array() : kNone;
 }
 
 }  // namespace circula::cli

@@ -1,4 +1,4 @@
-// A node as a command sees it: questions and JSON answers (docs/reference/api.md), with a session made when one is
+// A node as a client sees it: questions and JSON answers (docs/reference/api.md), with a session made when one is
 // asked for.
 //
 // A context may name several nodes, with commas: the next one is asked when one does not answer, or says that
@@ -14,8 +14,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shell/shell.h"
 #include "client/home/key_store.h"
+#include "client/text/json_fields.h"
 #include "crypto/bytes.h"
 #include "ledger/format/json_view.h"
 #include "node/http/http_client.h"
@@ -32,14 +32,13 @@ class NodeClient {
  public:
   // No connection yet. `oid`: whose key opens the session, when a context of the same cluster has it; empty:
   // the home's own.
-  [[nodiscard]] static Result<NodeClient> make(Shell& shell);
-  [[nodiscard]] static Result<NodeClient> make_for(Shell& shell, const std::string& url);
+  [[nodiscard]] static Result<NodeClient> make(ClientContext& context);
+  [[nodiscard]] static Result<NodeClient> make_for(ClientContext& context, const std::string& url);
   // The keys of another home open the sessions.
   void use_keys_of(Home home) { home_ = std::move(home); }
   // A new client of the same nodes, which always signs in with a system key, and asks the next node after `timeout`.
-  [[nodiscard]] NodeClient for_service(Shell& shell, std::chrono::milliseconds timeout) const;
-  [[nodiscard]] Shell& shell() const { return *shell_; }
-  [[nodiscard]] bool is_service() const { return is_service_; }
+  [[nodiscard]] NodeClient for_service(std::chrono::milliseconds timeout) const;
+  [[nodiscard]] ClientContext& context() const { return *context_; }
 
   [[nodiscard]] Result<boost::json::object> get(const std::string& target,
                                                 Freshness freshness = Freshness::kAny);
@@ -57,7 +56,7 @@ class NodeClient {
   [[nodiscard]] Result<void> open_session();
 
  private:
-  NodeClient(Shell& shell, Home home) : shell_(&shell), home_(std::move(home)) {}
+  NodeClient(ClientContext& context, Home home) : context_(&context), home_(std::move(home)) {}
   struct Request {
     std::string_view method, target, body = {};
     Freshness freshness = Freshness::kAny;
@@ -74,7 +73,7 @@ class NodeClient {
   [[nodiscard]] Result<void> connect();
   [[nodiscard]] Result<void> open_session_with(const StoredKey& stored);
 
-  Shell* shell_;
+  ClientContext* context_;
   Home home_;
   std::vector<std::string> urls_;
   std::size_t current_ = 0;
@@ -106,15 +105,5 @@ class NodeClient {
 
 // What an id is that may be an asset's or a product's, as the node has it; each is asked for once.
 [[nodiscard]] ledger::ObjectKindOf kind_of_sold(NodeClient& client);
-
-// Fields of JSON answers, empty or 0 where they are missing or something else.
-[[nodiscard]] std::string text_at(const boost::json::object& object, std::string_view key);
-[[nodiscard]] std::uint64_t number_at(const boost::json::object& object, std::string_view key);
-[[nodiscard]] std::int64_t signed_at(const boost::json::object& object, std::string_view key);
-[[nodiscard]] bool flag_at(const boost::json::object& object, std::string_view key);
-[[nodiscard]] const boost::json::object& object_at(const boost::json::object& object, std::string_view key);
-// An item of a list.
-[[nodiscard]] const boost::json::object& object_in(const boost::json::value& item);
-[[nodiscard]] const boost::json::array& array_at(const boost::json::object& object, std::string_view key);
 
 }  // namespace circula::cli

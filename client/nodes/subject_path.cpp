@@ -4,7 +4,6 @@
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
 
-#include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "ledger/format/subject.h"
 #include "ledger/values/certificate_number.h"
@@ -99,48 +98,6 @@ Error explain_absence(Error problem, const std::string& path) {
         "currency",
         path);
   return problem;
-}
-
-Result<std::string> point_query(const Arguments& arguments) {
-  std::string query;
-  for (const std::string option : {"from", "to"}) {
-    if (!arguments.has(option)) continue;
-    auto point = point_option(arguments, option);
-    if (!point) return point.error();
-    query += "&" + option + "=" + percent_encoded(*point);
-  }
-  if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
-    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
-  }
-  if (arguments.has("as-of")) {
-    auto point = as_of_option(arguments);
-    if (!point) return point.error();
-    query += (point->and_at ? "&at=" : "&to=") + percent_encoded(point->text);
-  }
-  return query;
-}
-
-Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
-    return one.error();
-  if (arguments.has("from") != arguments.has("to"))
-    return error(Code::E_USAGE, "a period requires both --from and --through");
-  const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
-             before = time_option(arguments, "before");
-  const auto height = arguments.number("height");
-  for (const auto* time : {&from, &to, &before}) {
-    if (!*time) return time->error();
-  }
-  if (!height) return height.error();
-  const auto milliseconds = [](ledger::Seconds time) {
-    return static_cast<std::uint64_t>(std::max<ledger::Seconds>(time, 0)) * 1000;
-  };
-  if (arguments.has("from"))
-    return ledger::BundleQuestion(ledger::AskPeriod{milliseconds(*from), milliseconds(*to)});
-  if (arguments.has("before")) return ledger::BundleQuestion(ledger::AskBefore{milliseconds(*before)});
-  if (arguments.has("height")) return ledger::BundleQuestion(ledger::AskHeight{*height});
-  if (arguments.has("history")) return ledger::BundleQuestion(ledger::AskHistory{});
-  return ledger::BundleQuestion(ledger::AskState{});
 }
 
 }  // namespace circula::cli

@@ -18,11 +18,6 @@ namespace circula::cli {
 // typed.
 [[nodiscard]] Result<ledger::SubjectKey> subject_key(Names& names, const std::string& path);
 
-// "&at=…", "&from=…&to=…" out of --as-of, --from and --to. A plain number is a height.
-[[nodiscard]] Result<std::string> point_query(const Arguments& arguments);
-// What `circula proof` asks, by --history, --from with --to, --before or --height.
-[[nodiscard]] Result<ledger::BundleQuestion> proof_question(const Arguments& arguments);
-
 // For a query's value: everything but letters, digits and -._~ as %XX.
 [[nodiscard]] std::string percent_encoded(std::string_view text);
 

@@ -4,12 +4,10 @@
 #include <thread>
 
 #include "client/proofs/policy_file.h"
-#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 #include "node/runtime/clock.h"
-#include "node/runtime/event_log.h"
 
 namespace circula::cli {
 namespace {
@@ -45,27 +43,17 @@ Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, c
 // A file that the user named for one command is never changed.
 Result<void> adopt_voters(NodeClient& client, const Home& home, const std::string& path,
                           const VoterHistory& history, const RequiredWitnesses& witnesses) {
-  Shell& shell = client.shell();
+  ClientContext& context = client.context();
   const bool is_saved = path == home.resolve(home.settings.policy) && replace_policy(path, history);
-  if (client.is_service()) {
-    node::log_event(
-        node::LogLevel::kWarn, "policy_renewed",
-        {{"saved_in", is_saved ? path : ""}, {"majority_handovers", history.proven.in_need.size()}});
-  } else if (!shell.json()) {
-    shell.terminal().note(
-        majority_handovers_text(shell.terminal(), history.proven) +
-        (is_saved ? tr("The voters have changed; renewed {} from their proof", path)
-                  : tr("The voters have changed. To verify new proofs offline, update {} with `{}`", path,
-                       shell.next_command({"policy", "renew"}))));
-  }
-  return is_saved ? Result<void>() : shell.override_policy(history.policy_text(witnesses));
+  context.report_new_voters(path, is_saved, history.proven.in_need);
+  return is_saved ? Result<void>() : context.override_policy(history.policy_text(witnesses));
 }
 
 Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std::string_view checkpoint) {
-  Shell& shell = client.shell();
-  CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(const auto path, shell.policy_path());
-  CIRCULA_TRY(const auto text, shell.policy_text());
+  ClientContext& context = client.context();
+  CIRCULA_TRY(const auto home, context.home());
+  CIRCULA_TRY(const auto path, context.policy_path());
+  CIRCULA_TRY(const auto text, context.policy_text());
   CIRCULA_TRY(const auto history, fetch_voter_history(client, home, path, checkpoint));
   const Error outdated =
       error(Code::E_UNAVAILABLE, "the node's checkpoint is from before a change of voters");
@@ -86,7 +74,7 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
 }  // namespace
 
 void poll_voters(NodeClient& client) {
-  const auto policy = client.shell().trust_policy();
+  const auto policy = client.context().trust_policy();
   const auto text = client.get_text("/v1/policy");
   const auto reported = ledger::read_policy(text ? *text : "");
   if (policy && reported &&
@@ -96,7 +84,7 @@ void poll_voters(NodeClient& client) {
 
 Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint) {
   thread_local std::uint64_t next_check_ms = 0;
-  CIRCULA_TRY(auto policy, client.shell().trust_policy());
+  CIRCULA_TRY(auto policy, client.context().trust_policy());
   const bool is_accepted = policy.accept(checkpoint).has_value();
   if (is_accepted) {
     if (ledger::unlisted_signatures(policy, checkpoint) == 0 || node::mono_ms() < next_check_ms)
@@ -104,7 +92,7 @@ Result<crypto::Policy> current_policy(NodeClient& client, std::string_view check
     next_check_ms = node::mono_ms() + kVotersRecheckMs;
   }
   const auto followed = follow_voters(client, policy, checkpoint);
-  if (followed) return client.shell().trust_policy();
+  if (followed) return client.context().trust_policy();
   if (!is_accepted && ledger::outcome_row(followed.error().code).retryable) return followed.error();
   return policy;
 }

@@ -11,7 +11,7 @@
 
 namespace circula::cli {
 
-// The shell's policy, renewed if the node proves that other voters have taken over. It may still reject the checkpoint.
+// The context's policy, renewed if the node proves that other voters have taken over. It may still reject the checkpoint.
 // A retryable error if the node is behind or cannot answer now.
 [[nodiscard]] Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint);
 

@@ -6,9 +6,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "cli/shell/command.h"
 #include "client/files/local_file.h"
-#include "client/text/language.h"
+#include "client/result.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
@@ -97,15 +96,6 @@ bool VoterHistory::includes(const crypto::Policy& policy) const {
   return std::ranges::any_of(proven.voters, [&](const auto& voters) {
     return policy_of(voters, required_witnesses(policy)).format() == policy.format();
   });
-}
-
-std::string majority_handovers_text(const Terminal& terminal, const node::ProvenVoters& proven) {
-  std::string text;
-  for (const std::uint64_t height : proven.in_need)
-    text += tr(
-        "{} The voter change at block {} was signed by a majority only, because no quorum was available.\n",
-        terminal.attention(), height);
-  return text;
 }
 
 Result<void> replace_policy(const std::string& path, const VoterHistory& history) {

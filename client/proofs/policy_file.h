@@ -9,7 +9,6 @@
 #include <span>
 #include <string>
 
-#include "cli/shell/terminal.h"
 #include "client/nodes/witness_policy.h"
 #include "node/chain/voters_file.h"
 
@@ -43,9 +42,6 @@ struct VoterHistory {
   // Whether the policy is that of the current or earlier voters, unedited.
   [[nodiscard]] bool includes(const crypto::Policy& policy) const;
 };
-
-// A warning for each handover that lacked a quorum.
-[[nodiscard]] std::string majority_handovers_text(const Terminal& terminal, const node::ProvenVoters& proven);
 
 // Replaces the policy that the history continues, and keeps it if the voters differ. E_PROOF for any other; E_FILE.
 [[nodiscard]] ledger::Result<void> replace_policy(const std::string& path, const VoterHistory& history);

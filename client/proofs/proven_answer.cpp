@@ -13,9 +13,9 @@ std::string time_value(std::uint64_t time_ms) { return percent_encoded(ledger::f
 
 }  // namespace
 
-Result<std::optional<crypto::Policy>> policy_if_named(Shell& shell) {
-  if (!shell.policy_path()) return std::optional<crypto::Policy>{};
-  auto policy = shell.trust_policy();
+Result<std::optional<crypto::Policy>> policy_if_named(ClientContext& context) {
+  if (!context.policy_path()) return std::optional<crypto::Policy>{};
+  auto policy = context.trust_policy();
   if (!policy) return policy.error();
   return std::optional<crypto::Policy>(std::move(*policy));
 }

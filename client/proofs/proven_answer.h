@@ -8,7 +8,6 @@
 #include <optional>
 #include <string>
 
-#include "cli/shell/shell.h"
 #include "client/nodes/node_client.h"
 #include "crypto/policy.h"
 #include "ledger/proof/bundle.h"
@@ -25,7 +24,7 @@ struct ProvenAnswer {
 };
 
 // None when nothing names a policy: then an answer is shown as the node gave it, and says so.
-[[nodiscard]] Result<std::optional<crypto::Policy>> policy_if_named(Shell& shell);
+[[nodiscard]] Result<std::optional<crypto::Policy>> policy_if_named(ClientContext& context);
 
 // The question as the API takes it, "?history=1".
 [[nodiscard]] std::string proof_query(const ledger::BundleQuestion& question);

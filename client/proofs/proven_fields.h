@@ -10,7 +10,7 @@ namespace circula::cli::connector {
 // Nothing if the subject is proven not to exist.
 template <class Fields>
 [[nodiscard]] Result<std::optional<Fields>> proven_fields(NodeClient& client, const ledger::SubjectKey& key) {
-  CIRCULA_TRY(const auto policy, client.shell().trust_policy());
+  CIRCULA_TRY(const auto policy, client.context().trust_policy());
   CIRCULA_TRY(const auto answer, proven_answer(client, key, ledger::AskState{}, policy));
   if (!answer.facts.value) return std::optional<Fields>();
   CIRCULA_TRY(auto fields, ledger::parse_canonical<Fields>(crypto::as_bytes(answer.facts.value->fields)));

@@ -7,7 +7,6 @@
 #include "client/text/web_files.h"
 #include "ledger/format/json_field.h"
 #include "ledger/values/calendar.h"
-#include "ledger/values/visible_text.h"
 
 namespace circula::cli {
 namespace {
@@ -94,13 +93,6 @@ bool is_exclusive_end(std::string_view field) {
 std::string enum_name(int value, const google::protobuf::EnumDescriptor* type) {
   const auto* known = type->FindValueByNumber(value);
   return known == nullptr ? std::to_string(value) : ledger::enum_text(*known);
-}
-
-json::object named(const std::string& id, const KnownNames& names) {
-  json::object object{{"id", names.whole_id(id)}};
-  const std::string name = ledger::visible_text(names.recorded(id));
-  if (!name.empty()) object["name"] = name;
-  return object;
 }
 
 std::string figure(std::int64_t amount_minor, std::string_view currency) {

@@ -10,8 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/display/known_names.h"
-#include "cli/shell/problem.h"
+#include "client/text/language.h"
 
 namespace circula::cli {
 
@@ -43,9 +42,6 @@ namespace circula::cli {
 
 // "share" of INCOME_KIND_SHARE
 [[nodiscard]] std::string enum_name(int value, const google::protobuf::EnumDescriptor* type);
-
-// {"id", "name"} of an organisation or an object; without a name where no proof shows one.
-[[nodiscard]] boost::json::object named(const std::string& id, const KnownNames& names);
 
 // "1,234.50", without the currency
 [[nodiscard]] std::string figure(std::int64_t amount_minor, std::string_view currency);

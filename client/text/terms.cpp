@@ -3,9 +3,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "client/nodes/node_client.h"
 #include "client/text/columns.h"
 #include "client/text/document_text.h"
+#include "client/text/json_fields.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "ledger/families.h"

@@ -6,8 +6,6 @@
 #include <boost/url/decode_view.hpp>
 #include <boost/url/parse.hpp>
 
-#include "cli/shell/terminal.h"
-#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/utf8.h"
 #include "ledger/values/certificate_number.h"
@@ -115,13 +113,6 @@ std::string typed_name(std::string_view text) {
     offset += point->length;
   }
   return name;
-}
-
-void warn_if_flattened(Terminal& terminal, std::string_view option, std::string_view text) {
-  if (text.find(typed_name(text)) == std::string_view::npos)
-    terminal.complain(
-        tr("{} Line breaks, tabs and wide or repeated spaces in {} were replaced with single spaces.\n",
-           terminal.attention(), option));
 }
 
 std::string pasted_id(std::string_view text) {

@@ -8,17 +8,12 @@
 
 namespace circula::cli {
 
-class Terminal;
-
 using node::one_form;
 using node::without_blanks;
 
 // A name or title as it was typed or pasted, without blanks and line ends around it, and with single spaces inside. What
 // is no UTF-8 comes back as it is.
 [[nodiscard]] std::string typed_name(std::string_view text);
-
-// Warns if typed_name() changes more than the ends of an option's text.
-void warn_if_flattened(Terminal& terminal, std::string_view option, std::string_view text);
 
 // What was pasted in place of an id: without quotes and blanks around it, in the case that ids have, out of the
 // web address in which it stood. A text in which there is no id comes back as it is, but for the blanks around

@@ -1,4 +1,5 @@
 #include "demo/generator/generator_samples.h"
+#include "cli/shell/shell.h"
 
 #include <fmt/format.h>
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "cli/consortium/cluster.h"
+#include "cli/shell/shell.h"
 #include "client/nodes/node_client.h"
 #include "demo/generator/generator_ledger_year.h"
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/consortium/cluster.h"
+#include "cli/shell/shell.h"
 #include "cli/shell/terminal.h"
 #include "demo/generator/generator_truth.h"
 

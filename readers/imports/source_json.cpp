@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <deque>
 
-#include "client/nodes/node_client.h"
+#include "client/text/json_fields.h"
 #include "crypto/try.h"
 #include "ledger/format/json_text.h"
 #include "node/imports/definition.h"

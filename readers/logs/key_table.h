@@ -1,7 +1,7 @@
 // The table that assigns a gateway's user names or API keys to contracts.
 #pragma once
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "readers/logs/contract_keys.h"
 
 namespace circula::cli {

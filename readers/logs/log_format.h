@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 
 namespace re2 {
 class RE2;

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "client/files/local_file.h"
 #include "crypto/try.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/nearest_name.h"
@@ -28,30 +27,6 @@ constexpr Setting<std::string> kTextSettings[] = {{"date_order", &ReadOptions::d
 using MapSetting = Setting<std::map<std::string, std::string>>;
 constexpr MapSetting kMapSettings[] = {{"columns", &ReadOptions::columns},
                                        {"meanings", &ReadOptions::meanings}};
-
-Result<ReadOptions> validated(ReadOptions options) {
-  CIRCULA_TRY(tables::check_options(options));
-  CIRCULA_TRY(tables::check_choice("debit-sign", options.debit_sign));
-  CIRCULA_TRY(tables::check_choice("account", options.account));
-  if (!ledger::currency_decimals(options.currency))
-    return tables::invalid_option("currency", "an ISO 4217 code such as CNY", options.currency);
-  const auto roles = tables::meanings_of("headings");
-  for (const auto& [role, heading] : options.columns) {
-    if (std::ranges::count(roles, role) > 0) continue;
-    Error unknown =
-        tables::invalid_option("column", UserMessage("one of the names {}", tables::excerpts(roles)), role);
-    unknown.detail = unknown.detail.followed_by(ledger::nearest_name_hint(role, roles));
-    return unknown;
-  }
-  return options;
-}
-
-Result<ReadOptions> load_profile(const std::string& path) {
-  const auto file = read_json(path);
-  if (!file) return file.error();
-  auto options = parse_profile(*file);
-  return options ? options : error(options.error().code, UserMessage("{}: {}", path, options.error().detail));
-}
 
 }  // namespace
 
@@ -80,18 +55,6 @@ Result<ReadOptions> parse_profile(const boost::json::value& profile) {
   return validated(std::move(options));
 }
 
-Result<ReadOptions> read_options(const Arguments& arguments) {
-  auto loaded = arguments.has("profile") ? load_profile(arguments.text("profile")) : ReadOptions{};
-  if (!loaded) return loaded;
-  ReadOptions options = std::move(*loaded);
-  options.currency = arguments.text("currency", options.currency);
-  options.debit_sign = arguments.text("debit-sign", options.debit_sign);
-  options.account = arguments.text("account", options.account);
-  CIRCULA_TRY(tables::read_pairs(arguments, "column", options.columns));
-  CIRCULA_TRY(tables::read_options(arguments, options));
-  return validated(std::move(options));
-}
-
 boost::json::object profile_json(const ReadOptions& options) {
   boost::json::object profile;
   for (const auto& [key, value] : kMapSettings) {
@@ -101,6 +64,23 @@ boost::json::object profile_json(const ReadOptions& options) {
     if (!(options.*value).empty()) profile[key] = options.*value;
   }
   return profile;
+}
+
+Result<ReadOptions> validated(ReadOptions options) {
+  CIRCULA_TRY(tables::check_options(options));
+  CIRCULA_TRY(tables::check_choice("debit-sign", options.debit_sign));
+  CIRCULA_TRY(tables::check_choice("account", options.account));
+  if (!ledger::currency_decimals(options.currency))
+    return tables::invalid_option("currency", "an ISO 4217 code such as CNY", options.currency);
+  const auto roles = tables::meanings_of("headings");
+  for (const auto& [role, heading] : options.columns) {
+    if (std::ranges::count(roles, role) > 0) continue;
+    Error unknown =
+        tables::invalid_option("column", UserMessage("one of the names {}", tables::excerpts(roles)), role);
+    unknown.detail = unknown.detail.followed_by(ledger::nearest_name_hint(role, roles));
+    return unknown;
+  }
+  return options;
 }
 
 }  // namespace circula::cli::bank

@@ -15,9 +15,9 @@ struct ReadOptions : tables::Options {
   std::string account;
 };
 
-// These return E_USAGE for an invalid setting. Command-line options override those of --profile.
+// These return E_USAGE for an invalid setting.
 [[nodiscard]] Result<ReadOptions> parse_profile(const boost::json::value& profile);
-[[nodiscard]] Result<ReadOptions> read_options(const Arguments& arguments);
+[[nodiscard]] Result<ReadOptions> validated(ReadOptions options);
 
 [[nodiscard]] boost::json::object profile_json(const ReadOptions& options);
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 
 namespace circula::cli::tables {
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "crypto/utf8.h"
 #include "ledger/values/currency.h"
@@ -12,21 +11,9 @@
 namespace circula::cli::tables {
 namespace {
 
-constexpr std::pair<const char*, std::string Options::*> kTextOptions[] = {
-    {"sheet", &Options::sheet},
-    {"encoding", &Options::encoding},
-    {"hidden-rows", &Options::hidden_rows},
-    {"date-order", &Options::date_order},
-    {"decimal-mark", &Options::decimal_mark}};
-
 bool belongs_to(std::string_view table, const std::string& meaning) {
   if (table == "currencies") return ledger::currency_decimals(meaning).has_value();
   return std::ranges::count(meanings_of(table), meaning) > 0;
-}
-
-Result<void> check_utf8(std::string_view text) {
-  if (crypto::is_utf8(text)) return {};
-  return error(Code::E_USAGE, "an option is not valid UTF-8; set the terminal's encoding to UTF-8");
 }
 
 }  // namespace
@@ -69,30 +56,9 @@ Result<void> check_options(const Options& options) {
   return {};
 }
 
-Result<void> read_pairs(const Arguments& arguments, std::string_view option,
-                        std::map<std::string, std::string>& pairs) {
-  std::string pair;
-  for (const std::string& piece : arguments.list(option)) {
-    CIRCULA_TRY(check_utf8(piece));
-    pair += (pair.empty() ? "" : ",") + piece;  // the command line splits "per 1,000" at its comma
-    const std::size_t equals = pair.find('=');
-    if (equals == std::string::npos) continue;
-    pairs[pair.substr(0, equals)] = pair.substr(equals + 1);
-    pair.clear();
-  }
-  if (!pair.empty()) return invalid_option(option, "NAME=VALUE", pair);
-  return {};
-}
-
-Result<void> read_options(const Arguments& arguments, Options& options) {
-  for (const auto& [option, value] : kTextOptions) options.*value = arguments.text(option, options.*value);
-  CIRCULA_TRY(read_pairs(arguments, "meaning", options.meanings));
-  for (const std::string& text : arguments.list("skip-row")) {
-    const auto row = crypto::u64_from_decimal(text);
-    if (!row) return invalid_option("skip-row", "a row number", text);
-    options.skip_rows.insert(*row);
-  }
-  return check_options(options);
+Result<void> check_utf8(std::string_view text) {
+  if (crypto::is_utf8(text)) return {};
+  return error(Code::E_USAGE, "an option is not valid UTF-8; set the terminal's encoding to UTF-8");
 }
 
 }  // namespace circula::cli::tables

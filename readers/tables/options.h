@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 
 namespace circula::cli::tables {
 
@@ -24,11 +24,15 @@ struct Options {
   [[nodiscard]] bool ignores(std::string_view text) const;
 };
 
-// These return E_USAGE for an invalid setting. read_options() overrides all settings but `columns`, whose names
-// depend on the command.
-[[nodiscard]] Result<void> read_options(const Arguments& arguments, Options& options);
-[[nodiscard]] Result<void> read_pairs(const Arguments& arguments, std::string_view option,
-                                      std::map<std::string, std::string>& pairs);
+inline constexpr std::pair<const char*, std::string Options::*> kTextOptions[] = {
+    {"sheet", &Options::sheet},
+    {"encoding", &Options::encoding},
+    {"hidden-rows", &Options::hidden_rows},
+    {"date-order", &Options::date_order},
+    {"decimal-mark", &Options::decimal_mark}};
+
+// These return E_USAGE for an invalid setting.
+[[nodiscard]] Result<void> check_utf8(std::string_view text);
 [[nodiscard]] Result<void> check_options(const Options& options);
 [[nodiscard]] Result<void> check_choice(std::string option, const std::string& value);
 [[nodiscard]] Error invalid_option(std::string_view option, const UserMessage& expected,

@@ -3,14 +3,16 @@ include(GoogleTest)
 # Files that read the same large headers are compiled together: half the time. What such files keep in their
 # unnamed namespaces must differ. The preset `debug` compiles each alone and says when one lacks an include.
 option(CIRCULA_TOGETHER "Compile groups of files together" ON)
+set(circula_group_range 7 13)
 
-# circula_group_size(OUT files...): the size of the first group, at most 13 files. The group ends before the candidate
+# circula_group_size(OUT files...): the size of the first group, within `circula_group_range`. It ends before the candidate
 # whose name has the lowest hash, so a new file changes only nearby groups and the rest stay in the compiler cache.
 function(circula_group_size out)
   list(LENGTH ARGN size)
-  if(size GREATER 13)
+  list(GET circula_group_range 1 most)
+  if(size GREATER most)
     set(lowest "g")
-    foreach(candidate RANGE 7 13)
+    foreach(candidate RANGE ${circula_group_range})
       list(GET ARGN ${candidate} file)
       get_filename_component(name ${file} NAME)
       string(MD5 hash ${name})
@@ -23,7 +25,7 @@ function(circula_group_size out)
   set(${out} ${size} PARENT_SCOPE)
 endfunction()
 
-# circula_together(TARGET files...): about ten files of the target at once. CMake's own unity build names files by
+# circula_together(TARGET files...): a group of files of the target at once. CMake's own unity build names files by
 # absolute paths, and the compiler cache would serve no other clone.
 function(circula_together target)
   if(NOT CIRCULA_TOGETHER)
@@ -57,17 +59,15 @@ function(circula_together target)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-# circula_layer(NAME [LINK targets...] [ALONE files...]): the static library circula_NAME from every .cpp of the
+# circula_layer(NAME [LINK targets...] [ALONE files...] [EXCEPT files...]): the static library circula_NAME from every .cpp of the
 # current folder and its rooms. LINK is the whole list of what the layer may see. ALONE: names of files that are
 # not compiled with the others.
 function(circula_layer name)
-  cmake_parse_arguments(LAYER "" "" "LINK;ALONE" ${ARGN})
+  cmake_parse_arguments(LAYER "" "" "LINK;ALONE;EXCEPT" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-  if(NOT sources)
-    add_library(circula_${name} INTERFACE)
-    target_link_libraries(circula_${name} INTERFACE circula_flags ${LAYER_LINK})
-    return()
-  endif()
+  foreach(except ${LAYER_EXCEPT})
+    list(FILTER sources EXCLUDE REGEX "/${except}\\.cpp$")
+  endforeach()
   add_library(circula_${name} STATIC ${sources})
   target_link_libraries(circula_${name} PUBLIC circula_flags ${LAYER_LINK})
   foreach(alone ${LAYER_ALONE})

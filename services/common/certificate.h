@@ -3,7 +3,7 @@
 // Thread rule: a value.
 #pragma once
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli::service {

@@ -1,9 +1,9 @@
 // Reads a service's configuration. Include it in source files only: it brings toml++.
 #pragma once
 
-#include "cli/shell/command.h"
 #include "client/files/local_file.h"
 #include "client/home/home.h"
+#include "client/result.h"
 #include "crypto/try.h"
 #include "node/chain/settings_reader.h"
 #include "services/common/config.h"

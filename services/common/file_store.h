@@ -6,7 +6,7 @@
 
 #include <map>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "ledger/storage/durable_file.h"
 #include "node/runtime/mutex.h"
 

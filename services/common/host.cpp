@@ -4,15 +4,13 @@
 #include <csignal>
 #include <thread>
 
-#include "cli/shell/process.h"
-#include "cli/shell/program.h"
 #include "client/files/local_file.h"
-#include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/http/certificate_end.h"
 #include "node/runtime/descriptor_limit.h"
 #include "node/runtime/event_log.h"
+#include "services/common/interrupts.h"
 
 namespace circula::cli::service {
 namespace {
@@ -26,41 +24,7 @@ Result<std::optional<node::HttpTls>> read_certificate(const Config& config) {
   return std::optional(node::HttpTls{std::move(chain), std::move(key)});
 }
 
-Result<void> prepare_system_key(Shell& shell, const Home& home, const std::string& name) {
-  const std::vector<std::string> usages{"system"};
-  if (!key_for(home, usages) && home.settings.profile == "rehearsal") {
-    const std::string stem = home.path("keys/" + name);
-    CIRCULA_TRY(run_command({"key", "new", name, "--usage", "system", "--home", home.directory}));
-    const auto added = run_command({"submit", "key", "add", name, "--yes", "--home", home.directory});
-    if (!added) {
-      for (const char* extension : {".pem", ".pub"}) std::remove((stem + extension).c_str());
-      return added.error();
-    }
-    shell.terminal().note(tr("Created and registered the system key {}", stem + ".pem"));
-  }
-  const auto key = key_for(home, usages);
-  if (!key)
-    return error(Code::E_KEY_FILE,
-                 UserMessage("{} has no system key; create one with `circula key new {} --usage "
-                             "system`, and register it with `circula submit key add {}`",
-                             home.directory, name, name));
-  CIRCULA_TRY(open_key(shell, key->path));
-  return {};
-}
-
 }  // namespace
-
-Result<NodeClient> prepare(Shell& shell, const Home& home, const Config& config,
-                           const std::string& key_name) {
-  if (home.settings.oid.empty())
-    return error(Code::E_USAGE,
-                 "this home has no organisation; set it with `circula context set --oid CODE`");
-  CIRCULA_TRY(shell.trust_policy());
-  CIRCULA_TRY(auto nodes,
-              config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
-  CIRCULA_TRY(prepare_system_key(shell, home, key_name));
-  return nodes;
-}
 
 node::Route readiness_route(std::function<bool()> is_ready) {
   node::Route route{node::Method::get, kReadinessPath, node::Visibility::public_, "Report readiness",
@@ -164,12 +128,12 @@ void Host::renew_certificate() {
     node::log_event(node::LogLevel::kError, "certificate_not_renewed", {{"detail", detail.text()}});
 }
 
-Result<void> Host::run(Terminal& terminal) {
+Result<void> Host::run(const Launch& launch) {
   constexpr std::chrono::milliseconds kTick{100};
   constexpr int kTicksPerCertificateCheck = 20;
-  terminal.print(fmt::format("ready http={} operator=http://{}\n", origin(),
-                             node::HostPort{config_.listen_operator.host, server_->operator_port()}.text()));
-  CIRCULA_TRY(terminal.finish());
+  CIRCULA_TRY(launch.announce(
+      fmt::format("ready http={} operator=http://{}\n", origin(),
+                  node::HostPort{config_.listen_operator.host, server_->operator_port()}.text())));
   for (int tick = 1; !interrupted(); tick = tick % kTicksPerCertificateCheck + 1) {
     std::this_thread::sleep_for(kTick);
     if (tick == kTicksPerCertificateCheck) renew_certificate();

@@ -1,22 +1,17 @@
-// The process around a service: its system key, event log, listeners and certificate.
+// The process around a service: its event log, listeners and certificate.
 #pragma once
 
 #include <prometheus/gauge.h>
 #include <prometheus/registry.h>
 #include <atomic>
 
-#include "client/nodes/node_client.h"
 #include "node/http/http_server.h"
 #include "node/runtime/mutex.h"
 #include "services/common/certificate.h"
 #include "services/common/config.h"
+#include "services/common/service_context.h"
 
 namespace circula::cli::service {
-
-// Checks the home, and opens its system key before any thread needs it. On a rehearsal chain, a missing key is created as
-// `key_name`. Returns the model for NodeClient::for_service().
-[[nodiscard]] Result<NodeClient> prepare(Shell& shell, const Home& home, const Config& config,
-                                         const std::string& key_name);
 
 // Host::listen() makes it also fail while the host's certificate is expired.
 [[nodiscard]] node::Route readiness_route(std::function<bool()> is_ready);
@@ -40,8 +35,8 @@ class Host {
   // Adds the configured addresses and certificate to `options`.
   [[nodiscard]] Result<void> listen(node::HttpOptions options, const crypto::Digest& chain_id,
                                     std::vector<node::Route> routes);
-  // Prints "ready http=<url> operator=<url>", and returns at SIGINT, SIGTERM or SIGHUP.
-  [[nodiscard]] Result<void> run(Terminal& terminal);
+  // Announces the service, and returns at SIGINT, SIGTERM or SIGHUP.
+  [[nodiscard]] Result<void> run(const Launch& launch);
   // No handler runs afterwards.
   void stop() { server_.reset(); }
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "cli/shell/command.h"
 #include "client/home/home.h"
+#include "client/result.h"
 #include "ledger/format/key_handle.h"
 #include "ledger/values/calendar.h"
 

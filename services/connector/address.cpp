@@ -73,8 +73,7 @@ std::optional<std::string> origin_in_process(std::string_view process) {
   return origin ? std::optional(*origin) : std::nullopt;
 }
 
-Result<std::string> find_connector(NodeClient& client, const Deal& deal, const Arguments& arguments) {
-  if (arguments.has("connector")) return connector_origin(arguments.text("connector"));
+Result<std::string> find_connector(NodeClient& client, const Deal& deal) {
   if (!deal.delivering_connector.empty()) return deal.delivering_connector;
   const auto proven = contact_url(client, deal);
   if (!proven && proven.error().code != Code::E_WITHHELD) return proven.error();

@@ -13,10 +13,7 @@ namespace circula::cli::connector {
 [[nodiscard]] Result<std::string> process_of_origin(const std::string& origin);
 [[nodiscard]] std::optional<std::string> origin_in_process(std::string_view process);
 
-inline constexpr Option kConnectorOption = {"--connector", "URL",
-                                            "Use this connector (default: the one that the ledger names)"};
-// By kConnectorOption, the latest delivery, or the contact URL of the listing or catalogue entry. E_USAGE without any.
-[[nodiscard]] Result<std::string> find_connector(NodeClient& client, const Deal& deal,
-                                                 const Arguments& arguments);
+// By the latest delivery, or the contact URL of the listing or catalogue entry. E_USAGE without any.
+[[nodiscard]] Result<std::string> find_connector(NodeClient& client, const Deal& deal);
 
 }  // namespace circula::cli::connector

@@ -10,7 +10,7 @@ namespace {
 
 // `query` ends where the organisation's id belongs.
 Result<std::vector<boost::json::object>> own_sales(NodeClient& client, const std::string& query) {
-  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto home, client.context().home());
   CIRCULA_TRY(client.open_session());
   CIRCULA_TRY(const auto subjects, client.get_all(query + home.settings.oid, "subjects"));
   std::vector<boost::json::object> sales;

@@ -133,7 +133,7 @@ Result<ledger::SubjectKey> deal_key(std::string_view id) {
 Result<Deal> prove_deal(NodeClient& client, const std::string& id) {
   CIRCULA_TRY(const auto key, deal_key(id));
   CIRCULA_TRY(const auto name, ledger::parse_object_name(id));
-  CIRCULA_TRY(const auto policy, client.shell().trust_policy());
+  CIRCULA_TRY(const auto policy, client.context().trust_policy());
   const bool is_contract = name.kind == ledger::ObjectKind::kContract;
   CIRCULA_TRY(
       const auto answer,
@@ -159,7 +159,7 @@ Result<std::string> prove_key_owner(NodeClient& client, const crypto::PublicKey&
 Result<bool> is_personal_title(NodeClient& client, const ledger::ObjectId& title, std::uint32_t version) {
   const ledger::SubjectKey key =
       version == 0 ? ledger::protection_key(title) : ledger::protection_key(title, version);
-  if (client.shell().policy_path()) {
+  if (client.context().policy_path()) {
     CIRCULA_TRY(const auto protection, proven_fields<proto::ProtectionState>(client, key));
     return protection && !protection->assets().empty();
   }

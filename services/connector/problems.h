@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "node/runtime/mutex.h"
 
 namespace circula::cli::connector {

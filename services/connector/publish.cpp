@@ -16,7 +16,7 @@ using ledger::ObjectKind;
 
 // Each of these completes the publication, and returns whether its data is personal.
 Result<bool> aim_at_contract(NodeClient& client, const PublishTarget& target, Publication& publication) {
-  CIRCULA_TRY(const auto home, client.shell().home());
+  CIRCULA_TRY(const auto home, client.context().home());
   CIRCULA_TRY(const auto deal, prove_deal(client, target.id));
   if (deal.provider != home.settings.oid)
     return error(Code::E_ROLE,

@@ -2,7 +2,6 @@
 
 #include <boost/json.hpp>
 
-#include "cli/shell/process.h"
 #include "client/files/local_file.h"
 #include "client/proofs/current_voters.h"
 #include "client/proofs/proven_fields.h"
@@ -12,6 +11,7 @@
 #include "node/messages/message_json.h"
 #include "node/runtime/metrics.h"
 #include "services/common/host.h"
+#include "services/common/interrupts.h"
 #include "services/connector/address.h"
 #include "services/connector/courier.h"
 #include "services/connector/probe.h"
@@ -77,7 +77,7 @@ class Service {
     poll_voters(trust_uplink_.client);
     const auto proven = proven_fields<ledger::proto::OrgState>(trust_uplink_.client,
                                                                ledger::org_key(site_.home.settings.oid));
-    if (proven || !trust_uplink_.shell.trust_policy() || proven.error().code == Code::E_TRUST)
+    if (proven || !trust_uplink_.client.context().trust_policy() || proven.error().code == Code::E_TRUST)
       site_.problems.report("trust", ProblemKind::kUnproven, "", proven);
   }
 
@@ -147,14 +147,18 @@ class Service {
 
 }  // namespace
 
-Result<void> serve(Site& site, Terminal& terminal) {
+Result<void> serve(Config config, const service::Launch& launch) {
+  service::ServiceContext context(launch);
+  CIRCULA_TRY(const auto chain_id, chain_of(launch.home));
+  CIRCULA_TRY(auto nodes, NodeClient::make(context));
+  Site site{std::move(config), launch.home, chain_id, std::move(nodes)};
   CIRCULA_TRY([[maybe_unused]] const auto lock,
               ledger::DirectoryLock::take(ledger::system_disk(), site.config.store));
   CIRCULA_TRY(auto revocations, site.store.revocations());
   service::Host host(site.config);
   Service running(site, host, std::move(revocations));
   CIRCULA_TRY(running.start());
-  return host.run(terminal);
+  return host.run(launch);
 }
 
 }  // namespace circula::cli::connector

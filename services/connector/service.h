@@ -1,11 +1,12 @@
 // A running connector: its threads, its HTTP server, its readiness and its metrics.
 #pragma once
 
-#include "services/connector/site.h"
+#include "services/common/service_context.h"
+#include "services/connector/config.h"
 
 namespace circula::cli::connector {
 
-// Runs until SIGINT, SIGTERM or SIGHUP. Prints "ready http=<url> operator=<url>" once it listens.
-[[nodiscard]] Result<void> serve(Site& site, Terminal& terminal);
+// Runs until SIGINT, SIGTERM or SIGHUP.
+[[nodiscard]] Result<void> serve(Config config, const service::Launch& launch);
 
 }  // namespace circula::cli::connector

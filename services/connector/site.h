@@ -26,10 +26,10 @@ struct Site {
   Problems problems = {};
 };
 
-// One thread's connection to the nodes. It has a shell of its own, because a shell belongs to one thread.
+// One thread's connection to the nodes.
 struct Uplink {
   Uplink(const Site& site, std::chrono::seconds timeout)
-      : shell(site.nodes.shell()), client(site.nodes.for_service(shell, timeout)), names(client, site.home) {}
+      : client(site.nodes.for_service(timeout)), names(client, site.home) {}
   Uplink(const Uplink&) = delete;
   Uplink& operator=(const Uplink&) = delete;
 
@@ -45,7 +45,6 @@ struct Uplink {
     return submit_steps(names, record, steps);
   }
 
-  Shell shell;
   NodeClient client;
   Names names;
 };

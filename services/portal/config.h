@@ -5,8 +5,8 @@
 #include <map>
 #include <span>
 
-#include "cli/shell/command.h"
 #include "client/home/home.h"
+#include "client/result.h"
 #include "services/common/config.h"
 
 namespace circula::cli::portal {

@@ -13,13 +13,13 @@ Error not_party() {
 }
 
 Result<boost::json::object> Nodes::get(const std::string& target) {
-  std::list<Connection> taken;
+  std::list<NodeClient> taken;
   {
     const node::Lock lock(mutex_);
-    if (idle_.empty()) idle_.emplace_back(model_, timeout_);
+    if (idle_.empty()) idle_.push_back(model_.for_service(timeout_));
     taken.splice(taken.end(), idle_, idle_.begin());
   }
-  auto answer = taken.front().client.get(target, Freshness::kLatest);
+  auto answer = taken.front().get(target, Freshness::kLatest);
   const node::Lock lock(mutex_);
   idle_.splice(idle_.begin(), taken);
   // Any chain's node answers on a public route, even if it does not accept the portal's key.

@@ -15,14 +15,6 @@ namespace circula::cli::portal {
 
 class Nodes {
  public:
-  // A shell and its client belong to one thread at a time.
-  struct Connection {
-    Connection(const NodeClient& model, std::chrono::seconds timeout)
-        : shell(model.shell()), client(model.for_service(shell, timeout)) {}
-    Shell shell;
-    NodeClient client;
-  };
-
   // `model` is for NodeClient::for_service(), and outlives this.
   Nodes(const NodeClient& model, std::chrono::seconds timeout, std::uint64_t cache_seconds)
       : model_(model), timeout_(timeout), cache_ms_(cache_seconds * 1000) {}
@@ -49,7 +41,7 @@ class Nodes {
   const std::chrono::seconds timeout_;
   const std::uint64_t cache_ms_;
   mutable node::Mutex mutex_;
-  std::list<Connection> idle_ CIRCULA_GUARDED_BY(mutex_);
+  std::list<NodeClient> idle_ CIRCULA_GUARDED_BY(mutex_);
   std::unordered_map<std::string, Recent> recent_ CIRCULA_GUARDED_BY(mutex_);
   std::size_t recent_bytes_ CIRCULA_GUARDED_BY(mutex_) = 0;
   std::optional<std::uint64_t> answered_ms_ CIRCULA_GUARDED_BY(mutex_);

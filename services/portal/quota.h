@@ -4,7 +4,7 @@
 #include <chrono>
 #include <unordered_map>
 
-#include "cli/shell/command.h"
+#include "client/result.h"
 #include "node/runtime/mutex.h"
 
 namespace circula::cli::portal {

@@ -4,9 +4,12 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "client/files/local_file.h"
+#include "crypto/encoding.h"
+#include "ledger/storage/directory.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/metrics.h"
 #include "services/common/host.h"
+#include "services/common/jwt.h"
 #include "services/portal/applications.h"
 #include "services/portal/body_pool.h"
 #include "services/portal/documents.h"
@@ -161,15 +164,24 @@ class Server {
 
 }  // namespace
 
-Result<void> serve(Site& site, const NodeClient& model, Shell& shell) {
-  const Config& config = site.config;
+Result<void> serve(const Config& config, const service::Launch& launch) {
+  service::ServiceContext context(launch);
+  const Settings& own = launch.home.settings;
+  CIRCULA_TRY(const auto chain_id, service::chain_of(launch.home));
+  CIRCULA_TRY(const auto model, NodeClient::make(context));
+  CIRCULA_TRY(const auto store, Store::open(config.store, {crypto::to_hex(chain_id.view()), own.oid}));
+  CIRCULA_TRY([[maybe_unused]] const auto lock,
+              ledger::DirectoryLock::take(ledger::system_disk(), config.store));
+  CIRCULA_TRY(store->remove_orphans());
+  const bool is_exchange = std::ranges::count(own.kinds, "exchange") != 0;
+  Site site{config,      chain_id, own.oid,
+            is_exchange, *store,   Nodes(model, std::chrono::seconds(3), config.cache_seconds)};
   CIRCULA_TRY(auto password, read_mail_password(config.mail));
   for (const std::string& authorities : {config.mail.ca_file, config.robots_ca_file}) {
     if (authorities.empty()) continue;
     CIRCULA_TRY(file_bytes(authorities));
   }
-  CIRCULA_TRY(const auto policy_path, shell.policy_path());
-  CIRCULA_TRY(auto routes, identity_routes(site, policy_path));
+  CIRCULA_TRY(auto routes, identity_routes(site, launch.policy_path));
   // The operator may have corrected the settings. A full disk must not prevent the start.
   (void)site.store.write([](Sql& sql) -> Result<void> {
     retry_now(sql, std::nullopt);
@@ -178,7 +190,7 @@ Result<void> serve(Site& site, const NodeClient& model, Shell& shell) {
   service::Host host(config);
   Server server(site, host, model, std::move(password));
   CIRCULA_TRY(server.listen(std::move(routes)));
-  return host.run(shell.terminal());
+  return host.run(launch);
 }
 
 }  // namespace circula::cli::portal

@@ -21,7 +21,7 @@ constexpr std::uint64_t kSweepRestFactor = 3;
 Watcher::Watcher(Site& site, const NodeClient& model)
     : site_(site),
       nodes_(model, std::chrono::seconds(20), 0),
-      policy_source_(model, std::chrono::seconds(5)),
+      policy_source_(model.for_service(std::chrono::seconds(5))),
       worker_(
           "watcher", [this] { tick(); }, std::chrono::milliseconds(100)) {}
 
@@ -45,7 +45,7 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
   site_.is_exchange =
       std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
-  poll_voters(policy_source_.client);  // the portal hands its policy to new members
+  poll_voters(policy_source_);  // the portal hands its policy to new members
   return settle_applications(site_, nodes_);
 }
 

@@ -28,7 +28,7 @@ class Watcher {
 
   Site& site_;
   Nodes nodes_;  // with a longer timeout than a member's request has
-  Nodes::Connection policy_source_;
+  NodeClient policy_source_;
   TaskList tasks_{site_, nodes_, TaskList::Of::kTasks}, duties_{site_, nodes_, TaskList::Of::kDuties};
   std::int64_t ledger_ms_ = 0;
   std::string height_;

@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>
-#include <sstream>
 
 #include "crypto/encoding.h"
 #include "node/http/http_server.h"
+#include "tests/client/test_context.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::cli::testing {
@@ -69,16 +69,12 @@ class Client : public ::testing::Test {
   }
 
   Result<boost::json::object> ask(const std::string& urls, const std::string& post_to = {}) {
-    Arguments globals;
-    globals.set("home", {home_.directory});
-    Shell shell(
-        terminal_, [](const std::string&) { return std::nullopt; }, globals);
     if (!known_key_.empty()) {
-      EXPECT_TRUE(make_key(shell, home_, "a-replaced", "officer", false));
-      const auto key = make_key(shell, home_, "b-in-force", "officer", false);
+      EXPECT_TRUE(make_key(context_, home_, "a-replaced", "officer", false));
+      const auto key = make_key(context_, home_, "b-in-force", "officer", false);
       known_key_ = crypto::to_hex(key->public_key().view());
     }
-    auto client = NodeClient::make_for(shell, urls);
+    auto client = NodeClient::make_for(context_, urls);
     EXPECT_TRUE(client);
     if (is_public_) {
       EXPECT_TRUE(client->open_session());
@@ -87,10 +83,8 @@ class Client : public ::testing::Test {
   }
 
   ledger::test::ScratchDirectory scratch_;
-  std::istringstream in_;
-  std::ostringstream out_, err_;
-  Terminal terminal_{Streams{in_, out_, err_}};
-  Home home_;
+  TestContext context_;
+  Home& home_ = context_.own_home;
   std::string known_key_;
   bool refuses_first_ = false;
   bool refuses_second_ = false;
@@ -192,7 +186,7 @@ TEST_F(Client, waits_for_views_with_one_session_on_each_node) {
   reason_ = "this node is still building its views; retry later";
   EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
   EXPECT_EQ(sessions_, 2);
-  EXPECT_TRUE(err_.str().ends_with("Waiting for the node to update its views\n")) << err_.str();
+  EXPECT_TRUE(context_.reported.ends_with("Waiting for the node to update its views\n")) << context_.reported;
 }
 
 TEST_F(Client, stops_waiting_for_views) {

@@ -5,7 +5,7 @@ if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang" OR NOT CIRCULA_SANITIZE MATCHES "ad
   return()
 endif()
 # Edge counters guide the fuzzer, and cost the other tests little enough to share one build with them.
-foreach(layer crypto ledger node cli)
+foreach(layer crypto ledger node client readers services)
   target_compile_options(circula_${layer} PRIVATE -fsanitize-coverage=inline-8bit-counters,pc-table)
 endforeach()
 
@@ -19,8 +19,8 @@ foreach(source ${fuzz_sources})
   # A fixed seed and number of inputs, so that the result does not depend on the machine's speed.
   add_test(NAME ${target}.brief COMMAND ${target} -seed=1 -runs=20000)
   set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
-  if(target MATCHES "^(table|xml|log|token|range)_fuzz$")  # the part `sanitizers` does not build the command line
-    target_link_libraries(${target} PRIVATE circula_cli)
+  if(target MATCHES "^(table|xml|log|token|range)_fuzz$")  # the part `sanitizers` does not build the readers and services
+    target_link_libraries(${target} PRIVATE circula_services)
   else()
     circula_part(sanitized ${target})
     set_tests_properties(${target}.brief PROPERTIES LABELS sanitized)

@@ -14,6 +14,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "cli/shell/shell.h"
 #include "ledger/audit/audit_about.h"
 #include "tests/ledger/provoked_error.h"
 #include "tests/ledger/test_chain.h"
