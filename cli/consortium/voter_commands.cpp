@@ -123,7 +123,7 @@ Result<int> change(Shell& shell, const RecordKind& kind, const Arguments& argume
   return answer_draft(shell, *drafted, *path, {text, {{"plan", plan_json(*plan)}}});
 }
 
-constexpr std::string_view kDetails =
+constexpr std::string_view kVoterDetails =
     "Writes a draft. Each officer runs `circula sign FILE --submit`, and the last signature submits it. "
     "Without --signer, enough signers are chosen automatically. Other members can agree later with `circula "
     "decide agree`.";
@@ -161,7 +161,7 @@ std::span<const Command> voter_commands() {
       rows.push_back(
           {command.path, kind.summary, all,
            [&kind](Shell& shell, const Arguments& arguments) { return change(shell, kind, arguments); },
-           command.example, kDetails});
+           command.example, kVoterDetails});
     }
     return rows;
   }();

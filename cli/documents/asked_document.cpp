@@ -72,7 +72,7 @@ class Proofs {
   }
   // Also proves that there are none.
   [[nodiscard]] Result<void> add_pledges(const std::string& object, const ledger::BundleQuestion& question) {
-    CIRCULA_TRY(const bool possible, chain_has(names_, ledger::Feature::kPledges));
+    CIRCULA_TRY(const bool possible, chain_has(names_.client(), ledger::Feature::kPledges));
     // An application has no rights to pledge.
     return possible && !texts_.empty() ? add("pledged/" + object, question) : Result<void>();
   }

@@ -180,7 +180,7 @@ Result<std::string> inventory_advice(Shell& shell, Names& names, const Arguments
   std::string text = shell.terminal().bad() + " " + import_word("advice", "no_digests") + "\n" +
                      paragraph("digest") +
                      tr("  If a column already has them, add --column content=HEADING.\n");
-  CIRCULA_TRY(const bool has_catalogue, chain_has(names, ledger::Feature::kSharing));
+  CIRCULA_TRY(const bool has_catalogue, chain_has(names.client(), ledger::Feature::kSharing));
   const imports::Kind& catalogue = *imports::definition().find("catalogue");
   SheetOptions options{table};
   const auto entries = read_sheet(catalogue, bytes, options);

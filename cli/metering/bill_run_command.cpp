@@ -84,7 +84,7 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
                       {{"month", ledger::month_key(month.from)}},
                       tr("Settle these bills?")};
   for (const boost::json::value& subject : subjects) {
-    const auto contract = metered_in(object_in(subject), month);
+    CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
     if (!contract || !may_settle_bill(object_in(subject), contract->milestone)) continue;
     CIRCULA_TRY(auto step, settling_step(names, *contract, invoices));
     batch.steps.push_back(std::move(step));

@@ -98,7 +98,7 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
   const std::uint64_t before = number_at(previous, "units");
   if (!previous.empty() && before == counted.calls && (was_final || !is_final)) return step;
   // A month that costs nothing closes without the buyer's count.
-  if (contract.status == "closed" && !is_seller) return step;
+  if (contract.status == ledger::proto::CONTRACT_STATUS_CLOSED && !is_seller) return step;
   if (counted.calls < before && !was_final && !arguments.has("allow-lower"))
     step.refusal = error(
         Code::E_AMOUNT,
@@ -164,7 +164,9 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   for (const MeteredContract& contract : contracts) {
     const bool is_seller = contract.seller == home.settings.oid;
     if (!counts.by_contract.contains(contract.id) && contract.id != rules.selected_contract) {
-      if (!is_seller || (contract.status != "funded" && contract.status != "delivering")) continue;
+      if (!is_seller || (contract.status != ledger::proto::CONTRACT_STATUS_FUNDED &&
+                         contract.status != ledger::proto::CONTRACT_STATUS_DELIVERING))
+        continue;
       ++idle;
       if (!arguments.has("idle")) continue;
     }

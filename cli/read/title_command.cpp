@@ -250,7 +250,7 @@ Result<ledger::proto::PledgedState> title_pledges(const Asked& asked) {
 }
 
 Result<std::string> pledges_words(const Asked& asked, boost::json::object& answer) {
-  CIRCULA_TRY(const bool possible, chain_has(asked.names, ledger::Feature::kPledges));
+  CIRCULA_TRY(const bool possible, chain_has(asked.names.client(), ledger::Feature::kPledges));
   if (!possible) return std::string();
   CIRCULA_TRY(const auto listed, title_pledges(asked));
   return add_pledges(listed, names_for_people(asked.names), answer);

@@ -207,7 +207,7 @@ Result<void> put_budget(Making& making, const boost::json::object& listing) {
 
 Result<bool> is_free_public_order(Making& making, const boost::json::object& listing) {
   if (!ledger::is_public_purpose(text_at(making.body, "purpose"))) return false;
-  CIRCULA_TRY(const bool possible, chain_has(making.names, ledger::Feature::kOperations));
+  CIRCULA_TRY(const bool possible, chain_has(making.names.client(), ledger::Feature::kOperations));
   if (!possible) return false;
   const auto operated = making.names.fields("operated/" + text_at(listing, "product"));
   if (!operated && operated.error().code != Code::E_NOT_FOUND) return operated.error();

@@ -6,6 +6,7 @@
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
+#include "cli/summaries/summary.h"
 #include "client/drafts/approver.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/amount.h"

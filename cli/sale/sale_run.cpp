@@ -32,7 +32,8 @@ bool is_live_listing(const LedgerObject& listing, ledger::Seconds now) {
 
 Result<SaleRun> SaleRun::open(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto parties, open_parties(shell, arguments));
-  CIRCULA_TRY(const bool has_inbox, chain_has(parties.front()->names, ledger::Feature::kApprovalInbox));
+  CIRCULA_TRY(const bool has_inbox,
+              chain_has(parties.front()->names.client(), ledger::Feature::kApprovalInbox));
   if (!has_inbox)
     return error(Code::E_TYPE,
                  "this command requires rules 3; on this chain, create each record with `circula submit` or "

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "client/nodes/subject_path.h"
+#include "client/nodes/subjects.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/entitlements.h"
@@ -19,15 +20,16 @@ namespace {
 constexpr Seconds kRequestTokenSeconds = 300;
 
 Result<std::string> only_contract_of(NodeClient& client, const std::string& own, const std::string& id) {
+  using ledger::proto::ContractState;
   CIRCULA_TRY(client.open_session());
   CIRCULA_TRY(const auto contracts,
-              client.get_all("/v1/related?kind=contract&limit=1000&to=org/" + own, "subjects"));
+              list_subjects<ContractState>(client, "/v1/related?kind=contract&limit=1000&to=org/" + own));
   std::vector<std::string> found;
-  for (const boost::json::value& item : contracts) {
-    const boost::json::object& fields = object_at(object_in(item), "fields");
-    const bool matches = text_at(fields, "product") == id || text_at(fields, "listing") == id;
-    if (matches && text_at(fields, "buyer") == own && text_at(fields, "status") != "terminated")
-      found.push_back(text_at(object_in(item), "id"));
+  for (const auto& [contract, state, view] : contracts) {
+    const bool matches =
+        sold_title(view) == id || shown_id<ContractState>(view, ContractState::kListingFieldNumber) == id;
+    if (matches && state.buyer() == own && state.status() != ledger::proto::CONTRACT_STATUS_TERMINATED)
+      found.push_back(contract);
   }
   if (found.size() == 1) return found.front();
   if (found.empty())

@@ -6,6 +6,7 @@
 
 #include "cli/shell/shell.h"
 #include "client/files/data_digest_file.h"
+#include "client/nodes/subjects.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -116,9 +117,9 @@ std::string publication_review(Names& names, const std::string& id, const Public
                                const Result<AffectedMilestones>& waiting) {
   std::string text =
       tr("Publishing {} for {}\n", quoted_text(file.name), audience_text(names.titled(id), file));
-  if (const auto contract = file.milestone != 0 ? names.fields("contract/" + id) : boost::json::object();
-      contract && contract->contains("product"))
-    text += tr("  Product: {}\n", names.titled(text_at(*contract, "product")));
+  if (const auto contract = file.milestone != 0 ? names.subject("contract/" + id) : boost::json::object();
+      contract && !sold_title(*contract).empty())
+    text += tr("  Product: {}\n", names.titled(sold_title(*contract)));
   if (replaced)
     text += tr("  It replaces {} ({}) in later deliveries. To deliver several files, publish an archive.\n",
                quoted_text(replaced->name), short_digest(*replaced));

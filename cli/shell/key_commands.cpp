@@ -4,6 +4,7 @@
 
 #include "cli/shell/command.h"
 #include "cli/shell/scheme_option.h"
+#include "cli/shell/shell.h"
 #include "client/files/local_file.h"
 #include "client/home/external_key.h"
 #include "client/home/key_store.h"

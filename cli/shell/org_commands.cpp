@@ -6,6 +6,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/member.h"
 #include "cli/shell/scheme_option.h"
+#include "cli/shell/shell.h"
 #include "cli/shell/typed_address.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"

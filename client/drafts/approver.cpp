@@ -4,9 +4,12 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
+#include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/reviewed_state.h"
+#include "ledger/members/identity.pb.h"
 #include "ledger/values/organisation_code.h"
 #include "node/messages/message_json.h"
 #include "node/messages/stored_text.h"
@@ -37,13 +40,14 @@ std::optional<crypto::PublicKey> further_own_officer(const ApproverSearch& searc
 }  // namespace
 
 Result<std::vector<std::string>> active_with_role(NodeClient& client, std::string_view role) {
-  CIRCULA_TRY(const auto list, client.get_all("/v1/subjects?prefix=org/&view=1&limit=1000", "subjects"));
+  CIRCULA_TRY(const auto all,
+              list_subjects<ledger::proto::OrgState>(client, "/v1/subjects?prefix=org/&view=1&limit=1000"));
+  const auto role_of = [](int kind) { return enum_name(kind, ledger::proto::OrgKind_descriptor()); };
   std::vector<std::string> oids;
-  for (const boost::json::value& item : list) {
-    const boost::json::object& fields = object_at(object_in(item), "fields");
-    if (text_at(fields, "status") == "active" &&
-        std::ranges::count(array_at(fields, "kinds"), boost::json::value(role)) != 0)
-      oids.push_back(text_at(object_in(item), "id"));
+  for (const auto& [oid, state, view] : all) {
+    if (state.status() == ledger::proto::ORG_STATUS_ACTIVE &&
+        std::ranges::count(state.kinds(), role, role_of) != 0)
+      oids.push_back(oid);
   }
   return oids;
 }

@@ -29,7 +29,7 @@ constexpr std::string_view kSm2Format = "circula-draft-2";
 
 bool is_draft_format(std::string_view format) { return format == kFormat || format == kSm2Format; }
 
-std::string_view text_of(const boost::json::object& object, std::string_view key) {
+std::string_view string_field(const boost::json::object& object, std::string_view key) {
   const boost::json::value* value = object.if_contains(key);
   return value != nullptr && value->is_string() ? std::string_view(value->get_string()) : std::string_view{};
 }
@@ -43,8 +43,8 @@ void read_hints(const boost::json::object& object, DraftFile& draft) {
   if (list == nullptr || !list->is_array()) return;
   for (const boost::json::value& item : list->get_array()) {
     if (!item.is_object()) continue;
-    auto key = crypto::fixed_from_hex<PublicKey>(text_of(item.get_object(), "key"), "key");
-    if (key) draft.oid_hints[*key] = std::string(text_of(item.get_object(), "oid"));
+    auto key = crypto::fixed_from_hex<PublicKey>(string_field(item.get_object(), "key"), "key");
+    if (key) draft.oid_hints[*key] = std::string(string_field(item.get_object(), "oid"));
   }
 }
 
@@ -169,18 +169,18 @@ std::string write_draft(const DraftFile& draft) {
 bool looks_like_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
   const auto* object = parsed ? parsed->if_object() : nullptr;
-  return object != nullptr && is_draft_format(text_of(*object, "format"));
+  return object != nullptr && is_draft_format(string_field(*object, "format"));
 }
 
 Result<DraftFile> read_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
   if (!parsed) return malformed(UserMessage("not a draft: {}", parsed.error().detail), parsed.error().field);
   const auto* object = parsed->if_object();
-  if (object == nullptr || !is_draft_format(text_of(*object, "format"))) {
+  if (object == nullptr || !is_draft_format(string_field(*object, "format"))) {
     return malformed(UserMessage("not a draft: \"format\" must be \"{}\"", kFormat), "format");
   }
   DraftFile draft;
-  auto chain = crypto::fixed_from_hex<Digest>(text_of(*object, "chain_id"), "chain id");
+  auto chain = crypto::fixed_from_hex<Digest>(string_field(*object, "chain_id"), "chain id");
   if (!chain) return malformed(chain.error().detail, "chain_id");
   draft.chain_id = *chain;
   const boost::json::value* records = object->if_contains("records");

@@ -2,15 +2,15 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/chain_feature.h"
 #include "crypto/try.h"
 #include "node/chain/withheld_list.h"
 
 namespace circula::cli {
 
 Result<void> check_has_inbox(NodeClient& client) {
-  CIRCULA_TRY(const auto voters, client.get("/v1/subjects/config/voters"));
-  const auto rules = number_at(object_at(object_at(voters, "fields"), "rules"), "number");
-  if (has_feature(rules, ledger::Feature::kApprovalInbox)) return {};
+  CIRCULA_TRY(const bool has_inbox, chain_has(client, ledger::Feature::kApprovalInbox));
+  if (has_inbox) return {};
   return error(Code::E_TYPE,
                "the approval inbox requires rules 3; on this chain, each signer runs `circula sign` on the "
                "draft file");

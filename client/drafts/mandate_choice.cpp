@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/controls/mandate.h"
-#include "ledger/format/json_view.h"
 
 namespace circula::cli {
 namespace {
@@ -15,18 +15,16 @@ namespace {
 Result<std::string> only_mandate(Names& names, const std::string& agent,
                                  const ledger::proto::Record& record) {
   CIRCULA_TRY(names.client().open_session());  // without a session, the list would just be empty
-  CIRCULA_TRY(
-      const auto listed,
-      names.client().get_all("/v1/related?kind=mandate&open=1&to=org/" + record.on_behalf(), "subjects"));
+  CIRCULA_TRY(const auto listed,
+              list_subjects<ledger::proto::MandateState>(
+                  names.client(), "/v1/related?kind=mandate&open=1&to=org/" + record.on_behalf()));
   const auto now_s = static_cast<std::int64_t>(names.time_ms() / 1000);
   std::vector<std::string> ids;
-  for (const boost::json::value& item : listed) {
-    ledger::proto::MandateState mandate;
-    CIRCULA_TRY(ledger::message_from_json(object_at(object_in(item), "fields"), mandate));
+  for (const auto& [id, mandate, view] : listed) {
     const ledger::proto::MandateTerms& terms = mandate.terms();
     if (terms.agent() == agent && ledger::is_mandate_in_force(mandate, now_s) &&
         std::ranges::count(terms.record_types(), record.type(), ledger::mandated_record) != 0)
-      ids.push_back(text_at(object_in(item), "id"));
+      ids.push_back(id);
   }
   if (ids.size() == 1) return ids.front();
   const std::string principal = names.described(record.on_behalf());

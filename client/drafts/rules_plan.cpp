@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 
 #include "client/files/local_file.h"
-#include "client/nodes/node_client.h"
+#include "client/text/json_fields.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"

@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "client/nodes/node_client.h"
+#include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 
 namespace circula::cli {

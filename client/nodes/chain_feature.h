@@ -1,17 +1,15 @@
 // Whether the rules in force have a feature, as reported by the node.
 #pragma once
 
-#include <boost/json.hpp>
-
-#include "client/nodes/names.h"
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/values/feature.h"
 
 namespace circula::cli {
 
-[[nodiscard]] inline Result<bool> chain_has(Names& names, ledger::Feature feature) {
-  CIRCULA_TRY(const auto voters, names.fields("config/voters"));
-  return has_feature(number_at(object_at(voters, "rules"), "number"), feature);
+[[nodiscard]] inline Result<bool> chain_has(NodeClient& client, ledger::Feature feature) {
+  CIRCULA_TRY(const auto voters, read_subject<ledger::proto::Configuration>(client, "config/voters"));
+  return has_feature(voters.rules().number(), feature);
 }
 
 }  // namespace circula::cli

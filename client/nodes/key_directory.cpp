@@ -2,7 +2,10 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
+#include "ledger/members/identity.pb.h"
 
 namespace circula::cli {
 
@@ -39,18 +42,16 @@ std::string KeyDirectory::owner(const PublicKey& key) {
 
 Result<void> KeyDirectory::load() {
   if (loaded_) return {};
-  auto list = client_.get_all("/v1/subjects?prefix=key/&view=1&limit=1000", "subjects");
-  if (!list) return list.error();
-  for (const boost::json::value& item : *list) {
-    const boost::json::object& row = object_in(item);
-    const boost::json::object& fields = object_at(row, "fields");
-    const std::string subject = text_at(row, "subject");
+  CIRCULA_TRY(const auto listed,
+              list_subjects<ledger::proto::KeyState>(client_, "/v1/subjects?prefix=key/&view=1&limit=1000"));
+  for (const auto& [id, state, view] : listed) {
+    const std::string subject = text_at(view, "subject");
     auto key = crypto::fixed_from_hex<PublicKey>(subject.substr(subject.find('/') + 1), "key");
-    if (!key || number_at(fields, "revoked_at_s") != 0) continue;
-    const std::uint64_t end_s = number_at(fields, "not_after_s");
-    const bool is_valid =
-        now_s_ == 0 || (number_at(fields, "not_before_s") <= now_s_ && (end_s == 0 || now_s_ < end_s));
-    rows_.push_back({*key, text_at(fields, "oid"), text_at(fields, "usage"), is_valid});
+    if (!key || state.revoked_at_s() != 0) continue;
+    const bool is_valid = now_s_ == 0 || (state.not_before_s() <= now_s_ &&
+                                          (state.not_after_s() == 0 || now_s_ < state.not_after_s()));
+    rows_.push_back(
+        {*key, state.oid(), enum_name(state.usage(), ledger::proto::KeyUsage_descriptor()), is_valid});
   }
   loaded_ = true;
   return {};

@@ -13,7 +13,7 @@ class KeyDirectory {
  public:
   // With `now_ms`, searches skip the keys that have expired or are not yet valid, such as a deputy's.
   explicit KeyDirectory(NodeClient& client, std::uint64_t now_ms = 0)
-      : client_(client), now_s_(now_ms / 1000) {}
+      : client_(client), now_s_(static_cast<std::int64_t>(now_ms / 1000)) {}
 
   // Keys of the organisation with one of the usages, in their order, that are not revoked. E_NOT_FOUND.
   [[nodiscard]] Result<std::vector<crypto::PublicKey>> find_all(const std::string& oid,
@@ -32,7 +32,7 @@ class KeyDirectory {
   [[nodiscard]] Result<void> load();
 
   NodeClient& client_;
-  std::uint64_t now_s_;
+  std::int64_t now_s_;
   std::vector<Row> rows_;
   bool loaded_ = false;
 };

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"
 #include "node/runtime/clock.h"
@@ -32,19 +33,15 @@ Result<ledger::Period> billing_month(Names& names, const std::string& text) {
                UserMessage("--month must be this, last or a month such as 2026-03, not \"{}\"", text));
 }
 
-std::optional<MeteredContract> metered_in(const boost::json::object& subject, ledger::Period month) {
-  const boost::json::object& fields = object_at(subject, "fields");
-  std::uint32_t n = 0;
-  for (const boost::json::value& item : array_at(fields, "milestones")) {
-    const boost::json::object& milestone = object_in(item);
+Result<std::optional<MeteredContract>> metered_in(const boost::json::object& subject, ledger::Period month) {
+  CIRCULA_TRY(const auto contract, decode_subject<ledger::proto::ContractState>(subject));
+  for (std::uint32_t n = 0; const ledger::proto::MilestoneState& milestone : contract.milestones()) {
     ++n;
-    if (text_at(milestone, "trigger") == "usage" && month.contains(signed_at(milestone, "due_s")))
-      return MeteredContract{text_at(subject, "id"),       n,
-                             text_at(milestone, "status"), text_at(fields, "seller"),
-                             text_at(fields, "buyer"),     signed_at(fields, "signed_at_s"),
-                             text_at(fields, "product")};
+    if (ledger::is_metered(milestone) && month.contains(milestone.due_s()))
+      return std::optional(MeteredContract{text_at(subject, "id"), n, milestone.status(), contract.seller(),
+                                           contract.buyer(), contract.signed_at_s(), sold_title(subject)});
   }
-  return std::nullopt;
+  return std::optional<MeteredContract>();
 }
 
 Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
@@ -53,7 +50,7 @@ Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, c
   for (std::string next = "/v1/related?kind=contract&limit=1000&to=org/" + own; !next.empty();) {
     CIRCULA_TRY(const auto page, client.get(next));
     for (const boost::json::value& subject : array_at(page, "subjects")) {
-      const auto contract = metered_in(object_in(subject), month);
+      CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
       if (contract && (contract->seller == own || contract->buyer == own)) contracts.push_back(*contract);
     }
     next = text_at(page, "next");

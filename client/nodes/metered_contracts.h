@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/nodes/names.h"
+#include "ledger/trade/contract.pb.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -9,7 +10,7 @@ namespace circula::cli {
 struct MeteredContract {
   std::string id;
   std::uint32_t milestone = 0;
-  std::string status = {};  // of the milestone, as stored
+  ledger::proto::ContractStatus status = {};  // of the milestone, as stored
   std::string seller = {}, buyer = {};
   ledger::Seconds signed_at = 0;
   std::string product = {};
@@ -25,8 +26,8 @@ struct MeteredContract {
 [[nodiscard]] Result<ledger::Period> billing_month(Names& names, const std::string& text);
 
 // The metered milestone of a listed contract that falls due in the month.
-[[nodiscard]] std::optional<MeteredContract> metered_in(const boost::json::object& subject,
-                                                        ledger::Period month);
+[[nodiscard]] Result<std::optional<MeteredContract>> metered_in(const boost::json::object& subject,
+                                                                ledger::Period month);
 
 // Includes closed contracts, whose calls would otherwise look unknown. The client must be signed in.
 [[nodiscard]] Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client,

@@ -4,10 +4,10 @@
 #include <boost/json.hpp>
 
 #include "client/files/local_file.h"
+#include "client/nodes/subjects.h"
 #include "client/text/quoted_text.h"
 #include "client/text/typed_text.h"
 #include "crypto/utf8.h"
-#include "ledger/format/json_view.h"
 #include "ledger/format/subject.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/nearest_name.h"
@@ -32,13 +32,10 @@ namespace {
 
 // Who has the members of an exchange now.
 Result<std::string> successor_of(Names& names, const std::string& exchange) {
-  auto handed_on = names.fields("config/successors");
+  const auto handed_on = read_subject<ledger::proto::Successors>(names.client(), "config/successors");
   if (!handed_on && handed_on.error().code != Code::E_NOT_FOUND) return handed_on.error();
-  ledger::proto::Successors successors;
-  if (handed_on) {
-    if (auto read = ledger::message_from_json(*handed_on, successors); !read) return read.error();
-  }
-  return ledger::successor_of(successors, exchange, ledger::proto::ORG_KIND_EXCHANGE);
+  return ledger::successor_of(handed_on ? *handed_on : ledger::proto::Successors(), exchange,
+                              ledger::proto::ORG_KIND_EXCHANGE);
 }
 
 // The only key that differs from `name` in nothing but case, width and spaces.
@@ -63,16 +60,13 @@ Result<void> Names::load_aliases() {
 
 Result<void> Names::load_organisations() {
   if (organisations_loaded_) return {};
-  auto list = client_.get_all("/v1/subjects?prefix=org/&view=1&limit=1000", "subjects");
-  if (!list) return list.error();
+  CIRCULA_TRY(const auto listed,
+              list_subjects<ledger::proto::OrgState>(client_, "/v1/subjects?prefix=org/&view=1&limit=1000"));
   organisations_loaded_ = true;
-  for (const boost::json::value& item : *list) {
-    const boost::json::object& row = object_in(item);
-    const std::string oid = text_at(row, "id");
-    const boost::json::object& fields = object_at(row, "fields");
-    organisations_[text_at(object_at(fields, "profile"), "name")].push_back(oid);
-    const boost::json::array& kinds = array_at(fields, "kinds");
-    if (text_at(fields, "status") != "exited" && std::ranges::find(kinds, "exchange") != kinds.end())
+  for (const auto& [oid, state, view] : listed) {
+    organisations_[state.profile().name()].push_back(oid);
+    if (state.status() != ledger::proto::ORG_STATUS_EXITED &&
+        std::ranges::count(state.kinds(), ledger::proto::ORG_KIND_EXCHANGE) != 0)
       exchanges_.push_back(oid);
   }
   return {};
@@ -232,10 +226,8 @@ Result<std::optional<boost::json::object>> Names::find(const std::string& path) 
 
 Result<std::string> Names::exchange_of(const std::string& text, const std::string& oid) {
   if (!text.empty()) return this->oid(text);
-  auto organisation = fields("org/" + oid);
-  if (!organisation) return organisation.error();
-  std::string admitted_by = text_at(*organisation, "admitted_by");
-  if (!admitted_by.empty()) return successor_of(*this, admitted_by);
+  CIRCULA_TRY(const auto organisation, read_subject<ledger::proto::OrgState>(client_, "org/" + oid));
+  if (!organisation.admitted_by().empty()) return successor_of(*this, organisation.admitted_by());
   if (auto loaded = load_organisations(); !loaded) return loaded.error();
   if (exchanges_.size() == 1) return exchanges_.front();
   std::string all;

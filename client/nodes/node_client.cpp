@@ -227,9 +227,7 @@ void NodeClient::next_node() {
 }
 
 Error NodeClient::with_hint(const Error& failure) const {
-  if (failure.code != Code::E_CONNECT) return failure;
-  if (failure.detail.text().find("certificate verify failed") != std::string::npos)
-    return error(Code::E_CONNECT, failure.detail, "certificate");
+  if (failure.code != Code::E_CONNECT || !failure.field.empty()) return failure;
   return error(Code::E_CONNECT,
                UserMessage("{}{}", failure.detail, own_node_hint(*context_, home_, urls_.front())));
 }

@@ -7,14 +7,23 @@
 
 namespace circula::cli {
 
+Error malformed_field(std::string_view key) {
+  return error(
+      Code::E_UNAVAILABLE,
+      UserMessage("the node's response has a missing or malformed {}; choose another node with --url", key));
+}
+
 Result<std::int64_t> amount_at(const boost::json::object& object, std::string_view key) {
   const std::string text = text_at(object, key);
   std::int64_t amount = 0;
   std::from_chars(text.data(), text.data() + text.size(), amount);
   if (std::to_string(amount) == text) return amount;
-  return error(
-      Code::E_UNAVAILABLE,
-      UserMessage("the node's response has a missing or malformed {}; choose another node with --url", key));
+  return malformed_field(key);
+}
+
+Result<std::uint64_t> count_at(const boost::json::object& object, std::string_view key) {
+  if (const auto count = crypto::u64_from_decimal(text_at(object, key))) return *count;
+  return malformed_field(key);
 }
 
 std::string text_at(const boost::json::object& object, std::string_view key) {

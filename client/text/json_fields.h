@@ -10,8 +10,10 @@
 
 namespace circula::cli {
 
+[[nodiscard]] Error malformed_field(std::string_view key);
 // E_UNAVAILABLE unless the field is an integer.
 [[nodiscard]] Result<std::int64_t> amount_at(const boost::json::object& object, std::string_view key);
+[[nodiscard]] Result<std::uint64_t> count_at(const boost::json::object& object, std::string_view key);
 
 // Fields of JSON answers, empty or 0 where they are missing or something else.
 [[nodiscard]] std::string text_at(const boost::json::object& object, std::string_view key);

@@ -2,7 +2,6 @@
 
 #include <memory>
 
-#include "cli/shell/shell.h"
 #include "demo/generator/generator_documents.h"
 #include "demo/generator/generator_trade.h"
 #include "ledger/disputes/dispute.h"

@@ -1,5 +1,4 @@
 #include "demo/generator/generator_samples.h"
-#include "cli/shell/shell.h"
 
 #include <fmt/format.h>
 

@@ -4,7 +4,7 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/json.hpp>
 
-#include "client/nodes/node_client.h"
+#include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/runtime/clock.h"

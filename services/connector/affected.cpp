@@ -1,23 +1,18 @@
 #include "services/connector/affected.h"
 
-#include <boost/json.hpp>
-
-#include "crypto/try.h"
+#include "client/nodes/subjects.h"
 #include "services/connector/courier.h"
 
 namespace circula::cli::connector {
 namespace {
 
 // `query` ends where the organisation's id belongs.
-Result<std::vector<boost::json::object>> own_sales(NodeClient& client, const std::string& query) {
+Result<std::vector<ListedSubject<ledger::proto::ContractState>>> own_sales(NodeClient& client,
+                                                                           const std::string& query) {
   CIRCULA_TRY(const auto home, client.context().home());
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(const auto subjects, client.get_all(query + home.settings.oid, "subjects"));
-  std::vector<boost::json::object> sales;
-  for (const boost::json::value& item : subjects) {
-    if (text_at(object_at(object_in(item), "fields"), "seller") == home.settings.oid)
-      sales.push_back(object_in(item));
-  }
+  CIRCULA_TRY(auto sales, list_subjects<ledger::proto::ContractState>(client, query + home.settings.oid));
+  std::erase_if(sales, [&](const auto& sale) { return sale.state.seller() != home.settings.oid; });
   return sales;
 }
 
@@ -27,9 +22,9 @@ Result<AffectedMilestones> milestones_awaiting(NodeClient& client, const Store& 
                                                const Publication& file) {
   CIRCULA_TRY(const auto sales, own_sales(client, "/v1/tasks?kind=contract&limit=1000&for="));
   AffectedMilestones affected;
-  for (const boost::json::object& sale : sales) {
-    const std::string contract = text_at(sale, "id"), title = text_at(object_at(sale, "fields"), "product");
-    const std::vector<std::uint32_t> milestones = milestones_to_deliver(sale);
+  for (const auto& sale : sales) {
+    const std::string contract = sale.id, title = sold_title(sale.view);
+    const std::vector<std::uint32_t> milestones = milestones_to_deliver(sale.view);
     if ((id != contract && id != title) || milestones.empty()) continue;
     CIRCULA_TRY(const auto deal, prove_deal(client, contract));
     CIRCULA_TRY(auto for_contract, store.publications(contract));
@@ -48,8 +43,8 @@ Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& 
                                                const PublicationsById& withdrawn) {
   CIRCULA_TRY(const auto sales, own_sales(client, "/v1/related?kind=contract&limit=1000&to=org/"));
   AffectedMilestones affected;
-  for (const boost::json::object& sale : sales) {
-    const std::string contract = text_at(sale, "id"), title = text_at(object_at(sale, "fields"), "product");
+  for (const auto& sale : sales) {
+    const std::string contract = sale.id, title = sold_title(sale.view);
     Publications files;
     for (const auto& [id, publications] : withdrawn) {
       if (id == contract || id == title) files.insert(files.end(), publications.begin(), publications.end());

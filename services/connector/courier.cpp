@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "client/files/typed_reference.h"
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/entitlements.h"
 #include "ledger/format/canonical.h"
@@ -203,8 +204,7 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
   std::vector<Job> jobs;
   for (const boost::json::value& item : subjects) {
     const boost::json::object& subject = object_in(item);
-    Job job{text_at(subject, "id"), text_at(object_at(subject, "fields"), "product"),
-            milestones_to_deliver(subject)};
+    Job job{text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
     const ApiConfig* api = site_.config.api_for(job.title);
     for (const boost::json::value& listed : array_at(subject, "tasks")) {
       const boost::json::object& task = object_in(listed);
@@ -235,7 +235,8 @@ Result<void> Courier::find_new_months(Round& round) {
   if (month.from == started_month_s_ || site_.config.apis.empty()) return {};
   CIRCULA_TRY(const auto contracts, own_metered_contracts(uplink_.client, site_.home.settings.oid, month));
   for (const MeteredContract& contract : contracts) {
-    if (contract.seller != site_.home.settings.oid || contract.status != "funded" ||
+    if (contract.seller != site_.home.settings.oid ||
+        contract.status != ledger::proto::CONTRACT_STATUS_FUNDED ||
         !is_metered_api(site_.config.api_for(contract.product)))
       continue;
     CIRCULA_TRY(add_month(round.months, contract.id, contract.milestone));

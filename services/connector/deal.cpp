@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/names.h"
+#include "client/nodes/subjects.h"
 #include "client/proofs/proven_answer.h"
 #include "client/proofs/proven_fields.h"
 #include "crypto/encoding.h"
@@ -163,9 +164,9 @@ Result<bool> is_personal_title(NodeClient& client, const ledger::ObjectId& title
     CIRCULA_TRY(const auto protection, proven_fields<proto::ProtectionState>(client, key));
     return protection && !protection->assets().empty();
   }
-  const auto reported = client.get("/v1/subjects/" + key);
+  const auto reported = read_subject<proto::ProtectionState>(client, key);
   if (!reported && reported.error().code != Code::E_NOT_FOUND) return reported.error();
-  return reported && !array_at(object_at(*reported, "fields"), "assets").empty();
+  return reported && !reported->assets().empty();
 }
 
 Result<boost::json::object> ask_entitlements(NodeClient& client, std::span<const std::string> ids,

@@ -46,8 +46,8 @@ Result<Permission> proven_permission(const Decision& decision, const boost::json
     return unproven_entitlement();
   if (first == nullptr || !ledger::is_metered(*first)) return permission;
   permission.end_s = std::min(permission.end_s, ledger::month_around(decision.time_s).to);
-  permission.units_max = number_at(reported, "units_max");
-  permission.units = number_at(reported, "units");
+  CIRCULA_TRY(permission.units_max, count_at(reported, "units_max"));
+  CIRCULA_TRY(permission.units, count_at(reported, "units"));
   return permission;
 }
 

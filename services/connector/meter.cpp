@@ -3,8 +3,10 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
 #include "client/proofs/proven_fields.h"
 #include "crypto/try.h"
+#include "ledger/metering/usage.pb.h"
 #include "ledger/trade/monthly.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -125,7 +127,7 @@ Result<std::vector<MeteredContract>> Meter::open_contracts(Round& round, ledger:
   CIRCULA_TRY(auto contracts, own_metered_contracts(uplink_.client, site_.home.settings.oid, month));
   std::erase_if(contracts, [&](const MeteredContract& contract) {
     if (contract.seller != site_.home.settings.oid || contract.product != round.api.title ||
-        contract.status != "delivering")
+        contract.status != ledger::proto::CONTRACT_STATUS_DELIVERING)
       return true;
     const auto proven =
         can_close(month, round.now_s) ? prove_month(uplink_.client, contract, month) : Result<void>();
@@ -164,10 +166,10 @@ Result<void> Meter::count_month(Round& round, ledger::Period month) {
   std::vector<ContractStep> totals, finals;
   for (const MeteredContract& contract : contracts) {
     ContractCalls& counted = counts.by_contract[contract.id];
-    CIRCULA_TRY(const auto usage, uplink_.names.fields(contract.path("usage")));
-    const boost::json::object& previous = object_at(usage, "seller_count");
-    const std::uint64_t before = number_at(previous, "units");
-    const auto gap = missing_calls(contract.id, counted, month, before, signed_at(previous, "counted_at_s"));
+    CIRCULA_TRY(const auto usage,
+                read_subject<ledger::proto::UsageState>(uplink_.client, contract.path("usage")));
+    const std::uint64_t before = usage.seller_count().units();
+    const auto gap = missing_calls(contract.id, counted, month, before, usage.seller_count().counted_at_s());
     const std::uint64_t missing = admitted[contract.id].missing_from(logged[contract.id]);
     if (missing != 0 || gap)
       round.problems.push_back({ProblemKind::kUncounted, contract.id,

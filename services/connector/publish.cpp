@@ -5,6 +5,7 @@
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
 #include "client/nodes/metered_contracts.h"
+#include "client/nodes/subjects.h"
 #include "client/proofs/proven_fields.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/trade/monthly.h"
@@ -35,8 +36,9 @@ Result<std::uint32_t> product_versions(NodeClient& client, const ledger::ObjectI
   const auto proven = proven_fields<ledger::proto::ProductState>(client, ledger::product_key(id));
   if (proven) return *proven ? (*proven)->versions() : 0;
   if (proven.error().code != Code::E_WITHHELD) return proven.error();
-  CIRCULA_TRY(const auto reported, client.get("/v1/subjects/" + ledger::product_key(id)));
-  return static_cast<std::uint32_t>(number_at(object_at(reported, "fields"), "versions"));
+  CIRCULA_TRY(const auto reported,
+              read_subject<ledger::proto::ProductState>(client, ledger::product_key(id)));
+  return reported.versions();
 }
 
 Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, const PublishTarget& target,

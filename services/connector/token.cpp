@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "client/nodes/node_client.h"
+#include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "services/connector/deal.h"

@@ -4,6 +4,7 @@
 
 #include <boost/json.hpp>
 
+#include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 #include "services/portal/application_form.h"
 #include "services/portal/erasure.h"
@@ -72,20 +73,20 @@ Result<void> check_applicant(const Call& call, const ApplicationForm& form) {
     return error(Code::E_KEY_REUSED, "this key is already registered; sign in with it, or create another");
   if (form.kind != "key" && !call.site.is_exchange)
     return error(Code::E_ROLE, "this portal's operator is not an exchange; apply at your exchange's portal");
-  const auto organisation = call.fields_of("org/" + form.oid);
+  const auto organisation = call.read<ledger::proto::OrgState>("org/" + form.oid);
   if (!organisation && organisation.error().code != Code::E_NOT_PARTY) return organisation.error();
   if (form.kind == "join" && organisation)
     return error(
         Code::E_ORG_EXISTS,
         UserMessage("{} is already a member; ask its officer for a key, or request key recovery", form.oid),
         "oid");
-  if (form.kind != "join" && (!organisation || text_at(*organisation, "status") == "exited"))
+  if (form.kind != "join" && (!organisation || organisation->status() == ledger::proto::ORG_STATUS_EXITED))
     return error(Code::E_NOT_FOUND,
                  UserMessage("{} is not a member; check the code, or apply to join", form.oid), "oid");
   if (!form.details.contains("replaces")) return {};
-  const auto lost = call.fields_of("key/" + text_at(form.details, "replaces"));
+  const auto lost = call.read<ledger::proto::KeyState>("key/" + text_at(form.details, "replaces"));
   if (!lost && lost.error().code != Code::E_NOT_PARTY) return lost.error();
-  if (lost && text_at(*lost, "oid") == form.oid) return {};
+  if (lost && lost->oid() == form.oid) return {};
   return error(Code::E_NOT_FOUND, UserMessage("the key to replace is not a key of {}", form.oid), "replaces");
 }
 

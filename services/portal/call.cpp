@@ -93,11 +93,6 @@ Result<Readers> Call::readers(const std::string& subject, const std::string& wit
                  array_at(*answer, "documents")};
 }
 
-Result<boost::json::object> Call::fields_of(const std::string& subject) const {
-  CIRCULA_TRY(const auto answer, site.nodes.get_or_recent("/v1/subjects/" + subject));
-  return object_at(answer, "fields");
-}
-
 Result<boost::json::object> Call::body(std::initializer_list<std::string_view> members,
                                        std::size_t bytes_max) const {
   if (request.body.size() > bytes_max)

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "client/nodes/subjects.h"
 #include "node/http/route_table.h"
 #include "services/portal/site.h"
 
@@ -43,7 +44,11 @@ struct Call {
   // E_NOT_PARTY unless the caller can read the subject.
   [[nodiscard]] Result<Readers> readers(const std::string& subject, const std::string& with,
                                         bool with_documents) const;
-  [[nodiscard]] Result<boost::json::object> fields_of(const std::string& subject) const;
+  template <class State>
+  [[nodiscard]] Result<State> read(const std::string& subject) const {
+    CIRCULA_TRY(const auto answer, site.nodes.get_or_recent("/v1/subjects/" + subject));
+    return decode_subject<State>(answer);
+  }
   [[nodiscard]] Result<boost::json::object> body(std::initializer_list<std::string_view> members,
                                                  std::size_t bytes_max = 65'536) const;
 };

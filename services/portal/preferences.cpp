@@ -3,6 +3,8 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "client/text/document_text.h"
+#include "ledger/members/identity.pb.h"
 #include "node/messages/message_json.h"
 #include "node/messages/stored_text.h"
 #include "node/runtime/clock.h"
@@ -150,18 +152,16 @@ Answer post_preferences(const Call& call) {
     CIRCULA_TRY(auto channel, parse_channel(call.site.config, item));
     channels.push_back(std::move(channel));
   }
-  CIRCULA_TRY(const auto organisation, call.fields_of("org/" + oid));
+  CIRCULA_TRY(const auto organisation, call.read<ledger::proto::OrgState>("org/" + oid));
   std::string roles;
-  for (const boost::json::value& kind : array_at(organisation, "kinds")) {
-    if (kind.is_string()) roles += std::string(kind.get_string()) + " ";
-  }
+  for (const int kind : organisation.kinds())
+    roles += enum_name(kind, ledger::proto::OrgKind_descriptor()) + " ";
   CIRCULA_TRY(call.site.preference_quota.take(oid, node::mono_ms()));
   return call.site.store.write([&](Sql& sql) -> Answer {
     sql.run(
         "INSERT INTO recipients VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0) "
         "ON CONFLICT DO UPDATE SET name = ?2, language = ?3, roles = ?4, immediate = ?5, summary_hour = ?6",
-        oid, text_at(object_at(organisation, "profile"), "name"), language, roles, is_immediate,
-        summary_hour);
+        oid, organisation.profile().name(), language, roles, is_immediate, summary_hour);
     CIRCULA_TRY(replace_channels(sql, call.caller, channels));
     return json_response(preferences_view(call.site.config, sql, oid));
   });
@@ -180,8 +180,8 @@ Answer list_key_names(const Call& call) {
 Answer name_key(const Call& call) {
   const std::string &key = call.request.params.at("key"), &oid = call.caller.oid;
   CIRCULA_TRY(check_hex(key, 32, "key"));
-  CIRCULA_TRY(const auto state, call.fields_of("key/" + key));
-  if (text_at(state, "oid") != oid) return not_party();
+  CIRCULA_TRY(const auto state, call.read<ledger::proto::KeyState>("key/" + key));
+  if (state.oid() != oid) return not_party();
   if (key != call.caller.key && call.caller.usage != "officer")
     return error(Code::E_ROLE, "only an officer key can name another key");
   CIRCULA_TRY(const auto body, call.body({"name"}));

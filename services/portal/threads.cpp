@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "ledger/market/order.pb.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
@@ -136,16 +137,15 @@ Result<std::string> check_negotiable(const Call& call, const Thread& thread) {
   const Error refusal =
       error(Code::E_STATE, "a price can be negotiated only in a paid purchase order that has not ended");
   if (!thread.id.starts_with("or-")) return refusal;
-  CIRCULA_TRY(const auto order, call.fields_of("order/" + thread.id));
-  const std::string status = text_at(order, "status"), buyer = text_at(order, "buyer");
-  if (signed_at(order, "total_minor") == 0 ||
-      (status != "open" && status != "accepted" && status != "contracted"))
+  CIRCULA_TRY(const auto order, call.read<ledger::proto::OrderState>("order/" + thread.id));
+  const bool is_open = order.status() == ledger::proto::ORDER_STATUS_OPEN;
+  if (order.total_minor() == 0 || (!is_open && order.status() != ledger::proto::ORDER_STATUS_ACCEPTED &&
+                                   order.status() != ledger::proto::ORDER_STATUS_CONTRACTED))
     return refusal;
   // Until one of them accepts the order, every holder of the right to operate is a seller.
-  const bool is_seller =
-      status == "open" ? thread.parties.contains(thread.writer) && thread.writer != text_at(order, "exchange")
-                       : thread.writer == text_at(order, "seller");
-  if (thread.writer == buyer || is_seller) return buyer;
+  const bool is_seller = is_open ? thread.parties.contains(thread.writer) && thread.writer != order.exchange()
+                                 : thread.writer == order.seller();
+  if (thread.writer == order.buyer() || is_seller) return order.buyer();
   return error(Code::E_ROLE, "only the buyer and the seller can negotiate the price");
 }
 

@@ -2,7 +2,9 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/subjects.h"
 #include "client/proofs/current_voters.h"
+#include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/applications.h"
@@ -43,8 +45,8 @@ Result<void> Watcher::poll() {
 
 Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto own, nodes_.get("/v1/subjects/org/" + site_.oid));
-  site_.is_exchange =
-      std::ranges::count(array_at(object_at(own, "fields"), "kinds"), boost::json::value("exchange")) != 0;
+  CIRCULA_TRY(const auto organisation, decode_subject<ledger::proto::OrgState>(own));
+  site_.is_exchange = std::ranges::count(organisation.kinds(), ledger::proto::ORG_KIND_EXCHANGE) != 0;
   poll_voters(policy_source_);  // the portal hands its policy to new members
   return settle_applications(site_, nodes_);
 }
