@@ -23,8 +23,19 @@ circula_part(ci e2e_test)
 # circula_story(NAME LABEL INTERPRETER FILE TIMEOUT arguments...): a test that is a script. 77 is a visible skip.
 function(circula_story name label interpreter file timeout)
   add_test(NAME e2e.${name} COMMAND ${interpreter} ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
-  set_tests_properties(e2e.${name} PROPERTIES LABELS ${label},unsanitized SKIP_RETURN_CODE 77 TIMEOUT ${timeout}
-    PROCESSORS 2
+  set_tests_properties(e2e.${name} PROPERTIES LABELS ${label},unsanitized TIMEOUT ${timeout})
+  set(tests e2e.${name})
+  # The part `service-sanitizers`. Only `ctest -C Sanitized` runs these, because they need another preset's binary.
+  if(name MATCHES "^(connector|portal)_" AND NOT label STREQUAL soak)
+    foreach(preset asan tsan)
+      add_test(NAME ${preset}.${name} CONFIGURATIONS Sanitized
+               COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/sanitized.py ${CMAKE_SOURCE_DIR}/build/${preset}/bin/circula
+                       ${interpreter} ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
+      set_tests_properties(${preset}.${name} PROPERTIES LABELS service-sanitizers TIMEOUT 1800)
+      list(APPEND tests ${preset}.${name})
+    endforeach()
+  endif()
+  set_tests_properties(${tests} PROPERTIES SKIP_RETURN_CODE 77 PROCESSORS 2
     ENVIRONMENT "CIRCULA_BINARY=$<TARGET_FILE:circula>;CIRCULA_ABORT_ON_RULE_FAULT=1;PYTHONDONTWRITEBYTECODE=1")
   circula_part(${label} circula)
 endfunction()
@@ -43,6 +54,10 @@ circula_story(withheld ci python3 withheld.py 600)
 circula_story(setup ci bash setup.sh 300)
 circula_story(test_report ci python3 test_report.py 120)
 circula_story(parts ci python3 parts.py 120)
+circula_part(ci cli_test)  # parts.py checks the names of its tests
+circula_story(lint_changes ci python3 lint_changes.py 120)
+circula_story(system_update ci python3 system_update.py 300)
+circula_story(sanitizer_reports ci python3 sanitizer_reports.py 300)
 circula_story(translations ci python3 translations.py 120)
 circula_story(abort_sites ci python3 abort_sites.py 120)
 
@@ -87,7 +102,8 @@ endforeach()
 foreach(subject applications documents limits mail proxy robots store threads)
   circula_story(portal_${subject} integrations ${debian_python} portal_${subject}.py 900)
 endforeach()
-set_property(TEST e2e.portal_limits APPEND PROPERTY ENVIRONMENT SHIFTED_CLOCK_LIBRARY=$<TARGET_FILE:shifted_clock>)
+set_property(TEST e2e.portal_limits asan.portal_limits tsan.portal_limits e2e.sanitizer_reports
+             APPEND PROPERTY ENVIRONMENT SHIFTED_CLOCK_LIBRARY=$<TARGET_FILE:shifted_clock>)
 circula_part(integrations shifted_clock)
 circula_story(examples integrations python3 examples.py 600)
 circula_story(hardware_keys integrations ${debian_python} hardware_keys.py 600)

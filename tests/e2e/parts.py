@@ -1,5 +1,7 @@
 """tests/parts.txt covers the tree, and scripts/affected-parts selects the parts of a change from it."""
+import os
 import re
+import runpy
 import shutil
 import subprocess
 import tempfile
@@ -8,18 +10,43 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-ROWS = [line.split() for line in (ROOT / "tests/parts.txt").read_text().splitlines() if line and line[0] != "#"]
+SCRIPT = runpy.run_path(str(ROOT / "scripts/affected-parts"))
+ROWS = SCRIPT["read_rows"]()
+PATHS = subprocess.check_output(["git", "ls-files", "-z"], cwd=ROOT, text=True).split("\0")[:-1]
+SELECTED = {name for path in PATHS for name in SCRIPT["selection_of"](path, ROWS)}
+
+
+def ctest_names(*options: str) -> list[str]:
+    """In another directory, so that the log of the running CTest survives."""
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "CTestTestfile.cmake").write_text(f'subdirs("{Path(os.environ["CIRCULA_BINARY"]).parents[1]}")')
+        listed = subprocess.run(["ctest", "-N", *options], cwd=folder, capture_output=True, text=True, check=True)
+    return re.findall(r"Test +#\d+: (.+)", listed.stdout)
 
 
 class Table(unittest.TestCase):
     def test_every_file_has_a_row_and_every_row_a_file(self):
-        paths = subprocess.check_output(["git", "ls-files", "-z"], cwd=ROOT, text=True).split("\0")[:-1]
-        used = {next((row[0] for row in ROWS if fnmatchcase(path, row[0])), path) for path in paths}
-        self.assertEqual(used, {row[0] for row in ROWS})
+        used = {next((pattern for pattern in ROWS if fnmatchcase(path, pattern)), path) for path in PATHS}
+        used |= {word for words in ROWS.values() for word in words if word[0] == "@"}
+        self.assertEqual(used, set(ROWS))
 
     def test_names_exactly_the_parts_outside_ci(self):
         parts = re.search(r"^all_parts=\((.+)\)$", (ROOT / "scripts/test").read_text(), re.MULTILINE)[1].split()
-        self.assertEqual({part for row in ROWS for part in row[1:]}, set(parts) - {"quick", "ci"})
+        self.assertEqual({name for name in SELECTED if "." not in name}, set(parts) - {"quick", "ci"})
+
+    def test_every_selection_matches_a_test(self) -> None:
+        # A program that CI does not build can only be selected whole.
+        tests = [name.replace("_NOT_BUILT", ".") for name in ctest_names("-LE", "^soak")]
+        in_ci = re.findall(r"nodeTestsInCi = .*", (ROOT / "vitest.config.ts").read_text())[0]
+        files = [file.name for file in ROOT.glob("web/tests/with_nodes/*.test.ts") if f"/{file.name}" not in in_ci]
+        tests += [f"browser.{file.removesuffix('.test.ts')}" for file in files]
+        unmatched = [name for name in SELECTED if "." in name and not any(fnmatchcase(test, name) for test in tests)]
+        self.assertEqual(unmatched, [], "correct tests/parts.txt; a helper in tests/e2e needs a row of its own")
+        self.assertEqual([name for name in SELECTED if name.startswith("browser.") and "*" in name], [])
+
+    def test_the_portal_and_the_api_select_no_whole_part(self) -> None:
+        for module in "services/portal", "node/api":
+            self.assertEqual({"." in name for name in SCRIPT["selection_of"](module, ROWS)}, {True})
 
 
 class Selection(unittest.TestCase):
@@ -28,14 +55,14 @@ class Selection(unittest.TestCase):
         self.write("tests/parts.txt", "# comment\n\n*.md\nrules/* old slow\nweb/* browsers\ntests/*\nscripts/*\n")
         self.write("rules/fee.cpp")
         (self.clone / "scripts").mkdir()
-        for script in ("affected-parts", "test"):
+        for script in ("affected-parts", "test", "test-report"):
             shutil.copy(ROOT / "scripts" / script, self.clone / "scripts")
         self.git("init", "--initial-branch", "main")
         self.commit()
         self.git("switch", "--create", "work")
 
     def write(self, path, text="text"):
-        (self.clone / path).parent.mkdir(exist_ok=True)
+        (self.clone / path).parent.mkdir(parents=True, exist_ok=True)
         (self.clone / path).write_text(text)
 
     def git(self, *words):
@@ -71,6 +98,27 @@ class Selection(unittest.TestCase):
         done = self.script("test", "changed")
         self.assertEqual((done.returncode, done.stdout), (0, ""))
         self.assertIn("Affected parts: none outside CI", done.stderr)
+
+    def test_runs_each_selected_test_once(self) -> None:
+        table = "@set a.{one,t*}\nrules/* @set\n  browser.%\nweb/* faults a.two\nold/* a.gone\n"
+        self.write("tests/parts.txt", table)
+        for script in "setup", "build", "web":
+            self.write(f"scripts/{script}", f'#!/bin/sh\necho {script} "$@"')
+            (self.clone / "scripts" / script).chmod(0o755)
+        labels = {"a.one": "processes", "a.one_more": "processes", "a.two": "faults", "a.three": "soak"}
+        test = 'add_test({0} sh -c "echo {0} >>ran")\nset_tests_properties({0} PROPERTIES LABELS {1})\n'
+        self.write("build/release/CTestTestfile.cmake", "".join(test.format(*pair) for pair in labels.items()))
+        for paths, status, tests, output in (
+            (["rules/fee.cpp"], 0, ["a.one", "a.two"], "--project browsers with_nodes/fee.test.ts --"),
+            (["./rules/", "web/page.ts"], 0, ["a.one", "a.two"], "build release circula a"),
+            (["web/page.ts"], 0, ["a.two"], "build release faults_tests"),
+            (["old/file"], 1, [], "FAILED: selected tests"),
+        ):
+            self.write("build/release/ran", "")
+            done = self.script("test", "changed", "--", *paths)
+            self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+            self.assertCountEqual((self.clone / "build/release/ran").read_text().split(), tests)
+            self.assertIn(output, done.stdout)
 
     def test_fails_on_an_unknown_base_path_or_part(self):
         self.write("portal/main.cpp")
