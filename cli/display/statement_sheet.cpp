@@ -209,9 +209,9 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
 }
 
 template <class Lines>
-ledger::Result<StatementSheet> filled(StatementSheet sheet,
-                                      const ledger::Result<ledger::Statement<Lines>>& made,
-                                      const ledger::ObjectKindOf& kind_of) {
+ledger::Result<StatementSheet> filled_sheet(StatementSheet sheet,
+                                            const ledger::Result<ledger::Statement<Lines>>& made,
+                                            const ledger::ObjectKindOf& kind_of) {
   if (!made) return made.error();
   sheet.opening_minor = made->opening_minor;
   sheet.closing_minor = made->closing_minor;
@@ -237,15 +237,15 @@ ledger::Result<StatementSheet> make_sheet(std::string_view subject,
       period ? SheetBounds{ledger::ledger_ms(period->from), ledger::ledger_ms(period->to)} : SheetBounds{};
   if (parts.front() == "income") {
     sheet.owner = parts[1];
-    return filled(std::move(sheet), ledger::make_income_statement(rows, bounds.from_ms, bounds.to_ms),
-                  kind_of);
+    return filled_sheet(std::move(sheet), ledger::make_income_statement(rows, bounds.from_ms, bounds.to_ms),
+                        kind_of);
   }
   const auto at = parts[2].find('@');
   sheet.account = parts[1];
   sheet.owner = parts[2].substr(0, at);
   sheet.exchange = parts[2].substr(at + 1);
-  return filled(std::move(sheet), ledger::make_account_statement(rows, bounds.from_ms, bounds.to_ms),
-                kind_of);
+  return filled_sheet(std::move(sheet), ledger::make_account_statement(rows, bounds.from_ms, bounds.to_ms),
+                      kind_of);
 }
 
 ledger::Result<std::optional<StatementSheet>> sheet_of(const ledger::Bundle& bundle,
