@@ -21,7 +21,7 @@ describePages("nodes", (pages) => {
     await page.waitForLoadState("networkidle");
     expect(await page.getByRole("columnheader").allInnerTexts()).toEqual([
       "Node",
-      "Operator",
+      "Node operator",
       "Role",
       "Status",
     ]);

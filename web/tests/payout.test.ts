@@ -150,7 +150,7 @@ describePages("a payout", (pages) => {
     }));
     const key = `payout_accounts/${place}`;
     const page = await open({ [`/v1/subjects/${key}`]: subject(key, { accounts }) }, "zh");
-    const choices = page.getByLabel("收款银行账户").locator("option");
+    const choices = page.getByLabel("银行账户").locator("option");
     await choices.getByText("ICBC 4710").waitFor({ state: "attached" });
     expect(await choices.allInnerTexts()).toEqual(["选择", "ICBC 4710"]);
     expect(await barriers(page)).toEqual([]);

@@ -108,7 +108,7 @@ TEST_F(ChineseOutput, tasks_are_filtered_and_translated) {
 TEST_F(ChineseOutput, statements_are_translated_and_aligned) {
   expect_chinese(income_, {name_, "（2023年）：12,345.67 CNY", "2023年1月1日至2023年12月31日"});
   expect_chinese(account_, {"  期初余额       0.00 CNY\n"
-                            "  本期收入  12,345.67 CNY\n"
+                            "  收入      12,345.67 CNY\n"
                             "    销售    12,345.67 CNY  1 笔\n"
                             "  期末余额  12,345.67 CNY\n"});
 }
@@ -175,7 +175,7 @@ TEST(ChineseText, special_values_are_explained) {
   const LanguageScope chinese(Language::kChinese);
   const auto text = [](const boost::json::object& fields) { return fields_text(fields, 80, 0, "", {}); };
   EXPECT_EQ(text({{"grade", 0}, {"update_frequency", "unspecified"}, {"retention_days", 0}}),
-            "数据级别：未定级\n更新频率：未填写\n保存天数：未约定（无删除义务）\n");
+            "数据级别：未定级\n更新频率：未指定\n保存天数：未约定（无删除义务）\n");
   EXPECT_EQ(text({{"personal_information", "personal"}, {"retention_days", 30}}),
             "个人信息：一般个人信息\n保存天数：30（自终止或到期起算）\n");
   EXPECT_EQ(text({{"suite", 1}, {"digest", "ab"}}), "摘要算法：SHA-256\n摘要：ab\n");

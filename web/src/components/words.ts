@@ -67,7 +67,7 @@ export const words = inBothLanguages(
     completed: "已完成",
     preview: "目前仅加载了部分列表。",
     cutShort: "列表过长，未能全部加载，本页的明细和合计不完整。",
-    incomplete: "账本规则出现内部错误，部分待办事项或义务未能显示。请告知节点运营方。",
+    incomplete: "账本规则出现内部错误，部分待办事项或义务未能显示。请告知节点运维方。",
     searchHint: "搜索名称、编号或区块",
     chooseFile: "按数据文件查询",
     notUploaded: "文件不会上传。",

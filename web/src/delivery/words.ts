@@ -96,7 +96,7 @@ export const words = inBothLanguages(
     entered: "此地址由您填写。该主机将收到您的访问令牌。",
     noConnector: "账本中没有此数据的连接器地址。提供方会直接向您发送数据，或告知其连接器地址。",
     enterAddress: "填写连接器地址",
-    changeAddress: "更改",
+    changeAddress: "变更",
     addressHint: "请只填写提供方告知的地址：该主机能够以您的名义获取数据。",
     badAddress: "请填写形如 https://data.example.com 的地址。只有本机地址可以不使用 HTTPS。",
     useAddress: "使用此地址",

@@ -7,7 +7,7 @@ export const words = inBothLanguages(
     documents: "Documents",
     names: {
       basis: "legal basis",
-      content: "data",
+      content: "data file",
       document: "document",
       evidence: "evidence",
       extract: "register extract",
@@ -79,9 +79,9 @@ export const words = inBothLanguages(
   {
     documents: "文件",
     names: {
-      basis: "申请依据",
+      basis: "法律依据",
       content: "数据文件",
-      document: "文书",
+      document: "文档",
       evidence: "证明材料",
       extract: "凭证摘录",
       findings: "问题说明",

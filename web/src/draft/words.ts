@@ -179,7 +179,7 @@ export const words = inBothLanguages(
       total: (total) => `成交价：${total}`,
       amended: (ordered, total) =>
         `账本要求合同先按订单总价 ${ordered} 订立，随即由下方的变更记录改为 ${total}。两条记录一并签署。`,
-      differs: "与商定价格不一致",
+      differs: "与协商价格不一致",
       differsWhy: (agreed, total) =>
         `订单消息中商定的价格为 ${agreed}，而待签内容为 ${total}。确认接受 ${total} 后再签署。`,
       unchecked: "暂时无法读取订单消息。如双方另行商定过价格，请自行与待签内容核对。",

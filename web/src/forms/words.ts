@@ -133,7 +133,7 @@ export const words = inBothLanguages(
   {
     more: "更多选项",
     choose: "请选择",
-    none: "不指定",
+    none: "未指定",
     other: "不在列表中……",
     enterOther: "输入其他内容",
     enterCode: "输入代码",
@@ -151,7 +151,7 @@ export const words = inBothLanguages(
     recordedFile: "已登记的文件",
     fileHint: "文件不会上传，账本只保存其摘要（数字指纹）。",
     notAgreed: (entered, agreed) =>
-      `各履约阶段合计 ${entered}，而商定价格为 ${agreed}。请修改金额，或在订单消息中重新议价。`,
+      `各履约阶段合计 ${entered}，而协商价格为 ${agreed}。请修改金额，或在订单消息中重新议价。`,
     referenceHint: "账本不保存原文，只保存其摘要（数字指纹）。",
     inclusiveHint: "含当日。",
     timeHint: "北京时间。",

@@ -54,7 +54,7 @@ export const words = inBothLanguages(
     receipt: "下载回执",
     kinds: { ...zh.subjects, record: "记录" },
     payoutOrder: "出金申请",
-    listingTerms: "挂牌条件",
+    listingTerms: "挂牌条款",
     payPerCall: "按量计费",
     minorUnits: (amount) => `${amount}（最小货币单位）`,
     yes: "是",

@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     apply: "Apply to join",
   },
   {
-    email: "邮箱",
+    email: "电子邮箱",
     address: "地址",
     notMember: "尚未成为成员？",
     apply: "申请加入",

@@ -39,7 +39,7 @@ export const words = inBothLanguages(
     },
     fields: (count) => `字段说明（${count}）`,
     link: "卖方样例链接",
-    description: "字段说明",
+    description: "说明",
     headingRow: "表头所在行",
     rows: "公开行数",
     becomesPublic: "签署后，下表内容将对所有人公开",

@@ -117,7 +117,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
     const signatures = await signaturesIn(async () => {
       await openPage(buyer, `#/deal/${contract}`);
       await buyer.getByRole("link", { name: "提起争议" }).click();
-      await buyer.getByRole("combobox", { name: /^争议事由/ }).selectOption("delivery");
+      await buyer.getByRole("combobox", { name: /^理由/ }).selectOption("delivery");
       await buyer.getByLabel(/^主张应付金额/).fill("0");
       await attach(buyer, "complaint.txt");
       await buyer.getByRole("checkbox", { name: /^同时拒收/, checked: true }).waitFor();
@@ -202,7 +202,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
       if (["open", "agree", "rule"].includes(actionOf(href) ?? ""))
         await form.locator("input[inputmode=decimal]").fill("0");
       if (actionOf(href) === "open")
-        await form.getByRole("combobox", { name: /^争议事由/ }).selectOption("other");
+        await form.getByRole("combobox", { name: /^理由/ }).selectOption("other");
       await review(page);
       await page.locator(".draft :is(.confirmation, .refusal, .problem)").first().waitFor();
       expect(await page.locator(".draft :is(.refusal, .problem)").allInnerTexts(), href).toEqual([]);

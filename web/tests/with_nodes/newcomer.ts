@@ -173,7 +173,7 @@ async function story({ locale, company: name, product, contract }: Words): Promi
 
   // The contract
   await openNotice(seller, /\/answer_order/);
-  await shows(seller, /^(Agreed price|商定价格)$/);
+  await shows(seller, /^(Agreed price|协商价格)$/);
   await chooseDocument(seller, "contract.txt", contract);
   await review(seller);
   await confirm(seller);
@@ -198,7 +198,7 @@ async function story({ locale, company: name, product, contract }: Words): Promi
 
   // A dispute
   await follow(company, /^(Open a dispute|提起争议)$/);
-  await company.getByRole("combobox", { name: /^(Ground|争议事由)/ }).selectOption("quality");
+  await company.getByRole("combobox", { name: /^(Ground|理由)/ }).selectOption("quality");
   await company.getByLabel(/^(Price claimed|主张应付金额)/).fill("6000");
   await chooseDocument(company, "evidence.txt", evidence);
   await company.getByLabel(/^(Also reject|同时拒收)/).uncheck();

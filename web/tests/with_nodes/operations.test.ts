@@ -166,7 +166,7 @@ describe.skipIf(!program || !chromiumPath)(
       await sign(department);
 
       await go(`#/operation/${operation}`);
-      await page.locator("tr", { hasText: /2026.*8,565,330\.00.*Not filed/ }).waitFor();
+      await page.locator("tr", { hasText: /2026.*8,565,330\.00.*Not submitted/ }).waitFor();
       await page.locator(".proof-matches").waitFor();
       await follow(page, "2026");
       await page.locator("tr", { hasText: /Check.*0\.5005/ }).waitFor();

@@ -115,7 +115,7 @@ describe.skipIf(!program || !chromiumPath)(
       }
       await go("#/regulatory-orders");
       await page.getByText("No active freezes").waitFor();
-      await follow(page, "All orders");
+      await follow(page, "All regulatory orders");
       await expectRows(page, "Regulatory orders", [/^Roads .* Lifted/, /^Roads .* Lifted/]);
     });
 

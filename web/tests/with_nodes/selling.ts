@@ -28,7 +28,7 @@ type More = () => Promise<unknown>;
 async function fillData(page: Page, name: string): Promise<void> {
   await open(page);
   await page.getByLabel(/^(Name of the data|数据名称)$/).fill(name);
-  await page.getByLabel(/^(Description|简介)$/).fill(name);
+  await page.getByLabel(/^(Description|说明)$/).fill(name);
   await page.getByLabel(/^(Data file|数据文件)$/).setInputFiles(textFile("data.csv", name));
 }
 
@@ -72,7 +72,7 @@ export async function makeProduct(page: Page, asset: string, name: string, more?
 
 /** Gives a second payee a share of the split. */
 export async function addPayee(page: Page, oid: string, percent: number): Promise<void> {
-  const shares = page.getByLabel(/^(Share|比例)$/);
+  const shares = page.getByLabel(/^(Share|份额)$/);
   await shares.first().fill(String(100 - percent));
   await page.getByRole("button", { name: /^(Add.*Payees|添加.*收款方)$/ }).click();
   await page
@@ -99,6 +99,6 @@ export async function listProduct(
 /** The fields that a listing has under all rules versions. */
 export async function fillOffer(page: Page, price: string): Promise<void> {
   await page.getByLabel(/^(Price per .+|单价 .+)$/).fill(price);
-  await page.getByLabel(/^(Permitted purposes|允许的用途) 1$/).selectOption("traffic-planning");
+  await page.getByLabel(/^(Permitted purposes|允许用途) 1$/).selectOption("traffic-planning");
   await page.getByLabel(/^(Terms of sale|销售条款文件)$/).setInputFiles(textFile("terms.txt", "Terms"));
 }

@@ -83,7 +83,7 @@ describe.skipIf(!program || !chromiumPath)(
       await seller.getByText("下表内容将对所有人公开").waitFor();
       expect(await seller.getByLabel("类型: 车速").inputValue()).toBe("integer");
       await seller.getByLabel("类型: 车速").selectOption("number");
-      await seller.getByLabel("字段说明: 车速").fill("公里/小时");
+      await seller.getByLabel("说明: 车速").fill("公里/小时");
       await seller.getByRole("checkbox", { name: "联系电话" }).uncheck();
       await inspect(seller, "sample-form");
       await review(seller);

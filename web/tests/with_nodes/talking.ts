@@ -53,6 +53,6 @@ export async function acceptPrice(page: Page): Promise<void> {
   await accept.click();
   await accept.waitFor({ state: "detached" });
   await thread(page)
-    .getByText(/^(Agreed price|商定价格)/)
+    .getByText(/^(Agreed price|协商价格)/)
     .waitFor();
 }

@@ -81,7 +81,7 @@ export async function recordDeposit(page: Page, deposit: Deposit): Promise<void>
 export async function requestPayout(page: Page, amount?: string): Promise<void> {
   await openPage(page, "#/payouts");
   await page.locator("main .primary").click();
-  await page.getByLabel(/^(Bank account|收款银行账户)$/).fill("Operating account 6222 4711");
+  await page.getByLabel(/^(Bank account|银行账户)$/).fill("Operating account 6222 4711");
   if (amount) await page.getByLabel(/^(Amount|金额)$/).fill(amount);
   else await page.getByRole("button", { name: /^(Whole balance|全部余额)$/ }).click();
   await review(page);

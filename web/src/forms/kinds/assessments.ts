@@ -18,8 +18,8 @@ const words = inBothLanguages(
   {
     latest: "留空则为最新版本。",
     longest: "留空则为允许的最长期限。",
-    client: "仅有一个持有人时可留空。",
-    chooseClient: "请选择作为委托方的持有人、申请人或被许可人。",
+    client: "仅有一个权利人时可留空。",
+    chooseClient: "请选择作为委托方的权利人、申请人或被许可方。",
     standard: "例如 GB/T 36344-2018。",
     methods: "请至少选择两种；仅用一种时，请在说明中写明理由。",
   },

@@ -42,7 +42,7 @@ const words = inBothLanguages(
     regulator: "批准的监管机构",
     national: "须由国家级监管机构共同签署。",
     erasure: "删除证明",
-    recall: "召回命令",
+    recall: "召回",
     asset: "已撤回同意的数据",
     cause: "非因此删除的，请留空。",
     owner: "被执行方",

@@ -26,7 +26,7 @@ export const words = inBothLanguages(
   },
   {
     lines: "收入明细",
-    sold: "交易日期",
+    sold: "销售日期",
     description: "摘要",
     party: "交易对方",
     none: "暂无收入明细",

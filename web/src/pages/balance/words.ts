@@ -41,7 +41,7 @@ export const words = inBothLanguages(
       wait: "The funds become available at that exchange when its settlement bank records the deposit.",
     },
     holder: "Account name",
-    accountBank: "Bank",
+    accountBank: "Bank name",
     number: "Account number",
     reference: "Payment reference",
     unproven:

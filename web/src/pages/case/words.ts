@@ -154,7 +154,7 @@ export const words = inBothLanguages(
     tabs: {
       overview: "概览",
       money: "资金",
-      contracts: "合同与协议",
+      contracts: "合同",
       documents: "文件",
       recipients: "接收方",
       timeline: "时间线",
@@ -189,12 +189,12 @@ export const words = inBothLanguages(
     validTitles: "有效登记",
     titles: "本数据的产权登记",
     holders: "权利人",
-    maker: "制作方",
+    maker: "开发方",
     objections: "异议",
     noObjections: "暂无异议",
     ground: "理由",
     outcomes: {
-      open: "处理中",
+      open: "待处理",
       upheld: "成立",
       rejected: "不成立",
       withdrawn: "已撤回",
@@ -237,7 +237,7 @@ export const words = inBothLanguages(
     payee: "收款方（分配前）",
 
     event: "事件",
-    subject: "标的",
+    subject: "产权登记",
     parties: "相关方",
     events: {
       applied: "申请登记",

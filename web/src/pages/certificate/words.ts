@@ -60,7 +60,7 @@ export const words = inBothLanguages(
     title: "数据产权登记凭证",
     valid: "凭证有效",
     validUntil: (until) => `本凭证有效期至${until}。`,
-    expired: "凭证已到期",
+    expired: "已到期",
     wasValid: (until) => `本凭证有效期已于${until}届满。`,
     invalid: "凭证已失效",
     revoked: (on) => `本凭证已于${on}撤销或注销。`,

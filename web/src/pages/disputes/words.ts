@@ -67,7 +67,7 @@ export const words = inBothLanguages(
     stayed: (date) => `争议结案前，该履约阶段不得结算或退款，最迟至${date}。`,
     stayEnded: "止付期已届满，可以结算或退款；该争议仍可裁决。",
     claimant: "申请人",
-    ground: "争议事由",
+    ground: "理由",
     recall: "召回",
     viewRecall: "查看召回",
     withdrawal: "撤回同意涉及的资产",

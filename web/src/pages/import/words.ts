@@ -179,7 +179,7 @@ export const words = inBothLanguages(
     },
     rows: "各行状态（由节点报告）",
     next: "下一环节",
-    party: "办理方",
+    party: "责任方",
     anyRegistrar: "登记机构",
     editColumns: "修改列设置",
     handover: "下一环节由其他机构签署",
@@ -201,6 +201,6 @@ export const words = inBothLanguages(
     outdated: "有草稿已失效，请发起方重新导入。",
     overtaken: "草稿生成后，部分名称已由另一次导入登记。请重新导入表格",
     foreignDraft: "此草稿不属于导入的某一环节，请从待办打开",
-    wrongPlan: (row) => `节点生成的记录与第 ${row} 行不符。请改用其他节点，并通知节点运营方`,
+    wrongPlan: (row) => `节点生成的记录与第 ${row} 行不符。请改用其他节点，并通知节点运维方`,
   },
 );

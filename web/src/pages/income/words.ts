@@ -83,7 +83,7 @@ export const words = inBothLanguages(
     placeHints: { account: "已计入账户余额", reported: "在场外付款", suspense: "暂存于交易机构" },
     sales: "交易笔数",
     buyerCount: (count) => `${count} 家买方`,
-    tabs: { overview: "概览", months: "按月份", buyers: "按买方", lines: "明细", accounts: "账户" },
+    tabs: { overview: "概览", months: "月份", buyers: "买方", lines: "明细", accounts: "账户" },
     daily: "每日收入",
     monthly: "月度收入",
     peak: (bar) => `收入柱状图，最高为${bar}。`,
@@ -95,7 +95,7 @@ export const words = inBothLanguages(
 
     accountsHint: "申报交易的收入不经过交易机构账户。",
     noAccounts: "本期没有可显示的账户",
-    bankAccount: "收款账户",
+    bankAccount: "银行账户",
     unregistered: "未登记",
 
     filesHint:

@@ -66,7 +66,7 @@ export const words = inBothLanguages(
       share: "查看申请",
       titleRequest: "查看申请",
       enquiry: "查看详情",
-      title: "查看登记信息",
+      title: "查看产权登记",
       application: "查看申请",
       request: "查看机构",
     },

@@ -54,7 +54,7 @@ export const words = inBothLanguages(
     position: (day) => `月末对账情况，截至${day}`,
     turnover: (month) => `${month}成交额`,
     saleCount: (n) => `${n} 笔`,
-    members: "成员机构",
+    members: "成员",
     inProgress: "本月未结束",
     covers: "证明涵盖银行账户账面余额。余额构成、未结事项和用于对账的明细由节点报告，未经验证。",
     expected: "银行账户账面余额",
@@ -69,7 +69,7 @@ export const words = inBothLanguages(
       transit: "在途出金",
       suspense: "暂存资金",
       clearing: "应付其他交易机构净额",
-      fund: "保证基金",
+      fund: "保障基金",
     },
 
     settlementsHint: "交付验收后，结算将买方的预留款项分配给各收款方。",

@@ -18,7 +18,7 @@ export const words = inBothLanguages(
     action: "Remedy",
     command: "Command",
     onHost: (id: number) => `Command on node ${id}`,
-    runBy: "Operator",
+    runBy: "Node operator",
     since: "Since",
     lastSeen: "Last seen",
     now: "Now",

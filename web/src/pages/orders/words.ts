@@ -32,7 +32,7 @@ export const words = inBothLanguages(
     onlyActive: "只看有效许可",
     sides: {
       purchases: "采购订单",
-      sales: "销售订单",
+      sales: "销售",
       held: "获得的许可",
       granted: "授出的许可",
     },

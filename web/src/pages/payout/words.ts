@@ -69,7 +69,7 @@ export const words = inBothLanguages(
     invalidAmount: "请用阿拉伯数字填写完整金额，例如 1.25万应填写为 12500。",
     zero: "请输入大于零的金额。",
     wholeBalance: "全部余额",
-    account: "收款银行账户",
+    account: "银行账户",
     accountHint:
       "请填写在结算银行预留的账号。本页无法校验账号；账本只保存其摘要（数字指纹），供银行在出金前比对。",
     enterAccount: "请填写完整的银行账号。",

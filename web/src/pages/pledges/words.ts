@@ -52,7 +52,7 @@ export const words = inBothLanguages(
     canBeEnforced: "债务未清偿的，质权人可经出质人同意或依据法院文书转让该份额。",
     titleEnded: "该产权已失效",
     onlyRelease: "质权已无法实现，任一方均可解除质押。",
-    terms: "质押条款",
+    terms: "条款",
     titleUntil: "产权有效期至",
     registered: "登记",
     purchaser: "受让方",

@@ -16,7 +16,7 @@ export const words = inBothLanguages(
   {
     summary: "本机构经办或参与的事项，按更新时间倒序排列。",
     views: {
-      registrations: "产权登记",
+      registrations: "登记情况",
       requests: "转让与变更",
       objections: "异议",
       payouts: "出金",

@@ -33,7 +33,7 @@ export const words = inBothLanguages(
     description: "Description",
   },
   {
-    title: "监管概览",
+    title: "监管",
     overdue: "逾期义务",
     lateCases: (n) => `其中 ${n} 件已逾期`,
 

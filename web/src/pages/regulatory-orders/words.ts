@@ -3,7 +3,7 @@ import { inBothLanguages, type Part } from "../../language.ts";
 export const words = inBothLanguages(
   {
     summary: "Freezes and recalls, as reported by the node. Select a date to open the order and its proof.",
-    all: "All orders",
+    all: "All regulatory orders",
     none: "No regulatory orders",
     noneActive: "No active freezes",
     newOrder: "New freeze",

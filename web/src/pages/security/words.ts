@@ -65,7 +65,7 @@ export const words = inBothLanguages(
   {
     inScope: "监管范围内的限期义务、安全评估和数据出境情况。",
     own: "本机构的义务和备案，以及接收方应履行的删除义务。",
-    unverified: "列表由节点报告，未经核验。点击备案、年度或完成日期可查看其证明。",
+    unverified: "列表由节点报告，未经验证。点击备案、年度或完成日期可查看其证明。",
     needsRules: "数据安全治理需要规则 3，本链尚未启用。",
     tabs: {
       duties: "待履行义务",

@@ -24,7 +24,7 @@ export const words = inBothLanguages(
       `A registrar has ${accept} working days to accept the application, and ${examine} to examine it. `,
     notice: (days: number) =>
       days ? `Public notice then takes ${days} working days.` : "There is no public notice period.",
-    needs: { files: "Files", personal: "Personal information", important: "Important data (grade 5)" },
+    needs: { files: "Required files", personal: "Personal information", important: "Important data (grade 5)" },
     filesNeeded: "The data or its API address, a description of its processing, and your terms of sale.",
     personalNeeds:
       "Requires evidence of a lawful basis now, a risk assessment for each buyer, and an export filing for a buyer abroad. An anonymised product requires a de-identification assessment.",
@@ -117,7 +117,7 @@ export const words = inBothLanguages(
     stages: {
       data: "登记数据",
       product: "登记产品",
-      assessment: "合规评估",
+      assessment: "委托合规评估",
       listing: "挂牌",
       split: "设置收益分配",
     },
@@ -132,7 +132,7 @@ export const words = inBothLanguages(
     examinationWithin: (accept, examine) =>
       `登记机构在 ${accept} 个工作日内受理、${examine} 个工作日内审查，`,
     notice: (days) => (days ? `随后公示 ${days} 个工作日。` : "不设公示期。"),
-    needs: { files: "所需材料", personal: "涉及个人信息", important: "重要数据（5 级）" },
+    needs: { files: "所需材料", personal: "个人信息", important: "重要数据（5 级）" },
     filesNeeded: "数据文件或接口地址、加工说明、销售条款。",
     personalNeeds:
       "须随申请提交合法性基础的证明材料，针对每个买方进行风险评估，向境外销售还须出境备案。匿名化产品须通过去标识化评估。",
@@ -199,8 +199,8 @@ export const words = inBothLanguages(
       own: "本机构的挂牌",
       hosted: "在本机构挂牌的产品",
       current: "当前",
-      ended: "已结束",
-      add: "新建挂牌",
+      ended: "已终止",
+      add: "挂牌产品",
       requests: "查看会签请求",
       empty: "暂无挂牌",
       emptyHint: "卖方和数据交易机构均签署后，挂牌将显示在此处。",

@@ -179,15 +179,15 @@ export const words = inBothLanguages(
     tabs: {
       entry: "登记信息",
       assessments: "评估",
-      history: "权属沿革",
+      history: "历史记录",
       lineage: "数据血缘",
     },
 
     property: "一、登记对象",
     id: "登记标识",
     digest: "数据摘要",
-    notIssued: "未核发登记凭证。",
-    number: "凭证编号",
+    notIssued: "尚未核发登记凭证。",
+    number: "编号",
     dates: {
       applied: "申请日期",
       notice: "公示截止日",
@@ -207,7 +207,7 @@ export const words = inBothLanguages(
 
     charges: "三、权利负担与限制",
     noCharges: "未登记权利负担或限制。",
-    particulars: "内容",
+    particulars: "摘要",
     chargeKinds: {
       pledge: "质押",
       inherited: "来源限制",
@@ -241,7 +241,7 @@ export const words = inBothLanguages(
     enforcement: "实现质权",
     pledged: "已质押",
     pledgedTo: (holder, share, right, lender) => [holder, ` 已将 ${share} 的${right}质押给 `, lender],
-    signedBy: "签署方：",
+    signedBy: "签署方",
     forParties: "价款和合同仅当事方及其监管机构可见。",
 
     noSources: "未申报数据来源。",

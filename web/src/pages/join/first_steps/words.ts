@@ -3,7 +3,7 @@ import { inBothLanguages } from "../../../language.ts";
 export const words = inBothLanguages(
   {
     title: "Get started",
-    done: "Done",
+    done: "Completed",
     steps: {
       keys: {
         title: "Register your CDO and finance keys",

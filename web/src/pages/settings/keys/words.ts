@@ -21,7 +21,7 @@ export const words = inBothLanguages(
     title: "本机构的密钥",
     nameHint: "填写密钥持有人。名称保存在门户中，不写入账本。",
     publicKey: "公钥",
-    statuses: { active: "有效", expired: "已过期", revoked: "已吊销" },
+    statuses: { active: "有效", expired: "已到期", revoked: "已吊销" },
     validFrom: (start) => `${start} 起生效`,
     actions: "操作",
     rename: "重命名",

@@ -16,7 +16,7 @@ const words = inBothLanguages(
     ],
   },
   {
-    renew: "续办",
+    renew: "续期",
     askRegulator: (issuer) => ["请向", issuer, "申请续期资质。"],
     askAssessor: (issuer) => [
       "请委托",
