@@ -16,7 +16,6 @@ export const words = inBothLanguages(
     previous: "Previous page",
     next: "Next page",
     optional: "(optional)",
-    completed: "Completed",
     preview: "Only part of this list has loaded so far.",
     cutShort: "A list is too long to load in full, so the rows and totals on this page are incomplete.",
     incomplete:
@@ -64,7 +63,6 @@ export const words = inBothLanguages(
     previous: "上一页",
     next: "下一页",
     optional: "（选填）",
-    completed: "已完成",
     preview: "目前仅加载了部分列表。",
     cutShort: "列表过长，未能全部加载，本页的明细和合计不完整。",
     incomplete: "账本规则出现内部错误，部分待办事项或义务未能显示。请告知节点运维方。",

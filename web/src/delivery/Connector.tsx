@@ -40,7 +40,7 @@ export function Connector({ of: entitlement, proven }: PanelProps) {
       <div class="row">
         <code>{url}</code>
         <Button kind="link" onClick={edit}>
-          {say.changeAddress}
+          {say.change}
         </Button>
       </div>
       <div class="quiet">{url === proven ? say.proven : say.entered}</div>

@@ -9,7 +9,6 @@ export const words = inBothLanguages(
     noConnector:
       "The ledger has no connector address for this data. The provider sends you either the data or the address of its connector.",
     enterAddress: "Enter connector address",
-    changeAddress: "Change",
     addressHint: "Use only an address from the provider: its host can get the data in your name.",
     badAddress:
       "Enter an address such as https://data.example.com. Only this computer can be reached without HTTPS.",
@@ -96,7 +95,6 @@ export const words = inBothLanguages(
     entered: "此地址由您填写。该主机将收到您的访问令牌。",
     noConnector: "账本中没有此数据的连接器地址。提供方会直接向您发送数据，或告知其连接器地址。",
     enterAddress: "填写连接器地址",
-    changeAddress: "变更",
     addressHint: "请只填写提供方告知的地址：该主机能够以您的名义获取数据。",
     badAddress: "请填写形如 https://data.example.com 的地址。只有本机地址可以不使用 HTTPS。",
     useAddress: "使用此地址",

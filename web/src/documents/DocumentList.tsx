@@ -60,7 +60,7 @@ export default function DocumentList({ of, version, labels, isPart, hasCheck }: 
       />
       {absent.length > 0 && !hasCheck && (
         <FileCheck
-          label={say.check}
+          label={say.checkFile}
           hint={say.checkHint}
           matches={new Map(absent.map(({ digest, field }) => [digest, say.matches(fieldName(field))]))}
           mismatch={say.differs}

@@ -36,7 +36,6 @@ export const words = inBothLanguages(
     mismatch:
       "The portal's file does not match its digest, and was not saved. Do not rely on it: ask its sender for the original, and tell the portal's operator.",
     interrupted: "The download was interrupted. Try again.",
-    check: "Check a file",
     checkHint: "Compare your own copy with the recorded digest.",
     matches: (name: string) => `This file matches the ${name}.`,
     differs: "This file matches none of these documents.",
@@ -107,7 +106,6 @@ export const words = inBothLanguages(
     notText: "此文件不是 UTF-8 文本，请下载后查看。",
     mismatch: "门户提供的文件与摘要不一致，未予保存。请勿采信，向提交方索取原件，并告知门户运营方。",
     interrupted: "下载中断，请重试。",
-    check: "比对文件",
     checkHint: "将您持有的副本与账本记录的摘要比对。",
     matches: (name) => `此文件与${name}一致。`,
     differs: "此文件与上述文件均不一致。",

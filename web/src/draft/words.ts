@@ -129,7 +129,6 @@ export const words = inBothLanguages(
     signedText: "Signed instruction",
     viewDeal: "View deal",
     reviewAgain: "Review again",
-    continue: "Continue",
     view: (kind: string) => `View ${kind.toLowerCase()}`,
   },
   {
@@ -217,7 +216,6 @@ export const words = inBothLanguages(
     signedText: "已签署的指令",
     viewDeal: "查看交易",
     reviewAgain: "重新核对",
-    continue: "继续",
     view: (kind) => `查看${kind}`,
   },
 );

@@ -34,7 +34,6 @@ export const words = inBothLanguages(
     noPage: "Page not found",
     loadFailed: "Cannot load this page",
     loadFailedWhy: "The node is unreachable, or was upgraded after you opened this tab.",
-    reload: "Reload",
     height: (height: string, time: string) => `Block ${height} · ${time} (UTC+8)`,
   },
   {
@@ -66,7 +65,6 @@ export const words = inBothLanguages(
     noPage: "页面不存在",
     loadFailed: "页面加载失败",
     loadFailedWhy: "节点无法连接，或已在您打开页面后升级。",
-    reload: "重新加载",
     height: (height, time) => `区块 ${height} · ${time}（UTC+8）`,
   },
 );

@@ -282,5 +282,5 @@ function Events({ events, beside, currency }: EventsProps) {
     { title: say.event, show },
     { title: say.entry, figures: true, show: ({ entry }) => String(entry) },
   ];
-  return <Table caption={say.events} columns={columns} rows={events} />;
+  return <Table caption={say.history} columns={columns} rows={events} />;
 }

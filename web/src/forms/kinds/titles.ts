@@ -13,7 +13,6 @@ import { saltInput } from "./security.ts";
 
 const licenceWords = inBothLanguages(
   {
-    forum: "Arbitrator",
     forumHint:
       "It also signs, and must be independent of the holders. From rules 4, its ruling can replace the licensee's consent to a revocation.",
     authority: "Arbitrator or regulator",
@@ -21,7 +20,6 @@ const licenceWords = inBothLanguages(
       "From rules 4, a sole or exclusive licensee must sign too. To record a ruling or an order instead, choose its issuer.",
   },
   {
-    forum: "仲裁机构",
     forumHint: "须共同签署，且独立于权利人。自规则 4 起，撤销许可时可凭其裁决代替被许可方的同意。",
     authority: "仲裁机构或监管机构",
     authorityHint:
@@ -152,7 +150,7 @@ export const titleAdapters: Adapters = {
   "licence grant": {
     inputs: () => ({
       "/forum": {
-        caption: licenceWords().forum,
+        caption: licenceWords().arbitrator,
         hint: licenceWords().forumHint,
         kind: "organisation",
         source: organisations("arbitrator"),

@@ -79,7 +79,7 @@ export function ReportTable({ caption, rows, nowMs, omit, reader, empty }: Props
   const say = words();
   const type = ({ fields }: Report) => wordFor(say.kinds, fields.kind);
   const columns: (Column<Report> | false)[] = [
-    omit !== "object" && objectColumn(say.about),
+    omit !== "object" && objectColumn(say.concerns),
     {
       title: say.type,
       show: (row) => [

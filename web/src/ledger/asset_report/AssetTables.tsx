@@ -53,7 +53,7 @@ export function AssetTables({ report, titleAddress, emptyAction }: Props) {
   const { year, provisional, proven_ms } = report;
   const columns: Column<Row>[] = [
     {
-      title: say.title,
+      title: say.ownershipTitle,
       show: ({ title, item }) => [
         titleAddress ? <a href={titleAddress(title.id)}>{nameOf(title)}</a> : nameOf(title),
         item === "right" &&

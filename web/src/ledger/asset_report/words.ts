@@ -4,7 +4,6 @@ export const words = inBothLanguages(
   {
     report: "Data asset report",
     asOf: (time: string) => `Titles held as of ${time}`,
-    title: "Title",
     validThrough: (day: string) => `Valid until ${day}`,
     scope: "Scope of the proofs",
     proven: "Proven",
@@ -16,7 +15,6 @@ export const words = inBothLanguages(
   {
     report: "数据资产报告",
     asOf: (time) => `截至 ${time} 持有的数据产权`,
-    title: "产权登记",
     validThrough: (day) => `有效期至 ${day}`,
     scope: "证明范围",
     proven: "已证明",

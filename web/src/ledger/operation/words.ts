@@ -5,7 +5,6 @@ export const words = inBothLanguages(
     report: (year: string) => `Operation report, ${year}`,
     ofPublicData: (cap: string) =>
       `Made from public data. Free for public governance and the public interest. Price cap: ${cap}.`,
-    terms: "Terms",
     asOf: "As of",
     value: "Value",
     priceCap: "Price cap",
@@ -15,7 +14,6 @@ export const words = inBothLanguages(
   {
     report: (year) => `${year}年度授权运营报告`,
     ofPublicData: (cap) => `本产品基于公共数据资源，用于公共治理、公益事业的免费提供。上限收费标准：${cap}。`,
-    terms: "条款",
     asOf: "截至",
     value: "数值",
     priceCap: "上限收费标准",

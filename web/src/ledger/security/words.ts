@@ -4,7 +4,6 @@ export const words = inBothLanguages(
   {
     recipient: "Recipient",
     received: "Received",
-    owedBy: "Owed by",
     duty: "Duty",
     cause: "Reason",
     recipients: "Recipients and erasures",
@@ -15,7 +14,6 @@ export const words = inBothLanguages(
     statuses: { open: "Open", overdue: "Overdue", done: "Completed", late: "Completed late" },
     exited: "Has left the consortium",
     blocked: "Currently blocked",
-    viewRecall: "View recall",
     payment: (amount: Part, from: Part, to: Part): Part => [amount, " from ", from, " to ", to],
     missing: {
       E_NO_BASIS: "No lawful basis in force covers this use",
@@ -33,7 +31,6 @@ export const words = inBothLanguages(
   {
     recipient: "接收方",
     received: "接收日期",
-    owedBy: "义务方",
     duty: "义务",
     cause: "理由",
     recipients: "接收方与删除情况",
@@ -43,7 +40,6 @@ export const words = inBothLanguages(
     statuses: { open: "待履行", overdue: "已逾期", done: "已履行", late: "逾期后履行" },
     exited: "已退出联盟",
     blocked: "暂时无法履行",
-    viewRecall: "查看召回",
     payment: (amount, from, to) => [from, " 向 ", to, " 支付 ", amount],
     missing: {
       E_NO_BASIS: "缺少涵盖该用途的有效合法性基础",

@@ -132,7 +132,7 @@ function Overview({ entry, block, full }: FinalRecord) {
           [say.time, moment(block.time_ms)],
           [say.block, <BlockLink height={block.height} />],
           [say.author, full?.author.oid && <Organisation oid={full.author.oid} />],
-          [say.signers, signers && [...signers.values()]],
+          [say.signedBy, signers && [...signers.values()]],
         ]}
       />
       <Disclosure title={say.details}>

@@ -30,7 +30,7 @@ export default function DocumentTable({ of }: { of: CaseDocuments }) {
             columns={[
               textColumn(say.type, ({ document }) => capitalised(fieldName(document.field))),
               {
-                title: say.documentOf,
+                title: say.belongsTo,
                 show: ({ subject }) => (
                   <a href={subjectAddress(subject)}>{subjectKindLabel(subject.split("/")[0] ?? "")}</a>
                 ),

@@ -18,7 +18,7 @@ export function Events({ of: record }: { of: CaseRecord }) {
       ({ happening }) => releasedLabel(csvLabels().caseEvents, happening),
     ),
     {
-      title: say.subject,
+      title: say.ownershipTitle,
       show: ({ about }) => (about ? <TitleName id={about} /> : orderWords().allTitles),
       csv: ({ about }) => (about ? record.nameOf(about) : csvLabels().allTitles),
     },

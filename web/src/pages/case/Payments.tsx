@@ -77,7 +77,7 @@ function InCurrency({
     <>
       <Figures>
         {total(say.exchangeSales, ({ kind, exchange }) => kind === "sale" && exchange !== "")}
-        {total(say.reportedSales, ({ kind, exchange }) => kind === "sale" && exchange === "")}
+        {total(say.reportedDeals, ({ kind, exchange }) => kind === "sale" && exchange === "")}
         {total(say.sums.refund, ({ kind }) => kind === "refund")}
         {total(say.sums.guarantee, ({ kind }) => kind === "guarantee")}
       </Figures>

@@ -12,9 +12,7 @@ export const words = inBothLanguages(
     proposal: "Consortium proposal",
     duty: "Next action",
     filedBy: "Filed by",
-    responsible: "Responsible",
     you: "You",
-    deadlines: "Deadlines",
 
     sections: "Sections of the case",
     tabs: {
@@ -25,7 +23,6 @@ export const words = inBothLanguages(
       recipients: "Recipients",
       timeline: "Timeline",
     },
-    documentOf: "Belongs to",
     uploadedBy: "Uploaded by",
     noDocuments:
       "The documents cannot be listed, so the case file contains only the proofs. See the Documents tab.",
@@ -60,7 +57,6 @@ export const words = inBothLanguages(
     maker: "Maker",
     objections: "Objections",
     noObjections: "No objections",
-    ground: "Ground",
     outcomes: {
       open: "Pending",
       upheld: "Upheld",
@@ -70,7 +66,6 @@ export const words = inBothLanguages(
     },
 
     contracts: "Contracts",
-    noContracts: "No contracts to show",
     product: "Product",
     channel: "Channel",
     atExchange: "Exchange",
@@ -79,12 +74,10 @@ export const words = inBothLanguages(
     effective: "Effective from",
     until: "Until",
     noEnd: "No end date",
-    terms: "Terms",
     version: (n: number) => `Version ${n}`,
     confidential: (n: number) => `Version ${n} (confidential, omitted)`,
 
     exchangeSales: "Sales at exchanges",
-    reportedSales: "Reported deals",
     recipients: "Income by organisation",
     sums: {
       sale: "Share of sales",
@@ -104,9 +97,6 @@ export const words = inBothLanguages(
     posted: "Posted",
     payer: "From",
     payee: "To, before the split",
-
-    event: "Event",
-    subject: "Title",
     parties: "Parties",
     events: {
       applied: "Application filed",
@@ -146,9 +136,7 @@ export const words = inBothLanguages(
     proposal: "联盟提案",
     duty: "待办事项",
     filedBy: "提出方",
-    responsible: "责任方",
     you: "本机构",
-    deadlines: "办理期限",
 
     sections: "案件内容",
     tabs: {
@@ -159,7 +147,6 @@ export const words = inBothLanguages(
       recipients: "接收方",
       timeline: "时间线",
     },
-    documentOf: "所属对象",
     uploadedBy: "上传方",
     noDocuments: "无法获取文件列表，案卷仅包含证明。详见“文件”标签页。",
     failedDocuments: (n) => `有 ${n} 份文件未能获取或与摘要不一致，详见 documents.csv。`,
@@ -192,7 +179,6 @@ export const words = inBothLanguages(
     maker: "开发方",
     objections: "异议",
     noObjections: "暂无异议",
-    ground: "理由",
     outcomes: {
       open: "待处理",
       upheld: "成立",
@@ -202,7 +188,6 @@ export const words = inBothLanguages(
     },
 
     contracts: "合同",
-    noContracts: "暂无可显示的合同",
     product: "标的",
     channel: "渠道",
     atExchange: "场内",
@@ -211,12 +196,10 @@ export const words = inBothLanguages(
     effective: "生效日期",
     until: "有效期至",
     noEnd: "长期",
-    terms: "条款",
     version: (n) => `第 ${n} 版`,
     confidential: (n) => `第 ${n} 版（保密，未收录）`,
 
     exchangeSales: "场内销售",
-    reportedSales: "申报交易",
     recipients: "各机构所得",
     sums: {
       sale: "销售分成",
@@ -235,9 +218,6 @@ export const words = inBothLanguages(
     posted: "入账日期",
     payer: "付款方",
     payee: "收款方（分配前）",
-
-    event: "事件",
-    subject: "产权登记",
     parties: "相关方",
     events: {
       applied: "申请登记",

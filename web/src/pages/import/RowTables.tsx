@@ -91,7 +91,7 @@ export function StatusTable({ rows, statusOf, actions }: StatusProps) {
     ),
     textColumn(say.next, ({ step }) => (step ? importWord("stages", step.stage) : "")),
     {
-      title: say.party,
+      title: say.responsible,
       show: ({ step }) => step && (step.party ? <Organisation oid={step.party} /> : say.anyRegistrar),
       isMinor: true,
     },

@@ -28,7 +28,6 @@ export const words = inBothLanguages(
     declineKey: "To decline, unlock the requested key, an officer key or a CDO key.",
     reasonHint:
       "Visible to all signers. Up to 200 letters or 66 Chinese characters. Omit personal information.",
-    noReason: "Enter a reason.",
     longReason: "The reason is too long. Shorten it.",
   },
   {
@@ -57,7 +56,6 @@ export const words = inBothLanguages(
     declineRequest: "拒签此请求",
     declineKey: "拒签须先解锁指定的签署密钥、管理员密钥或首席数据官密钥。",
     reasonHint: "各签署方均可见。最多 66 个汉字或 200 个字母，请勿填写个人信息。",
-    noReason: "请填写理由。",
     longReason: "理由过长，请删减。",
   },
 );

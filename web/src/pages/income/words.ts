@@ -44,7 +44,6 @@ export const words = inBothLanguages(
 
     accountsHint: "Income from reported deals does not pass through an exchange account.",
     noAccounts: "No accounts to show for this period",
-    bankAccount: "Bank account",
     unregistered: "Not registered",
 
     filesHint: "In the CSV file, “Balance” is your cumulative income, not your available balance.",
@@ -95,7 +94,6 @@ export const words = inBothLanguages(
 
     accountsHint: "申报交易的收入不经过交易机构账户。",
     noAccounts: "本期没有可显示的账户",
-    bankAccount: "银行账户",
     unregistered: "未登记",
 
     filesHint:

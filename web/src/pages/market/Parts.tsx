@@ -18,7 +18,7 @@ import { words } from "./words.ts";
 /** Which exchange took the buyers' money, and what was paid without one. */
 export function ByExchange(props: YearView) {
   const say = words();
-  const nameOf = (name: string) => (name === reported ? say.elsewhere : <Organisation oid={name} />);
+  const nameOf = (name: string) => (name === reported ? say.reportedDeals : <Organisation oid={name} />);
   return (
     <Parts
       {...props}

@@ -3,7 +3,6 @@ import { inBothLanguages, type Part } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
-    unverified: "Reported by the node, unverified",
     views: "Statistics",
     tabs: {
       sales: "Sales",
@@ -55,9 +54,7 @@ export const words = inBothLanguages(
     listed: "Products by exchange",
     noneListed: "No listed products",
     paid: "Sales by exchange",
-    elsewhere: "Reported deals",
     roles: "Income by role",
-    role: "Role",
     share: "Share",
     untilQuarter: (period: string) => `Covers ${period}; updated quarterly.`,
     partsTogether: "Entries that share a row are merged because separate totals could reveal prices.",
@@ -69,7 +66,6 @@ export const words = inBothLanguages(
     beforeRefunds: "Values are before refunds, by month of settlement.",
   },
   {
-    unverified: "由节点报告，未经验证",
     views: "统计类别",
     tabs: {
       sales: "交易",
@@ -116,9 +112,7 @@ export const words = inBothLanguages(
     listed: "各数据交易机构的产品",
     noneListed: "暂无挂牌产品",
     paid: "各数据交易机构的交易额",
-    elsewhere: "申报交易",
     roles: "各类机构的收入",
-    role: "角色",
     share: "占比",
     untilQuarter: (period) => `统计期为${period}，按季度更新。`,
     partsTogether: "为保护价格，同一行内的数据合并公布。",

@@ -19,7 +19,6 @@ export const words = inBothLanguages(
     command: "Command",
     onHost: (id: number) => `Command on node ${id}`,
     runBy: "Node operator",
-    since: "Since",
     lastSeen: "Last seen",
     now: "Now",
     until: "Expected",
@@ -29,7 +28,6 @@ export const words = inBothLanguages(
     up: "Up",
     down: "Down",
     notVoting: "Up, not voting",
-    role: "Role",
     roles: {
       voter: "Voter",
       learner: "Learner (no vote)",
@@ -62,7 +60,6 @@ export const words = inBothLanguages(
     command: "命令",
     onHost: (id) => `在节点 ${id} 上执行`,
     runBy: "运维方",
-    since: "起始时间",
     lastSeen: "最后在线",
     now: "当前",
     until: "预计发生",
@@ -72,7 +69,6 @@ export const words = inBothLanguages(
     up: "在线",
     down: "离线",
     notVoting: "在线，未参与投票",
-    role: "角色",
     roles: {
       voter: "投票节点",
       learner: "学习节点（不投票）",

@@ -34,7 +34,7 @@ export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly
       file={`titles-${oid}`}
       empty={say.noTitles}
       columns={[
-        nameColumn(say.title, "title", (title) => title),
+        nameColumn(say.ownershipTitle, "title", (title) => title),
         ...(["H", "U", "O"] as const).map(shareColumn),
         statusColumn((title) => stateOf(title, nowMs)),
         { title: say.validUntil, show: (title) => !hasEnded(title) && shortDay(title.endsMs - 1) },

@@ -46,7 +46,7 @@ export default function BankAccounts({ payee, nowMs }: { payee: string; nowMs: n
   };
   const columns: Column<Row>[] = [
     {
-      title: say.account,
+      title: say.bankAccount,
       show: ({ bank_name, last_four }) => <UserText text={`${bank_name} ${last_four}`} />,
     },
     organisationColumn(say.exchange, ({ exchange }) => exchange),

@@ -36,7 +36,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
       <DraftToSign
         by={payee}
         records={[{ body: "Payout", fields: { order } }]}
-        entered={[[[say.account, chosen ? nameOf(chosen) : account.trim()]]]}
+        entered={[[[say.bankAccount, chosen ? nameOf(chosen) : account.trim()]]]}
         onBack={() => setOrder(undefined)}
         onward={
           <Button kind="primary" href={to("payouts")}>
@@ -78,7 +78,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
             <Button onClick={() => setAmount(everything)}>{say.wholeBalance}</Button>
           </Field>
           <Field
-            label={say.account}
+            label={say.bankAccount}
             hint={!isListed && say.accountHint}
             error={isSubmitted && !digest ? accountError : undefined}
           >

@@ -22,7 +22,6 @@ export const words = inBothLanguages(
     },
 
     chooseBalance: "Choose a balance",
-    choose: "Choose",
     available: "Available balance",
     noBalance: "No funds available for payout",
     noExchange: "The exchange in this link does not exist",
@@ -30,7 +29,6 @@ export const words = inBothLanguages(
     invalidAmount: "Enter the amount in digits, such as 12500.",
     zero: "Enter an amount greater than zero.",
     wholeBalance: "Whole balance",
-    account: "Bank account",
     accountHint:
       "Enter the account number that the settlement bank has on file. This page cannot check it. The ledger stores only its digest (a digital fingerprint), which the bank can compare before it pays.",
     enterAccount: "Enter the full account number.",
@@ -61,7 +59,6 @@ export const words = inBothLanguages(
     },
 
     chooseBalance: "选择出金账户",
-    choose: "选择",
     available: "可用余额",
     noBalance: "暂无可出金的余额",
     noExchange: "链接中的数据交易机构不存在",
@@ -69,7 +66,6 @@ export const words = inBothLanguages(
     invalidAmount: "请用阿拉伯数字填写完整金额，例如 1.25万应填写为 12500。",
     zero: "请输入大于零的金额。",
     wholeBalance: "全部余额",
-    account: "银行账户",
     accountHint:
       "请填写在结算银行预留的账号。本页无法校验账号；账本只保存其摘要（数字指纹），供银行在出金前比对。",
     enterAccount: "请填写完整的银行账号。",

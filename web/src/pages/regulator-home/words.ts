@@ -30,7 +30,6 @@ export const words = inBothLanguages(
     legacyViolations: "Guarantee violations that older rules permitted",
     patterns: "Unusual patterns that break no rule",
     rule: "Rule",
-    description: "Description",
   },
   {
     title: "监管",
@@ -61,6 +60,5 @@ export const words = inBothLanguages(
     legacyViolations: "旧版规则所允许的违反经济保障的情形",
     patterns: "不违反规则的异常模式",
     rule: "规则",
-    description: "说明",
   },
 );

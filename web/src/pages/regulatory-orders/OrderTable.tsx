@@ -103,7 +103,7 @@ export function OrderFacts({ of: order }: { of: Order }) {
           [say.regulator, <Organisation oid={regulator} />],
           [say.reason, <UserText text={freeze.reason ?? ""} />],
           [say.issued, day(Number(from_s) * 1000)],
-          [say.eraseBy, order.recall && lastValid(order.recall.fields.erase_by_s)],
+          [say.erasureDeadline, order.recall && lastValid(order.recall.fields.erase_by_s)],
         ]}
       />
     </Section>

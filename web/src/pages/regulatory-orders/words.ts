@@ -37,7 +37,6 @@ export const words = inBothLanguages(
     recallEffect:
       "A recall freezes the title and obliges every recipient to erase the data by a deadline. Buyers can recover the money held for undelivered data. The reason is public.",
     recallProducts: "Also recall derived products",
-    eraseBy: "Erasure deadline",
     liftRecall: "Lift recall",
     liftEffect: "Lifting a recall also ends its open erasure duties.",
     seize: "Seize",
@@ -50,7 +49,6 @@ export const words = inBothLanguages(
     willStop: "Will not be carried out, because the order was lifted",
     seizures: "Seizures",
     property: "Property",
-    owner: "Owner",
     liftReason: "Reason for lifting",
     regulatorsOnly: "Only a regulator can issue or lift a freeze",
   },
@@ -89,7 +87,6 @@ export const words = inBothLanguages(
     recallEffect:
       "召回将冻结该产权，并要求各接收方限期删除数据。买方可收回未交付部分的款项。召回理由将公开。",
     recallProducts: "一并召回衍生产品",
-    eraseBy: "删除期限",
     liftRecall: "解除召回",
     liftEffect: "解除召回后，尚未履行的删除义务随之终止。",
     seize: "强制划转",
@@ -102,7 +99,6 @@ export const words = inBothLanguages(
     willStop: "命令已解除，不再划转",
     seizures: "强制划转",
     property: "财产",
-    owner: "被执行方",
     liftReason: "解除理由",
     regulatorsOnly: "只有监管机构可以冻结或解除冻结",
   },

@@ -24,7 +24,11 @@ export const words = inBothLanguages(
       `A registrar has ${accept} working days to accept the application, and ${examine} to examine it. `,
     notice: (days: number) =>
       days ? `Public notice then takes ${days} working days.` : "There is no public notice period.",
-    needs: { files: "Required files", personal: "Personal information", important: "Important data (grade 5)" },
+    needs: {
+      files: "Required files",
+      personal: "Personal information",
+      important: "Important data (grade 5)",
+    },
     filesNeeded: "The data or its API address, a description of its processing, and your terms of sale.",
     personalNeeds:
       "Requires evidence of a lawful basis now, a risk assessment for each buyer, and an export filing for a buyer abroad. An anonymised product requires a de-identification assessment.",
@@ -105,7 +109,6 @@ export const words = inBothLanguages(
       empty: "No listings",
       emptyHint: "A listing appears here once the seller and the exchange have signed it.",
     },
-    nextStep: "Next step",
     viewListings: "View listings",
     maker: "Made by",
     manage: "Manage",
@@ -205,7 +208,6 @@ export const words = inBothLanguages(
       empty: "暂无挂牌",
       emptyHint: "卖方和数据交易机构均签署后，挂牌将显示在此处。",
     },
-    nextStep: "下一步",
     viewListings: "查看挂牌",
     maker: "产品开发方",
     manage: "管理",

@@ -59,8 +59,8 @@ export function termsRows(terms: RequestFields["terms"]): Row[] {
   return [
     [say.purposes, listed(purposes.map((code) => <CodeLabel list="purposes" code={code} />))],
     [say.content.modes, modes.map(choiceTitle).join(" · ")],
-    [say.until, to_s && lastValid(to_s)],
-    [say.retention, retention_days > 0 ? say.withinDays(retention_days) : say.noErasure],
+    [say.validUntil, to_s && lastValid(to_s)],
+    [say.erasureDeadline, retention_days > 0 ? say.withinDays(retention_days) : say.noErasure],
   ];
 }
 

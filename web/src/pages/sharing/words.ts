@@ -3,7 +3,6 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     title: "Government data sharing",
-    unverified: "Reported by the node, unverified",
     unsupported: "Sharing requires rules 3",
     browse: "Find data",
     tabs: {
@@ -40,7 +39,6 @@ export const words = inBothLanguages(
     entry: "Catalogue entry",
     enquire: "Ask the provider",
     covers: "The proof covers the entry, but not its requests.",
-    description: "Description",
     publication: "Publication",
     published: "First published",
     submitted: "Last submitted",
@@ -73,8 +71,6 @@ export const words = inBothLanguages(
     provider: "Provider",
     receiver: "Receiver",
     scenario: "Scenario",
-    until: "Valid until",
-    retention: "Erasure deadline",
     noErasure: "No deadline. The receiver may keep the data after sharing ends.",
     withinDays: (days: number) => `Within ${days} ${days === 1 ? "day" : "days"} after the end`,
     reason: "Latest explanation",
@@ -90,10 +86,7 @@ export const words = inBothLanguages(
     fileDiffers: "This file matches no unsalted digest of this request.",
     grantedTerms: "Granted terms",
     decidedBy: "Decided by",
-    deadlines: "Deadlines",
     noDeadlines: "No deadline is running",
-    owedBy: "Owed by",
-    history: "History",
     due: "Due by",
     stages: {
       requested: "Awaiting answer",
@@ -138,7 +131,6 @@ export const words = inBothLanguages(
   },
   {
     title: "政务数据共享",
-    unverified: "由节点报告，未经验证",
     unsupported: "政务数据共享需要第 3 版规则",
     browse: "查找数据",
     tabs: {
@@ -175,7 +167,6 @@ export const words = inBothLanguages(
     entry: "目录条目",
     enquire: "咨询提供方",
     covers: "证明涵盖条目内容，不含相关申请。",
-    description: "说明",
     publication: "发布情况",
     published: "首次发布",
     submitted: "最近提交",
@@ -208,8 +199,6 @@ export const words = inBothLanguages(
     provider: "提供部门",
     receiver: "需求部门",
     scenario: "使用场景",
-    until: "有效期至",
-    retention: "删除期限",
     noErasure: "未设定，共享终止后需求部门可保留数据。",
     withinDays: (days) => `共享结束后 ${days} 日内`,
     reason: "最新说明",
@@ -225,10 +214,7 @@ export const words = inBothLanguages(
     fileDiffers: "该文件与本申请中未加盐的摘要均不一致。",
     grantedTerms: "同意的使用范围",
     decidedBy: "决定机构",
-    deadlines: "办理期限",
     noDeadlines: "当前没有办理时限",
-    owedBy: "义务方",
-    history: "历史记录",
     due: "期限",
     stages: {
       requested: "待答复",

@@ -20,7 +20,7 @@ export function InNotice({ registrar, nowMs }: { registrar: string; nowMs: numbe
       .sort((one, other) => noticeEndMs(one) - noticeEndMs(other));
   const columns: Column<Title>[] = [
     nameColumn(say.dataOrProduct, "title", (title) => title),
-    organisationColumn(say.party, ({ fields }) => fields.applicant ?? fields.maker),
+    organisationColumn(say.organisation, ({ fields }) => fields.applicant ?? fields.maker),
     { title: say.certificate, show: (title) => say.issuableFrom(moment(noticeEndMs(title))) },
   ];
   const loaded = useLoaded(load, [registrar], refresh);

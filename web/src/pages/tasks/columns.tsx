@@ -85,7 +85,7 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
       ),
     },
     ...ifUsed(titleOf, titleColumn(say.dataOrProduct, titleOf)),
-    ...ifUsed(partyOf, organisationColumn(say.party, partyOf)),
+    ...ifUsed(partyOf, organisationColumn(say.organisation, partyOf)),
     ...ifUsed(
       amountOf,
       amountColumn(say.amount, amountOf, (task) => task.currency),

@@ -40,7 +40,10 @@ export default function Titles({ query }: PageProps) {
   const statusesOf = (rows: Row[]) => [...new Set(rows.map(({ status }) => status))].sort();
   return (
     <>
-      <PageHeader title={say.register} actions={<Button href={to("certificate")}>{say.check}</Button>} />
+      <PageHeader
+        title={say.register}
+        actions={<Button href={to("certificate")}>{say.checkCertificate}</Button>}
+      />
       <Answer of={register} isPart>
         {(rows) => (
           <>

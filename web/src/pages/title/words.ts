@@ -7,7 +7,6 @@ export const words = inBothLanguages(
     noTitles: "No titles found",
     limit:
       "Reported by the node, unverified. The list loads up to 10,000 assets, and 10,000 products and product versions. Use the main search to find any others.",
-    check: "Check a certificate",
     any: "All",
     types: {
       asset: "Data asset",
@@ -41,7 +40,6 @@ export const words = inBothLanguages(
     license: "Grant a licence",
     surrenderShare: "Surrender a share",
     valueToPledge: "Get a valuation to pledge",
-    renew: "Renew",
     object: "File an objection",
     openCase: "View case",
     sections: "Sections of the title",
@@ -56,7 +54,6 @@ export const words = inBothLanguages(
     id: "Title ID",
     digest: "Data digest",
     notIssued: "No certificate has been issued.",
-    number: "Number",
     dates: {
       applied: "Applied on",
       notice: "Notice until",
@@ -118,7 +115,6 @@ export const words = inBothLanguages(
       ` has pledged ${share} of the ${right}. Lender: `,
       lender,
     ],
-    signedBy: "Signed by",
     forParties: "Prices and contracts are visible only to the parties and their supervisors.",
 
     noSources: "No sources were declared.",
@@ -138,7 +134,6 @@ export const words = inBothLanguages(
     noTitles: "未找到产权登记",
     limit:
       "列表由节点报告，未经验证，最多加载 10,000 项数据资产，以及 10,000 项产品及其版本。其余登记请通过全站搜索查找。",
-    check: "查验登记凭证",
     any: "全部",
     types: {
       asset: "数据资产",
@@ -172,7 +167,6 @@ export const words = inBothLanguages(
     license: "授予许可",
     surrenderShare: "放弃份额",
     valueToPledge: "申请质押估值",
-    renew: "续期",
     object: "提出异议",
     openCase: "查看案件",
     sections: "登记内容",
@@ -187,7 +181,6 @@ export const words = inBothLanguages(
     id: "登记标识",
     digest: "数据摘要",
     notIssued: "尚未核发登记凭证。",
-    number: "编号",
     dates: {
       applied: "申请日期",
       notice: "公示截止日",
@@ -241,7 +234,6 @@ export const words = inBothLanguages(
     enforcement: "实现质权",
     pledged: "已质押",
     pledgedTo: (holder, share, right, lender) => [holder, ` 已将 ${share} 的${right}质押给 `, lender],
-    signedBy: "签署方",
     forParties: "价款和合同仅当事方及其监管机构可见。",
 
     noSources: "未申报数据来源。",

@@ -65,7 +65,7 @@ export function FirstSteps({ who }: { who: Who }) {
     <Section title={say.title}>
       <Timeline
         events={steps.map(([name, href, isDone]) => ({
-          title: [<a href={href}>{say.steps[name].title}</a>, " ", isDone && <Badge>{say.done}</Badge>],
+          title: [<a href={href}>{say.steps[name].title}</a>, " ", isDone && <Badge>{say.completed}</Badge>],
           detail: !isDone && say.steps[name].hint,
           tone: isDone ? "valid" : undefined,
         }))}

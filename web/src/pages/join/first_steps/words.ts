@@ -3,7 +3,6 @@ import { inBothLanguages } from "../../../language.ts";
 export const words = inBothLanguages(
   {
     title: "Get started",
-    done: "Completed",
     steps: {
       keys: {
         title: "Register your CDO and finance keys",
@@ -26,7 +25,6 @@ export const words = inBothLanguages(
   },
   {
     title: "新手指引",
-    done: "已完成",
     steps: {
       keys: {
         title: "登记首席数据官密钥和财务密钥",

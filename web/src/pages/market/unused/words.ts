@@ -15,7 +15,6 @@ export const words = inBothLanguages(
     allRegions: "All regions",
     back: "All holders",
     none: "No unused data",
-    browse: "Browse the catalogue",
     meaning:
       "These are current figures. Registered data is unused until it has a revenue agreement, a licence or derived data; private sales are not examined. A shareable government entry is unused until a request for it is granted. The count of dormant titles differs: it omits entries and ignores licences.",
   },
@@ -33,7 +32,6 @@ export const words = inBothLanguages(
     allRegions: "全部地区",
     back: "全部持有人",
     none: "没有从未使用的数据",
-    browse: "浏览产品目录",
     meaning:
       "以上为当前数据。已登记数据在有收益分配协议、许可或衍生数据之前计为未使用，不考察非公开的交易；可共享的政务数据目录条目在首次同意共享之前计为未使用。沉睡数据的口径不同：不含目录条目，也不考虑许可。",
   },

@@ -6,7 +6,6 @@ export const words = inBothLanguages(
     isPrivate: "Only the organisation and its supervisors can see its approval policy.",
     cdo: "Chief Data Officer",
     appointment: "Appointment",
-    since: "Since",
     cdoKeys: "CDO keys",
     appoint: "Appoint a CDO",
     reappoint: "New appointment",
@@ -27,7 +26,6 @@ export const words = inBothLanguages(
     approvals: "Recent approvals",
     noApprovals: "No recent record required approval under the policy.",
     history: "Full history",
-    concerns: "Concerns",
     approvedBy: "Approved by",
   },
   {
@@ -35,7 +33,6 @@ export const words = inBothLanguages(
     isPrivate: "审批策略仅对该机构及其监管方可见。",
     cdo: "首席数据官",
     appointment: "任命",
-    since: "起始时间",
     cdoKeys: "首席数据官密钥数",
     appoint: "任命首席数据官",
     reappoint: "重新任命",
@@ -55,7 +52,6 @@ export const words = inBothLanguages(
     approvals: "近期审批",
     noApprovals: "近期没有须按策略审批的记录。",
     history: "全部历史",
-    concerns: "涉及对象",
     approvedBy: "审批密钥",
   },
 );

@@ -167,7 +167,7 @@ function PreferencesForm({
           value={choices.summary_hour ?? ""}
           onChange={({ currentTarget: { value } }) => choose({ summary_hour: value ? Number(value) : null })}
         >
-          <option value="">{say.noSummary}</option>
+          <option value="">{say.none}</option>
           {Array.from({ length: 24 }, (_, hour) => (
             <option key={hour} value={hour}>{`${String(hour).padStart(2, "0")}:00`}</option>
           ))}

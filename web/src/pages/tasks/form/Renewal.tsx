@@ -7,7 +7,6 @@ import { Organisation } from "../../../ledger/NameLinks.tsx";
 
 const words = inBothLanguages(
   {
-    renew: "Renew",
     askRegulator: (issuer: Part) => ["Ask ", issuer, " to renew the credential."],
     askAssessor: (issuer: Part) => [
       "Ask ",
@@ -16,7 +15,6 @@ const words = inBothLanguages(
     ],
   },
   {
-    renew: "续期",
     askRegulator: (issuer) => ["请向", issuer, "申请续期资质。"],
     askAssessor: (issuer) => [
       "请委托",

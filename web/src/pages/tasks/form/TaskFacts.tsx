@@ -59,7 +59,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
   const brief: Row[] = [
     [dealWords().orderNumber, isDeal(item) && orderNumber(item)],
     [common.dataOrProduct, title && <TitleName id={title} />],
-    [role ? common[role === "maker" ? "applicant" : role] : common.party, !item.payment && parties],
+    [role ? common[role === "maker" ? "applicant" : role] : common.organisation, !item.payment && parties],
     [common.applicant, item.applicants?.[0] && listed(item.applicants.map(organisation))],
     [say.debtor, organisation(item.payment?.from)],
     [say.creditor, organisation(item.payment?.to)],
