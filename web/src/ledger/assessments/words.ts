@@ -81,7 +81,7 @@ export const words = inBothLanguages(
     unverified: "未经验证",
     unavailable: "节点暂时无法列出评估信息，请稍后刷新页面。",
     issuer: "出具方",
-    from: "起始日",
+    from: "生效日期",
     note: "说明",
     client: "委托方：",
     passed: "通过",

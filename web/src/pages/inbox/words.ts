@@ -35,7 +35,7 @@ export const words = inBothLanguages(
     noneFinished: "暂无已办结的请求",
     requests: "会签请求",
     request: "请求",
-    requester: "发起方",
+    requester: "申请方",
     waitingFor: "待签署方",
     draftFile: "草稿文件",
     signatureRequest: "会签请求",

@@ -107,7 +107,7 @@ export const words = inBothLanguages(
     picture: (month, value) => `${month}交易额最高：${value}。下表列出每个月。`,
     eachMonth: "各月数据",
     value: (currency) => `交易额（${currencyUnit(currency)}）`,
-    sales: "笔数",
+    sales: "交易笔数",
     monthsTogether: "为保护价格，交易双方不足五对或其中一对占比过高的月份与后续月份合并公布。",
     listed: "各数据交易机构的产品",
     noneListed: "暂无挂牌产品",

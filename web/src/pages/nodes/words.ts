@@ -59,7 +59,7 @@ export const words = inBothLanguages(
     action: "处理办法",
     command: "命令",
     onHost: (id) => `在节点 ${id} 上执行`,
-    runBy: "运维方",
+    runBy: "节点运维方",
     lastSeen: "最后在线",
     now: "当前",
     until: "预计发生",
