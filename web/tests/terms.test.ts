@@ -13,7 +13,8 @@ const homonyms = Object.values({
   "an event in a timeline, not a status":
     "application filed 申请登记, certified 登记, delivered 完成交付, ended 终止, frozen 冻结, funded 预留款项, settled 结算",
   "a status, not a date": "issued 已出具, requested 已申请, requested 待答复",
-  "another part of speech": "change 变化, order 订购, proposed 提案, you 由您签署",
+  "another part of speech":
+    "change 变化, final 已最终确认, order 订购, proposed 提案, rehearsal 演练, you 由您签署",
   "the identifier of a kind of object":
     "basis 合法性基础, catalogue 目录条目, department 政府部门, event 销售, grant 授予的许可, licence 合同许可, share 共享申请, use 使用情况报告",
   "the everyday sense of a glossary term":
@@ -26,6 +27,7 @@ const homonyms = Object.values({
   "an application, not a signature request": "request 申请, view request 查看申请",
   "a buyer's enquiry, not a sharing request": "request data 提交数据需求",
   "a column of a statement": "account 账号, description 摘要",
+  "an industry of GB/T 4754": "finance 金融业, manufacturing 制造业",
   "the market's trades, not a seller's": "sales 交易, sales 交易笔数",
   "a quantity, not an identifier, amount or size": "number 数值, too large 数值过大, value 数值",
   "the computing sense":

@@ -72,7 +72,7 @@ export const words = inBothLanguages(
     recordExecuted: "记录已执行",
     refused: "已拒绝",
     due: "到期处理",
-    final: "最终确认",
+    final: "已最终确认",
     notFinal: "尚未最终确认",
     notFinalWhy: "投票节点尚未确认，本页会自动更新。",
     previous: "上一区块",
