@@ -11,7 +11,7 @@
 
 #include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
-#include "node/http/http_client.h"
+#include "demo/bench/bench_connection.h"
 
 namespace circula::cli {
 namespace {
@@ -27,7 +27,7 @@ constexpr std::chrono::seconds kGiveUp{60};
 // An open loop that cannot keep its rate ends this much late; what is not sent by then is counted.
 constexpr std::chrono::seconds kOvertime{30};
 constexpr milliseconds kPauseBeforeAgain{10};
-constexpr milliseconds kAnswerTimeout{6'000};  // above the node's own, below kGiveUp
+constexpr std::chrono::seconds kAnswerTimeout{6};  // above the node's own, below kGiveUp
 constexpr std::string_view kNodeTimeout = "5000";
 
 BenchTime now() { return std::chrono::steady_clock::now(); }
@@ -43,7 +43,7 @@ bool is_retryable(const json::object& problem) {
 
 struct BenchLoad::Client {
   std::size_t node = 0;
-  std::optional<node::HttpClient> http;
+  std::optional<BenchConnection> http;
   int file = -1;
   std::vector<BenchSample> samples;
   std::vector<BenchUnanswered> unanswered;
@@ -148,14 +148,14 @@ void BenchLoad::send(Client& client, const BenchEnvelope& envelope, BenchTime du
       std::this_thread::sleep_for(kPauseBeforeAgain);
     }
     if (!client.http) {
-      auto http = node::HttpClient::make({.url = target_.nodes[client.node].url, .timeout = kAnswerTimeout});
+      auto http = node::HttpClient::make({.url = target_.nodes[client.node].url});
       if (!http) {
         client.error = http.error().detail;
         return;
       }
-      client.http.emplace(std::move(*http));
+      client.http.emplace(std::move(*http), kAnswerTimeout);
     }
-    auto reply = client.http->post(target, "application/octet-stream", crypto::as_text(envelope.bytes));
+    auto reply = client.http->post(target, crypto::as_text(envelope.bytes));
     const bool answered = reply && reply->status < 300;
     if (answered && acknowledge(client, envelope, due, sent, reply->body)) return;
     if (answered) continue;  // its time ran out first: ask again
