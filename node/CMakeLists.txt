@@ -1,7 +1,7 @@
 file(GLOB_RECURSE protos CONFIGURE_DEPENDS *.proto)
 circula_proto(node_proto ${protos})
 target_link_libraries(circula_node_proto PUBLIC circula_ledger_proto)
-circula_layer(node LINK circula_ledger circula_consensus circula_node_proto OpenSSL::SSL Boost::url
+circula_layer(node LINK circula_ledger circula_consensus circula_node_proto OpenSSL::SSL ${CURL_LIBRARY} Boost::url
               spdlog::spdlog prometheus_core PkgConfig::tomlplusplus Threads::Threads ${utf8proc_LINK_LIBRARIES} ${OPENCC_LIBRARY}
               ALONE "http_(client|connection|server|stream)" "openapi/[a-z_]+" "pages" "peer_transport.*")
 circula_precompile(circula_node RARELY_HOT)

@@ -1,34 +1,24 @@
 #include "node/http/http_client.h"
 
-#include <openssl/ssl.h>
-#include <openssl/x509.h>
+#include <netinet/in.h>
 
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/connect.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ssl/host_name_verification.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <optional>
+#include <bit>
+#include <boost/algorithm/string/trim.hpp>
 
 #include "crypto/encoding.h"
-#include "crypto/hash.h"
+#include "crypto/try.h"
+#include "node/http/curl_handle.h"
 #include "node/http/http_message.h"
-#include "node/http/http_stream.h"
+#include "node/http/public_tls.h"
 #include "node/http/redacted_url.h"
-#include "node/runtime/coroutine.h"
 
 namespace circula::node {
 namespace {
 
-namespace asio = boost::asio;
-namespace http = boost::beast::http;
-using asio::ip::tcp;
 using ledger::Code;
-using ResponseParser = http::response_parser<http::string_body>;
 
-constexpr std::size_t kClientReadBytes = std::size_t{64} * 1024;
-constexpr std::uint32_t kHeaderBytesMax = 64 * 1024;
+constexpr long kClientReadBytes = 65'536;
+constexpr std::size_t kHeaderBytesMax = 65'536;
 
 struct Address {
   bool secure = false;
@@ -79,258 +69,267 @@ ledger::Result<Address> parse_url(std::string_view url) {
   return address;
 }
 
-crypto::Digest key_digest(X509* certificate) {
-  unsigned char* der = nullptr;
-  const int size = certificate == nullptr ? -1 : i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &der);
-  if (size <= 0) return {};
-  const crypto::Digest digest = crypto::sha256(crypto::ByteView(der, static_cast<std::size_t>(size)));
-  OPENSSL_free(der);
-  return digest;
+// libcurl applies no_proxy. Plain HTTP is never proxied, because the proxy could read the session token.
+const char* proxy_for(const Address& address) {
+  const std::string host = lower_case(address.host);
+  if (!address.secure || host == "localhost" || host == "127.0.0.1" || host == "::1") return "";
+  for (const char* variable : {"https_proxy", "HTTPS_PROXY"}) {
+    if (const char* value = std::getenv(variable); value != nullptr && *value != '\0') return value;
+  }
+  return "";
 }
+
+CURLcode prepare_tls(CURL* /*curl*/, void* context, void* authorities) {
+  restrict_public_tls(static_cast<SSL_CTX*>(context));
+  SSL_CTX_set1_verify_cert_store(static_cast<SSL_CTX*>(context), authorities);
+  return CURLE_OK;
+}
+
+UserMessage certificate_fault(long verdict, const std::string& host) {
+  // libcurl checks the name itself, before it stores OpenSSL's verdict on a valid chain.
+  if (verdict == X509_V_OK || verdict == X509_V_ERR_UNSPECIFIED)
+    return UserMessage("the server's certificate is not valid for {}; use a host name that it lists", host);
+  if (verdict == X509_V_ERR_CERT_HAS_EXPIRED)
+    return "the server's certificate has expired; ask its operator to renew it, or correct this machine's "
+           "clock";
+  if (verdict == X509_V_ERR_CERT_NOT_YET_VALID)
+    return "the server's certificate is not valid yet; check this machine's clock";
+  return UserMessage(
+      "the server's certificate is not trusted ({}); set SSL_CERT_FILE to the certificate of its "
+      "authority, or ask its operator for a complete chain",
+      X509_verify_cert_error_string(verdict));
+}
+
+// libcurl passes on OpenSSL's reason only as text.
+UserMessage handshake_fault(std::string_view reason) {
+  const auto has = [&](std::string_view part) { return reason.find(part) != std::string_view::npos; };
+  if (has("wrong version number") || has("packet length too long"))
+    return "the server does not use TLS on this port; check the port, or use http:// for a local server";
+  if (has("protocol") || has("handshake failure") || has("insufficient security"))
+    return "the server offers no acceptable TLS version or cipher; ask its operator to enable TLS 1.3, or "
+           "TLS 1.2 "
+           "with ECDHE and AES-GCM";
+  return UserMessage(
+      "the TLS handshake failed ({}); check the port, and set https_proxy if your network requires a proxy",
+      reason);
+}
+
+// One request and its response, with libcurl's callbacks.
+struct ClientExchange {
+  std::chrono::milliseconds timeout;
+  std::size_t body_bytes_max;
+  const HttpClient::OnPiece* on_piece = nullptr;
+  std::optional<std::chrono::steady_clock::time_point> deadline = {};  // empty while connecting
+  std::string dialled_port = {};
+  HttpReply reply = {};  // its status is 0 until the final header is complete
+  std::size_t header_bytes = 0;
+  bool has_piece = false;
+  char reason[CURL_ERROR_SIZE] = {};
+  CurlList fields{nullptr, &curl_slist_free_all};
+  CurlHandle handle = new_curl_handle();
+
+  [[nodiscard]] bool is_streaming() const {
+    return on_piece != nullptr && (reply.status == 200 || reply.status == 206);
+  }
+  void restart_timer() { deadline = std::chrono::steady_clock::now() + timeout; }
+  void add_field(const std::string& line) { fields.reset(curl_slist_append(fields.release(), line.c_str())); }
+
+  static curl_socket_t on_dial(void* exchange, curlsocktype /*purpose*/, curl_sockaddr* to) {
+    auto& self = *static_cast<ClientExchange*>(exchange);
+    self.deadline.reset();
+    self.dialled_port =
+        std::to_string(ntohs(std::bit_cast<sockaddr_in>(to->addr).sin_port));  // also for IPv6
+    return ::socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
+  }
+
+  static int on_connected(void* exchange, char*, char*, int, int) {
+    static_cast<ClientExchange*>(exchange)->restart_timer();
+    return CURL_PREREQFUNC_OK;
+  }
+
+  static std::size_t on_header(char* data, std::size_t /*one*/, std::size_t size, void* exchange) {
+    auto& self = *static_cast<ClientExchange*>(exchange);
+    const std::string_view line(data, size);
+    if (line.starts_with("HTTP/")) {
+      self.reply.headers.clear();  // of a 1xx response
+    } else if (const std::size_t colon = line.find(':'); colon != std::string_view::npos) {
+      std::string& value = self.reply.headers[lower_case(line.substr(0, colon))];
+      value += (value.empty() ? "" : ", ") + boost::trim_copy(std::string(line.substr(colon + 1)));
+    } else if (const long status = number_about(self.handle.get(), CURLINFO_RESPONSE_CODE); status >= 200) {
+      self.reply.status = static_cast<std::uint16_t>(status);
+      self.has_piece = true;
+    }
+    return (self.header_bytes += size) <= kHeaderBytesMax ? size : 0;
+  }
+
+  static std::size_t on_body(char* data, std::size_t /*one*/, std::size_t size, void* exchange) {
+    auto& self = *static_cast<ClientExchange*>(exchange);
+    self.has_piece = true;
+    return self.reply.body.append(data, size).size() <= self.body_bytes_max || self.is_streaming() ? size : 0;
+  }
+};
 
 }  // namespace
 
 struct HttpClient::State {
   HttpClientOptions options;
   Address address;
-  std::string origin;
-  asio::io_context io{1};
-  std::optional<asio::ssl::context> tls;
-  std::unique_ptr<HttpStream> stream;
-  std::string received;                                     // after the last answer
-  std::string chunk = std::string(kClientReadBytes, '\0');  // into which it reads
+  std::string origin, proxy;
+  std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> authorities{X509_STORE_new(), &X509_STORE_free};
+  // Keeps the connection. It opens sockets of its own, so the first request creates it.
+  std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi{nullptr, &curl_multi_cleanup};
 
-  enum class Failure : std::uint8_t { kNone, kConnect, kClosedEarly, kBroken, kNotHttp, kTooLarge };
-  struct Exchange {
-    std::string bytes;  // of the request
-    bool is_head = false;
-    bool is_stream = false;
-    std::unique_ptr<ResponseParser> parser;
-    bool any_answer = false;
-    Failure failure = Failure::kNone;
-    std::string why;
-  };
-
-  void prepare_tls();
-  void disconnect();
-  [[nodiscard]] bool run(asio::awaitable<void> operation, std::chrono::milliseconds timeout);
-  asio::awaitable<void> connect(Exchange& exchange);
-  asio::awaitable<void> send(Exchange& exchange);
-  asio::awaitable<void> receive(Exchange& exchange, bool header_only);
-  [[nodiscard]] ledger::Result<void> begin(Exchange& exchange, std::chrono::milliseconds timeout,
-                                           bool header_only);
-  [[nodiscard]] std::string request_bytes(std::string_view method, std::string_view target,
-                                          std::string_view content_type, std::string_view body,
-                                          const HttpHeaders& headers) const;
-  [[nodiscard]] ledger::Error failed(const Exchange& exchange) const;
-  [[nodiscard]] ledger::Error timed_out(std::chrono::milliseconds timeout) const;
-  [[nodiscard]] static HttpReply reply_of(ResponseParser& parser);
-  [[nodiscard]] std::unique_ptr<ResponseParser> make_parser(const Exchange& exchange) const;
-};
-
-void HttpClient::State::prepare_tls() {
-  tls.emplace(asio::ssl::context::tls_client);
-  SSL_CTX_set_min_proto_version(tls->native_handle(), TLS1_3_VERSION);
-  tls->set_verify_mode(asio::ssl::verify_peer);
-  if (options.server_key) {
-    // The pin is the whole trust: chain, dates and names say nothing that it does not.
-    SSL_CTX_set_cert_verify_callback(
-        tls->native_handle(),
-        [](X509_STORE_CTX* store, void* pin) {
-          return key_digest(X509_STORE_CTX_get0_cert(store)) == *static_cast<crypto::Digest*>(pin) ? 1 : 0;
-        },
-        &*options.server_key);
-    return;
-  }
-  boost::system::error_code ignored;
-  tls->set_default_verify_paths(ignored);
-  tls->set_verify_callback(asio::ssl::host_name_verification(address.host), ignored);
-}
-
-void HttpClient::State::disconnect() {
-  if (stream) {
-    boost::system::error_code ignored;
-    stream->socket().close(ignored);
-  }
-  stream.reset();
-  received.clear();
-}
-
-// False when it did not finish in time; the connection is closed then.
-bool HttpClient::State::run(asio::awaitable<void> operation, std::chrono::milliseconds timeout) {
-  bool done = false;
-  io.restart();
-  asio::co_spawn(io, std::move(operation), [&done](const std::exception_ptr&) { done = true; });
-  io.run_for(timeout);
-  if (done) return true;
-  if (stream) {
-    boost::system::error_code ignored;
-    stream->socket().close(ignored);
-  }
-  io.restart();
-  io.run();
-  disconnect();
-  return false;
-}
-
-asio::awaitable<void> HttpClient::State::connect(Exchange& exchange) {
-  exchange.failure = Failure::kConnect;
-  tcp::resolver resolver(io);
-  auto [unresolved, endpoints] = co_await resolver.async_resolve(address.host, address.port, kAwait);
-  if (unresolved) {
-    exchange.why = unresolved.message();
-    co_return;
-  }
-  stream = tls ? HttpStream::secure(tcp::socket(io), *tls) : HttpStream::plain(tcp::socket(io));
-  auto [refused, endpoint] = co_await asio::async_connect(stream->socket(), endpoints, kAwait);
-  if (refused) {
-    exchange.why = refused.message();
-    stream.reset();
-    co_return;
-  }
-  boost::system::error_code ignored;
-  stream->socket().set_option(tcp::no_delay(true), ignored);
-  if (tls) {
-    boost::system::error_code is_name;
-    asio::ip::make_address(address.host, is_name);
-    if (is_name) SSL_set_tlsext_host_name(stream->tls(), address.host.c_str());  // RFC 6066, 3: no addresses
-    const StreamResult shaken = co_await stream->handshake(asio::ssl::stream_base::client);
-    if (shaken.failed) {
-      exchange.why =
-          options.server_key ? "the server's key does not match the expected key" : shaken.failed.message();
-      stream.reset();
-      co_return;
-    }
-  }
-  exchange.failure = Failure::kNone;
-}
-
-asio::awaitable<void> HttpClient::State::send(Exchange& exchange) {
-  std::string_view rest = exchange.bytes;
-  while (!rest.empty()) {
-    const StreamResult written = co_await stream->write(asio::buffer(rest));
-    // The server may have answered and closed before it read everything: then the answer is there.
-    if (written.failed) co_return;
-    rest.remove_prefix(written.bytes);
-  }
-}
-
-asio::awaitable<void> HttpClient::State::receive(Exchange& exchange, bool header_only) {
-  ResponseParser& parser = *exchange.parser;
-  for (;;) {
-    while (!received.empty()) {
-      exchange.any_answer = true;
-      boost::system::error_code bad;
-      const std::size_t used = parser.put(asio::buffer(received), bad);
-      received.erase(0, used);
-      if (bad && bad != http::error::need_more) {
-        exchange.failure = bad == http::error::body_limit ? Failure::kTooLarge : Failure::kNotHttp;
-        exchange.why = bad.message();
-        co_return;
-      }
-      if (parser.is_done() || (header_only && used > 0 && parser.is_header_done())) co_return;
-      if (bad == http::error::need_more || used == 0) break;
-    }
-    const StreamResult read = co_await stream->read(asio::buffer(chunk));
-    if (read.failed) {
-      boost::system::error_code bad;
-      if (parser.got_some()) parser.put_eof(bad);
-      if (parser.is_done() && !bad) co_return;
-      exchange.failure = exchange.any_answer ? Failure::kBroken : Failure::kClosedEarly;
-      exchange.why =
-          read.failed == asio::error::eof ? "the server closed the connection" : read.failed.message();
-      co_return;
-    }
-    received.append(chunk, 0, read.bytes);
-  }
-}
-
-std::string HttpClient::State::request_bytes(std::string_view method, std::string_view target,
-                                             std::string_view content_type, std::string_view body,
-                                             const HttpHeaders& headers) const {
-  std::string bytes;
-  bytes.append(method).append(" ").append(target).append(" HTTP/1.1\r\nHost: ").append(address.host_header);
-  bytes += "\r\nUser-Agent: circula\r\n";
-  for (const auto& [name, value] : headers) bytes.append(name).append(": ").append(value).append("\r\n");
-  if (!content_type.empty()) bytes.append("Content-Type: ").append(content_type).append("\r\n");
-  if (method != "GET") bytes += "Content-Length: " + std::to_string(body.size()) + "\r\n";
-  return bytes.append("\r\n").append(body);
-}
-
-std::unique_ptr<ResponseParser> HttpClient::State::make_parser(const Exchange& exchange) const {
-  auto parser = std::make_unique<ResponseParser>();
-  parser->eager(true);
-  parser->skip(exchange.is_head);
-  parser->header_limit(kHeaderBytesMax);
-  parser->body_limit(options.body_bytes_max);
-  if (exchange.is_stream) parser->body_limit(boost::none);  // pieces are consumed as they arrive
-  return parser;
-}
-
-ledger::Error HttpClient::State::failed(const Exchange& exchange) const {
-  if (exchange.failure == Failure::kTooLarge) {
+  void configure(ClientExchange& exchange) const;
+  [[nodiscard]] CURLcode run(ClientExchange& exchange);
+  [[nodiscard]] ledger::Result<HttpReply> send(ClientExchange& exchange, std::string_view target,
+                                               const HttpHeaders& headers);
+  [[nodiscard]] ledger::Error failure(const ClientExchange& exchange, CURLcode code) const;
+  [[nodiscard]] ledger::Error too_large() const {
     return ledger::error(
         Code::E_SIZE, UserMessage("the response from {} exceeds {} bytes", origin, options.body_bytes_max));
   }
-  return ledger::error(Code::E_CONNECT, UserMessage("{}: {}", origin, exchange.why));
+};
+
+void HttpClient::State::configure(ClientExchange& exchange) const {
+  CURL* curl = exchange.handle.get();
+  curl_easy_setopt(curl, CURLOPT_URL, origin.c_str());
+  curl_easy_setopt(curl, CURLOPT_PROXY, proxy.c_str());
+  curl_easy_setopt(curl, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+  curl_easy_setopt(curl, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
+  curl_easy_setopt(curl, CURLOPT_USERAGENT, "circula");
+  curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+  curl_easy_setopt(curl, CURLOPT_BUFFERSIZE, kClientReadBytes);
+  curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, long{options.connect_timeout.count()});
+  curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, exchange.reason);
+  curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, &ClientExchange::on_dial);
+  curl_easy_setopt(curl, CURLOPT_PREREQFUNCTION, &ClientExchange::on_connected);
+  curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, &ClientExchange::on_header);
+  curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, &ClientExchange::on_body);
+  for (const CURLoption data :
+       {CURLOPT_OPENSOCKETDATA, CURLOPT_PREREQDATA, CURLOPT_HEADERDATA, CURLOPT_WRITEDATA})
+    curl_easy_setopt(curl, data, &exchange);
+  // libcurl's own store ignores SSL_CERT_FILE and SSL_CERT_DIR, and is read again for each connection.
+  for (const CURLoption path : {CURLOPT_CAINFO, CURLOPT_CAPATH, CURLOPT_PROXY_CAINFO, CURLOPT_PROXY_CAPATH})
+    curl_easy_setopt(curl, path, nullptr);
+  curl_easy_setopt(curl, CURLOPT_SSL_CTX_FUNCTION, &prepare_tls);
+  curl_easy_setopt(curl, CURLOPT_SSL_CTX_DATA, authorities.get());
+  if (!options.server_key) return;
+  // A pin replaces the checks of chain, dates and name.
+  const std::string pin = "sha256//" + crypto::to_base64(*options.server_key);
+  if (curl_easy_setopt(curl, CURLOPT_PINNEDPUBLICKEY, pin.c_str()) != CURLE_OK) return;
+  curl_easy_setopt(curl, CURLOPT_SSL_VERIFYPEER, 0L);
+  curl_easy_setopt(curl, CURLOPT_SSL_VERIFYHOST, 0L);
 }
 
-ledger::Error HttpClient::State::timed_out(std::chrono::milliseconds timeout) const {
-  return ledger::error(Code::E_TIMEOUT,
-                       UserMessage("{} did not respond within {} ms", origin, timeout.count()));
-}
-
-// Sends and receives; connects first when there is no connection, and again when a kept one was closed.
-ledger::Result<void> HttpClient::State::begin(Exchange& exchange, std::chrono::milliseconds timeout,
-                                              bool header_only) {
-  exchange.parser = make_parser(exchange);
-  for (;;) {
-    const bool kept = stream != nullptr;
-    exchange.failure = Failure::kNone;
-    if (!kept) {
-      if (!run(connect(exchange), options.connect_timeout)) {
-        return ledger::error(Code::E_CONNECT, UserMessage("{}: no connection within {} ms", origin,
-                                                          options.connect_timeout.count()));
-      }
-      if (exchange.failure != Failure::kNone) return failed(exchange);
+// Unlike curl_easy_perform(), this times the response apart from the connection, and lets `on_piece` throw.
+CURLcode HttpClient::State::run(ClientExchange& exchange) {
+  if (!multi) multi.reset(curl_multi_init());
+  if (curl_multi_add_handle(multi.get(), exchange.handle.get()) != CURLM_OK) return CURLE_FAILED_INIT;
+  // Removal closes the connection if the response is incomplete.
+  const std::shared_ptr<CURL> added(exchange.handle.get(),
+                                    [&](CURL* curl) { curl_multi_remove_handle(multi.get(), curl); });
+  for (int count = 0; curl_multi_perform(multi.get(), &count) == CURLM_OK;) {
+    if (exchange.is_streaming() && std::exchange(exchange.has_piece, false)) {
+      const bool wants_more = (*exchange.on_piece)(exchange.reply.status, exchange.reply.body);
+      exchange.reply.body.clear();
+      if (!wants_more) return CURLE_OK;
+      exchange.restart_timer();
     }
-    const auto both = [](State* state, Exchange* what, bool only) -> asio::awaitable<void> {
-      co_await state->send(*what);
-      co_await state->receive(*what, only);
-      // Any number of 1xx responses may precede the final one (RFC 9110, 15.2).
-      while (what->failure == Failure::kNone && what->parser->get().result_int() / 100 == 1) {
-        what->parser = state->make_parser(*what);
-        co_await state->receive(*what, only);
-      }
-    };
-    if (!run(both(this, &exchange, header_only), timeout)) return timed_out(timeout);
-    if (exchange.failure == Failure::kNone) return {};
-    disconnect();
-    if (!kept || exchange.failure != Failure::kClosedEarly) return failed(exchange);
+    if (const CURLMsg* done = curl_multi_info_read(multi.get(), &count)) return done->data.result;
+    auto left = options.connect_timeout;
+    if (exchange.deadline)
+      left = std::chrono::ceil<decltype(left)>(*exchange.deadline - std::chrono::steady_clock::now());
+    if (left.count() <= 0) return CURLE_OPERATION_TIMEDOUT;
+    curl_multi_poll(multi.get(), nullptr, 0, static_cast<int>(left.count()), nullptr);
   }
+  return CURLE_OUT_OF_MEMORY;
 }
 
-HttpReply HttpClient::State::reply_of(ResponseParser& parser) {
-  HttpReply reply;
-  auto& message = parser.get();
-  reply.status = static_cast<std::uint16_t>(message.result_int());
-  for (const auto& field : message) {
-    std::string& value = reply.headers[lower_case(std::string_view(field.name_string()))];
-    if (!value.empty()) value += ", ";
-    value += std::string_view(field.value());
+ledger::Result<HttpReply> HttpClient::State::send(ClientExchange& exchange, std::string_view target,
+                                                  const HttpHeaders& headers) {
+  configure(exchange);
+  // In libcurl's notation, "Name;" sends an empty field, and "Name:" suppresses a default.
+  for (const auto& [name, value] : headers) exchange.add_field(name + (value.empty() ? ";" : ": " + value));
+  for (const char* field : {"Accept:", "Content-Type:", "Expect:"}) exchange.add_field(field);
+  exchange.add_field(std::string("Host: ").append(address.host_header));
+  curl_easy_setopt(exchange.handle.get(), CURLOPT_HTTPHEADER, exchange.fields.get());
+  curl_easy_setopt(exchange.handle.get(), CURLOPT_REQUEST_TARGET, std::string(target).c_str());
+  CURLcode code = run(exchange);
+  // libcurl resends when a kept connection closes, except during an upload.
+  if (code == CURLE_SEND_ERROR && exchange.dialled_port.empty() && exchange.header_bytes == 0)
+    code = run(exchange);
+  if (code != CURLE_OK || exchange.reply.status == 0) return failure(exchange, code);
+  return std::move(exchange.reply);
+}
+
+// A proxy's URL may contain a password. No message quotes it, or libcurl's text about it.
+ledger::Error HttpClient::State::failure(const ClientExchange& exchange, CURLcode code) const {
+  const auto number = [&](CURLINFO what) { return number_about(exchange.handle.get(), what); };
+  const auto failed = [&](const UserMessage& why, const char* field = "") {
+    return ledger::error(Code::E_CONNECT, UserMessage("{}: {}", origin, why), field);
+  };
+  const bool is_late = code == CURLE_OPERATION_TIMEDOUT;
+  if (code == CURLE_FILESIZE_EXCEEDED || exchange.reply.body.size() > options.body_bytes_max)
+    return too_large();
+  if (is_late && exchange.deadline)
+    return ledger::error(Code::E_TIMEOUT,
+                         UserMessage("{} did not respond within {} ms", origin, exchange.timeout.count()));
+  if (code == CURLE_COULDNT_RESOLVE_HOST) return failed("the host name cannot be resolved");
+  const int system = static_cast<int>(number(CURLINFO_OS_ERRNO));
+  const bool is_system =
+      system != 0 && (code == CURLE_COULDNT_CONNECT || code == CURLE_RECV_ERROR || code == CURLE_SEND_ERROR);
+  const std::string cause = is_system ? std::system_category().message(system) : curl_easy_strerror(code);
+  const long tunnel = number(CURLINFO_HTTP_CONNECTCODE);
+  if (tunnel == 407)
+    return failed("the proxy requires a valid login; set https_proxy to http://USER:PASSWORD@HOST:PORT",
+                  "proxy");
+  if (tunnel >= 300)
+    return failed(
+        UserMessage(
+            "the proxy refused the connection with HTTP {}; check the address, ask the proxy's operator "
+            "to allow it, or add {} to no_proxy",
+            tunnel, address.host),
+        "proxy");
+  // Before 8.7, libcurl does not report whether no_proxy applied.
+  const bool is_proxied =
+      !proxy.empty() && (exchange.dialled_port.empty() ? !is_late : exchange.dialled_port != address.port);
+  const bool is_socks_tunnel = proxy.starts_with("socks") &&
+                               (code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CONNECT_ERROR);
+  if (is_proxied && tunnel == 0 && !is_socks_tunnel && !exchange.deadline)
+    return failed(
+        UserMessage("cannot connect through the proxy ({}); correct https_proxy, or add {} to no_proxy",
+                    cause, address.host),
+        "proxy");
+  switch (code) {
+    case CURLE_OPERATION_TIMEDOUT:
+      return ledger::error(Code::E_CONNECT, UserMessage("{}: no connection within {} ms", origin,
+                                                        options.connect_timeout.count()));
+    case CURLE_PEER_FAILED_VERIFICATION:
+      return failed(certificate_fault(number(CURLINFO_SSL_VERIFYRESULT), address.host), "certificate");
+    case CURLE_SSL_PINNEDPUBKEYNOTMATCH:
+      return failed("the server's key does not match the expected key");
+    case CURLE_SSL_CONNECT_ERROR:
+      return failed(handshake_fault(exchange.reason), "tls");
+    case CURLE_OK:  // within the header
+    case CURLE_GOT_NOTHING:
+    case CURLE_PARTIAL_FILE:
+      return failed("the server closed the connection");
+    case CURLE_UNSUPPORTED_PROTOCOL:
+    case CURLE_WEIRD_SERVER_REPLY:
+    case CURLE_WRITE_ERROR:
+      return failed("the response is not valid HTTP; check the URL's scheme and port");
+    default:
+      return ledger::error(Code::E_CONNECT, UserMessage("{}: {}", origin, cause));
   }
-  reply.body = std::move(message.body());
-  return reply;
 }
 
 ledger::Result<HttpClient> HttpClient::make(HttpClientOptions options) {
-  auto address = parse_url(options.url);
-  if (address.has_error()) return address.error();
   auto state = std::make_unique<State>();
+  CIRCULA_TRY(state->address, parse_url(options.url));
   state->options = std::move(options);
-  state->address = std::move(*address);
   state->origin = (state->address.secure ? "https://" : "http://") + lower_case(state->address.host_header);
-  if (state->address.secure) state->prepare_tls();
+  state->proxy = proxy_for(state->address);
+  if (state->address.secure) X509_STORE_set_default_paths(state->authorities.get());
   return HttpClient(std::move(state));
 }
 
@@ -353,49 +352,25 @@ ledger::Result<HttpReply> HttpClient::post(std::string_view target, std::string_
 ledger::Result<HttpReply> HttpClient::request(std::string_view method, std::string_view target,
                                               std::string_view content_type, std::string_view body,
                                               const HttpHeaders& headers, std::chrono::milliseconds timeout) {
-  State::Exchange exchange;
-  exchange.bytes = state_->request_bytes(method, target, content_type, body, headers);
-  exchange.is_head = method == "HEAD";
-  if (auto done = state_->begin(exchange, timeout, false); done.has_error()) return done.error();
-  const bool keep = exchange.parser->get().keep_alive();
-  HttpReply reply = State::reply_of(*exchange.parser);
-  if (!keep) state_->disconnect();
-  return reply;
+  ClientExchange exchange{timeout, state_->options.body_bytes_max};
+  CURL* curl = exchange.handle.get();
+  curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, std::string(method).c_str());
+  if (method == "HEAD")
+    curl_easy_setopt(curl, CURLOPT_NOBODY, 1L);
+  else
+    curl_easy_setopt(curl, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(exchange.body_bytes_max));
+  if (method != "GET" && method != "HEAD") {
+    curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(body.size()));
+    curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body.empty() ? "" : body.data());  // null would read stdin
+  }
+  if (!content_type.empty()) exchange.add_field("Content-Type: " + std::string(content_type));
+  return state_->send(exchange, target, headers);
 }
 
 ledger::Result<HttpReply> HttpClient::download(std::string_view target, const HttpHeaders& headers,
                                                const OnPiece& on_piece) {
-  State::Exchange exchange;
-  exchange.bytes = state_->request_bytes("GET", target, "", "", headers);
-  exchange.is_stream = true;
-  const auto timeout = state_->options.timeout;
-  if (auto done = state_->begin(exchange, timeout, true); done.has_error()) return done.error();
-  ResponseParser& parser = *exchange.parser;
-  std::string& body = parser.get().body();
-  const auto status = static_cast<std::uint16_t>(parser.get().result_int());
-  bool more = true;
-  while (more) {
-    if (status == 200 || status == 206) {
-      more = on_piece(status, body);
-      body.clear();
-    }
-    if (!more || parser.is_done()) break;
-    if (body.size() > state_->options.body_bytes_max) {
-      exchange.failure = State::Failure::kTooLarge;
-      state_->disconnect();
-      return state_->failed(exchange);
-    }
-    // Once the header is done, "header only" returns after each piece of the body.
-    if (!state_->run(state_->receive(exchange, true), timeout)) return state_->timed_out(timeout);
-    if (exchange.failure != State::Failure::kNone) {
-      state_->disconnect();
-      return state_->failed(exchange);
-    }
-  }
-  const bool keep = parser.is_done() && parser.get().keep_alive();
-  HttpReply reply = State::reply_of(parser);
-  if (!keep) state_->disconnect();
-  return reply;
+  ClientExchange exchange{state_->options.timeout, state_->options.body_bytes_max, &on_piece};
+  return state_->send(exchange, target, headers);
 }
 
 ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const HttpHeaders& headers,
@@ -409,9 +384,7 @@ ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const Http
     return more && rest.size() <= state_->options.body_bytes_max;
   });
   if (!more || rest.size() <= state_->options.body_bytes_max) return reply;
-  State::Exchange exchange;
-  exchange.failure = State::Failure::kTooLarge;
-  return state_->failed(exchange);
+  return state_->too_large();
 }
 
 }  // namespace circula::node

@@ -1,13 +1,12 @@
 #include "node/http/http_server.h"
 
-#include <openssl/ssl.h>
-
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
 
 #include "node/http/http_server_state.h"
+#include "node/http/public_tls.h"
 #include "node/runtime/coroutine.h"
 #include "node/runtime/worker.h"
 
@@ -27,7 +26,7 @@ ledger::Error bad_config(UserMessage why) { return ledger::error(ledger::Code::E
 
 ledger::Result<asio::ssl::context> tls_context(const HttpTls& tls) {
   asio::ssl::context context(asio::ssl::context::tls_server);
-  SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
+  restrict_public_tls(context.native_handle());
   boost::system::error_code failed;
   context.use_certificate_chain(asio::buffer(tls.certificate_chain), failed);
   if (failed) return bad_config(UserMessage("the TLS certificate cannot be read: {}", failed.message()));

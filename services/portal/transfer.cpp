@@ -1,9 +1,9 @@
 #include "services/portal/transfer.h"
 
-#include <curl/curl.h>
 #include <boost/algorithm/string.hpp>
 
 #include "ledger/values/text.h"
+#include "node/http/curl_handle.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -11,17 +11,10 @@ namespace {
 constexpr long kConnectSeconds = 10, kTransferSeconds = 30;
 constexpr std::size_t kAnswerBytesMax = 16'384;
 
-using CurlList = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
+using node::CurlList, node::number_about;
 
 CurlList list_with(const std::string& item) {
   return {curl_slist_append(nullptr, item.c_str()), &curl_slist_free_all};
-}
-
-CURL* new_handle() {
-  [[maybe_unused]] static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
-  CURL* handle = curl_easy_init();
-  if (handle == nullptr) throw std::bad_alloc();
-  return handle;
 }
 
 int report_stopping(void* is_stopping, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
@@ -63,16 +56,10 @@ SendFailure mail_failure(CURLcode code, long reply, bool was_sent, const std::st
   return {"the portal cannot use its mail server", was_sent && reply < 400, kServer, detail};
 }
 
-long number_about(CURL* handle, CURLINFO what) {
-  long number = 0;
-  curl_easy_getinfo(handle, what, &number);
-  return number;
-}
-
 }  // namespace
 
 Transfer::Transfer(const std::atomic<bool>& is_stopping)
-    : is_stopping_(is_stopping), handle_(new_handle(), &curl_easy_cleanup) {}
+    : is_stopping_(is_stopping), handle_(node::new_curl_handle()) {}
 
 void Transfer::prepare(const std::string& url, const char* protocols, const std::string& ca_file,
                        bool is_loopback) {

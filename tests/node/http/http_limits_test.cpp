@@ -86,7 +86,9 @@ TEST_F(HttpServerTest, bounds_the_memory_of_all_large_answers_together) {
   const HttpReply got = client().post("/echo", "", std::string(110'000, 'b')).value();
   EXPECT_EQ(got.status, 503);
   EXPECT_NE(got.body.find("E_CONNECTIONS"), std::string::npos);
-  EXPECT_EQ(client().post("/echo", "", std::string(90'000, 'b')).value().status, 200);
+  // Another thread may not have released the first response yet.
+  EXPECT_TRUE(
+      eventually([&] { return client().post("/echo", "", std::string(90'000, 'b'))->status == 200; }));
 }
 
 TEST_F(HttpServerTest, refuses_malformed_requests_once_and_closes) {
