@@ -1,4 +1,4 @@
-// A small synchronous HTTP/1.1 client for the command line and the load generator.
+// A synchronous HTTP/1.1 client on libcurl. HTTPS honours https_proxy and no_proxy.
 //
 // One connection at a time, kept alive and used again. When a kept connection turns out to be closed before
 // a byte of the answer came, the request is sent once more on a new one: every request of the API may be
@@ -47,6 +47,7 @@ class HttpClient {
   ~HttpClient();
 
   // Any status is a reply. E_CONNECT when nobody answers or the connection breaks, E_TIMEOUT.
+  // If an E_CONNECT has the field "certificate", "tls" or "proxy", its detail includes the fix.
   [[nodiscard]] ledger::Result<HttpReply> get(std::string_view target, const HttpHeaders& headers = {});
   [[nodiscard]] ledger::Result<HttpReply> post(std::string_view target, std::string_view content_type,
                                                std::string_view body, const HttpHeaders& headers = {});

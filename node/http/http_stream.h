@@ -1,4 +1,4 @@
-// A connected byte stream, plain or TLS, behind one interface, so that server and client are written once
+// A connected byte stream, plain or TLS, behind one interface, so that the server is written once
 // and Asio's TLS templates are instantiated once. Used by http_*.cpp only.
 #pragma once
 
