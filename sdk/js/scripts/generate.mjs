@@ -1,6 +1,6 @@
 // Writes src/generated/messages.ts: every message of the .proto files as a TypeScript type and as the table by which
 // wire/message.ts reads and writes it; and which message each record, effect and subject has, out of the tables of
-// docs/reference/formats.md; and what the key of a subject may be.
+// definitions/ledger_types.json; and what the key of a subject may be.
 // @ts-check
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -117,60 +117,29 @@ ${rows.join("\n")}
 `;
 }
 
-// "| 6 ASSET_REGISTER | [`AssetRegister`](…); version 2: [`TitleApplication`](…) | 601 `AssetRegistered`; … |"
-const formats = readFileSync(join(root, "docs/reference/formats.md"), "utf8");
-const records = [];
-const bodyNames = [];
-const effects = [...formats.matchAll(/^\| built-in \|\s*\| (.+) \|$/gm)].flatMap(effectsOf);
-for (const row of formats.matchAll(/^\| (\d+) ([A-Z_]+) \| (.+?) \| (.+?) \|$/gm)) {
-  const [, number, name, bodies = "", told = ""] = row;
-  for (const part of bodies.split("; ")) {
-    const body = /\[`(\w+)`\]/.exec(part)?.[1];
-    const version = /version (\d+)/.exec(part)?.[1] ?? "1";
-    if (!body) continue;
-    bodyNames.push(`"${body}"`);
-    records.push(`  { type: ${number}, version: ${version}, name: "${name}", body: ${known(body)} },`);
-  }
-  effects.push(...effectsOf([told, told]));
-}
-if (records.length === 0 || effects.length === 0)
-  throw new Error("docs/reference/formats.md has no table of records any more");
+/**
+ * @type {{
+ *   records?: [type: number, version: number, name: string, body: string][],
+ *   effects?: [type: number, message: string][],
+ *   subjects?: [keyPrefix: string, keyParts: number, message: string][],
+ * }[]}
+ */
+const families = JSON.parse(readFileSync(join(root, "definitions/ledger_types.json"), "utf8"));
+const records = families.flatMap(({ records = [] }) => records).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+const effects = families.flatMap(({ effects = [] }) => effects).sort((a, b) => a[0] - b[0]);
+const states = families.flatMap(({ subjects = [] }) => subjects).sort((a, b) => a[1] - b[1]);
 
-/** @param {ArrayLike<string>} match */
-function effectsOf(match) {
-  return [...(match[1] ?? "").matchAll(/(\d+) `(\w+)`/g)].map(
-    ([, number, name = ""]) => `  ${number}: ${known(name)},`,
-  );
-}
-
-// "| 6 | `agreement/<id>`; `agreement/<id>/<version>` | `AgreementState`; `AgreementVersionState` |"
 // CIRCULA_SUBJECT(kAgreement, 6, agreement, kEverybody, "i in", kAgreement)
-const forms = new Map(
-  [
-    ...readFileSync(join(root, "ledger/format/subject_kinds.inc"), "utf8").matchAll(
-      /^CIRCULA_SUBJECT\(\w+, (\d+), \w+, \w+, "([a-z ]+)", \S+\)$/gm,
-    ),
-  ].map(([, number, letters = ""]) => [number, letters.split(" ")]),
+const kinds = readFileSync(join(root, "ledger/format/subject_kinds.inc"), "utf8").matchAll(
+  /^CIRCULA_SUBJECT\(\w+, (\d+), (\w+), \w+, "([a-z ]+)", \S+\)$/gm,
 );
-const subjects = [];
-for (const [, number, keys = "", fields = ""] of formats.matchAll(
-  /^\| (\d+) \| (`[a-z_]+\/.+?) \| (.+?) \|$/gm,
-)) {
-  const name = /^`([a-z_]+)\//.exec(keys)?.[1];
-  const messages = [...fields.matchAll(/`(\w+)`/g)].map(([, message = ""]) => known(message));
-  const form = forms.get(number);
-  if (!form) throw new Error(`subject_kinds.inc has no kind ${number}`);
-  const parts = [`number: ${number}`, `name: "${name}"`, `forms: ${JSON.stringify(form)}`];
-  if (!keys.includes("<")) parts.push(`keys: ${JSON.stringify(keys.match(/(?<=`)[a-z_/]+(?=`)/g))}`);
-  subjects.push(`  { ${parts.join(", ")}, fields: [${messages.join(", ")}] },`);
-}
-if (subjects.length === 0) throw new Error("docs/reference/formats.md has no table of subjects any more");
-
-/** @param {string} name */
-function known(name) {
-  if (!types.has(name)) throw new Error(`docs/reference/formats.md names ${name}, which no .proto file has`);
-  return name;
-}
+const subjects = Array.from(kinds, ([, number, name, forms = ""]) => {
+  const rows = states.filter(([prefix]) => prefix.startsWith(`${name}/`));
+  const keys = rows.map(([prefix]) => prefix);
+  const parts = [`number: ${number}`, `name: "${name}"`, `forms: ${JSON.stringify(forms.split(" "))}`];
+  if (!keys.includes(`${name}/`)) parts.push(`keys: ${JSON.stringify(keys)}`);
+  return `  { ${parts.join(", ")}, fields: [${rows.map(([, , message]) => message).join(", ")}] },`;
+});
 
 const enums = [...types.values()].flatMap((type) => (type instanceof protobuf.Enum ? enumText(type) : []));
 const bodies = [...types.values()].flatMap((type) =>
@@ -179,19 +148,19 @@ const bodies = [...types.values()].flatMap((type) =>
 mkdirSync(dirname(output), { recursive: true });
 writeFileSync(
   output,
-  `// Made by scripts/generate.mjs out of the .proto files and docs/reference/formats.md.
+  `// Made by scripts/generate.mjs out of the .proto files and definitions/ledger_types.json.
 import type { EnumType, MessageType } from "../wire/message.ts";
 
 ${[...enums, ...bodies].join("\n")}
 /** The body of each type and version of a record. */
 export const recordTypes = [
-${records.join("\n")}
+${records.map(([type, version, name, body]) => `  { type: ${type}, version: ${version}, name: "${name}", body: ${body} },`).join("\n")}
 ] as const;
-export type RecordBodyName = ${bodyNames.join(" | ")};
+export type RecordBodyName = ${records.map(([, , , body]) => `"${body}"`).join(" | ")};
 
 /** What an effect of each type says. */
 export const effectTypes: { readonly [type: number]: MessageType<object> } = {
-${effects.join("\n")}
+${effects.map(([type, message]) => `  ${type}: ${message},`).join("\n")}
 };
 
 export interface SubjectKind {
@@ -199,7 +168,7 @@ export interface SubjectKind {
   readonly name: string;
   /** What may follow in a key, a letter for each part (ledger/format/subject_key.cpp). */
   readonly forms: readonly string[];
-  /** Where these are all there are. */
+  /** Of a kind with fixed keys. "config/faults" also covers the keys below it. */
   readonly keys?: readonly string[];
   /** What their states hold: one message, or one for each of the keys or forms. */
   readonly fields: readonly MessageType<object>[];

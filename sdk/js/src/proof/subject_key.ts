@@ -72,5 +72,6 @@ export function stateTypeOf(key: string): MessageType<object> | undefined {
   const kind = kindOfKey(key);
   if (!kind) return undefined;
   const { fields, keys } = kind;
-  return fields.length === 1 ? fields[0] : fields[keys ? keys.indexOf(key) : formOf(kind, key)];
+  if (keys) return fields[keys.indexOf(key.startsWith("config/faults/") ? "config/faults" : key)];
+  return fields[fields.length === 1 ? 0 : formOf(kind, key)];
 }
