@@ -1,12 +1,14 @@
 // A program that was written against a release finds every value that it imports.
 import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import ts from "typescript";
 import { expect, it } from "vitest";
 
 const root = new URL("../../../", import.meta.url);
 const released = new URL("../shared/released/", root);
 const readJson = (path: string) => JSON.parse(readFileSync(new URL(path, root), "utf8"));
 const entryPoints: Record<string, { default: string }> = readJson("package.json").exports;
-// The exports of 0.4.0 by subpath. A release's own list covers only the main entry point.
+// The public values by subpath. A release's own list covers only the main entry point.
 const subpaths: Record<string, string[]> = readJson("sdk/js/tests/released_exports.json");
 
 const modules = new Map<string, Record<string, unknown>>();
@@ -30,6 +32,21 @@ it.skipIf(!existsSync(released)).each([
 
 it.each(Object.entries(subpaths))("keeps the released exports of %s", (subpath, names) => {
   expect(missing(subpath, names)).toEqual([]);
+});
+
+// These entry points use `export *`. Put a new private name into a module that their index.ts does not list.
+it.each(Object.entries(subpaths))("exports only the listed values and types from %s", (subpath, values) => {
+  const path = fileURLToPath(new URL(`sdk/js/src/${subpath}/index.ts`, root));
+  const program = ts.createProgram([path], { module: ts.ModuleKind.Preserve, noLib: true, types: [] });
+  const checker = program.getTypeChecker();
+  const module = checker.getSymbolAtLocation(program.getSourceFile(path) as ts.SourceFile) as ts.Symbol;
+  const types: string[] = readJson("sdk/js/tests/released_types.json")[subpath];
+  expect(
+    checker
+      .getExportsOfModule(module)
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual([...values, ...types].sort());
 });
 
 it("has a list of exports for every entry point", () => {
