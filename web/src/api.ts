@@ -1,6 +1,6 @@
 // Binds the SDK's client to the web UI's node, and converts its errors for display.
 
-import { type LedgerNode, NodeProblem, request } from "circula";
+import { checkAmounts, type LedgerNode, NodeProblem, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { nodeUrl, pinnedChainId } from "./connection.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
@@ -72,6 +72,7 @@ export async function ask<Answer>(path: string, options: Options = {}): Promise<
   const answer = await response.json().catch(() => {
     throw new ApiProblem(notTheNode(response));
   });
+  checkAmounts(answer);
   if (answer?.incomplete === true && options.signal) incompleteLoads.add(options.signal);
   return answer;
 }

@@ -1,5 +1,6 @@
 // What a page asks for, from the question to the answer or the problem.
 
+import { LedgerError } from "circula";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { ApiProblem, incompleteLoads } from "./api.ts";
 import type { ProblemDetails } from "./api_types.ts";
@@ -74,8 +75,12 @@ export function useLoaded<Value>(
           if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal), isIncomplete });
         } catch (fault) {
           if (stop.signal.aborted) return;
-          if (!(fault instanceof ApiProblem)) throw fault;
-          setState((before) => ({ ...before, problem: fault.problem }));
+          let problem: ProblemDetails;
+          if (fault instanceof ApiProblem) problem = fault.problem;
+          else if (fault instanceof LedgerError && fault.code === "E_FORMAT")
+            problem = { code: fault.code, status: 0, title: "Invalid format", detail: fault.message };
+          else throw fault;
+          setState((before) => ({ ...before, problem }));
         }
       }
       if (everyMs && !stop.signal.aborted) next = setTimeout(turn, everyMs, true);

@@ -42,4 +42,13 @@ describePages("balance", (pages) => {
     expect(await page.getByRole("row", { name: "west" }).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
+
+  test("shows an error for a malformed balance", async () => {
+    const page = await pages.open("#/sign-in/abc?next=%23/balance", {
+      "/v1/status": status,
+      "/v1/whoami": { oid: "us", name: "Tide Analytics", kinds: ["buyer"] },
+      "/v1/related": { subjects: [account("avail/us@north/CNY", "")] },
+    });
+    await page.getByText('expected an amount in the response, found ""').waitFor();
+  });
 });

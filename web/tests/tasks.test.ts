@@ -68,6 +68,12 @@ test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedAct
   },
 );
 
+test.each(["hold", "settle", "sign_contract", "pay_clearing"])("%s requires an amount", (action) => {
+  const next = task(action, [], undefined, { milestone: 1 });
+  const item = toTask({ ...subject(`contract/${id}`, { milestones: [] }), tasks: [next] }, next, reader);
+  expect(() => responsesTo({ ...item, nowMs, rules: 3 })).toThrow("expected an amount");
+});
+
 test("a hold outlasts the last due date by the acceptance period and five days", () => {
   expect(responses("hold")[0]?.fixed).toEqual({
     "place.contract": id,
@@ -81,7 +87,7 @@ test("a contract's defaults follow the order, the product and the listing", () =
   const next = task("sign_contract", []);
   const defaults = (day: string, quantity: number, extras: Pick<Item, "ordered" | "details">) => {
     const order = toTask(
-      { ...subject("order/or-1", { quantity, currency: "CNY" }), tasks: [next] },
+      { ...subject("order/or-1", { quantity, currency: "CNY", total_minor: "100" }), tasks: [next] },
       next,
       reader,
     );

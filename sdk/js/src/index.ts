@@ -1,3 +1,4 @@
+export { checkAmounts, requiredAmount } from "./client/amounts.ts";
 export type * from "./client/answers.ts";
 export {
   type ApprovalProgress,

@@ -1,4 +1,4 @@
-import type { Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
 import { ask } from "../api.ts";
 import type { Who } from "../api_types.ts";
 import { subjectFields } from "../ledger/queries.ts";
@@ -19,7 +19,7 @@ export interface Pricing {
 export async function loadPricing(id: string, signal: AbortSignal): Promise<Pricing | undefined> {
   const order = /^or-\w+$/.test(id) && (await subjectFields<Shape<"OrderState">>(`order/${id}`, signal));
   if (!order) return undefined;
-  const { currency = "", buyer = "", seller, exchange, status, total_minor = "0" } = order;
+  const { currency = "", buyer = "", seller, exchange, status, total_minor } = order;
   const [{ oid }, listing, contract] = await Promise.all([
     ask<Who>("/v1/whoami", { signal }),
     subjectFields<Shape<"ListingState">>(`listing/${order.listing}`, signal),
@@ -35,7 +35,7 @@ export async function loadPricing(id: string, signal: AbortSignal): Promise<Pric
   const side = oid === buyer ? "buyer" : isSeller ? "seller" : undefined;
   return {
     currency,
-    totalMinor: contract?.total_minor ?? total_minor,
+    totalMinor: String(requiredAmount(contract ?? order, "total_minor")),
     buyer,
     listing: order.listing ?? "",
     contract: order.contract || undefined,

@@ -1,6 +1,6 @@
 // Finds this ledger's portals, and sends requests to them. A portal is optional, and may be down.
 
-import { request, type Shape } from "circula";
+import { checkAmounts, request, type Shape } from "circula";
 import { ApiProblem, answerTimeoutMs, ask, hasCode, nodeAt, problemOf } from "../api.ts";
 import type { Status, Subject, Who } from "../api_types.ts";
 import { imported } from "../components/lazy.tsx";
@@ -103,9 +103,11 @@ export async function askPortal<Answer>(
 ): Promise<Answer> {
   const response = await fetchFromPortal(portal, path, options);
   if (response.status === 204) return undefined as Answer;
-  return response.json().catch(() => {
+  const answer = await response.json().catch(() => {
     throw noPortal();
   });
+  checkAmounts(answer);
+  return answer;
 }
 
 /** Renewing these cannot help, as when the computer's clock is wrong, and a page that polls would do so each time. */

@@ -2,6 +2,7 @@
 // After any other failure the caller decides whether to send the request again.
 import type { Code } from "../values/problem.ts";
 import { LedgerError } from "../values/problem.ts";
+import { checkAmounts } from "./amounts.ts";
 import type { Problem } from "./answers.ts";
 import { fetchWithRetries } from "./retry.ts";
 
@@ -50,9 +51,11 @@ export class NodeProblem extends LedgerError {
 export async function ask<Answer>(node: LedgerNode, path: string, question: Question = {}): Promise<Answer> {
   const text = await askText(node, path, question);
   try {
-    return JSON.parse(text || "null");
-  } catch {
-    throw unexpected(node, path);
+    const answer = JSON.parse(text || "null");
+    checkAmounts(answer);
+    return answer;
+  } catch (fault) {
+    throw fault instanceof LedgerError ? fault : unexpected(node, path);
   }
 }
 

@@ -107,6 +107,8 @@ export function* operationReportSteps(id: Uint8Array, year: number): Steps<Opera
     const facts = yield [key, question];
     if (facts.block.time_ms < provenMs) provenMs = facts.block.time_ms;
     const found = question.ask === "value" ? facts.value : facts.events.at(-1);
+    if (found && !found.content.type && type.name === OperationYearState.name)
+      throw new LedgerError("E_PROOF", `cannot decode the amounts of ${key}`);
     return found && contentAs(type, found.content);
   }
   function* party(oid: string): Steps<Named> {

@@ -1,4 +1,12 @@
-import { accountDigest, DataDigest, fromHex, referenceForm, type Shape, toView } from "circula";
+import {
+  accountDigest,
+  DataDigest,
+  fromHex,
+  referenceForm,
+  requiredAmount,
+  type Shape,
+  toView,
+} from "circula";
 import { homeExchange, lookUp } from "../lookup.ts";
 import { ownExchanges, payoutAccounts } from "../sources.ts";
 import { words } from "../words.ts";
@@ -58,9 +66,9 @@ export const moneyAdapters: Adapters = {
     inputs: () => ({ oid: prominent, amount_minor: prominent }),
     prefill: lookUp<object>,
     async complete(body) {
-      const { oid, amount_minor = 0 } = await body.state<Shape<"DepositState">>("deposit");
-      await body.fill("oid", () => oid);
-      await body.fill("amount_minor", () => BigInt(amount_minor));
+      const deposit = await body.state<Shape<"DepositState">>("deposit");
+      await body.fill("oid", () => deposit.oid);
+      await body.fill("amount_minor", () => requiredAmount(deposit, "amount_minor"));
     },
   },
   "payout order": withListedAccount("order"),

@@ -1,4 +1,4 @@
-import { connectorPath, type JsonObject, type Shape } from "circula";
+import { connectorPath, type JsonObject, requiredAmount, type Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
@@ -124,12 +124,15 @@ export const tradeAdapters: Adapters = {
     inputs: () => ({ price_version: computed, total_minor: computed, ...budgetInputs() }),
     prefill: async (id) => ({ metered: await hasTariff(id) }),
     async complete(body) {
-      const { product, price_version, price_minor = 0 } = await body.state<Shape<"ListingState">>("listing");
-      await body.fill("price_version", () => price_version);
+      const listing = await body.state<Shape<"ListingState">>("listing");
+      await body.fill("price_version", () => listing.price_version);
       if (body.text("budget")) body.set("total_minor", BigInt(body.text("budget")));
-      if (publicPurposes.includes(body.text("purpose")) && (await lookUp(`operated/${product}`)))
+      if (publicPurposes.includes(body.text("purpose")) && (await lookUp(`operated/${listing.product}`)))
         body.set("total_minor", 0n);
-      await body.fill("total_minor", () => BigInt(price_minor) * BigInt(body.text("quantity") || 1));
+      await body.fill(
+        "total_minor",
+        () => requiredAmount(listing, "price_minor") * BigInt(body.text("quantity") || 1),
+      );
     },
   },
   contract: {

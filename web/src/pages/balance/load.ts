@@ -1,5 +1,5 @@
 // A member's funds, by exchange and currency.
-import type { Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
 import { relatedTo, subjectFields } from "../../ledger/queries.ts";
 import type { AccountAt } from "./address.ts";
@@ -35,8 +35,10 @@ export async function ownAccounts(oid: string, signal: AbortSignal): Promise<Mem
 export const availableKey = (oid: string, { exchange, currency }: AccountAt) =>
   `account/avail/${oid}@${exchange}/${currency}`;
 
-export const availableFunds = async (oid: string, at: AccountAt, signal: AbortSignal) =>
-  BigInt((await subjectFields<Shape<"AccountState">>(availableKey(oid, at), signal))?.balance_minor ?? 0);
+export async function availableFunds(oid: string, at: AccountAt, signal: AbortSignal) {
+  const account = await subjectFields<Shape<"AccountState">>(availableKey(oid, at), signal);
+  return account ? requiredAmount(account, "balance_minor") : 0n;
+}
 
 export async function loadFunds(oid: string, signal: AbortSignal) {
   const [accounts, holds, payouts] = await Promise.all([

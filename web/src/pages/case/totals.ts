@@ -1,5 +1,6 @@
 // Lists and adds up the amounts that the ledger posted for a case. No share is computed here.
 
+import { requiredAmount } from "circula";
 import type { CaseMoney, GuaranteePosting, Sale } from "./money.ts";
 
 export interface Payment {
@@ -75,12 +76,10 @@ export function recipientsOf({ sales, guarantees }: Postings): Recipient[] {
     recipients.set(oid + currency, sums);
   };
   for (const { contract, splits } of sales) {
-    for (const { payee, amount_minor = 0, refunded_minor = 0 } of splits.flatMap(
-      ({ fields }) => fields.lines,
-    )) {
-      if (!payee) continue; // a royalty, which has its own split
-      add(payee, contract.currency, "sale", BigInt(amount_minor));
-      add(payee, contract.currency, "refund", -BigInt(refunded_minor));
+    for (const line of splits.flatMap(({ fields }) => fields.lines)) {
+      if (!line.payee) continue; // a royalty, which has its own split
+      add(line.payee, contract.currency, "sale", requiredAmount(line, "amount_minor"));
+      add(line.payee, contract.currency, "refund", -requiredAmount(line, "refunded_minor"));
     }
   }
   for (const { from, to, currency, minor } of guaranteePayments(guarantees)) {

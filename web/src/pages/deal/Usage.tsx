@@ -1,4 +1,4 @@
-import type { Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
 import { count, figure, titleWithUnit } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
@@ -13,7 +13,9 @@ const withNote = (value: string, note: string | false) => [value, note && <div c
 const costOf = ({ status, usage, bill }: Month) =>
   status === "terminated"
     ? 0n
-    : BigInt(bill?.fields.amount_minor ?? usage.fields.seller_count?.cost_minor ?? 0);
+    : bill
+      ? requiredAmount(bill.fields, "amount_minor")
+      : BigInt(usage.fields.seller_count?.cost_minor ?? 0);
 
 export function Usage({ of: { months, tariff }, currency }: { of: Metering; currency: string }) {
   const say = words();
@@ -36,8 +38,8 @@ export function Usage({ of: { months, tariff }, currency }: { of: Metering; curr
       title: titleWithUnit(say.budgetLeft, currency),
       figures: true,
       show: (row) => {
-        const { budget_minor = 0, remaining_units = 0 } = row.usage.fields;
-        const left = figure(BigInt(budget_minor) - costOf(row), currency);
+        const { remaining_units = 0 } = row.usage.fields;
+        const left = figure(requiredAmount(row.usage.fields, "budget_minor") - costOf(row), currency);
         return withNote(left, row.status === "delivering" && say.callsLeft(count(remaining_units)));
       },
     },

@@ -1,3 +1,4 @@
+import { requiredAmount } from "circula";
 import { imported } from "../../components/lazy.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { type Dispute, disputeAbout } from "../../ledger/deal/disputed.ts";
@@ -34,8 +35,8 @@ export async function dealTasks(
     const account = accounts.find(
       ({ subject }) => subject === availableKey(reader ?? "", { exchange, currency }),
     );
-    const missing =
-      BigInt(milestones?.[milestone - 1]?.amount_minor ?? 0) - BigInt(account?.fields.balance_minor ?? 0);
+    const required = requiredAmount(milestones?.[milestone - 1], "amount_minor");
+    const missing = required - (account ? BigInt(account.fields.balance_minor) : 0n);
     return missing > 0n ? addFundsAddress({ exchange, currency }, missing) : undefined;
   };
   const tasks = subjects

@@ -1,5 +1,5 @@
 // What accounts, holds and contracts were before a moment: the end of a month, or the present.
-import type { Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import type { Contract, Milestone } from "../../ledger/deal/contract.ts";
@@ -40,7 +40,7 @@ export async function heldBefore(
   endMs: number,
   signal: AbortSignal,
 ): Promise<bigint> {
-  const amount = BigInt(fields.amount_minor ?? 0);
+  const amount = requiredAmount(fields, "amount_minor");
   if (Number(last.time_ms) < endMs) return fields.status === "live" ? amount : 0n;
   const history = await historyOf<{ amount_minor?: string }>(subject, signal);
   const before = (history?.rows ?? []).filter(({ time_ms }) => Number(time_ms) < endMs);

@@ -12,7 +12,7 @@ import type { OperationPage, YearRow } from "./load.ts";
 import { words } from "./words.ts";
 
 const incomeOf = ({ totals }: YearRow) =>
-  BigInt(totals?.fields.settled_minor ?? 0) - BigInt(totals?.fields.refunded_minor ?? 0);
+  totals ? BigInt(totals.fields.settled_minor) - BigInt(totals.fields.refunded_minor) : 0n;
 const capOf = ({ totals }: YearRow) => totals?.fields.revenue_cap?.cap_minor;
 
 function usedShare(row: YearRow) {

@@ -1,4 +1,4 @@
-import type { Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
 import { ledgerTime, relatedTo, subjectFields } from "../../ledger/queries.ts";
 
 export interface PayeeAccount {
@@ -32,7 +32,7 @@ export async function loadPayoutContext(
     `${payout.payee}@${payout.exchange}/${payout.currency}` === key &&
     Number(payout.ordered_at_s) > nowMs / 1000 - 86_400;
   return {
-    availableMinor: BigInt(available?.balance_minor ?? 0),
+    availableMinor: available ? requiredAmount(available, "balance_minor") : 0n,
     bankAccounts: registered?.accounts?.filter(({ status }) => status === "confirmed") ?? [],
     recent: payouts.map(({ fields }) => fields).filter(isRecent),
   };

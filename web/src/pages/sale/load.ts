@@ -86,7 +86,7 @@ async function refundsOf(
       return proven?.subject === key ? proven : undefined;
     }),
   );
-  if (nodes.includes(undefined)) return undefined;
+  if (nodes.includes(undefined) || events.some(({ fields }) => !fields)) return undefined;
   const refunds = events.slice(1).map(({ index, fields: { amount_minor = 0 } = {} }) => ({
     ms: rows.find((row) => row.index === index)?.time_ms ?? "",
     amountMinor: String(amount_minor),

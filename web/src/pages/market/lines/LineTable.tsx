@@ -1,3 +1,4 @@
+import { requiredAmount } from "circula";
 import { figure } from "../../../amount.ts";
 import { type Column, Table } from "../../../components/Table.tsx";
 import { anyExchange } from "./address.ts";
@@ -41,5 +42,5 @@ const isOnePlace = (exchange = anyExchange) => exchange !== anyExchange && !exch
 export const currencyOf = ({ of }: Lines) => of ?? "CNY";
 
 export function sumOfSales(sales: readonly Line<unknown>[]): bigint {
-  return sales.reduce((sum, { value_minor = "0" }) => sum + BigInt(value_minor), 0n);
+  return sales.reduce((sum, sale) => sum + requiredAmount(sale, "value_minor"), 0n);
 }

@@ -1,6 +1,6 @@
 // What stands in the columns of each list. Rows are as they are today; only what they counted as is of the month asked for.
 
-import { plainAmount, type Shape } from "circula";
+import { plainAmount, requiredAmount, type Shape } from "circula";
 import { to } from "../../../address.ts";
 import { figure, moneyWithCode } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
@@ -161,8 +161,10 @@ export function saleColumns(
       title: roles ? say.income(currency) : say.amount(currency),
       heading: csvHeadings().marketLines[roles ? "income" : "amount"](currency),
       figures: true,
-      show: ({ id, value_minor = "0" }) => <a href={to("sale", id)}>{figure(value_minor, currency)}</a>,
-      csv: ({ value_minor = "0" }) => plainAmount(BigInt(value_minor), currency),
+      show: (sale) => (
+        <a href={to("sale", sale.id)}>{figure(requiredAmount(sale, "value_minor"), currency)}</a>
+      ),
+      csv: (sale) => plainAmount(requiredAmount(sale, "value_minor"), currency),
     },
   ];
 }

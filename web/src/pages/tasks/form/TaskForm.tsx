@@ -1,4 +1,4 @@
-import { TitleRequestState } from "circula";
+import { requiredAmount, TitleRequestState } from "circula";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { readAddress, to } from "../../../address.ts";
@@ -198,7 +198,8 @@ function debitsOf(items: readonly Item[]) {
   for (const item of items) {
     const at = stateOf(item, "contract");
     if (!at || item.availableMinor === undefined) continue;
-    const required = (debits.get(at.exchange + at.currency)?.required ?? 0n) + BigInt(item.amountMinor ?? 0);
+    const required =
+      (debits.get(at.exchange + at.currency)?.required ?? 0n) + requiredAmount(item, "amountMinor");
     debits.set(at.exchange + at.currency, { at, required, available: item.availableMinor });
   }
   return [...debits.values()];

@@ -1,16 +1,16 @@
-import { plainAmount } from "circula";
+import { plainAmount, requiredAmount } from "circula";
 import type { Responder } from "./response.ts";
 
 const report =
   (operation: "paid" | "received"): Responder =>
-  ({ id, payment, amountMinor = "0", currency }) => [
+  ({ id, payment, currency, ...item }) => [
     {
       kind: `clearing ${operation}`,
       fixed: {
         [`${operation}.cycle`]: id,
         [`${operation}.from`]: payment?.from,
         [`${operation}.to`]: payment?.to,
-        [`${operation}.amount_minor`]: plainAmount(BigInt(amountMinor), currency),
+        [`${operation}.amount_minor`]: plainAmount(requiredAmount(item, "amountMinor"), currency),
       },
       each: [`${operation}.bank_reference`],
     },

@@ -1,6 +1,6 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
 
-import { plainAmount, type Shape } from "circula";
+import { plainAmount, requiredAmount, type Shape } from "circula";
 import type { Values } from "../../../forms/model.ts";
 import { holdExpiry } from "../../../ledger/deal/schedule.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
@@ -44,8 +44,8 @@ function licenceDefaults({ details, ordered, isMetered }: Item): Values {
 }
 
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
-const amount = ({ amountMinor = "0", agreedMinor, currency }: Item) =>
-  plainAmount(agreedMinor ?? BigInt(amountMinor), currency);
+const amount = (item: Item) =>
+  plainAmount(item.agreedMinor ?? requiredAmount(item, "amountMinor"), item.currency);
 
 const releasePledge: Responder = ({ id }) => [
   { name: "releasePledge", kind: "pledge release", fixed: { "release.pledge": id } },
