@@ -177,6 +177,7 @@ Error connector_refusal(const node::HttpReply& reply) {
 }
 
 Error connector_failure(const Error& failure) {
+  if (failure.field == "proxy") return failure;
   return error(failure.code, UserMessage("the connector cannot be reached: {}; try again, or ask the "
                                          "provider for its address and pass it with --connector",
                                          failure.detail));

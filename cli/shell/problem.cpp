@@ -31,8 +31,6 @@ UserMessage remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
     return "Check --to, the database server, and the user's password and privileges.";
   if (row.code == ledger::Code::E_NOT_FOUND && error.field == kContext)
     return "List the contexts with `circula context list`.";
-  if (row.code == ledger::Code::E_CONNECT && error.field == "certificate")
-    return "Check the host name, or set SSL_CERT_FILE to your certificate authority's certificate.";
   if (row.code == ledger::Code::E_KEY_FILE && error.field == kExternalSignerField)
     return "Check the signer, its device and the PIN, then run the command again.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")

@@ -1,9 +1,8 @@
 #include "services/connector/probe.h"
 
-#include <curl/curl.h>
-
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
+#include "node/http/curl_handle.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -48,11 +47,9 @@ std::string presented_chain(CURL* curl) {
 
 // On a new connection, so that it sees the current certificate. It follows no redirect.
 ProbeReply send_probe(const std::string& origin) {
-  [[maybe_unused]] static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
   ProbeReply reply;
-  const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle(curl_easy_init(), &curl_easy_cleanup);
+  const node::CurlHandle handle = node::new_curl_handle();
   CURL* curl = handle.get();
-  if (curl == nullptr) throw std::bad_alloc();
   curl_easy_setopt(curl, CURLOPT_URL, (origin + kProbePath).c_str());
   curl_easy_setopt(curl, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
   curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, kProbeToken);
