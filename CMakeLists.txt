@@ -1,6 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 option(CIRCULA_QUICK "Compile quickly: leave the layers above the ledger and the tests unoptimised, and prefer Clang 16" OFF)
+option(CIRCULA_FIRST_LOOK "With CIRCULA_QUICK: leave the ledger unoptimised too, which is too slow for the tests" OFF)
 if(CIRCULA_QUICK AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(CIRCULA_CLANG clang++-16)
   if(CIRCULA_CLANG)
