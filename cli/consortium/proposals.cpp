@@ -31,10 +31,9 @@ using ledger::DayNumber;
 
 template <class Fields>
 Result<Fields> read_fields(Names& names, const std::string& path) {
-  auto json = names.fields(path);
-  if (!json) return json.error();
+  CIRCULA_TRY(auto json, names.fields(path));
   Fields fields;
-  if (auto read = ledger::message_from_json(*json, fields); !read) return read.error();
+  CIRCULA_TRY(ledger::message_from_json(json, fields));
   return fields;
 }
 
@@ -104,19 +103,18 @@ struct YearOfDays {
 // day that is none is a slip.
 Result<void> add_dates(const YearOfDays& of, const std::string& text, bool weekdays,
                        std::set<DayNumber>& days) {
-  const auto range = parse_days(text);
-  if (!range) return range.error();
-  for (const DayNumber end : {range->first, range->last}) {
+  CIRCULA_TRY(const auto range, parse_days(text));
+  for (const DayNumber end : {range.first, range.last}) {
     const std::int32_t year = ledger::civil_date(end).year;
     if (year == of.year) continue;
     return error(Code::E_USAGE,
                  UserMessage("{} is not in {}; propose it separately with `circula decide holidays {} …`",
                              ledger::format_date(end), of.year, year));
   }
-  for (DayNumber day = range->first; day <= range->last; ++day) {
+  for (DayNumber day = range.first; day <= range.last; ++day) {
     if (ledger::WorkCalendar().is_working_day(day) == weekdays) {
       days.insert(day);
-    } else if (range->first == range->last) {
+    } else if (range.first == range.last) {
       return error(
           Code::E_USAGE,
           weekdays
@@ -151,7 +149,7 @@ Result<std::set<DayNumber>> changed_days(const YearOfDays& of, const std::set<Da
   std::set<DayNumber> days;
   if (dates != std::vector<std::string>{"none"}) {
     for (const std::string& date : dates) {
-      if (auto added = add_dates(of, date, weekdays, days); !added) return added.error();
+      CIRCULA_TRY(add_dates(of, date, weekdays, days));
     }
   }
   for (const DayNumber day : days) {
@@ -227,15 +225,12 @@ Result<std::uint32_t> type_of(const std::string& text) {
 
 // The type, and the end of its present stop.
 Result<proto::StopChange> present_stop(const Typed& typed) {
-  auto type = type_of(typed.arguments.text("TYPE"));
-  if (!type) return type.error();
-  auto stops = read_fields_if_any<proto::Stops>(typed.names, "config/stops");
-  if (!stops) return stops.error();
+  CIRCULA_TRY(auto type, type_of(typed.arguments.text("TYPE")));
+  CIRCULA_TRY(auto stops, read_fields_if_any<proto::Stops>(typed.names, "config/stops"));
   proto::StopChange change;
-  change.set_type(*type);
-  for (const proto::Stop& stop : stops->stops()) {
-    if (stop.type() == *type && typed.council.time_ms < stop.until_ms())
-      change.set_before_ms(stop.until_ms());
+  change.set_type(type);
+  for (const proto::Stop& stop : stops.stops()) {
+    if (stop.type() == type && typed.council.time_ms < stop.until_ms()) change.set_before_ms(stop.until_ms());
   }
   return change;
 }
@@ -243,34 +238,30 @@ Result<proto::StopChange> present_stop(const Typed& typed) {
 }  // namespace
 
 Proposed propose_admission(const Typed& typed) {
-  auto member = read_member(typed.arguments.text("MEMBER"));
-  if (!member) return member.error();
+  CIRCULA_TRY(auto member, read_member(typed.arguments.text("MEMBER")));
   proto::Proposal proposal;
-  *proposal.mutable_admit() = member->organisation;
+  *proposal.mutable_admit() = member.organisation;
   return proposal;
 }
 
 Proposed propose_standing(const Typed& typed) {
   const Arguments& arguments = typed.arguments;
-  auto oid = typed.names.organisation(arguments.text("ORG"));
-  if (!oid) return oid.error();
-  auto organisation = read_fields<proto::OrgState>(typed.names, "org/" + *oid);
-  if (!organisation) return organisation.error();
-  auto heir = successor(typed);
-  if (!heir) return heir.error();
+  CIRCULA_TRY(auto oid, typed.names.organisation(arguments.text("ORG")));
+  CIRCULA_TRY(auto organisation, read_fields<proto::OrgState>(typed.names, "org/" + oid));
+  CIRCULA_TRY(auto heir, successor(typed));
   proto::Proposal proposal;
   proto::StandingChange& change = *proposal.mutable_standing();
-  change.set_oid(*oid);
-  change.set_successor(*heir);
+  change.set_oid(oid);
+  change.set_successor(heir);
   proto::Standing& before = *change.mutable_before();
-  *before.mutable_kinds() = organisation->kinds();
-  before.set_region(organisation->profile().region());
-  before.set_industry(organisation->profile().industry());
-  before.set_registrar_code(organisation->registrar_code());
+  *before.mutable_kinds() = organisation.kinds();
+  before.set_region(organisation.profile().region());
+  before.set_industry(organisation.profile().industry());
+  before.set_registrar_code(organisation.registrar_code());
   proto::Standing& after = *change.mutable_after();
   after = before;
   if (arguments.has("kind")) {
-    if (auto put = put_kinds(arguments.list("kind"), *after.mutable_kinds()); !put) return put.error();
+    CIRCULA_TRY(put_kinds(arguments.list("kind"), *after.mutable_kinds()));
   }
   after.set_region(arguments.text("region", before.region()));
   after.set_industry(arguments.text("industry", before.industry()));
@@ -279,13 +270,11 @@ Proposed propose_standing(const Typed& typed) {
 }
 
 Proposed propose_release(const Typed& typed) {
-  auto oid = typed.names.organisation(typed.arguments.text("ORG"));
-  if (!oid) return oid.error();
-  auto heir = successor(typed);
-  if (!heir) return heir.error();
+  CIRCULA_TRY(auto oid, typed.names.organisation(typed.arguments.text("ORG")));
+  CIRCULA_TRY(auto heir, successor(typed));
   proto::Proposal proposal;
-  proposal.mutable_release()->set_oid(*oid);
-  proposal.mutable_release()->set_successor(*heir);
+  proposal.mutable_release()->set_oid(oid);
+  proposal.mutable_release()->set_successor(heir);
   return proposal;
 }
 
@@ -294,18 +283,16 @@ Proposed propose_bank(const Typed& typed) {
   if (currency.size() != 3 || !std::ranges::all_of(currency, [](char c) { return c >= 'A' && c <= 'Z'; }))
     return error(Code::E_USAGE, UserMessage("the second argument must be a currency such as CNY, not \"{}\"",
                                             typed.arguments.text("CURRENCY")));
-  auto exchange = typed.names.organisation(typed.arguments.text("EXCHANGE"));
-  if (!exchange) return exchange.error();
-  auto bank = typed.names.organisation(typed.arguments.text("BANK"));
-  if (!bank) return bank.error();
-  auto before = read_fields_if_any<proto::BankState>(typed.names, "bank/" + *exchange + "/" + currency);
-  if (!before) return before.error();
+  CIRCULA_TRY(auto exchange, typed.names.organisation(typed.arguments.text("EXCHANGE")));
+  CIRCULA_TRY(auto bank, typed.names.organisation(typed.arguments.text("BANK")));
+  CIRCULA_TRY(auto before,
+              read_fields_if_any<proto::BankState>(typed.names, "bank/" + exchange + "/" + currency));
   proto::Proposal proposal;
   proto::BankChange& change = *proposal.mutable_bank();
-  change.set_exchange(*exchange);
+  change.set_exchange(exchange);
   change.set_currency(currency);
-  change.set_before(before->bank());
-  change.set_after(*bank);
+  change.set_before(before.bank());
+  change.set_after(bank);
   return proposal;
 }
 
@@ -319,10 +306,9 @@ Proposed propose_holidays(const Typed& typed) {
                       ledger::day_of(static_cast<ledger::Seconds>(typed.council.time_ms / 1000))};
   if (of.year < ledger::civil_date(of.today).year)
     return error(Code::E_USAGE, UserMessage("the year {} is in the past", text));
-  auto parameters = read_fields<proto::Parameters>(typed.names, "config/parameters");
-  if (!parameters) return parameters.error();
-  const auto holidays = days_in(of.year, parameters->holidays());
-  const auto workdays = days_in(of.year, parameters->workdays());
+  CIRCULA_TRY(auto parameters, read_fields<proto::Parameters>(typed.names, "config/parameters"));
+  const auto holidays = days_in(of.year, parameters.holidays());
+  const auto workdays = days_in(of.year, parameters.workdays());
   CIRCULA_TRY(const auto after, proposed_days(typed.arguments, of, {holidays, workdays}));
   proto::Proposal proposal;
   proto::CalendarChange& change = *proposal.mutable_calendar();
@@ -343,14 +329,17 @@ Proposed propose_parameter(const Typed& typed) {
     names.emplace_back(parameter.name);
     if (name != parameter.name && text != parameter.field) continue;
     const std::string unit = typed.arguments.text("UNIT");
-    auto value = value_of_text(parameter, typed.arguments.text("VALUE") + (unit.empty() ? "" : " " + unit));
-    if (!value) return value.error();
+    CIRCULA_TRY(auto value,
+                value_of_text(parameter, typed.arguments.text("VALUE") + (unit.empty() ? "" : " " + unit)));
     CIRCULA_TRY(const auto parameters, current_parameters(typed, parameter));
     proto::Proposal proposal;
     proto::ParameterChange& change = *proposal.mutable_parameter();
     change.set_parameter(std::string(parameter.field));
-    change.set_before(flag_at(parameters, parameter.field) ? 1 : signed_at(parameters, parameter.field));
-    change.set_after(*value);
+    CIRCULA_TRY(const auto before, parameter.unit == ChainParameter::Unit::kAmount
+                                       ? amount_at(parameters, parameter.field)
+                                       : signed_at(parameters, parameter.field));
+    change.set_before(flag_at(parameters, parameter.field) ? 1 : before);
+    change.set_after(value);
     return proposal;
   }
   std::string all;
@@ -360,12 +349,11 @@ Proposed propose_parameter(const Typed& typed) {
 }
 
 Proposed propose_currency(const Typed& typed) {
-  auto decimals = typed.arguments.number("decimals");
-  if (!decimals) return decimals.error();
+  CIRCULA_TRY(auto decimals, typed.arguments.number("decimals"));
   proto::Proposal proposal;
   proposal.mutable_currency()->set_code(in_capitals(typed.arguments.text("CODE")));
   proposal.mutable_currency()->set_decimals(
-      static_cast<std::uint32_t>(std::min<std::uint64_t>(*decimals, 99)));
+      static_cast<std::uint32_t>(std::min<std::uint64_t>(decimals, 99)));
   return proposal;
 }
 
@@ -378,37 +366,33 @@ Proposed propose_region(const Typed& typed) {
 
 Proposed propose_stop(const Typed& typed) {
   constexpr std::uint64_t kClocksDifferMs = 60'000;
-  auto change = present_stop(typed);
-  if (!change) return change.error();
-  auto parameters = typed.names.fields("config/parameters");
-  if (!parameters) return parameters.error();
-  const std::uint64_t max_ms = number_at(*parameters, "stop_max_ms");
-  auto wanted = parse_duration_ms(typed.arguments.text("for"));
-  if (!wanted) return wanted.error();
-  if (typed.arguments.has("for") && *wanted == 0)
+  CIRCULA_TRY(auto change, present_stop(typed));
+  CIRCULA_TRY(auto parameters, typed.names.fields("config/parameters"));
+  const std::uint64_t max_ms = number_at(parameters, "stop_max_ms");
+  CIRCULA_TRY(auto wanted, parse_duration_ms(typed.arguments.text("for")));
+  if (typed.arguments.has("for") && wanted == 0)
     return error(Code::E_USAGE, "--for must be a positive duration, such as 12h");
-  if (*wanted > max_ms) {
+  if (wanted > max_ms) {
     return error(Code::E_USAGE, UserMessage("--for exceeds this chain's limit of {}; renew the stop later, "
                                             "or raise the limit with `circula decide parameter stop-max`",
                                             duration_text(max_ms)));
   }
   const std::uint64_t longest_ms = max_ms > 2 * kClocksDifferMs ? max_ms - kClocksDifferMs : max_ms;
   const std::uint64_t until_ms =
-      typed.council.time_ms + (*wanted == 0 ? longest_ms : std::min(*wanted, longest_ms));
-  change->set_until_ms(until_ms / 1000 * 1000);
+      typed.council.time_ms + (wanted == 0 ? longest_ms : std::min(wanted, longest_ms));
+  change.set_until_ms(until_ms / 1000 * 1000);
   proto::Proposal proposal;
-  *proposal.mutable_stop() = std::move(*change);
+  *proposal.mutable_stop() = std::move(change);
   return proposal;
 }
 
 Proposed propose_resumption(const Typed& typed) {
-  auto change = present_stop(typed);
-  if (!change) return change.error();
-  if (change->before_ms() == 0)
+  CIRCULA_TRY(auto change, present_stop(typed));
+  if (change.before_ms() == 0)
     return error(Code::E_USAGE,
                  UserMessage("records of type {} are not stopped", typed.arguments.text("TYPE")));
   proto::Proposal proposal;
-  *proposal.mutable_stop() = std::move(*change);
+  *proposal.mutable_stop() = std::move(change);
   return proposal;
 }
 

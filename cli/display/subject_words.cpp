@@ -9,6 +9,7 @@
 #include "client/text/amount.h"
 #include "client/text/document_text.h"
 #include "client/text/end_text.h"
+#include "client/text/json_fields.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "client/text/terms.h"
@@ -225,16 +226,11 @@ WordsFor field_words(std::string currency, NameOf name_of) {
       if (const auto end = ledger::parse_time(std::string_view(*text)))
         return FieldWords{std::string(name), end_instant_text(*end)};
     }
-    if (name.ends_with(kMicros) && ledger::currency_decimals(currency)) {
-      const std::int64_t micros = std::strtoll(text->c_str(), nullptr, 10);
-      return FieldWords{without(kMicros.size()), ledger::unit_price_text(micros, currency)};
-    }
-    if (name.ends_with(kMinor) && ledger::currency_decimals(currency)) {
-      const bool is_negative = text->starts_with('-');
-      const auto amount = crypto::u64_from_decimal(std::string_view(*text).substr(is_negative ? 1 : 0));
-      if (!amount || *amount > static_cast<std::uint64_t>(INT64_MAX)) return std::nullopt;
-      const auto minor = static_cast<std::int64_t>(*amount);
-      return FieldWords{without(kMinor.size()), amount_text(is_negative ? -minor : minor, currency)};
+    if ((name.ends_with(kMinor) || name.ends_with(kMicros)) && ledger::currency_decimals(currency)) {
+      const auto amount = amount_at({{name, value}}, name);
+      if (!amount) return std::nullopt;
+      if (name.ends_with(kMinor)) return FieldWords{without(kMinor.size()), amount_text(*amount, currency)};
+      return FieldWords{without(kMicros.size()), ledger::unit_price_text(*amount, currency)};
     }
     const std::string id(*text);
     if (stays_as_it_is(name) || (!ledger::check_oid(id) && !ledger::parse_object_name(id)))

@@ -96,6 +96,7 @@ void add_income_rows(SqlTables& tables, const boost::json::object& change) {
   const boost::json::object& booked = object_at(object_at(change, "effect"), "fields");
   std::size_t number = 0;
   for (const boost::json::value& line : array_at(booked, "lines")) {
+    const std::string amount = text_at(object_in(line), "amount_minor");
     CopyRow(tables["income_lines"].text)
         .text(payee)
         .text(currency)
@@ -104,7 +105,7 @@ void add_income_rows(SqlTables& tables, const boost::json::object& change) {
         .fields(change, {"time"})
         .fields(booked, {"cause", "event", "contract", "payer", "exchange"})
         .fields(object_in(line), {"product", "agreement", "kind"})
-        .text(std::to_string(signed_at(object_in(line), "amount_minor")));  // an effect omits 0
+        .text(amount.empty() ? "0" : amount);  // the effect is verified, and omits 0
   }
 }
 

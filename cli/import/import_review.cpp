@@ -58,6 +58,14 @@ boost::json::array amounts_json(const Totals& totals) {
   return list;
 }
 
+// A record's body omits an amount of 0.
+Result<std::uint64_t> drafted_amount(const boost::json::object& body, std::string_view key) {
+  if (!body.contains(key)) return std::uint64_t{0};
+  if (const auto minor = count_at(body, key)) return *minor;
+  return error(Code::E_AMOUNT,
+               UserMessage("a draft has the negative amount {}; prepare it again", text_at(body, key)));
+}
+
 }  // namespace
 
 Result<Review> review_drafts(Importer& importer, const std::vector<DraftFile*>& drafts) {
@@ -71,16 +79,18 @@ Result<Review> review_drafts(Importer& importer, const std::vector<DraftFile*>& 
           ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body()));
       const boost::json::object& body = object_at(view, "fields");
       if (text_at(view, "name") == "FUNDS_IN" && record.version() == 1) {
-        CIRCULA_TRY(
-            add_to_total(review.deposits, text_at(body, "currency"), number_at(body, "amount_minor")));
+        CIRCULA_TRY(const auto minor, drafted_amount(body, "amount_minor"));
+        CIRCULA_TRY(add_to_total(review.deposits, text_at(body, "currency"), minor));
       }
       if (text_at(view, "name") != "LISTING") continue;
       const boost::json::object& list = object_at(body, "list");
       if (const auto& offer = record.version() == 1 ? list : object_at(list, "offer"); !offer.empty()) {
-        CIRCULA_TRY(add_to_total(review.prices, text_at(offer, "currency"), number_at(offer, "price_minor")));
+        CIRCULA_TRY(const auto minor, drafted_amount(offer, "price_minor"));
+        CIRCULA_TRY(add_to_total(review.prices, text_at(offer, "currency"), minor));
       }
-      if (const auto& price = object_at(body, "price"); record.version() == 1 && !price.empty())
-        new_prices[text_at(price, "listing")] = number_at(price, "price_minor");
+      if (const auto& price = object_at(body, "price"); record.version() == 1 && !price.empty()) {
+        CIRCULA_TRY(new_prices[text_at(price, "listing")], drafted_amount(price, "price_minor"));
+      }
     }
   }
   CIRCULA_TRY(add_new_prices(importer, new_prices, review.prices));

@@ -4,10 +4,12 @@
 
 #include "cli/metering/batch_command.h"
 #include "client/files/data_digest_file.h"
+#include "client/nodes/subjects.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
+#include "ledger/trade/bill.pb.h"
 #include "ledger/trade/settlement.pb.h"
 
 namespace circula::cli {
@@ -41,12 +43,10 @@ Result<Invoices> find_invoices(const std::string& path) {
 
 Result<ContractStep> settling_step(Names& names, const MeteredContract& contract, const Invoices& invoices) {
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
-  CIRCULA_TRY(const auto bill, names.fields(contract.path("bill")));
-  const std::int64_t amount_minor = signed_at(bill, "amount_minor");
-  const std::string currency = text_at(bill, "currency");
+  CIRCULA_TRY(const auto bill, read_subject<ledger::proto::BillState>(names.client(), contract.path("bill")));
   ContractStep step{contract,
-                    amount_text(amount_minor, currency),
-                    {{"amount_minor", std::to_string(amount_minor)}, {"currency", currency}}};
+                    amount_text(bill.amount_minor(), bill.currency()),
+                    {{"amount_minor", std::to_string(bill.amount_minor())}, {"currency", bill.currency()}}};
   const auto invoice = invoices.of(contract.id);
   if (!invoice) {
     step.refusal = invoice.error();
@@ -55,7 +55,7 @@ Result<ContractStep> settling_step(Names& names, const MeteredContract& contract
   ledger::proto::Settle body;
   body.set_contract(std::string(id.text()));
   body.set_milestone(contract.milestone);
-  body.set_amount_minor(amount_minor);
+  body.set_amount_minor(bill.amount_minor());
   body.mutable_invoice()->set_suite(1);
   body.mutable_invoice()->set_digest(std::string(invoice->text()));
   step.bodies = {ledger::serialise_canonical(body)};

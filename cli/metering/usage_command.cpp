@@ -95,7 +95,7 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
   const boost::json::object previous =
       usage ? object_at(*usage, is_seller ? "seller_count" : "buyer_count") : boost::json::object();
   const bool is_final = arguments.has("final"), was_final = flag_at(previous, "final");
-  const std::uint64_t before = number_at(previous, "units");
+  CIRCULA_TRY(const std::uint64_t before, previous.empty() ? std::uint64_t{0} : count_at(previous, "units"));
   if (!previous.empty() && before == counted.calls && (was_final || !is_final)) return step;
   // A month that costs nothing closes without the buyer's count.
   if (contract.status == ledger::proto::CONTRACT_STATUS_CLOSED && !is_seller) return step;

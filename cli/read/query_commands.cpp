@@ -38,8 +38,7 @@ namespace circula::cli {
 namespace {
 
 Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
-    return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--history", "--from", "--before", "--height"}));
   if (arguments.has("from") != arguments.has("to"))
     return error(Code::E_USAGE, "a period requires both --from and --through");
   const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
@@ -238,7 +237,8 @@ Result<int> market(Shell& shell, const Arguments&) {
                  "only national regulators, auditors, exchanges and node operators may read the market "
                  "report; use the public statistics in the web UI");
   if (!report) return report.error();
-  shell.answer("market", market_json(names, *report), market_text(names, *report));
+  CIRCULA_TRY(const auto text, market_text(names, *report));
+  shell.answer("market", market_json(names, *report), text);
   return 0;
 }
 

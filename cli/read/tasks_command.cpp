@@ -6,6 +6,7 @@
 #include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
 #include "client/nodes/subject_path.h"
+#include "client/nodes/subjects.h"
 #include "client/text/amount.h"
 #include "client/text/document_text.h"
 #include "client/text/end_text.h"
@@ -14,6 +15,7 @@
 #include "client/text/terms.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/clearing/clearing.pb.h"
 #include "ledger/values/organisation_code.h"
 #include "node/messages/message_json.h"
 
@@ -63,20 +65,19 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
 }
 
 // The payment that a task of a clearing cycle concerns, and the command that records it.
-std::string clearing_payment_rows(Names& names, const boost::json::object& subject,
-                                  const boost::json::object& task) {
+Result<std::string> clearing_payment_rows(Names& names, const boost::json::object& subject,
+                                          const boost::json::object& task) {
   const std::string id = text_at(subject, "id");
   if (text_at(subject, "kind") != "cycle" || !ledger::parse_object_name(id)) return {};
-  const boost::json::object& cycle = object_at(subject, "fields");
+  CIRCULA_TRY(const auto cycle, decode_subject<ledger::proto::CycleState>(subject));
   const bool pays = task.contains("occasion");
   const std::uint64_t number =
       pays ? number_at(task, "occasion") : number_at(object_at(task, "scope"), "payment");
-  if (number == 0 || number > array_at(cycle, "payments").size()) return {};
-  const boost::json::object& payment = object_in(array_at(cycle, "payments")[number - 1]);
-  const std::string from = text_at(payment, "from"), to = text_at(payment, "to");
+  if (number == 0 || std::cmp_greater(number, cycle.payments_size())) return {};
+  const auto& payment = cycle.payments(static_cast<int>(number - 1));
+  const std::string &from = payment.from(), &to = payment.to();
   if (!ledger::check_oid(from) || !ledger::check_oid(to)) return {};
-  const std::string amount =
-      amount_text(signed_at(payment, "amount_minor"), code_text(text_at(cycle, "currency")));
+  const std::string amount = amount_text(payment.amount_minor(), code_text(cycle.currency()));
   const std::string command = names.client().context().next_command(
       {"submit", "clearing", pays ? "paid" : "received", id, "--from", from, "--to", to});
   return "    " + tr("Payment: {} from {} to {}\n", amount, names.described(from), names.described(to)) +
@@ -101,14 +102,14 @@ std::string awaited_draft_rows(Shell& shell, Names& names, const boost::json::ob
 
 }  // namespace
 
-std::string tasks_text(Shell& shell, Names& names, const boost::json::array& subjects) {
+Result<std::string> tasks_text(Shell& shell, Names& names, const boost::json::array& subjects) {
   std::multimap<std::uint64_t, std::string> by_deadline;
   for (const boost::json::value& subject : subjects) {
     for (const boost::json::value& item : array_at(object_in(subject), "tasks")) {
       const boost::json::object& task = object_in(item);
+      CIRCULA_TRY(const auto payment, clearing_payment_rows(names, object_in(subject), task));
       by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
-                          task_rows(names, text_at(object_in(subject), "id"), task) +
-                              clearing_payment_rows(names, object_in(subject), task) +
+                          task_rows(names, text_at(object_in(subject), "id"), task) + payment +
                               awaited_draft_rows(shell, names, object_in(subject)));
     }
   }
@@ -136,7 +137,7 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
     target += "&for=" + percent_encoded(text_at(caller, "oid"));
   }
   CIRCULA_TRY(const auto subjects, client.get_all(target, "subjects"));
-  const std::string text = shell.json() ? std::string() : tasks_text(shell, names, subjects);
+  CIRCULA_TRY(const auto text, shell.json() ? std::string() : tasks_text(shell, names, subjects));
   shell.answer("tasks", {{"subjects", subjects}}, text.empty() ? tr("No pending tasks.\n") : text);
   return 0;
 }

@@ -10,6 +10,6 @@ namespace circula::cli {
 [[nodiscard]] Result<int> show_tasks(Shell& shell, const Arguments& arguments);
 
 // Formats the subjects returned by GET /v1/tasks, earliest deadline first. Empty if they have no tasks.
-[[nodiscard]] std::string tasks_text(Shell& shell, Names& names, const boost::json::array& subjects);
+[[nodiscard]] Result<std::string> tasks_text(Shell& shell, Names& names, const boost::json::array& subjects);
 
 }  // namespace circula::cli

@@ -161,8 +161,8 @@ std::string deal_behind(const Asked& asked, const std::string& record) {
   std::string text;
   if (const std::string contract = text_at(transfer, "contract"); !contract.empty())
     text += tr("  contract {}", contract);
-  if (const std::int64_t price = signed_at(transfer, "price_minor"); price != 0)
-    text += tr("  price {}", amount_text(price, text_at(transfer, "currency")));
+  if (const auto price = amount_at(transfer, "price_minor"); price && *price != 0)
+    text += tr("  price {}", amount_text(*price, text_at(transfer, "currency")));
   return text;
 }
 
@@ -261,8 +261,8 @@ std::string registration_tasks(const Asked& asked, const std::string& path) {
   if (asked.arguments.has("as-of") || asked.shell.json()) return {};
   const auto subjects =
       asked.client.get_all("/v1/tasks?kind=asset,product,objection,title_request&of=" + path, "subjects");
-  return subjects ? tasks_text(asked.shell, asked.names, *subjects)
-                  : tr("Pending tasks are unavailable ({}).\n", ledger::name(subjects.error().code));
+  const auto text = subjects ? tasks_text(asked.shell, asked.names, *subjects) : subjects.error();
+  return text ? *text : tr("Pending tasks are unavailable ({}).\n", ledger::name(text.error().code));
 }
 
 Result<std::string> whole_id(Names& names, const std::string& typed) {

@@ -6,7 +6,9 @@
 #include "client/text/amount.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
+#include "client/text/quoted_text.h"
 #include "client/text/terms.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -30,10 +32,14 @@ std::string province_text(std::string_view code) {
   return std::string(code);
 }
 
-std::string amounts_text(const boost::json::object& amounts) {
+Result<std::string> currency_totals_text(const boost::json::object& report, std::string_view key) {
+  if (!report.contains(key) || !report.at(key).is_object()) return malformed_field(code_text(key));
   std::vector<std::string> items;
-  for (const auto& row : amounts)
-    items.push_back(amount_text(signed_at(amounts, row.key()), std::string(row.key())));
+  for (const auto& row : object_at(report, key)) {
+    const auto minor = amount_at(object_at(report, key), row.key());
+    if (!minor) return malformed_field(code_text(key));
+    items.push_back(amount_text(*minor, std::string(row.key())));
+  }
   return items.empty() ? term_text("none") : enumerated(items);
 }
 
@@ -70,25 +76,27 @@ std::string registrations_section(const boost::json::object& report) {
 
 bool venue_has_funds(const boost::json::object& sums) {
   return std::ranges::any_of(sums, [&](const auto& sum) {
-    return sum.key().ends_with("_minor") && signed_at(sums, sum.key()) != 0;
+    return sum.key().ends_with("_minor") && text_at(sums, sum.key()) != "0";
   });
 }
 
-std::string venue_section(Names& names, const std::string& venue, const boost::json::object& sums) {
+Result<std::string> venue_section(Names& names, const std::string& venue, const boost::json::object& sums) {
   const auto slash = venue.find('/');
-  const auto amount = [&](const char* name) {
-    return amount_text(signed_at(sums, name), venue.substr(slash + 1));
-  };
-  return market_section(tr("Funds at {}", names.display(venue.substr(0, slash))),
-                        {{tr("Available funds"), amount("available_minor")},
-                         {tr("Holds"), amount("held_minor")},
-                         {tr("Payouts in transit"), amount("transit_minor")},
-                         {tr("Owed in clearing"), amount("clearing_minor")},
-                         {tr("Guarantee fund"), amount("fund_minor")},
-                         {tr("Suspense"), amount("suspense_minor")},
-                         {tr("Total"), amount("claimed_minor")},
-                         {tr("Settlement bank balance"), amount("bank_minor"),
-                          amount("bank_minor") == amount("claimed_minor") ? "" : tr("DOES NOT ADD UP")}});
+  std::vector<std::vector<std::string>> rows{{tr("Available funds"), "available_minor"},
+                                             {tr("Holds"), "held_minor"},
+                                             {tr("Payouts in transit"), "transit_minor"},
+                                             {tr("Owed in clearing"), "clearing_minor"},
+                                             {tr("Guarantee fund"), "fund_minor"},
+                                             {tr("Suspense"), "suspense_minor"},
+                                             {tr("Total"), "claimed_minor"},
+                                             {tr("Settlement bank balance"), "bank_minor"}};
+  for (std::vector<std::string>& row : rows) {
+    CIRCULA_TRY(const auto minor, amount_at(sums, row[1]));
+    row[1] = amount_text(minor, venue.substr(slash + 1));
+  }
+  if (!venue_has_funds(sums)) return std::string();
+  rows.back().push_back(sums.at("bank_minor") == sums.at("claimed_minor") ? "" : tr("DOES NOT ADD UP"));
+  return market_section(tr("Funds at {}", names.display(venue.substr(0, slash))), std::move(rows));
 }
 
 }  // namespace
@@ -104,7 +112,7 @@ boost::json::object market_json(Names& names, boost::json::object report) {
   return report;
 }
 
-std::string market_text(Names& names, const boost::json::object& report) {
+Result<std::string> market_text(Names& names, const boost::json::object& report) {
   const auto term = [](const std::string& name) {
     std::string text = as_sentence(term_text(name));
     std::ranges::replace(text, '_', ' ');
@@ -116,20 +124,24 @@ std::string market_text(Names& names, const boost::json::object& report) {
   text += counts_section(tr("Listings by exchange"), object_at(report, "listed"),
                          [&names](const std::string& oid) { return names.display(oid); });
   text += counts_section(tr("Contracts"), object_at(report, "contracts"), term);
-  text += market_section(tr("Trades"),
-                         {{tr("Number of sales"), std::to_string(number_at(report, "trades"))},
-                          {tr("Gross sales"), amounts_text(object_at(report, "settled_minor"))},
-                          {tr("Amount refunded"), amounts_text(object_at(report, "refunded_minor"))}});
+  CIRCULA_TRY(const auto settled, currency_totals_text(report, "settled_minor"));
+  CIRCULA_TRY(const auto refunded, currency_totals_text(report, "refunded_minor"));
+  text += market_section(tr("Trades"), {{tr("Number of sales"), std::to_string(number_at(report, "trades"))},
+                                        {tr("Gross sales"), settled},
+                                        {tr("Amount refunded"), refunded}});
   std::vector<std::vector<std::string>> income;
-  for (const auto& row : object_at(report, "income_minor"))
-    income.push_back({term(row.key()), amounts_text(object_in(row.value()))});
+  const boost::json::value* by_role = report.if_contains("income_minor");
+  if (by_role == nullptr || !by_role->is_object()) return malformed_field("income_minor");
+  for (const auto& row : by_role->get_object()) {
+    CIRCULA_TRY(const auto totals, currency_totals_text(by_role->get_object(), row.key()));
+    income.push_back({term(row.key()), totals});
+  }
   text += market_section(tr("Income by role"), std::move(income));
   std::size_t omitted = 0;
   for (const auto& row : object_at(report, "venues")) {
-    if (venue_has_funds(object_in(row.value())))
-      text += venue_section(names, row.key(), object_in(row.value()));
-    else
-      ++omitted;
+    CIRCULA_TRY(const auto section, venue_section(names, row.key(), object_in(row.value())));
+    text += section;
+    if (section.empty()) ++omitted;
   }
   if (omitted > 0) text += tr("\nExchange accounts without funds: {} (see --json)\n", omitted);
   return text;

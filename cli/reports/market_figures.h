@@ -10,6 +10,6 @@ namespace circula::cli {
 
 // The report with the exchanges' names in place of their ids.
 [[nodiscard]] boost::json::object market_json(Names& names, boost::json::object report);
-[[nodiscard]] std::string market_text(Names& names, const boost::json::object& report);
+[[nodiscard]] Result<std::string> market_text(Names& names, const boost::json::object& report);
 
 }  // namespace circula::cli

@@ -20,21 +20,6 @@
 namespace circula::cli {
 namespace {
 
-// As recorded: what a tax authority looks up is the code, which spreadsheets must not round.
-std::string csv_of(const boost::json::array& sellers, Names& names, const ledger::Period& period) {
-  std::string text = std::string(kCsvBeginning) + csv_row({"First day", "Last day", "Seller", "Code", "Sales",
-                                                           "Sold", "Refunded", "Currency"});
-  for (const boost::json::value& seller : sellers) {
-    const boost::json::object& row = object_in(seller);
-    const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
-    text += csv_row({ledger::day_key(period.from), ledger::day_key(period.to - 1), names.recorded(oid),
-                     "organisation " + oid, std::to_string(number_at(row, "sales")),
-                     ledger::format_amount(signed_at(row, "sold_minor"), currency),
-                     ledger::format_amount(signed_at(row, "refunded_minor"), currency), currency});
-  }
-  return text;
-}
-
 Result<std::string> exchange_asked(Names& names, const Arguments& arguments, const std::string& own) {
   if (arguments.has("exchange")) return names.oid(arguments.text("exchange"));
   CIRCULA_TRY(const auto organisation, names.fields("org/" + own));
@@ -65,18 +50,27 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
                         date_text(ledger::day_key(period.from)), date_text(ledger::day_key(period.to - 1)));
   std::vector<std::vector<std::string>> table{
       {tr("Seller"), tr("Number of sales"), tr("Gross sales"), tr("Amount refunded")}};
+  std::string csv = std::string(kCsvBeginning) + csv_row({"First day", "Last day", "Seller", "Code", "Sales",
+                                                          "Sold", "Refunded", "Currency"});
   for (const boost::json::value& seller : sellers) {
     const boost::json::object& row = object_in(seller);
     const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
-    table.push_back({names.described(oid), std::to_string(number_at(row, "sales")),
-                     amount_text(signed_at(row, "sold_minor"), currency),
-                     amount_text(signed_at(row, "refunded_minor"), currency)});
+    CIRCULA_TRY(const auto sales, count_at(row, "sales"));
+    CIRCULA_TRY(const auto sold, amount_at(row, "sold_minor"));
+    CIRCULA_TRY(const auto refunded, amount_at(row, "refunded_minor"));
+    table.push_back({names.described(oid), std::to_string(sales), amount_text(sold, currency),
+                     amount_text(refunded, currency)});
+    if (!arguments.has("output")) continue;
+    // The prefix stops spreadsheets from rounding the code.
+    csv += csv_row({ledger::day_key(period.from), ledger::day_key(period.to - 1), names.recorded(oid),
+                    "organisation " + oid, std::to_string(sales), ledger::format_amount(sold, currency),
+                    ledger::format_amount(refunded, currency), currency});
   }
   for (std::size_t column = 1; column < table.front().size(); ++column) right_align_column(table, column);
   text += sellers.empty() ? tr("  No sales or refunds in this period.\n") : aligned_rows(table);
   if (arguments.has("output")) {
     const std::string path = arguments.text("output");
-    CIRCULA_TRY(write_text(path, csv_of(sellers, names, period)));
+    CIRCULA_TRY(write_text(path, csv));
     text += tr("Saved {}\n", path);
   }
   shell.answer("tax_report", {{"exchange", exchange}, {"from", from}, {"to", to}, {"sellers", sellers}},

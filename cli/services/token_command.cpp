@@ -72,8 +72,8 @@ Result<int> print_api_key(Shell& shell, Recipient& recipient, Seconds lifetime_s
   } else if (const boost::json::object& api = object_at(*access, "api"); !api.empty()) {
     answer["api"] = api;
     terminal.note(tr("The API is at {}", quoted_text(text_at(api, "url"))));
-    if (api.contains("remaining_calls"))
-      terminal.note(tr("Calls remaining this month: {}", number_at(api, "remaining_calls")));
+    if (const auto calls = count_at(api, "remaining_calls"))
+      terminal.note(tr("Calls remaining this month: {}", *calls));
   }
   shell.answer("token", answer, token + "\n");
   return 0;

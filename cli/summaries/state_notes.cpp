@@ -37,9 +37,9 @@ struct StateNotes {
 
   void balance(const json::object& deal, std::string_view owner) {
     const json::object state = telling.reported("account/avail/" + account(deal, owner));
-    if (!state.contains("balance_minor")) return;
-    const std::int64_t available = signed_at(state, "balance_minor"), taken = signed_at(body, "amount_minor");
-    if (available < taken || taken < 0) add(tr("only {} is available", money(available, deal)));
+    const auto available = amount_at(state, "balance_minor"), taken = amount_at(body, "amount_minor");
+    if (available && taken && (*available < *taken || *taken < 0))
+      add(tr("only {} is available", money(*available, deal)));
   }
 
   void bank_account() {
@@ -56,8 +56,10 @@ struct StateNotes {
   void milestone() {
     const json::object contract = related("contract");
     const json::array& all = array_at(contract, "milestones");
-    if (const std::uint64_t at = number_at(body, "milestone") - 1; at < all.size())
-      add(tr("the milestone's amount is {}", money(signed_at(object_in(all[at]), "amount_minor"), contract)));
+    const std::uint64_t at = number_at(body, "milestone") - 1;
+    if (at >= all.size()) return;
+    if (const auto minor = amount_at(object_in(all[at]), "amount_minor"))
+      add(tr("the milestone's amount is {}", money(*minor, contract)));
   }
 
   [[nodiscard]] json::array holders(const std::string& right) const {

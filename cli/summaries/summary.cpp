@@ -81,6 +81,7 @@ struct SummaryRenderer {
   const SummarySource& source;
   std::string currency;
   bool currency_unverified = false;
+  bool requires_amounts = false;  // otherwise a missing amount is 0, as in a record's body
 
   [[nodiscard]] SubjectState state(const std::string& subject) const {
     return source.state ? source.state(subject) : SubjectState();
@@ -107,7 +108,7 @@ struct SummaryRenderer {
 
   [[nodiscard]] std::string phrase(std::string_view name, const json::value& value = {}) const {
     const std::string own = text_at(object_in(value), "currency");
-    return (own.empty() ? *this : SummaryRenderer{source, own})
+    return (own.empty() ? *this : SummaryRenderer{source, own, false, requires_amounts})
         .render(template_of(summary_table("phrases").at(name)), value);
   }
 
@@ -116,6 +117,9 @@ struct SummaryRenderer {
     std::string text = scalar_of(value);
     std::int64_t number = 0;
     std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool is_amount = name == "money" || name == "unit_price" || name == "yuan" || name == "calls";
+    if (is_amount && (requires_amounts || !value.is_null()) && text != std::to_string(number))
+      return tr("[missing or malformed amount]");
     if (name.empty()) return quoted_text(text);
     if (name == "raw") return text;
     if (name == "code") return code_text(text);
@@ -293,7 +297,10 @@ bool has_summary_phrase(std::string_view name) { return summary_table("phrases")
 
 std::string summary_phrase(std::string_view format, const json::value& value, const SummarySource& source,
                            const std::string& currency) {
-  return SummaryRenderer{source, currency}.format(format, value);
+  // These consequences contain ledger messages, which omit 0.
+  static const RE2 omits_zero(R"(consequence\.(attestation|deposit|policy|tariff|terms))");
+  const bool requires_amounts = format.starts_with("consequence.") && !RE2::FullMatch(format, omits_zero);
+  return SummaryRenderer{source, currency, false, requires_amounts}.format(format, value);
 }
 
 }  // namespace circula::cli

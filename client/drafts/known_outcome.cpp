@@ -9,6 +9,7 @@
 #include "client/nodes/subject_path.h"
 #include "client/text/date_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/message_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
@@ -33,14 +34,15 @@ Result<std::vector<std::string>> payouts_of_today(NodeClient& client, const boos
   const std::string account = "account/avail/" + text_at(order, "payee") + "@" + text_at(order, "exchange") +
                               "/" + text_at(order, "currency");
   const std::string from = ledger::format_time_ms(now_ms - std::min(now_ms, kDayMs));
-  auto rows = client.get_all("/v1/history/" + account + "?limit=1000&from=" + percent_encoded(from), "rows");
-  if (!rows) return rows.error();
+  CIRCULA_TRY(auto rows,
+              client.get_all("/v1/history/" + account + "?limit=1000&from=" + percent_encoded(from), "rows"));
   std::vector<std::string> ids;
-  for (const boost::json::value& row : *rows) {
+  for (const boost::json::value& row : rows) {
     const boost::json::object& posted = object_at(object_in(row), "fields");
     const boost::json::array& lines = array_at(posted, "lines");
-    if (text_at(posted, "cause") == "payout" && lines.size() == 1 &&
-        text_at(object_in(lines.front()), "amount_minor") == "-" + text_at(order, "amount_minor"))
+    if (text_at(posted, "cause") != "payout" || lines.size() != 1) continue;
+    CIRCULA_TRY(const auto minor, amount_at(object_in(lines.front()), "amount_minor"));
+    if (std::to_string(minor) == "-" + text_at(order, "amount_minor"))
       ids.push_back(text_at(posted, "reference"));
   }
   return ids;
@@ -60,11 +62,9 @@ bool leaves_the_check_open(const Error& failure) {
 Result<std::optional<boost::json::object>> find_same_payout(NodeClient& client,
                                                             const boost::json::object& order,
                                                             const std::string& own_id) {
-  const auto clock = client.get("/v1/clock");
-  if (!clock) return clock.error();
-  const auto ids = payouts_of_today(client, order, number_at(*clock, "ledger_time_ms"));
-  if (!ids) return ids.error();
-  for (const std::string& id : *ids) {
+  CIRCULA_TRY(const auto clock, client.get("/v1/clock"));
+  CIRCULA_TRY(const auto ids, payouts_of_today(client, order, number_at(clock, "ledger_time_ms")));
+  for (const std::string& id : ids) {
     if (id == own_id) continue;
     auto payout = client.get("/v1/subjects/payout/" + id);
     if (!payout && leaves_the_check_open(payout.error())) return payout.error();
@@ -94,11 +94,10 @@ Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
 }
 
 Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
-  auto records = draft.decode();
-  if (!records) return records.error();
+  CIRCULA_TRY(auto records, draft.decode());
   const auto ids = draft.record_ids();
-  for (std::size_t at = 0; at < records->size(); ++at) {
-    const ledger::proto::Record& record = (*records)[at];
+  for (std::size_t at = 0; at < records.size(); ++at) {
+    const ledger::proto::Record& record = records[at];
     if (record.type() != kPayout) continue;
     const auto view = ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body()));
     const boost::json::object& order = object_at(object_at(view, "fields"), "order");

@@ -5,10 +5,16 @@
 
 #include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::cli {
 namespace {
+
+Result<std::int64_t> truth_amount(const boost::json::object& object, std::string_view key) {
+  if (const auto amount = amount_at(object, key)) return *amount;
+  return error(Code::E_FORMAT, UserMessage("the truth file has a missing or malformed {}", key));
+}
 
 Result<ExpectedRecord> record_of(const boost::json::object& row) {
   auto id = crypto::fixed_from_hex<crypto::Digest>(text_at(row, "record"), "record");
@@ -20,11 +26,10 @@ Result<ExpectedRecord> record_of(const boost::json::object& row) {
 }
 
 Result<void> add_right(const boost::json::object& row, GeneratorTruth& truth) {
-  auto asset = ledger::parse_object_id(ledger::ObjectKind::kAsset, text_at(row, "asset"));
-  if (!asset) return asset.error();
+  CIRCULA_TRY(auto asset, ledger::parse_object_id(ledger::ObjectKind::kAsset, text_at(row, "asset")));
   const std::string right = text_at(row, "right");
   if (right.size() != 1) return error(Code::E_FORMAT, "a right is one letter");
-  const RightName name{*asset, right.front()};
+  const RightName name{asset, right.front()};
   truth.moves[name] = static_cast<std::uint32_t>(number_at(row, "history"));
   for (const auto& [oid, ppm] : object_at(row, "holders"))
     truth.holders[name][oid] = static_cast<std::uint32_t>(number_at(object_at(row, "holders"), oid));
@@ -121,27 +126,28 @@ Result<GeneratorTruth> truth_from_json(const boost::json::value& document) {
       return error(Code::E_FORMAT, UserMessage("the rows of {} are objects", list));
   }
   truth.seed = number_at(*whole, "seed");
-  truth.settled_minor = signed_at(*whole, "settled_minor");
-  truth.refunded_minor = signed_at(*whole, "refunded_minor");
+  CIRCULA_TRY(truth.settled_minor, truth_amount(*whole, "settled_minor"));
+  CIRCULA_TRY(truth.refunded_minor, truth_amount(*whole, "refunded_minor"));
   for (const boost::json::value& row : array_at(*whole, "records")) {
-    auto record = record_of(row.get_object());
-    if (!record) return record.error();
-    truth.records.push_back(std::move(*record));
+    CIRCULA_TRY(auto record, record_of(row.get_object()));
+    truth.records.push_back(std::move(record));
   }
   for (const boost::json::value& row : array_at(*whole, "holders")) {
-    if (auto added = add_right(row.get_object(), truth); !added) return added.error();
+    CIRCULA_TRY(add_right(row.get_object(), truth));
   }
-  for (const boost::json::value& row : array_at(*whole, "income"))
-    truth.income[text_at(row.get_object(), "org")] = signed_at(row.get_object(), "total_minor");
+  for (const boost::json::value& row : array_at(*whole, "income")) {
+    CIRCULA_TRY(truth.income[text_at(row.get_object(), "org")],
+                truth_amount(row.get_object(), "total_minor"));
+  }
   for (const boost::json::value& row : array_at(*whole, "accounts")) {
     const boost::json::object& account = row.get_object();
-    truth.accounts[{text_at(account, "org"), text_at(account, "exchange")}] =
-        signed_at(account, "available_minor");
+    std::int64_t& available = truth.accounts[{text_at(account, "org"), text_at(account, "exchange")}];
+    CIRCULA_TRY(available, truth_amount(account, "available_minor"));
   }
   for (const boost::json::value& row : array_at(*whole, "banks")) {
     const std::string exchange = text_at(row.get_object(), "exchange");
-    truth.banks[exchange] = signed_at(row.get_object(), "balance_minor");
-    truth.bank_books[exchange] = signed_at(row.get_object(), "book_minor");
+    CIRCULA_TRY(truth.banks[exchange], truth_amount(row.get_object(), "balance_minor"));
+    CIRCULA_TRY(truth.bank_books[exchange], truth_amount(row.get_object(), "book_minor"));
   }
   for (const auto& [pattern, places] : object_at(*whole, "labels")) {
     for (const boost::json::value& place : array_at(object_at(*whole, "labels"), pattern)) {
@@ -149,8 +155,10 @@ Result<GeneratorTruth> truth_from_json(const boost::json::value& document) {
       truth.labels[pattern].emplace_back(place.get_string());
     }
   }
-  for (const auto& [thing, count] : object_at(*whole, "counts"))
-    truth.counts[thing] = number_at(object_at(*whole, "counts"), thing);
+  for (const auto& [thing, count] : object_at(*whole, "counts")) {
+    CIRCULA_TRY(const auto number, truth_amount(object_at(*whole, "counts"), thing));
+    truth.counts[thing] = static_cast<std::uint64_t>(number);
+  }
   return truth;
 }
 

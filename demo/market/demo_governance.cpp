@@ -38,11 +38,12 @@ void check_governed_subjects(DemoSubject& demo, NodeClient& client) {
                  [](const auto& attestation) { return !text_at(attestation, "issuer").empty(); });
   check_labelled(demo, client, {"approved", tr("Contract took effect after the CDO's approval")},
                  has_status("executed"));
-  check_labelled(
-      demo, client, {"mandate", tr("Broker's order is charged to its mandate")}, [&](const auto& mandate) {
-        const auto ordered = demo.truth.counts.find("brokered_minor");
-        return ordered != demo.truth.counts.end() && number_at(mandate, "used_minor") == ordered->second;
-      });
+  check_labelled(demo, client, {"mandate", tr("Broker's order is charged to its mandate")},
+                 [&](const auto& mandate) {
+                   const auto ordered = demo.truth.counts.find("brokered_minor");
+                   return ordered != demo.truth.counts.end() &&
+                          text_at(mandate, "used_minor") == std::to_string(ordered->second);
+                 });
   check_labelled(demo, client, {"exports", tr("Yearly exports exceed the threshold for exemption")},
                  [](const auto& totals) {
                    return number_at(totals, "persons") >= ledger::default_terms().export_contract_persons();
@@ -51,15 +52,15 @@ void check_governed_subjects(DemoSubject& demo, NodeClient& client) {
       demo, client, {"seizure", tr("Regulator seized a right to the recalled data")},
       [](const auto& seizure) { return number_at(object_at(seizure, "seize"), "ppm") == ledger::kWholePpm; });
   check_labelled(demo, client, {"ruled", tr("Ruling refunds 2,500 yuan")},
-                 [](const auto& dispute) { return number_at(dispute, "refunded_minor") == 250'000; });
+                 [](const auto& dispute) { return text_at(dispute, "refunded_minor") == "250000"; });
   check_labelled(demo, client, {"disputed", tr("Second dispute awaits its ruling")}, has_status("open"));
   check_labelled(demo, client,
                  {"free order", tr("Public data are ordered free of charge for public governance")},
                  [](const auto& order) { return text_at(order, "total_minor") == "0"; });
   check_labelled(demo, client, {"revenue cap", tr("Operator's income is tracked against its revenue cap")},
                  [](const auto& year) {
-                   return number_at(year, "settled_minor") == 9'500'000 &&
-                          number_at(object_at(year, "revenue_cap"), "cap_minor") == 8'565'330;
+                   return text_at(year, "settled_minor") == "9500000" &&
+                          text_at(object_at(year, "revenue_cap"), "cap_minor") == "8565330";
                  });
   check_labelled(demo, client, {"released", tr("Pledge for a repaid loan is released")},
                  has_status("released"));

@@ -5,6 +5,7 @@
 #include "cli/statements/proven_statement.h"
 #include "client/files/local_file.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "demo/market/demo_checks.h"
 #include "ledger/proof/trust_policy.h"
 
@@ -21,7 +22,7 @@ std::string name_of(const DemoSubject& demo, const std::string& oid) {
 // What only the truth file and the node's figures of one height say.
 void compare_figures(DemoSubject& demo, const boost::json::object& figures) {
   demo.report.compare({"settled in all, in fen", tr("Total settled, in fen")},
-                      std::to_string(signed_at(object_at(figures, "settled_minor"), "CNY")),
+                      text_at(object_at(figures, "settled_minor"), "CNY"),
                       std::to_string(demo.truth.settled_minor));
   const auto count = demo.truth.counts.find("settlements");
   demo.report.compare({"settlements", tr("Number of settlements")}, text_at(figures, "trades"),
@@ -31,14 +32,20 @@ void compare_figures(DemoSubject& demo, const boost::json::object& figures) {
                       std::to_string(products == demo.truth.counts.end() ? 0 : products->second));
 }
 
+// The report omits an exchange that has never held money.
+Result<std::int64_t> venue_amount(const boost::json::object& figures, const std::string& exchange,
+                                  std::string_view key) {
+  const boost::json::value* sums = object_at(figures, "venues").if_contains(exchange + "/CNY");
+  return sums == nullptr ? std::int64_t{0} : amount_at(object_in(*sums), key);
+}
+
 // Each exchange's money at its bank is what the truth says and what its customers may claim: what differs
 // gets a line of its own, the sums get one.
-void compare_banks(DemoSubject& demo, const boost::json::object& figures) {
+Result<void> compare_banks(DemoSubject& demo, const boost::json::object& figures) {
   std::int64_t at_banks = 0, claimed = 0, expected = 0;
   for (const auto& [exchange, expected_minor] : demo.truth.banks) {
-    const boost::json::object& sums = object_at(object_at(figures, "venues"), exchange + "/CNY");
-    const std::int64_t bank_minor = signed_at(sums, "bank_minor"),
-                       claimed_minor = signed_at(sums, "claimed_minor");
+    CIRCULA_TRY(const auto bank_minor, venue_amount(figures, exchange, "bank_minor"));
+    CIRCULA_TRY(const auto claimed_minor, venue_amount(figures, exchange, "claimed_minor"));
     at_banks += bank_minor;
     claimed += claimed_minor;
     expected += expected_minor;
@@ -58,14 +65,14 @@ void compare_banks(DemoSubject& demo, const boost::json::object& figures) {
   demo.report.compare(
       {"accounts of the customers of " + venues, tr("Customer balances equal bank balances, in fen")},
       std::to_string(claimed), std::to_string(at_banks));
+  return {};
 }
 
 // The banks' own books beside the ledger: one bank has a fen too much.
-void compare_books(DemoSubject& demo, const boost::json::object& figures) {
+Result<void> compare_books(DemoSubject& demo, const boost::json::object& figures) {
   std::string differ, hidden;
   for (const auto& [exchange, book_minor] : demo.truth.bank_books) {
-    const std::int64_t ledger_minor =
-        signed_at(object_at(object_at(figures, "venues"), exchange + "/CNY"), "bank_minor");
+    CIRCULA_TRY(const auto ledger_minor, venue_amount(figures, exchange, "bank_minor"));
     if (book_minor != ledger_minor)
       differ += (differ.empty() ? "" : ", ") + name_of(demo, exchange) + " by " +
                 std::to_string(book_minor - ledger_minor);
@@ -75,6 +82,7 @@ void compare_books(DemoSubject& demo, const boost::json::object& figures) {
   demo.report.compare(
       {"books of the banks that differ from the ledger, in fen", tr("Planted bank discrepancy is detected")},
       differ, hidden, tr("1 fen"));
+  return {};
 }
 
 // Provinces whose certified data nobody uses.
@@ -145,8 +153,9 @@ void check_market(DemoSubject& demo) {
       {"figures of the market, of one height", tr("Market statistics come from a single block")},
       number_at(*figures, "height") > 0, fmt::format("height {}", number_at(*figures, "height")));
   compare_figures(demo, *figures);
-  compare_banks(demo, *figures);
-  compare_books(demo, *figures);
+  for (const auto compare : {compare_banks, compare_books}) {
+    if (const auto compared = compare(demo, *figures); !compared) demo.report.fail(what, compared.error());
+  }
   compare_dormant(demo, *figures);
   compare_public(demo, *regulator, *figures);
 

@@ -314,6 +314,9 @@ TEST(GeneratedYear, has_a_truth_that_is_read_back_as_it_was_written) {
   EXPECT_EQ(read->moves, year->truth.moves);
   EXPECT_FALSE(truth_from_json(boost::json::object{{"format", "circula-truth-2"}}));
   EXPECT_FALSE(truth_from_json(boost::json::array{}));
+  boost::json::object incomplete = written;
+  incomplete.erase("refunded_minor");
+  EXPECT_FALSE(truth_from_json(incomplete));
 }
 
 TEST(GeneratedYear, has_every_kind_of_step_and_of_failure) {

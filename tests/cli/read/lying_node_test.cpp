@@ -14,6 +14,7 @@
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/scratch_directory.h"
+#include "tests/ledger/usage_records.h"
 #include "tests/node/api_server.h"
 
 namespace circula::cli::testing {
@@ -26,7 +27,7 @@ using node::testing::ApiServer;
 
 class LyingNode : public ApiServer {
  protected:
-  LyingNode() {
+  explicit LyingNode(const ledger::testing::TestChain::Options& founded = {}) : ApiServer(founded) {
     std::vector<node::Route> routes = api->routes().value().routes();
     for (node::Route& route : routes) {
       route.handler = [this, honest = route.handler](Request request, const Respond& respond) {
@@ -309,6 +310,94 @@ TEST_F(LyingNode, that_cannot_look_is_not_taken_to_have_found_nothing) {
   const CommandRun noted = ask({"draft", "certify", "note", "as-" + std::string(26, '0'), "--national-no",
                                 "1", "-o", scratch_ / "note.json"});
   EXPECT_NE(noted.err.find("the disk is busy"), std::string::npos) << noted.err;
+}
+
+// A metered contract whose first month is billed.
+class LyingAboutAmounts : public LyingNode {
+ protected:
+  LyingAboutAmounts() : LyingNode({.rules = ledger::kNewestRules}) {
+    using namespace ledger::testing;
+    const OnSale sale = metered_sale(chain, all_to(chain.oid("provider")));
+    id_ = chain.made_by(chain.sign_spec(monthly_sign_body(chain, sale, {266'500}), "provider", "buyer"));
+    contract_ = ledger::object_text(ledger::ObjectKind::kContract, id_);
+    listing_ = ledger::object_text(ledger::ObjectKind::kListing, sale.listing);
+    chain.fund("buyer", 266'500);
+    chain.must(chain.hold_spec("buyer", id_, 1, 266'500));
+    const ledger::Seconds end_s = chain.milestone(id_, 1).due_s();
+    month_ = ledger::month_key(end_s);
+    chain.set_time_ms(ledger::ledger_ms(end_s - 60));
+    chain.must(count_spec("provider", id_, 1, 2'000'000));
+    chain.set_time_ms(ledger::ledger_ms(end_s + 1));
+    for (const char* side : {"provider", "buyer"}) chain.must(count_spec(side, id_, 1, 2'000'000, true));
+    backend.finalise();
+  }
+
+  void settle() {
+    chain.must(chain.exchange_settle_spec("exchange", id_, 1, 116'500));
+    backend.finalise();
+  }
+
+  // Spoils `key` in the object at the JSON pointer `parent`, in the responses of `path`.
+  void expect_refused(const std::string& command, const std::string& path, const std::string& parent,
+                      const std::string& key) {
+    alter_ = nullptr;
+    const CommandRun honest = ask(words_of_line(command), false);
+    EXPECT_EQ(honest.exit, 0) << command << ": " << honest.err;
+    const auto lies = boost::json::parse(R"(["absent", "", "12.50", "18446744073709551616", 1.5, null, []])");
+    for (const boost::json::value& lie : lies.as_array()) {
+      alter(path, [=](boost::json::object& answer) {
+        boost::json::value whole = answer;
+        boost::json::object& object = whole.at_pointer(parent).as_object();
+        object[key] = lie;
+        if (lie == "absent") object.erase(key);
+        answer = whole.as_object();
+      });
+      const CommandRun refused = ask(words_of_line(command), false);
+      EXPECT_NE(refused.exit, 0) << command << ": " << lie;
+      EXPECT_NE(refused.err.find("missing or malformed " + key), std::string::npos)
+          << command << ": " << lie << refused.err;
+    }
+  }
+
+  ledger::ShortId id_;
+  std::string contract_, listing_, month_;
+};
+
+TEST_F(LyingAboutAmounts, in_a_subject_is_an_error) {
+  expect_refused("show " + contract_, "/v1/subjects/contract/", "/fields/milestones/0", "amount_minor");
+  expect_refused("show " + listing_, "/v1/subjects/tariff/", "/fields/tariff/tiers/1", "price_micros");
+  expect_refused("show usage/" + contract_ + "/1", "/v1/subjects/usage/", "/fields/seller_count", "units");
+  expect_refused("tasks --json " + contract_, "/v1/tasks", "/subjects/0/fields", "total_minor");
+}
+
+TEST_F(LyingAboutAmounts, in_a_report_is_an_error) {
+  settle();
+  const std::string exchange = chain.oid("exchange");
+  expect_refused("market", "/v1/reports/market", "/venues/" + exchange + "~1CNY", "bank_minor");
+  for (const char* key : {"settled_minor", "income_minor"})
+    expect_refused("market --json", "/v1/reports/market", "", key);
+  expect_refused("tax-report --from " + month_ + " --exchange " + exchange, "/v1/reports/tax", "/sellers/0",
+                 "refunded_minor");
+  alter("/v1/reports/market", [](boost::json::object& answer) { answer["settled_minor"].at("CNY") = "1e3"; });
+  EXPECT_NE(ask({"market"}, false).err.find("malformed settled_minor"), std::string::npos);
+}
+
+TEST_F(LyingAboutAmounts, in_an_effect_is_an_error_although_effects_omit_0) {
+  const std::vector<std::string> history{
+      "history", ledger::account_key("avail", chain.oid("buyer"), chain.oid("exchange"), "CNY")};
+  EXPECT_EQ(ask(history, false).exit, 0) << "the hold left a balance of 0";
+  alter("/v1/history/", [](boost::json::object& answer) {
+    rows_of(answer).front().at("fields").at("balance_minor") = "many";
+  });
+  EXPECT_NE(ask(history, false).err.find("malformed balance_minor"), std::string::npos);
+}
+
+TEST_F(LyingAboutAmounts, is_not_inferred_from_a_withheld_text) {
+  withhold({"266500", "2000000", "amount_minor"});
+  for (const std::string& subject : {contract_, "usage/" + contract_ + "/1"}) {
+    const CommandRun shown = ask({"show", subject}, false);
+    EXPECT_EQ(shown.exit, 0) << shown.err;
+  }
 }
 
 // 100 for the buyer on each of five days.

@@ -120,6 +120,16 @@ TEST(Summary, of_a_consequence_matches_the_shared_vectors) {
   EXPECT_GT(count, 30u);
 }
 
+TEST(Summary, marks_a_bad_amount_in_a_consequence) {
+  boost::json::object values{{"month", "2026-03"}, {"currency", "CNY"}};
+  const std::string marked = "The bill for 2026-03 is [missing or malformed amount]";
+  EXPECT_EQ(summary_phrase("consequence.bill", values), marked);
+  values["after_minor"] = "12.50";
+  EXPECT_EQ(summary_phrase("consequence.bill", values), marked);
+  values["after_minor"] = "0";
+  EXPECT_EQ(summary_phrase("consequence.bill", values), "The bill for 2026-03 is 0.00 CNY");
+}
+
 TEST(Summary, omits_consequences_of_a_newer_node) {
   const auto rows = [](const char* kind, const char* code) {
     const boost::json::object one{{"kind", kind}, {"code", code}, {"values", boost::json::object()}};
