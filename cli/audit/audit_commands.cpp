@@ -14,6 +14,7 @@
 #include "crypto/checkpoint.h"
 #include "crypto/encoding.h"
 #include "crypto/note.h"
+#include "crypto/try.h"
 #include "ledger/audit/audit_directory.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_file.h"
@@ -35,9 +36,8 @@ void add_finding_messages(boost::json::value& report) {
 }
 
 Result<ledger::GenesisFile> read_genesis(const std::string& path) {
-  auto text = read_text(path);
-  if (!text) return text.error();
-  return ledger::read_genesis_file(*text);
+  CIRCULA_TRY(auto text, read_text(path));
+  return ledger::read_genesis_file(text);
 }
 
 // Where the genesis of a node's directory is: given, in it, or beside it.
@@ -64,9 +64,8 @@ Result<std::string> genesis_path(const Arguments& arguments, const std::string& 
 // founded.
 Result<void> check_beginning(const std::string& source, const ledger::GenesisFile& own,
                              const std::string& genesis) {
-  auto founded = read_genesis(genesis);
-  if (!founded) return founded.error();
-  if (own.genesis == founded->genesis) return {};
+  CIRCULA_TRY(auto founded, read_genesis(genesis));
+  if (own.genesis == founded.genesis) return {};
   return error(Code::E_CHAIN, UserMessage("{} does not start from the genesis in {}", source, genesis));
 }
 
@@ -74,45 +73,37 @@ Result<ledger::AuditReport> audit_stored(const Arguments& arguments, const std::
                                          const ledger::AuditOptions& options) {
   if (!ledger::holds_a_chain(directory))
     return error(Code::E_NOTHING, UserMessage("nothing to audit in {}", directory));
-  auto path = genesis_path(arguments, directory);
-  if (!path) return path.error();
-  auto genesis = read_genesis(*path);
-  if (!genesis) return genesis.error();
-  return ledger::audit_directory(directory, *genesis, options);
+  CIRCULA_TRY(auto path, genesis_path(arguments, directory));
+  CIRCULA_TRY(auto genesis, read_genesis(path));
+  return ledger::audit_directory(directory, genesis, options);
 }
 
 Result<ledger::AuditReport> audit_exported(const Arguments& arguments, const std::string& file,
                                            const ledger::AuditOptions& options) {
   if (arguments.has("genesis")) {
-    auto chain = ledger::ChainFileReader::open(file);
-    if (!chain) return chain.error();
-    if (auto same = check_beginning(file, (*chain)->genesis(), arguments.text("genesis")); !same)
-      return same.error();
+    CIRCULA_TRY(auto chain, ledger::ChainFileReader::open(file));
+    CIRCULA_TRY(check_beginning(file, chain->genesis(), arguments.text("genesis")));
   }
   return ledger::audit_file(file, options);
 }
 
 Result<ledger::AuditReport> audit_running(Shell& shell, const Arguments& arguments,
                                           const ledger::AuditOptions& options) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto chain = NodeChain::open(*client);
-  if (!chain) return chain.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto chain, NodeChain::open(client));
   std::string genesis = arguments.text("genesis");
-  if (genesis.empty() && !home->settings.genesis.empty()) genesis = home->resolve(home->settings.genesis);
+  if (genesis.empty() && !home.settings.genesis.empty()) genesis = home.resolve(home.settings.genesis);
   if (!genesis.empty()) {
-    if (auto same = check_beginning("the node's chain", chain->genesis(), genesis); !same)
-      return same.error();
+    CIRCULA_TRY(check_beginning("the node's chain", chain.genesis(), genesis));
   } else {
     shell.terminal().note(
         tr("No trusted genesis is configured. Compare the chain id with a trusted source, or specify "
            "--genesis FILE."));
   }
-  shell.terminal().note(tr("Final blocks on the node: {}", chain->height()));
-  auto report = ledger::audit_chain({chain->genesis(), *chain, chain->final_note()}, options);
-  if (chain->failure()) return *chain->failure();
+  shell.terminal().note(tr("Final blocks on the node: {}", chain.height()));
+  auto report = ledger::audit_chain({chain.genesis(), chain, chain.final_note()}, options);
+  if (chain.failure()) return *chain.failure();
   return report;
 }
 
@@ -125,11 +116,10 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
            directory));
   };
   if (arguments.has("checkpoint")) {
-    auto text = read_text(arguments.text("checkpoint"));
-    if (!text) return text.error();
+    CIRCULA_TRY(auto text, read_text(arguments.text("checkpoint")));
     // The document of an earlier audit has one inside.
-    const auto document = read_document(*text);
-    const auto note = crypto::Note::parse(document ? document->checkpoint : *text);
+    const auto document = read_document(text);
+    const auto note = crypto::Note::parse(document ? document->checkpoint : text);
     const auto known =
         note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
     if (!known)
@@ -140,7 +130,7 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
   const std::string& path = options.point_file = arguments.text("continue");
   if (!exists(path)) {
     // Found now, not after hours.
-    if (auto writable = check_writable(path); !writable) return writable.error();
+    CIRCULA_TRY(check_writable(path));
     shell.terminal().note(
         tr("{} does not exist yet. This audit starts from genesis and saves its position there.", path));
   }
@@ -148,39 +138,35 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
 }
 
 Result<int> audit(Shell& shell, const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"FILE", "--dir"}); !one) return one.error();
-  auto options = audit_options(shell, arguments);
-  if (!options) return options.error();
+  CIRCULA_TRY(at_most_one(arguments, {"FILE", "--dir"}));
+  CIRCULA_TRY(auto options, audit_options(shell, arguments));
   std::uint64_t blocks_done = 0;
-  options->progress = [&](std::uint64_t height) {
+  options.progress = [&](std::uint64_t height) {
     constexpr std::uint64_t kEvery = 10'000;
     if (height / kEvery != blocks_done / kEvery) shell.terminal().note(tr("block {}", height));
     blocks_done = height;
   };
   const std::string place = arguments.text("dir", arguments.text("FILE", "the node's chain"));
   const auto began = std::chrono::steady_clock::now();
-  auto report = arguments.has("dir")    ? audit_stored(arguments, place, *options)
-                : arguments.has("FILE") ? audit_exported(arguments, place, *options)
-                                        : audit_running(shell, arguments, *options);
-  if (!report) return report.error();
+  CIRCULA_TRY(auto report, arguments.has("dir")    ? audit_stored(arguments, place, options)
+                           : arguments.has("FILE") ? audit_exported(arguments, place, options)
+                                                   : audit_running(shell, arguments, options));
   const auto took =
       std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began).count();
-  std::string text = audit_text(shell.terminal(), *report, static_cast<std::uint64_t>(took));
-  if (report->is_saved)
-    text += tr("  To resume from here next time, use --continue {}\n", options->point_file);
-  const std::string json = ledger::audit_json(*report);
+  std::string text = audit_text(shell.terminal(), report, static_cast<std::uint64_t>(took));
+  if (report.is_saved) text += tr("  To resume from here next time, use --continue {}\n", options.point_file);
+  const std::string json = ledger::audit_json(report);
   if (wants_document(shell, arguments)) {
-    if (report->checkpoint_size == 0)
+    if (report.checkpoint_size == 0)
       return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
-    if (report->checkpoint.empty()) {
+    if (report.checkpoint.empty()) {
       shell.terminal().note(text);
-      return error(report->good() ? Code::E_NOTHING : Code::E_FINDINGS,
+      return error(report.good() ? Code::E_NOTHING : Code::E_FINDINGS,
                    "cannot write the audit report: no block after the saved audit is final; try again later, "
                    "or omit --continue");
     }
-    auto page = audit_document(shell, report->checkpoint, json);
-    if (!page) return page.error();
-    shell.terminal().print(*page);
+    CIRCULA_TRY(auto page, audit_document(shell, report.checkpoint, json));
+    shell.terminal().print(page);
     shell.terminal().note(text);
   } else {
     boost::system::error_code failed;
@@ -188,10 +174,10 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
     add_finding_messages(object);
     shell.answer("audit", failed ? boost::json::object{} : std::move(object.get_object()), text);
   }
-  if (!report->good()) {
-    return error(Code::E_FINDINGS, UserMessage("audit findings in {}: {}", place, report->findings.count()));
+  if (!report.good()) {
+    return error(Code::E_FINDINGS, UserMessage("audit findings in {}: {}", place, report.findings.count()));
   }
-  if (is_one_nodes_word(*report))
+  if (is_one_nodes_word(report))
     return error(Code::E_FINDINGS, UserMessage("{}: {}", place, std::string(kOneNodesWord)));
   return 0;
 }
@@ -202,15 +188,12 @@ Result<int> export_chain(Shell& shell, const Arguments& arguments) {
   if (path.empty()) return error(Code::E_USAGE, "an output file is required; specify -o FILE");
   if (!ledger::holds_a_chain(directory))
     return error(Code::E_NOTHING, UserMessage("no chain in {}", directory));
-  auto founded = genesis_path(arguments, directory);
-  if (!founded) return founded.error();
-  auto genesis = read_genesis(*founded);
-  if (!genesis) return genesis.error();
-  auto blocks = ledger::export_directory(directory, *genesis, path);
-  if (!blocks) return blocks.error();
-  shell.answer("export", {{"file", path}, {"blocks", *blocks}},
-               tr("{}: exported genesis and {} blocks. Audit it with: {}\n", path, *blocks,
-                  shell.terminal().command({"audit", path, "--genesis", *founded})));
+  CIRCULA_TRY(auto founded, genesis_path(arguments, directory));
+  CIRCULA_TRY(auto genesis, read_genesis(founded));
+  CIRCULA_TRY(auto blocks, ledger::export_directory(directory, genesis, path));
+  shell.answer("export", {{"file", path}, {"blocks", blocks}},
+               tr("{}: exported genesis and {} blocks. Audit it with: {}\n", path, blocks,
+                  shell.terminal().command({"audit", path, "--genesis", founded})));
   return 0;
 }
 

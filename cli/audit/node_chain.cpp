@@ -4,16 +4,16 @@
 
 #include "crypto/checkpoint.h"
 #include "crypto/note.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 
 Result<std::uint64_t> height_at_log_size(NodeClient& client, std::uint64_t log_size) {
   std::string name = "latest";
   while (true) {
-    auto block = client.get("/v1/blocks/" + name);
-    if (!block) return block.error();
-    const std::uint64_t height = number_at(*block, "height");
-    const std::uint64_t size = number_at(*block, "size");
+    CIRCULA_TRY(auto block, client.get("/v1/blocks/" + name));
+    const std::uint64_t height = number_at(block, "height");
+    const std::uint64_t size = number_at(block, "size");
     if (size == log_size) return height;
     if (size < log_size || height == 0)
       return error(Code::E_UNAVAILABLE, "the node has not executed the block of its checkpoint yet");
@@ -23,23 +23,19 @@ Result<std::uint64_t> height_at_log_size(NodeClient& client, std::uint64_t log_s
 
 Result<NodeChain> NodeChain::open(NodeClient& client) {
   NodeChain chain(client);
-  auto genesis = client.get_text("/v1/genesis");
-  if (!genesis) return genesis.error();
-  auto file = ledger::read_genesis_file(*genesis);
-  if (!file) return file.error();
-  chain.genesis_ = std::move(*file);
-  auto text = client.get_text("/checkpoint");
-  if (!text) return text.error();
-  chain.final_note_ = std::move(*text);
+  CIRCULA_TRY(auto genesis, client.get_text("/v1/genesis"));
+  CIRCULA_TRY(auto file, ledger::read_genesis_file(genesis));
+  chain.genesis_ = std::move(file);
+  CIRCULA_TRY(auto text, client.get_text("/checkpoint"));
+  chain.final_note_ = std::move(text);
   const auto note = crypto::Note::parse(chain.final_note_);
   const auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   if (!checkpoint)
     return error(Code::E_UNAVAILABLE,
                  UserMessage("the node's checkpoint is invalid: {}", checkpoint.error().detail));
-  auto last = height_at_log_size(client, checkpoint->size);
-  if (!last) return last.error();
-  chain.last_ = *last;
+  CIRCULA_TRY(auto last, height_at_log_size(client, checkpoint->size));
+  chain.last_ = last;
   return chain;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "node/chain/backup.h"
 #include "node/chain/node_files.h"
@@ -30,18 +31,15 @@ Result<std::string> current_voters_file(NodeClient& client, std::uint64_t log_si
 }
 
 Result<node::BackupSource> backup_source(NodeClient& client, const ledger::Genesis& genesis) {
-  const auto chain = NodeChain::open(client);
-  if (!chain) return chain.error();
-  if (chain->genesis().genesis != genesis.bytes())
+  CIRCULA_TRY(const auto chain, NodeChain::open(client));
+  if (chain.genesis().genesis != genesis.bytes())
     return error(Code::E_CHAIN, "the node at listen.operator belongs to another chain");
-  auto voters = current_voters_file(client, node::size_of_note(chain->final_note()));
-  if (!voters) return voters.error();
-  const auto height = height_at_log_size(client, node::backup_log_size(*voters));
-  if (!height) return height.error();
+  CIRCULA_TRY(auto voters, current_voters_file(client, node::size_of_note(chain.final_note())));
+  CIRCULA_TRY(const auto height, height_at_log_size(client, node::backup_log_size(voters)));
   const auto fetch = [&client](std::uint64_t at) {
     return client.get_text("/v1/chain/" + std::to_string(at));
   };
-  return node::BackupSource{chain->genesis(), std::move(*voters), *height, fetch};
+  return node::BackupSource{chain.genesis(), std::move(voters), height, fetch};
 }
 
 void report_backup(Shell& shell, std::string_view schema, const std::string& directory,
@@ -58,51 +56,42 @@ void report_backup(Shell& shell, std::string_view schema, const std::string& dir
 }
 
 Result<int> run_backup(Shell& shell, const Arguments& arguments) {
-  const auto config = node::read_config(arguments.text("config"));
-  if (!config) return config.error();
-  const auto genesis = node::load_genesis(config->genesis);
-  if (!genesis) return genesis.error();
+  CIRCULA_TRY(const auto config, node::read_config(arguments.text("config")));
+  CIRCULA_TRY(const auto genesis, node::load_genesis(config.genesis));
   if (arguments.has("url"))
     return error(Code::E_USAGE, "backup connects to the listen.operator address in --config; omit --url");
-  if (config->listen_operator.port == 0)
+  if (config.listen_operator.port == 0)
     return error(Code::E_CONFIG, "a backup requires a fixed port: set one and restart the node",
                  "listen.operator");
-  auto client = NodeClient::make_for(shell, "http://" + config->listen_operator.text());
-  if (!client) return client.error();
-  const auto source = backup_source(*client, *genesis);
-  if (!source) return source.error();
-  const auto contents = node::write_backup(*genesis, *source, arguments.text("DIR"));
-  if (!contents) return contents.error();
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, "http://" + config.listen_operator.text()));
+  CIRCULA_TRY(const auto source, backup_source(client, genesis));
+  CIRCULA_TRY(const auto contents, node::write_backup(genesis, source, arguments.text("DIR")));
   std::string advice = tr("Back up separately: the node's keys, its configuration and the genesis file.\n");
-  for (const auto& [height, recovery] : contents->recoveries)
+  for (const auto& [height, recovery] : contents.recoveries)
     advice += tr("Restoring also requires the recovery file of block {}.\n", height);
-  report_backup(shell, "backup", arguments.text("DIR"), *contents, advice);
+  report_backup(shell, "backup", arguments.text("DIR"), contents, advice);
   return 0;
 }
 
 Result<int> run_restore(Shell& shell, const Arguments& arguments) {
-  const auto config = node::read_config(arguments.text("config"));
-  if (!config) return config.error();
-  const auto genesis = node::load_genesis(config->genesis);
-  if (!genesis) return genesis.error();
+  CIRCULA_TRY(const auto config, node::read_config(arguments.text("config")));
+  CIRCULA_TRY(const auto genesis, node::load_genesis(config.genesis));
   std::vector<node::proto::RecoveryPlan> accepted;
   for (const std::string& path : arguments.list("recovery")) {
-    const auto text = read_text(path);
-    if (!text) return text.error();
-    auto plan = node::read_recovery(*text);
+    CIRCULA_TRY(const auto text, read_text(path));
+    auto plan = node::read_recovery(text);
     if (!plan) return error(plan.error().code, UserMessage("{}: {}", path, plan.error().detail));
     accepted.push_back(std::move(*plan));
   }
-  const auto contents = node::restore_backup(*genesis, *config, arguments.text("DIR"), accepted);
-  if (!contents) return contents.error();
+  CIRCULA_TRY(const auto contents, node::restore_backup(genesis, config, arguments.text("DIR"), accepted));
   std::string advice =
       tr("Verified and restored. Node {} can follow the chain and serve reads, but cannot vote.\n",
-         config->node_id);
-  if (ledger::is_voter(contents->members, config->node_id))
+         config.node_id);
+  if (ledger::is_voter(contents.members, config.node_id))
     advice +=
         tr("If a majority of the voters is intact, replace this voter: `circula voter replace`.\nOtherwise "
            "continue with `circula recover plan` (docs/operations/runbook.md).\n");
-  report_backup(shell, "restore", arguments.text("DIR"), *contents, advice);
+  report_backup(shell, "restore", arguments.text("DIR"), contents, advice);
   return 0;
 }
 

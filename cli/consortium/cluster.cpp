@@ -19,6 +19,7 @@
 #include "client/nodes/node_client.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_field.h"
@@ -71,9 +72,9 @@ Result<Cluster> plan_cluster(const std::string& directory, const ClusterPlan& pl
         {each.name, ledger::enum_text(kind), made_up_oid(cluster.members.size() + 1), each.region});
   }
   std::set<std::uint16_t> taken;
-  auto free = take_free_ports(static_cast<std::uint16_t>(3 * (plan.voters + plan.learners)), taken);
-  if (!free) return free.error();
-  std::uint16_t next = *free;
+  CIRCULA_TRY(auto free,
+              take_free_ports(static_cast<std::uint16_t>(3 * (plan.voters + plan.learners)), taken));
+  std::uint16_t next = free;
   for (std::size_t at = 0; cluster.nodes.size() < plan.voters + plan.learners; ++at) {
     ClusterNode node;
     node.voter = at < plan.voters;
@@ -99,7 +100,7 @@ Result<void> init_member(const Cluster& cluster, const ClusterMember& member, co
   if (scheme == crypto::Scheme::kSm2) words.insert(words.end(), {"--scheme", "sm2"});
   if (member.kind == "registrar") words.insert(words.end(), {"--registrar-code", "R1"});
   if (!member.region.empty()) words.insert(words.end(), {"--region", member.region});
-  if (auto done = run_command(words); !done) return done.error();
+  CIRCULA_TRY(run_command(words));
   return {};
 }
 
@@ -160,7 +161,7 @@ Result<void> found_chain(Cluster& cluster, const ClusterPlan& plan) {
   if (!plan.time.empty()) words.insert(words.end(), {"--time", plan.time});
   for (const std::string& days : plan.holidays) words.insert(words.end(), {"--holidays", days});
   for (const std::string& days : plan.workdays) words.insert(words.end(), {"--workdays", days});
-  if (auto done = run_command(words); !done) return done.error();
+  CIRCULA_TRY(run_command(words));
   for (const ClusterNode& node : cluster.nodes) {
     if (!node.voter) continue;
     auto done =
@@ -173,18 +174,15 @@ Result<void> found_chain(Cluster& cluster, const ClusterPlan& plan) {
 }
 
 Result<void> read_genesis(Cluster& cluster) {
-  auto text = read_text(cluster.directory + "/genesis.json");
-  if (!text) return text.error();
-  auto file = ledger::read_genesis_file(*text);
-  if (!file) return file.error();
-  auto genesis = ledger::Genesis::decode(file->genesis);
-  if (!genesis) return genesis.error();
-  cluster.chain_id = crypto::to_hex(genesis->chain_id().view());
-  cluster.origin = genesis->message().origin();
-  cluster.rules = genesis->message().rules();
-  cluster.clock = genesis->message().clock() == ledger::proto::CLOCK_WALL ? "wall" : "scripted";
+  CIRCULA_TRY(auto text, read_text(cluster.directory + "/genesis.json"));
+  CIRCULA_TRY(auto file, ledger::read_genesis_file(text));
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  cluster.chain_id = crypto::to_hex(genesis.chain_id().view());
+  cluster.origin = genesis.message().origin();
+  cluster.rules = genesis.message().rules();
+  cluster.clock = genesis.message().clock() == ledger::proto::CLOCK_WALL ? "wall" : "scripted";
   cluster.profile =
-      genesis->message().profile() == ledger::proto::PROFILE_PRODUCTION ? "production" : "rehearsal";
+      genesis.message().profile() == ledger::proto::PROFILE_PRODUCTION ? "production" : "rehearsal";
   return {};
 }
 
@@ -225,11 +223,10 @@ std::string with_moved_ports(const std::string& text, const MovedPorts& moved) {
 Result<void> adopt_configured_ports(const Cluster& cluster, ClusterNode& node, MovedPorts& moved) {
   const std::string path = cluster.node_directory(node) + "/node.toml";
   if (!exists(path)) return {};
-  auto config = node::read_config(path);
-  if (!config) return config.error();
-  for (const auto& [port, configured] : {std::pair(&node.peers_port, config->listen_peers.port),
-                                         std::pair(&node.http_port, config->listen_http.port),
-                                         std::pair(&node.operator_port, config->listen_operator.port)}) {
+  CIRCULA_TRY(auto config, node::read_config(path));
+  for (const auto& [port, configured] : {std::pair(&node.peers_port, config.listen_peers.port),
+                                         std::pair(&node.http_port, config.listen_http.port),
+                                         std::pair(&node.operator_port, config.listen_operator.port)}) {
     if (configured == 0 || configured == *port) continue;
     moved[*port] = configured;
     *port = configured;
@@ -242,10 +239,9 @@ Result<void> write_node_configs(const Cluster& cluster, const MovedPorts& moved)
     const std::string path = cluster.node_directory(node) + "/node.toml";
     std::string text = node_toml(cluster, node);
     if (exists(path)) {
-      auto known = read_text(path);
-      if (!known) return known.error();
-      text = with_moved_ports(*known, moved);
-      if (text == *known) continue;
+      CIRCULA_TRY(auto known, read_text(path));
+      text = with_moved_ports(known, moved);
+      if (text == known) continue;
     }
     if (auto written = write_text(path, text); !written) return written;
   }
@@ -253,14 +249,13 @@ Result<void> write_node_configs(const Cluster& cluster, const MovedPorts& moved)
 }
 
 Result<void> write_home(const Cluster& cluster, const ClusterMember& member, const MovedPorts& moved) {
-  auto home = open_home(cluster.home(member.name), {});
-  if (!home) return home.error();
-  Settings settings = home->settings;
+  CIRCULA_TRY(auto home, open_home(cluster.home(member.name), {}));
+  Settings settings = home.settings;
   if (!settings.chain_id.empty()) {
     settings.url = with_moved_ports(settings.url, moved);
     settings.operator_url = with_moved_ports(settings.operator_url, moved);
-    if (settings.url == home->settings.url && settings.operator_url == home->settings.operator_url) return {};
-    return write_settings(home->directory, settings);
+    if (settings.url == home.settings.url && settings.operator_url == home.settings.operator_url) return {};
+    return write_settings(home.directory, settings);
   }
   settings.url = cluster.voter_urls();
   for (const ClusterNode& node : cluster.nodes) {
@@ -274,7 +269,7 @@ Result<void> write_home(const Cluster& cluster, const ClusterMember& member, con
   settings.profile = cluster.profile;
   settings.policy = "../../policy.txt";
   settings.genesis = "../../genesis.json";
-  return write_settings(home->directory, settings);
+  return write_settings(home.directory, settings);
 }
 
 Result<void> write_homes(const Cluster& cluster, const MovedPorts& moved) {
@@ -321,16 +316,16 @@ std::vector<std::string> names_besides_ours(const std::string& directory) {
 Result<Cluster> found_in(const std::string& directory, const ClusterPlan& plan, const Progress& progress) {
   auto cluster = plan_cluster(directory, plan);
   if (!cluster) return cluster.error();
-  if (auto done = init_members(*cluster, plan); !done) return done.error();
+  CIRCULA_TRY(init_members(*cluster, plan));
   progress(tr("keys"), tr("{} organisations, each with its own home directory", cluster->members.size()));
-  if (auto done = found_chain(*cluster, plan); !done) return done.error();
-  if (auto done = read_genesis(*cluster); !done) return done.error();
+  CIRCULA_TRY(found_chain(*cluster, plan));
+  CIRCULA_TRY(read_genesis(*cluster));
   if (interrupted()) return error(Code::E_UNAVAILABLE, "interrupted");
   progress(tr("genesis"), tr("{} (founders: {})", cluster->origin, plan.voters));
   if (std::ranges::count(plan.holidays, kOfficialHolidays) != 0)
     progress(tr("holidays"), tr("official through {}; add later years with `circula decide holidays`",
                                 ledger::kLastOfficialYear));
-  if (auto settled = settle_ports(*cluster); !settled) return settled.error();
+  CIRCULA_TRY(settle_ports(*cluster));
   return cluster;
 }
 
@@ -347,9 +342,8 @@ std::string Cluster::voter_urls() const {
 bool is_cluster(const std::string& directory) { return exists(directory + "/" + std::string(kFile)); }
 
 Result<Cluster> read_cluster(const std::string& directory) {
-  auto value = read_json(directory + "/" + std::string(kFile));
-  if (!value) return value.error();
-  const boost::json::object* object = value->if_object();
+  CIRCULA_TRY(auto value, read_json(directory + "/" + std::string(kFile)));
+  const boost::json::object* object = value.if_object();
   if (object == nullptr || text_at(*object, "format") != kFormat)
     return error(Code::E_FORMAT,
                  UserMessage("{}/cluster.json was written by an incompatible version of circula", directory));
@@ -365,7 +359,7 @@ Result<Cluster> read_cluster(const std::string& directory) {
     const boost::json::object& row = object_in(item);
     cluster.members.push_back({text_at(row, "name"), text_at(row, "kind"), text_at(row, "oid"), {}});
   }
-  if (auto read = read_genesis(cluster); !read) return read.error();
+  CIRCULA_TRY(read_genesis(cluster));
   return cluster;
 }
 
@@ -381,7 +375,7 @@ Result<void> check_founding_place(const std::string& directory) {
 
 Result<Cluster> found_cluster(const std::string& directory, const ClusterPlan& plan,
                               const Progress& progress) {
-  if (auto fit = check_founding_place(directory); !fit) return fit.error();
+  CIRCULA_TRY(check_founding_place(directory));
   auto cluster = found_in(directory, plan, progress);
   if (cluster) return cluster;
   // Half a consortium is of no use: the next attempt finds the directory as this one did.
@@ -395,22 +389,21 @@ Result<MovedPorts> settle_ports(Cluster& cluster) {
   MovedPorts moved;
   std::set<std::uint16_t> taken;
   for (ClusterNode& node : cluster.nodes) {
-    if (auto adopted = adopt_configured_ports(cluster, node, moved); !adopted) return adopted.error();
+    CIRCULA_TRY(adopt_configured_ports(cluster, node, moved));
     taken.insert({node.peers_port, node.http_port, node.operator_port});
   }
   for (ClusterNode& node : cluster.nodes) {
     if (read_pid_file(cluster.pid_file(node))) continue;  // it holds them itself
     for (std::uint16_t* port : {&node.peers_port, &node.http_port, &node.operator_port}) {
       if (is_free_port(*port)) continue;
-      auto free = take_free_ports(1, taken);
-      if (!free) return free.error();
-      moved[*port] = *free;
-      *port = *free;
+      CIRCULA_TRY(auto free, take_free_ports(1, taken));
+      moved[*port] = free;
+      *port = free;
     }
   }
-  if (auto written = write_node_configs(cluster, moved); !written) return written.error();
-  if (auto written = write_homes(cluster, moved); !written) return written.error();
-  if (auto written = write_cluster(cluster); !written) return written.error();
+  CIRCULA_TRY(write_node_configs(cluster, moved));
+  CIRCULA_TRY(write_homes(cluster, moved));
+  CIRCULA_TRY(write_cluster(cluster));
   return moved;
 }
 

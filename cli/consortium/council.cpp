@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
@@ -60,39 +61,34 @@ bool contains(const std::vector<std::string>& list, const std::string& oid) {
 }
 
 Result<Council> Council::now(Names& names) {
-  auto members = names.subject("config/voters");
-  if (!members) return members.error();
-  auto parameters = names.fields("config/parameters");
-  if (!parameters) return parameters.error();
-  auto chain = names.fields("config/chain");
-  if (!chain) return chain.error();
+  CIRCULA_TRY(auto members, names.subject("config/voters"));
+  CIRCULA_TRY(auto parameters, names.fields("config/parameters"));
+  CIRCULA_TRY(auto chain, names.fields("config/chain"));
   Council council;
-  if (auto read = ledger::message_from_json(object_at(*members, "fields"), council.members); !read)
-    return read.error();
-  council.members_version = number_at(*members, "version");
+  CIRCULA_TRY(ledger::message_from_json(object_at(members, "fields"), council.members));
+  council.members_version = number_at(members, "version");
   for (const Member& member : council.members.members()) {
     if (!ledger::votes(member)) continue;
-    const auto organisation = names.fields("org/" + member.oid());
-    if (!organisation) return organisation.error();
-    const bool is_exchange = is_kind(*organisation, "exchange");
+    CIRCULA_TRY(const auto organisation, names.fields("org/" + member.oid()));
+    const bool is_exchange = is_kind(organisation, "exchange");
     council.voters.push_back(
         {member.node_id(), member.oid(), is_exchange,
-         text_at(*organisation, "status") == "active" &&
-             (is_exchange || is_kind(*organisation, "bank") || is_kind(*organisation, "node_operator"))});
+         text_at(organisation, "status") == "active" &&
+             (is_exchange || is_kind(organisation, "bank") || is_kind(organisation, "node_operator"))});
   }
-  for (const boost::json::value& regulator : array_at(*chain, "regulators")) {
+  for (const boost::json::value& regulator : array_at(chain, "regulators")) {
     if (is_active_regulator(names, named(regulator))) council.vetoers.push_back(named(regulator));
   }
   council.is_exchange = [&names](const std::string& oid) {
     const auto organisation = names.fields("org/" + oid);
     return organisation && is_kind(*organisation, "exchange");
   };
-  council.finality_extra = static_cast<std::uint32_t>(number_at(*parameters, "finality_extra"));
-  council.veto_window_ms = number_at(*parameters, "veto_window_ms");
-  council.open_ms = number_at(*parameters, "record_lifetime_max_ms");
+  council.finality_extra = static_cast<std::uint32_t>(number_at(parameters, "finality_extra"));
+  council.veto_window_ms = number_at(parameters, "veto_window_ms");
+  council.open_ms = number_at(parameters, "record_lifetime_max_ms");
   // Ledger time stands still while nothing is ordered.
   council.time_ms = names.time_ms();
-  if (text_at(*chain, "clock") == "wall") council.time_ms = std::max(council.time_ms, node::wall_ms());
+  if (text_at(chain, "clock") == "wall") council.time_ms = std::max(council.time_ms, node::wall_ms());
   return council;
 }
 

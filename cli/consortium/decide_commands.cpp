@@ -41,23 +41,19 @@ struct Session {
 };
 
 Result<int> in_session(Shell& shell, const std::function<Result<int>(const Session&)>& work) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto status = client->get("/v1/status");
-  if (!status) return status.error();
-  Names names(*client, *home);
-  auto council = Council::now(names);
-  if (!council) return council.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  Names names(client, home);
+  CIRCULA_TRY(auto council, Council::now(names));
   std::vector<std::string> strangers;
-  const NameOf name = [&strangers, known = names_of(*home)](const std::string& oid) {
+  const NameOf name = [&strangers, known = names_of(home)](const std::string& oid) {
     std::string text = known(oid);
     if (text == oid) add_once(strangers, oid);
     return text;
   };
-  return work({shell, *client, *home, names, *council, name, strangers,
-               number_at(object_at(*status, "rules"), "in_force")});
+  return work({shell, client, home, names, council, name, strangers,
+               number_at(object_at(status, "rules"), "in_force")});
 }
 
 // Whom only the node knows: their names are their own choice, and stand apart from what is signed.
@@ -93,9 +89,8 @@ Result<std::vector<std::string>> signers_of(const Session& session, const Argume
   std::vector<std::string> signers{session.home.settings.oid};
   if (const std::string oid = gets_duties(proposal); !oid.empty()) add_once(signers, oid);
   for (const std::string& text : arguments.list("signer")) {
-    auto oid = session.names.organisation(text);
-    if (!oid) return oid.error();
-    add_once(signers, *oid);
+    CIRCULA_TRY(auto oid, session.names.organisation(text));
+    add_once(signers, oid);
   }
   if (arguments.has("signer")) return signers;
   // An institution that is being replaced is the least likely to sign.
@@ -117,29 +112,26 @@ Result<void> check_forecast(const boost::json::object& dry_run) {
 }
 
 Result<int> propose(const Session& session, const Arguments& arguments, Proposed (*make)(const Typed&)) {
-  if (auto one = at_most_one(arguments, {"--dry-run", "--output"}); !one) return one.error();
-  if (auto good = check_rules(session); !good) return good.error();
-  auto proposal = make({session.names, session.council, arguments});
-  if (!proposal) return proposal.error();
-  const Demand demand = demand_of(session.council, *proposal);
-  auto signers = signers_of(session, arguments, *proposal, demand);
-  if (!signers) return signers.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--dry-run", "--output"}));
+  CIRCULA_TRY(check_rules(session));
+  CIRCULA_TRY(auto proposal, make({session.names, session.council, arguments}));
+  const Demand demand = demand_of(session.council, proposal);
+  CIRCULA_TRY(auto signers, signers_of(session, arguments, proposal, demand));
 
   proto::Resolution body;
-  *body.mutable_propose() = *proposal;
+  *body.mutable_propose() = proposal;
   const RecordInput input{kGovernRecord, 2, ledger::json_view(body), {"officer"}, {"officer"}};
   DraftingOptions options;
-  options.signers.assign(std::next(signers->begin()), signers->end());
-  auto drafted = draft_record(session.shell, session.client, session.names, input, options);
-  if (!drafted) return drafted.error();
-  if (auto good = check_forecast(drafted->dry_run); !good) return good.error();
+  options.signers.assign(std::next(signers.begin()), signers.end());
+  CIRCULA_TRY(auto drafted, draft_record(session.shell, session.client, session.names, input, options));
+  CIRCULA_TRY(check_forecast(drafted.dry_run));
 
-  const DecisionText decision = decision_text(*proposal, session.name);
-  const Missing absent = missing(session.names, session.council, demand, *signers);
-  const UserMessage when = earliest_text(session.names, session.council, demand, *signers,
+  const DecisionText decision = decision_text(proposal, session.name);
+  const Missing absent = missing(session.names, session.council, demand, signers);
+  const UserMessage when = earliest_text(session.names, session.council, demand, signers,
                                          session.council.time_ms + session.council.veto_window_ms);
   boost::json::array oids;
-  for (const std::string& oid : *signers) oids.emplace_back(oid);
+  for (const std::string& oid : signers) oids.emplace_back(oid);
   const std::size_t width = session.shell.terminal().width();
   const auto row = [width](const std::string& label, const std::string& text) {
     return decision_row(label, text, 0, width);
@@ -148,11 +140,10 @@ Result<int> propose(const Session& session, const Arguments& arguments, Proposed
                      sentence_rows(decision.meaning, {0, 2, width}) + "\n";
   text += strangers_rows(session, text);
   if (arguments.has("MEMBER")) {
-    auto print = member_fingerprint(arguments.text("MEMBER"));
-    if (!print) return print.error();
-    text += row(tr("file"), tr("{} (compare by telephone with the output of `org init`)", *print));
+    CIRCULA_TRY(auto print, member_fingerprint(arguments.text("MEMBER")));
+    text += row(tr("file"), tr("{} (compare by telephone with the output of `org init`)", print));
   }
-  text += row(tr("officers"), names_text(session.names, *signers));
+  text += row(tr("officers"), names_text(session.names, signers));
   if (!absent.empty()) text += row(tr("missing"), missing_text(absent, session.names));
   text += row(tr("when"), translated(when));
   const boost::json::object plan{{"change", decision.change},
@@ -162,26 +153,23 @@ Result<int> propose(const Session& session, const Arguments& arguments, Proposed
                                  {"when", when.text()}};
   if (arguments.has("dry-run")) {
     boost::json::object answer = plan;
-    answer["dry_run"] = drafted->dry_run;
+    answer["dry_run"] = drafted.dry_run;
     session.shell.answer("plan", answer,
-                         text + forecast_text(drafted->dry_run, telling_of(session.names), width));
+                         text + forecast_text(drafted.dry_run, telling_of(session.names), width));
     return 0;
   }
-  auto path = place_for_draft(arguments.text("output"), "decision.draft.json");
-  if (!path) return path.error();
-  return answer_draft(session.shell, *drafted, *path, {text, {{"plan", plan}}});
+  CIRCULA_TRY(auto path, place_for_draft(arguments.text("output"), "decision.draft.json"));
+  return answer_draft(session.shell, drafted, path, {text, {{"plan", plan}}});
 }
 
 Result<int> list_decisions(const Session& session, const Arguments& arguments) {
-  auto all = all_decisions(session.client, session.council, session.name);
-  if (!all) return all.error();
+  CIRCULA_TRY(auto all, all_decisions(session.client, session.council, session.name));
   const std::size_t width = session.shell.terminal().width();
   std::string text;
   boost::json::array shown;
-  for (Decision& decision : *all) {
+  for (Decision& decision : all) {
     if (!decision.is_open() && !arguments.has("all")) continue;
-    if (auto asked = look_whether_outdated(session.client, session.names, session.council, decision); !asked)
-      return asked.error();
+    CIRCULA_TRY(look_whether_outdated(session.client, session.names, session.council, decision));
     if (!decision.is_open() && !arguments.has("all")) continue;
     text += decision.id.substr(0, 8) + "  " + sentence_rows(decision.text.change, {10, 2, width}) + "\n" +
             state_rows(decision, session.council, session.names, session.name, 2, width);
@@ -203,42 +191,41 @@ Result<int> list_decisions(const Session& session, const Arguments& arguments) {
 }
 
 Result<int> show_decision(const Session& session, const Arguments& arguments) {
-  auto decision = find_decision(session.client, session.council, session.name, arguments.text("ID"));
-  if (!decision) return decision.error();
-  if (auto asked = look_whether_outdated(session.client, session.names, session.council, *decision); !asked)
-    return asked.error();
-  if (auto read = read_proposal(session.client, session.council, session.name, *decision); !read) {
+  CIRCULA_TRY(auto decision,
+              find_decision(session.client, session.council, session.name, arguments.text("ID")));
+  CIRCULA_TRY(look_whether_outdated(session.client, session.names, session.council, decision));
+  if (auto read = read_proposal(session.client, session.council, session.name, decision); !read) {
     if (read.error().code == Code::E_PROOF) return read.error();
     // Whoever is not on the chain yet may read what is decided, and cannot agree to it.
     session.shell.terminal().note(tr("{} Reported by the node, unverified: {}",
                                      session.shell.terminal().attention(), read.error().detail));
   }
   const std::size_t width = session.shell.terminal().width();
-  std::string text = sentence_rows(decision->text.change, {0, 2, width}) + "\n";
-  if (!decision->text.meaning.empty()) text += sentence_rows(decision->text.meaning, {0, 2, width}) + "\n";
-  const std::string by = session.name(decision->proposed_by);
-  text += strangers_rows(session, text + by) + decision_row("id", decision->id, 0, width) +
-          decision_row(tr("proposed"), tr("{}, by {}", ledger::format_time_ms(decision->proposed_at_ms), by),
+  std::string text = sentence_rows(decision.text.change, {0, 2, width}) + "\n";
+  if (!decision.text.meaning.empty()) text += sentence_rows(decision.text.meaning, {0, 2, width}) + "\n";
+  const std::string by = session.name(decision.proposed_by);
+  text += strangers_rows(session, text + by) + decision_row("id", decision.id, 0, width) +
+          decision_row(tr("proposed"), tr("{}, by {}", ledger::format_time_ms(decision.proposed_at_ms), by),
                        0, width) +
-          state_rows(*decision, session.council, session.names, session.name, 0, width);
-  if (decision->is_open()) {
-    const std::string id = decision->id.substr(0, 8);
+          state_rows(decision, session.council, session.names, session.name, 0, width);
+  if (decision.is_open()) {
+    const std::string id = decision.id.substr(0, 8);
     const std::string& own = session.home.settings.oid;
-    if (!contains(decision->agreed, own))
+    if (!contains(decision.agreed, own))
       text += tr("  To agree: {}\n", session.shell.next_command({"decide", "agree", id}));
-    if (decision->demand.may_be_vetoed && decision->demand.recused != own &&
+    if (decision.demand.may_be_vetoed && decision.demand.recused != own &&
         contains(session.council.vetoers, own))
       text += tr("  To veto: {}\n", session.shell.next_command({"decide", "veto", id, "--reason", "…"}));
   }
-  session.shell.answer("decision", decision_json(*decision, session.council, session.names), text);
+  session.shell.answer("decision", decision_json(decision, session.council, session.names), text);
   return 0;
 }
 
 // A record about a decision: signed with the home's officer key and sent.
 Result<int> answer_decision(const Session& session, const Arguments& arguments, std::string_view operation) {
-  auto decision = find_decision(session.client, session.council, session.name, arguments.text("ID"));
-  if (!decision) return decision.error();
-  boost::json::object fields{{"decision", decision->id}};
+  CIRCULA_TRY(auto decision,
+              find_decision(session.client, session.council, session.name, arguments.text("ID")));
+  boost::json::object fields{{"decision", decision.id}};
   if (operation == "veto") {
     const std::string reason = arguments.text("reason");
     if (reason.find_first_not_of(' ') == std::string::npos)
@@ -246,21 +233,19 @@ Result<int> answer_decision(const Session& session, const Arguments& arguments, 
     fields["reason"] = reason;
   }
   const RecordInput input{
-      kGovernRecord, decision->version, {{operation, std::move(fields)}}, {"officer"}, {"officer"}};
-  auto drafted = draft_record(session.shell, session.client, session.names, input, {});
-  if (!drafted) return drafted.error();
-  if (auto good = check_forecast(drafted->dry_run); !good) {
+      kGovernRecord, decision.version, {{operation, std::move(fields)}}, {"officer"}, {"officer"}};
+  CIRCULA_TRY(auto drafted, draft_record(session.shell, session.client, session.names, input, {}));
+  if (auto good = check_forecast(drafted.dry_run); !good) {
     if (good.error().code != Code::E_TOO_SOON) return good.error();
     return error(Code::E_TOO_SOON, UserMessage("the proposal cannot take effect yet: {}",
-                                               earliest_text(session.names, session.council, decision->demand,
-                                                             decision->agreed, decision->window_ends_ms)));
+                                               earliest_text(session.names, session.council, decision.demand,
+                                                             decision.agreed, decision.window_ends_ms)));
   }
-  if (auto shown = show_decisions(session.shell, session.client, session.home, drafted->draft); !shown)
-    return shown.error();
-  if (auto done = sign_with_own_keys(session.shell, session.home, drafted->draft); !done) return done.error();
-  auto sent = submit_draft(session.shell, session.client, drafted->draft, {});
+  CIRCULA_TRY(show_decisions(session.shell, session.client, session.home, drafted.draft));
+  CIRCULA_TRY(sign_with_own_keys(session.shell, session.home, drafted.draft));
+  auto sent = submit_draft(session.shell, session.client, drafted.draft, {});
   if (!sent) return sent;
-  auto after = find_decision(session.client, session.council, session.name, decision->id);
+  auto after = find_decision(session.client, session.council, session.name, decision.id);
   if (after) {
     std::string state =
         state_rows(*after, session.council, session.names, session.name, 0, session.shell.terminal().width());

@@ -62,10 +62,9 @@ std::string stem(const std::string& path) {
 Result<std::vector<NamedMember>> read_members(const std::vector<std::string>& paths) {
   std::vector<NamedMember> members;
   for (const std::string& path : paths) {
-    auto member = read_member(path);
-    if (!member) return member.error();
-    const auto& organisation = member->organisation;
-    members.push_back({*member, path, {stem(path), organisation.oid(), organisation.profile().name()}});
+    CIRCULA_TRY(auto member, read_member(path));
+    const auto& organisation = member.organisation;
+    members.push_back({member, path, {stem(path), organisation.oid(), organisation.profile().name()}});
   }
   return members;
 }
@@ -85,18 +84,17 @@ Result<const NamedMember*> find_member(const std::vector<NamedMember>& members, 
 Result<void> add_nodes(const std::vector<NamedMember>& members, const std::vector<std::string>& wanted,
                        proto::MemberRole role, proto::Genesis& genesis) {
   for (const std::string& name : wanted) {
-    auto found = find_member(members, name);
-    if (!found) return found.error();
-    const MemberFile& member = (*found)->member;
+    CIRCULA_TRY(auto found, find_member(members, name));
+    const MemberFile& member = found->member;
     if (member.address.empty()) {
       return error(
           Code::E_USAGE,
           UserMessage("{} has no node address; use `circula org init --address`, or set \"address\" in {}",
-                      name, (*found)->path));
+                      name, found->path));
     }
     const auto address = node::parse_host_port(member.address, "node.address");
     if (!address)
-      return error(Code::E_USAGE, UserMessage("{}: {}", (*found)->path, address.error().detail),
+      return error(Code::E_USAGE, UserMessage("{}: {}", found->path, address.error().detail),
                    address.error().field);
     proto::Member& node = *genesis.mutable_configuration()->add_members();
     node = member.node;
@@ -143,12 +141,10 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
       return error(Code::E_USAGE,
                    UserMessage("--settlement-bank must have the form EXCHANGE=BANK/CCY, not \"{}\"", text));
     }
-    auto exchange = find_member(members, text.substr(0, equals));
-    if (!exchange) return exchange.error();
-    auto bank = find_member(members, text.substr(equals + 1, slash - equals - 1));
-    if (!bank) return bank.error();
-    const std::pair venue((*exchange)->member.organisation.oid(), text.substr(slash + 1));
-    if (!banks.emplace(venue, (*bank)->member.organisation.oid()).second)
+    CIRCULA_TRY(auto exchange, find_member(members, text.substr(0, equals)));
+    CIRCULA_TRY(auto bank, find_member(members, text.substr(equals + 1, slash - equals - 1)));
+    const std::pair venue(exchange->member.organisation.oid(), text.substr(slash + 1));
+    if (!banks.emplace(venue, bank->member.organisation.oid()).second)
       return error(Code::E_USAGE, UserMessage("{} has two settlement banks for {}; specify only one",
                                               text.substr(0, equals), venue.second));
   }
@@ -166,10 +162,9 @@ Result<std::uint64_t> founding_time_ms(const Arguments& arguments, proto::Clock 
     if (clock != proto::CLOCK_SCRIPTED) {
       return error(Code::E_USAGE, "--time requires --clock scripted");
     }
-    auto time = time_option(arguments, "time");
-    if (!time) return time.error();
-    if (*time < 0) return error(Code::E_USAGE, "--time must not be before 1970 (UTC)");
-    return static_cast<std::uint64_t>(*time) * 1000;
+    CIRCULA_TRY(auto time, time_option(arguments, "time"));
+    if (time < 0) return error(Code::E_USAGE, "--time must not be before 1970 (UTC)");
+    return static_cast<std::uint64_t>(time) * 1000;
   }
   return node::wall_ms();
 }
@@ -226,16 +221,14 @@ Result<void> add_calendar(const Arguments& arguments, proto::Genesis& genesis) {
 
 // REQUIRES: clock and profile are there.
 Result<void> choose_rules(const Arguments& arguments, proto::Genesis& genesis) {
-  auto number = arguments.number("rules", ledger::kProductionRules);
-  if (!number) return number.error();
-  if (*number == 0 || *number > ledger::kNewestRules)
-    return error(Code::E_USAGE,
-                 UserMessage("--rules must be 1 to {}, not {}", ledger::kNewestRules, *number));
-  if (!ledger::are_rules_approved(genesis, *number))
+  CIRCULA_TRY(auto number, arguments.number("rules", ledger::kProductionRules));
+  if (number == 0 || number > ledger::kNewestRules)
+    return error(Code::E_USAGE, UserMessage("--rules must be 1 to {}, not {}", ledger::kNewestRules, number));
+  if (!ledger::are_rules_approved(genesis, number))
     return error(Code::E_USAGE, UserMessage("{}; omit --rules, or add --profile rehearsal",
-                                            ledger::unapproved_rules_text(*number)));
-  genesis.set_rules(static_cast<std::uint32_t>(*number));
-  if (has_feature(*number, ledger::Feature::kExplicitRules))
+                                            ledger::unapproved_rules_text(number)));
+  genesis.set_rules(static_cast<std::uint32_t>(number));
+  if (has_feature(number, ledger::Feature::kExplicitRules))
     *genesis.mutable_configuration()->mutable_rules() = ledger::founding_rules(genesis.rules());
   return {};
 }
@@ -253,16 +246,13 @@ Result<void> add_terms(const Arguments& arguments, proto::Genesis& genesis) {
   genesis.set_clock(clock == "wall" ? proto::CLOCK_WALL : proto::CLOCK_SCRIPTED);
   if (auto chosen = choose_rules(arguments, genesis); !chosen) return chosen;
   genesis.set_generated_keys(arguments.has("generated-keys"));
-  auto time = founding_time_ms(arguments, genesis.clock());
-  if (!time) return time.error();
-  genesis.set_time_ms(*time);
-  auto origin = origin_of(arguments, genesis);
-  if (!origin) return origin.error();
-  genesis.set_origin(*origin);
+  CIRCULA_TRY(auto time, founding_time_ms(arguments, genesis.clock()));
+  genesis.set_time_ms(time);
+  CIRCULA_TRY(auto origin, origin_of(arguments, genesis));
+  genesis.set_origin(origin);
   *genesis.mutable_parameters() = ledger::default_parameters(genesis.profile());
-  auto extra = arguments.number("finality-extra");
-  if (!extra) return extra.error();
-  genesis.mutable_parameters()->set_finality_extra(static_cast<std::uint32_t>(*extra));
+  CIRCULA_TRY(auto extra, arguments.number("finality-extra"));
+  genesis.mutable_parameters()->set_finality_extra(static_cast<std::uint32_t>(extra));
   CIRCULA_TRY(add_calendar(arguments, genesis));
   std::map<std::pair<std::uint32_t, std::uint32_t>, int> types;
   for (const ledger::Family* family : ledger::rules_1().families()) {
@@ -277,26 +267,21 @@ Result<void> add_terms(const Arguments& arguments, proto::Genesis& genesis) {
 }
 
 Result<int> assemble(Shell& shell, const Arguments& arguments) {
-  auto members = read_members(arguments.list("MEMBER"));
-  if (!members) return members.error();
+  CIRCULA_TRY(auto members, read_members(arguments.list("MEMBER")));
   proto::Genesis message;
-  if (auto added = add_terms(arguments, message); !added) return added.error();
-  if (auto added = add_nodes(*members, arguments.list("voters"), proto::MEMBER_ROLE_VOTER, message); !added)
-    return added.error();
-  if (auto added = add_nodes(*members, arguments.list("learners"), proto::MEMBER_ROLE_LEARNER, message);
-      !added)
-    return added.error();
-  if (auto added = add_settlement_banks(*members, arguments.list("settlement-bank"), message); !added)
-    return added.error();
+  CIRCULA_TRY(add_terms(arguments, message));
+  CIRCULA_TRY(add_nodes(members, arguments.list("voters"), proto::MEMBER_ROLE_VOTER, message));
+  CIRCULA_TRY(add_nodes(members, arguments.list("learners"), proto::MEMBER_ROLE_LEARNER, message));
+  CIRCULA_TRY(add_settlement_banks(members, arguments.list("settlement-bank"), message));
   std::map<std::string, const proto::GenesisOrganisation*> by_oid;
-  for (const NamedMember& member : *members) {
+  for (const NamedMember& member : members) {
     const auto& organisation = member.member.organisation;
     if (ledger::has_sm2_key(organisation) && !has_feature(message.rules(), ledger::Feature::kSm2Keys))
       return error(Code::E_USAGE,
                    UserMessage("{} contains SM2 keys, which require rules {}; specify them with --rules",
                                member.path, first_rules(ledger::Feature::kSm2Keys)));
     if (by_oid.emplace(organisation.oid(), &organisation).second) continue;
-    const auto first = std::ranges::find(*members, organisation.oid(), [](const NamedMember& other) {
+    const auto first = std::ranges::find(members, organisation.oid(), [](const NamedMember& other) {
       return other.member.organisation.oid();
     });
     return error(Code::E_USAGE,
@@ -306,24 +291,20 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
   for (const auto& [oid, organisation] : by_oid) *message.add_organisations() = *organisation;
   // Report invalid input before asking any question.
   CIRCULA_TRY(ledger::Genesis::decode(ledger::serialise_canonical(message)));
-  auto path = place_for_draft(arguments.text("output"), "genesis.draft.json");
-  if (!path) return path.error();
+  CIRCULA_TRY(auto path, place_for_draft(arguments.text("output"), "genesis.draft.json"));
   CIRCULA_TRY(auto switches, choose_switches(shell, arguments, message));
-  auto genesis = ledger::Genesis::decode(ledger::serialise_canonical(message));
-  if (!genesis) return genesis.error();
-  if (auto written = write_text(*path, ledger::write_genesis_file({genesis->bytes(), {}})); !written)
-    return written.error();
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(ledger::serialise_canonical(message)));
+  CIRCULA_TRY(write_text(path, ledger::write_genesis_file({genesis.bytes(), {}})));
   std::string text;
-  for (const NamedMember& member : *members) {
-    auto print = member_fingerprint(member.path);
-    if (!print) return print.error();
-    text += "  " + *print + "  " + quoted_text(member.member.organisation.profile().name()) + "\n";
+  for (const NamedMember& member : members) {
+    CIRCULA_TRY(auto print, member_fingerprint(member.path));
+    text += "  " + print + "  " + quoted_text(member.member.organisation.profile().name()) + "\n";
   }
   boost::json::array founders;
-  for (const std::string& oid : genesis->founders()) founders.emplace_back(oid);
+  for (const std::string& oid : genesis.founders()) founders.emplace_back(oid);
   boost::json::array gaps;
   std::string gap_rows;
-  for (const Gap& gap : founding_gaps(genesis->message())) {
+  for (const Gap& gap : founding_gaps(genesis.message())) {
     const std::string decision = "circula " + std::string(gap.decision);
     gap_rows += "  " + sentence_rows(translated(gap.what), {2, 2, shell.terminal().width()}) + "\n      " +
                 decision + "\n";
@@ -331,38 +312,34 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
   }
   if (!gap_rows.empty()) {
     gap_rows = tr("\nLimitations of this consortium, and the commands that remove them\n") + gap_rows;
-    if (!has_feature(genesis->message().rules(), ledger::Feature::kResolutions))
+    if (!has_feature(genesis.message().rules(), ledger::Feature::kResolutions))
       gap_rows += tr("  `circula decide` is not available under rules 1: see `circula rules upgrade`\n");
   }
-  for (const std::string& doubt : doubtful_addresses(genesis->message()))
+  for (const std::string& doubt : doubtful_addresses(genesis.message()))
     shell.terminal().complain(shell.terminal().attention() + " " + doubt + "\n");
-  std::string next = tr("\n{}: each founder must sign this file or a copy of it\n  {}\n", *path,
-                        shell.terminal().command({"sign", *path}));
+  std::string next = tr("\n{}: each founder must sign this file or a copy of it\n  {}\n", path,
+                        shell.terminal().command({"sign", path}));
   shell.answer("genesis_draft",
-               {{"draft", *path},
-                {"chain_id", crypto::to_hex(genesis->chain_id().view())},
-                {"fingerprint", genesis->fingerprint()},
+               {{"draft", path},
+                {"chain_id", crypto::to_hex(genesis.chain_id().view())},
+                {"fingerprint", genesis.fingerprint()},
                 {"founders", std::move(founders)},
                 {"rules", message.rules()},
                 {"switches", std::move(switches)},
                 {"gaps", std::move(gaps)}},
                tr("Fingerprints of the member files\n") + text + "\n" +
-                   genesis_summary(*genesis, shell.terminal().width()) + gap_rows + next);
+                   genesis_summary(genesis, shell.terminal().width()) + gap_rows + next);
   return 0;
 }
 
 // Of the founder that finishes the genesis; the others have `node join`. Nothing when this home runs none.
 Result<std::optional<NodeReady>> set_up_own_node(Shell& shell, const ledger::GenesisFile& file) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto directory = node_directory(*home, {});
-  if (!directory) return directory.error();
-  auto node = founding_node(*home, *directory, file);
-  if (!node) return node.error();
-  if (!*node) return std::nullopt;
-  auto ready = set_up_node(*home, **node, {*directory, {}});
-  if (!ready) return ready.error();
-  return std::move(*ready);
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto directory, node_directory(home, {}));
+  CIRCULA_TRY(auto node, founding_node(home, directory, file));
+  if (!node) return std::nullopt;
+  CIRCULA_TRY(auto ready, set_up_node(home, *node, {directory, {}}));
+  return ready;
 }
 
 Result<int> finish(Shell& shell, const Arguments& arguments) {
@@ -371,9 +348,8 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
     return error(Code::E_NOT_FOUND, UserMessage("the home {} does not exist", home->directory));
   ledger::GenesisFile all;
   for (const std::string& path : arguments.list("DRAFT")) {
-    auto text = read_text(path);
-    if (!text) return text.error();
-    auto file = ledger::read_genesis_file(*text);
+    CIRCULA_TRY(auto text, read_text(path));
+    auto file = ledger::read_genesis_file(text);
     if (!file)
       return error(file.error().code, UserMessage("{}: {}", path, file.error().detail), file.error().field);
     if (!all.genesis.empty() && file->genesis != all.genesis)
@@ -381,18 +357,17 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
     all.genesis = file->genesis;
     all.signatures.insert(file->signatures.begin(), file->signatures.end());
   }
-  auto genesis = ledger::Genesis::decode(all.genesis);
-  if (!genesis) return genesis.error();
-  if (auto good = genesis->check_signatures(all.signatures); !good) return good.error();
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(all.genesis));
+  CIRCULA_TRY(genesis.check_signatures(all.signatures));
   const std::string path = arguments.text("output", "genesis.json");
   const std::string policy = ledger::parent_directory(path) + "/policy.txt";
   if (exists(path))
     return error(Code::E_FILE,
                  UserMessage("{} already exists; to start a node on that chain, run `circula node join {}`",
                              path, path));
-  if (auto written = write_text_once(policy, ledger::policy_file(*genesis)); !written) return written.error();
-  if (auto written = write_text(path, ledger::write_genesis_file(all)); !written) return written.error();
-  const std::string id = crypto::to_hex(genesis->chain_id().view());
+  CIRCULA_TRY(write_text_once(policy, ledger::policy_file(genesis)));
+  CIRCULA_TRY(write_text(path, ledger::write_genesis_file(all)));
+  const std::string id = crypto::to_hex(genesis.chain_id().view());
   std::string next = tr("\nSend {} to the other founders. Each starts its node with: {}\n", path,
                         shell.terminal().command({"node", "join", path}));
   const auto own = set_up_own_node(shell, all);
@@ -405,11 +380,11 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
                {{"genesis", path},
                 {"policy", policy},
                 {"chain_id", id},
-                {"fingerprint", genesis->fingerprint()},
-                {"origin", genesis->message().origin()},
+                {"fingerprint", genesis.fingerprint()},
+                {"origin", genesis.message().origin()},
                 {"config", own && *own ? (*own)->config : ""}},
                aligned_rows({{tr("chain"), id},
-                             {tr("fingerprint"), tr("{} (compare it by telephone)", genesis->fingerprint())},
+                             {tr("fingerprint"), tr("{} (compare it by telephone)", genesis.fingerprint())},
                              {tr("genesis"), path},
                              {tr("policy"), tr("{} (needed to verify proofs)", policy)}},
                             0) +

@@ -31,21 +31,17 @@ namespace {
 
 // An organisation's first node has the keys of `org init`; each further one gets its own here.
 Result<int> init(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto member = read_member(home->path("member.json"));
-  if (!member) return member.error();
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto member, read_member(home.path("member.json")));
   const std::string path = arguments.text("dir") + "/member.json";
   if (exists(path))
     return error(Code::E_FILE, UserMessage("{} already exists; choose another --dir for a new node", path));
-  auto address = typed_address(shell, arguments, "address");
-  if (!address) return address.error();
-  auto node = make_node_keys(shell, arguments.text("dir"));
-  if (!node) return node.error();
-  member->node = std::move(*node);
-  member->address = std::move(*address);
-  if (auto written = write_text(path, write_member(*member)); !written) return written.error();
-  shell.answer("member", {{"member", path}, {"address", member->address}},
+  CIRCULA_TRY(auto address, typed_address(shell, arguments, "address"));
+  CIRCULA_TRY(auto node, make_node_keys(shell, arguments.text("dir")));
+  member.node = std::move(node);
+  member.address = std::move(address);
+  CIRCULA_TRY(write_text(path, write_member(member)));
+  shell.answer("member", {{"member", path}, {"address", member.address}},
                tr("{}\n  Send this file to a node operator, who runs: {}\n", path,
                   shell.terminal().command({"node", "invite", "member.json"})));
   return 0;
@@ -162,90 +158,77 @@ Result<void> hand_to_node(Shell& shell, const node::NodeConfig& config, const st
 }
 
 Result<int> invite(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto config = node::read_config(arguments.text("config", home->path("node/node.toml")));
-  if (!config) return config.error();
-  auto member = read_member(arguments.text("MEMBER"));
-  if (!member) return member.error();
-  if (member->address.empty())
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto config, node::read_config(arguments.text("config", home.path("node/node.toml"))));
+  CIRCULA_TRY(auto member, read_member(arguments.text("MEMBER")));
+  if (member.address.empty())
     return error(
         Code::E_USAGE,
         UserMessage("{} has no node address; create the file with `circula node init --address HOST:PORT`",
                     arguments.text("MEMBER")));
-  auto genesis_text = read_text(config->genesis.string());
-  if (!genesis_text) return genesis_text.error();
-  auto genesis_file = ledger::read_genesis_file(*genesis_text);
-  if (!genesis_file) return genesis_file.error();
-  auto genesis = ledger::Genesis::decode(genesis_file->genesis);
-  if (!genesis) return genesis.error();
-  auto key = open_key_file(shell, (config->keys_dir / "node.pem").string());
-  if (!key) return key.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  Names names(*client, *home);
-  auto members = members_now(names);
-  if (!members) return members.error();
-  if (auto fresh = check_new_keys(names, *members, member->node); !fresh) return fresh.error();
-  const std::string invites = node::invites_directory(config->data_dir).string();
-  auto given = typed_address(shell, arguments, "address");
-  if (!given) return given.error();
-  const std::string own = given->empty() ? own_address(*config, *genesis) : *given;
+  CIRCULA_TRY(auto genesis_text, read_text(config.genesis.string()));
+  CIRCULA_TRY(auto genesis_file, ledger::read_genesis_file(genesis_text));
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(genesis_file.genesis));
+  CIRCULA_TRY(auto key, open_key_file(shell, (config.keys_dir / "node.pem").string()));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home);
+  CIRCULA_TRY(auto members, members_now(names));
+  CIRCULA_TRY(check_new_keys(names, members, member.node));
+  const std::string invites = node::invites_directory(config.data_dir).string();
+  CIRCULA_TRY(auto given, typed_address(shell, arguments, "address"));
+  const std::string own = given.empty() ? own_address(config, genesis) : given;
   if (own.empty())
     return error(Code::E_USAGE,
                  "the inviting node's public address is unknown; specify it with --address HOST:PORT");
-  auto id = free_node_id(names, *members, *config, invites);
-  if (!id) return id.error();
+  CIRCULA_TRY(auto id, free_node_id(names, members, config, invites));
 
-  node::InviteFile file{std::move(*genesis_file), {}, {}};
+  node::InviteFile file{std::move(genesis_file), {}, {}};
   ledger::proto::Member& guest = *file.invite.mutable_guest();
-  guest = member->node;
-  guest.set_node_id(*id);
+  guest = member.node;
+  guest.set_node_id(id);
   guest.set_role(ledger::proto::MEMBER_ROLE_LEARNER);
-  guest.set_oid(member->organisation.oid());
-  file.invite.set_address(member->address);
+  guest.set_oid(member.organisation.oid());
+  file.invite.set_address(member.address);
   file.invite.set_expires_at_ms(node::wall_ms() + node::kInviteLifetimeMs);
-  file.invite.set_host(config->node_id);
-  file.invite.set_host_key(std::string(key->public_key().text()));
-  add_neighbours(*members, *config, *genesis, own, invites, file.invite);
-  file.signature = node::sign_invite(*key, genesis->chain_id(), file.invite);
+  file.invite.set_host(config.node_id);
+  file.invite.set_host_key(std::string(key.public_key().text()));
+  add_neighbours(members, config, genesis, own, invites, file.invite);
+  file.signature = node::sign_invite(key, genesis.chain_id(), file.invite);
 
-  const std::string number = std::to_string(*id);
+  const std::string number = std::to_string(id);
   const std::string path = arguments.text("output", "node-" + number + ".invite.json");
   const std::string text = node::write_invite(file);
-  CIRCULA_TRY(hand_to_node(shell, *config, invites + "/" + number + ".json", text));
-  if (auto written = write_text(path, text); !written) return written.error();
+  CIRCULA_TRY(hand_to_node(shell, config, invites + "/" + number + ".json", text));
+  CIRCULA_TRY(write_text(path, text));
   shell.answer(
-      "invite", {{"invite", path}, {"node_id", *id}, {"expires_at_ms", file.invite.expires_at_ms()}},
+      "invite", {{"invite", path}, {"node_id", id}, {"expires_at_ms", file.invite.expires_at_ms()}},
       tr("{}: node {} of {} may follow the chain for 24 hours, or until it is a member\n  On the new node: "
          "{}\n  To propose its membership: {}\n",
-         path, number, quoted_text(member->organisation.profile().name()),
+         path, number, quoted_text(member.organisation.profile().name()),
          shell.terminal().command({"node", "join", path}), shell.next_command({"voter", "add", path})));
   return 0;
 }
 
 // By a genesis that this organisation has founded, or by an invite.
 Result<NewNode> read_new_node(const Home& home, const std::string& path, const std::string& directory) {
-  auto text = read_text(path);
-  if (!text) return text.error();
+  CIRCULA_TRY(auto text, read_text(path));
   const auto named = [&](const Error& problem) {
     return error(problem.code, UserMessage("{}: {}", path, problem.detail), problem.field);
   };
-  if (auto founded = ledger::read_genesis_file(*text); founded) {
+  if (auto founded = ledger::read_genesis_file(text); founded) {
     auto genesis = ledger::Genesis::decode(founded->genesis);
     if (!genesis) return named(genesis.error());
     if (auto good = genesis->check_signatures(founded->signatures); !good) return named(good.error());
-    auto node = founding_node(home, directory, *founded);
-    if (!node) return node.error();
-    if (*node) return std::move(**node);
+    CIRCULA_TRY(auto node, founding_node(home, directory, *founded));
+    if (node) return std::move(*node);
     return error(Code::E_KEY_FILE,
                  UserMessage("no node in {} uses the keys in {}; check the genesis file, or use --home to "
                              "select the home that `circula org init` created\nIf your organisation runs no "
                              "node, connect to another member's with `circula context set --node URL`",
                              path, home.directory));
   }
-  auto file = node::read_invite(*text);
-  if (!file && text->find("circula-invite-") == std::string::npos)
+  auto file = node::read_invite(text);
+  if (!file && text.find("circula-invite-") == std::string::npos)
     return error(
         Code::E_FORMAT,
         UserMessage(
@@ -254,41 +237,36 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
   if (!file) return named(file.error());
   google::protobuf::RepeatedPtrField<ledger::proto::Member> guest;
   *guest.Add() = file->invite.guest();
-  auto own = own_member(home, directory, guest);
-  if (!own) return own.error();
-  if (!*own)
+  CIRCULA_TRY(auto own, own_member(home, directory, guest));
+  if (!own)
     return error(Code::E_KEY_FILE, UserMessage("neither {}/keys nor {} contains the invited keys; use --dir "
                                                "to select the directory that `circula node init` created",
                                                directory, home.directory));
   return NewNode{
-      std::move(file->genesis),       std::move(*text),
+      std::move(file->genesis),       std::move(text),
       file->invite.address(),         {file->invite.neighbours().begin(), file->invite.neighbours().end()},
-      file->invite.guest().node_id(), (*own)->keys};
+      file->invite.guest().node_id(), own->keys};
 }
 
 Result<int> join(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto directory = node_directory(*home, arguments.text("dir"));
-  if (!directory) return directory.error();
-  auto node = read_new_node(*home, arguments.text("INVITE"), *directory);
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto directory, node_directory(home, arguments.text("dir")));
+  auto node = read_new_node(home, arguments.text("INVITE"), directory);
   if (!node) return node.error();
-  auto ready = set_up_node(*home, *node, {*directory, arguments.text("listen")});
-  if (!ready) return ready.error();
+  CIRCULA_TRY(auto ready, set_up_node(home, *node, {directory, arguments.text("listen")}));
   if (arguments.has("no-run")) {
-    auto genesis = ledger::Genesis::decode(node->genesis.genesis);
-    if (!genesis) return genesis.error();
+    CIRCULA_TRY(auto genesis, ledger::Genesis::decode(node->genesis.genesis));
     shell.answer("joined",
-                 {{"config", ready->config},
+                 {{"config", ready.config},
                   {"node_id", node->node_id},
-                  {"fingerprint", genesis->fingerprint()},
-                  {"url", ready->url}},
-                 ready->text + tr("  Start the node: {}\n",
-                                  shell.terminal().command({"node", "run", "--config", ready->config})));
+                  {"fingerprint", genesis.fingerprint()},
+                  {"url", ready.url}},
+                 ready.text + tr("  Start the node: {}\n",
+                                 shell.terminal().command({"node", "run", "--config", ready.config})));
     return 0;
   }
-  shell.terminal().note(ready->text);
-  return node::run_node(ready->config, CIRCULA_VERSION, pages(), document_file("words.json"));
+  shell.terminal().note(ready.text);
+  return node::run_node(ready.config, CIRCULA_VERSION, pages(), document_file("words.json"));
 }
 
 constexpr Option kInitOptions[] = {

@@ -5,6 +5,7 @@
 #include "cli/consortium/council.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 
 namespace circula::cli {
@@ -12,41 +13,37 @@ namespace circula::cli {
 using ledger::proto::Configuration;
 
 Result<Configuration> members_now(Names& names) {
-  auto fields = names.fields("config/voters");
-  if (!fields) return fields.error();
+  CIRCULA_TRY(auto fields, names.fields("config/voters"));
   Configuration members;
-  if (auto read = ledger::message_from_json(*fields, members); !read) return read.error();
+  CIRCULA_TRY(ledger::message_from_json(fields, members));
   return members;
 }
 
 Result<MemberPlan> plan_change(Names& names, const ledger::proto::MemberChange& change,
                                const std::string& author_oid, const std::vector<std::string>& signers) {
   MemberPlan plan;
-  auto council = Council::now(names);
-  if (!council) return council.error();
-  plan.now = council->members;
-  plan.version = council->members_version;
-  plan.finality_extra = council->finality_extra;
-  auto next = ledger::changed_members(plan.now, change, plan.finality_extra);
-  if (!next) return next.error();
-  plan.next = std::move(*next);
+  CIRCULA_TRY(auto council, Council::now(names));
+  plan.now = council.members;
+  plan.version = council.members_version;
+  plan.finality_extra = council.finality_extra;
+  CIRCULA_TRY(auto next, ledger::changed_members(plan.now, change, plan.finality_extra));
+  plan.next = std::move(next);
   plan.change = ledger::difference(plan.now, plan.next);
-  const Demand demand = demand_of(*council, plan.change, change.silent());
+  const Demand demand = demand_of(council, plan.change, change.silent());
   if (signers.empty()) {
     std::vector<std::string> leaving;
     for (const ledger::proto::Member& member : plan.change.leaving) add_once(leaving, member.oid());
-    plan.signers = enough_signers(names, *council, demand, {author_oid}, leaving);
+    plan.signers = enough_signers(names, council, demand, {author_oid}, leaving);
   } else {
     plan.signers = {author_oid};
     for (const std::string& signer : signers) {
-      auto oid = names.organisation(signer);
-      if (!oid) return oid.error();
-      add_once(plan.signers, *oid);
+      CIRCULA_TRY(auto oid, names.organisation(signer));
+      add_once(plan.signers, oid);
     }
   }
   plan.when =
-      missing(names, *council, demand, plan.signers).empty()
-          ? earliest_text(names, *council, demand, plan.signers, council->time_ms + council->veto_window_ms)
+      missing(names, council, demand, plan.signers).empty()
+          ? earliest_text(names, council, demand, plan.signers, council.time_ms + council.veto_window_ms)
           : "after more members agree: these officers are not enough";
   return plan;
 }

@@ -24,9 +24,8 @@ constexpr Option kRunOptions[] = {
 Result<int> run(Shell& shell, const Arguments& arguments) {
   if (arguments.has("config"))
     return node::run_node(arguments.text("config"), CIRCULA_VERSION, pages(), document_file("words.json"));
-  auto home = shell.home();
-  if (!home) return home.error();
-  const std::string config = home->path("node/node.toml");
+  CIRCULA_TRY(auto home, shell.home());
+  const std::string config = home.path("node/node.toml");
   if (exists(config)) return node::run_node(config, CIRCULA_VERSION, pages(), document_file("words.json"));
   return error(Code::E_FILE, UserMessage("{} does not exist; create it with `circula node join "
                                          "genesis.json`, or select another file with --config",
@@ -54,9 +53,8 @@ std::string all_keys_text() {
 
 // Whether the node could start with it, and every key with its meaning.
 Result<int> check(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  const std::string path = arguments.text("FILE", home->path("node/node.toml"));
+  CIRCULA_TRY(auto home, shell.home());
+  const std::string path = arguments.text("FILE", home.path("node/node.toml"));
   const node::ConfigReading reading = node::read_whole_config(path);
   const node::NodeCheck checked = node::check_node(reading);
   boost::json::array keys, faults, warnings;

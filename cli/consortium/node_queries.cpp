@@ -15,6 +15,7 @@
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "node/messages/message_json.h"
 
@@ -90,61 +91,52 @@ std::string status_text(Terminal& terminal, const boost::json::object& status) {
 }
 
 Result<int> status(Shell& shell, const Arguments&) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto answer = client->get("/v1/status");
-  if (!answer) return answer.error();
-  std::string text = status_text(shell.terminal(), *answer);
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto answer, client.get("/v1/status"));
+  std::string text = status_text(shell.terminal(), answer);
   // A node that cannot serve the ledger must still report its health.
-  if (!shell.json() && flag_at(*answer, "ready")) {
-    if (const auto stops = active_stops_text(*client, number_at(*answer, "ledger_time_ms"))) text += *stops;
+  if (!shell.json() && flag_at(answer, "ready")) {
+    if (const auto stops = active_stops_text(client, number_at(answer, "ledger_time_ms"))) text += *stops;
   }
-  shell.answer("status", *answer, text);
+  shell.answer("status", answer, text);
   return 0;
 }
 
 Result<int> clock(Shell& shell, const Arguments&) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto answer = client->get("/v1/clock");
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto answer, client.get("/v1/clock"));
   const std::string text =
-      tr("{}  {} clock, {} profile, height {}\n", text_at(*answer, "ledger_time"), text_at(*answer, "clock"),
-         text_at(*answer, "profile"), text_at(*answer, "height"));
-  shell.answer("clock", *answer, text);
+      tr("{}  {} clock, {} profile, height {}\n", text_at(answer, "ledger_time"), text_at(answer, "clock"),
+         text_at(answer, "profile"), text_at(answer, "height"));
+  shell.answer("clock", answer, text);
   return 0;
 }
 
 Result<int> advance(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto now = client->get("/v1/clock");
-  if (!now) return now.error();
-  if (text_at(*now, "clock") != "scripted") {
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto now, client.get("/v1/clock"));
+  if (text_at(now, "clock") != "scripted") {
     return error(Code::E_TYPE, "this chain uses a wall clock; only a scripted clock can be advanced");
   }
-  if (auto one = at_most_one(arguments, {"--to", "--by"}); !one) return one.error();
-  auto by = parse_duration_ms(arguments.text("by"));
-  if (!by) return by.error();
-  std::uint64_t at_ms = number_at(*now, "ledger_time_ms");
-  std::uint64_t to_ms = at_ms + *by;
+  CIRCULA_TRY(at_most_one(arguments, {"--to", "--by"}));
+  CIRCULA_TRY(auto by, parse_duration_ms(arguments.text("by")));
+  std::uint64_t at_ms = number_at(now, "ledger_time_ms");
+  std::uint64_t to_ms = at_ms + by;
   if (arguments.has("to")) {
-    auto time = time_option(arguments, "to");
-    if (!time) return time.error();
-    to_ms = static_cast<std::uint64_t>(std::max<std::int64_t>(*time, 0)) * 1000;
+    CIRCULA_TRY(auto time, time_option(arguments, "to"));
+    to_ms = static_cast<std::uint64_t>(std::max<std::int64_t>(time, 0)) * 1000;
   }
   if (to_ms <= at_ms)
     return error(
         Code::E_USAGE,
         "specify a time after the current ledger time, with --to TIME or a duration such as --by 3d");
-  auto chain = crypto::fixed_from_hex<Digest>(home->settings.chain_id, "chain id");
+  auto chain = crypto::fixed_from_hex<Digest>(home.settings.chain_id, "chain id");
   if (!chain)
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   while (at_ms < to_ms) {
     at_ms = std::min(at_ms + kClockStepMaxMs, to_ms);
-    auto moved = move_clock(shell, *client, *home, *chain, at_ms);
+    auto moved = move_clock(shell, client, home, *chain, at_ms);
     if (!moved) return moved.error();
   }
   (void)shell.tell(
@@ -157,51 +149,44 @@ Result<int> rejections(Shell& shell, const Arguments&) {
   auto home = shell.home();
   if (!home) return home.error();
   // Operator's routes are on a listener of their own.
-  auto url = shell.operator_url();
-  if (!url) return url.error();
-  auto client = NodeClient::make_for(shell, *url);
-  if (!client) return client.error();
-  auto answer = client->get("/v1/rejections");
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto url, shell.operator_url());
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, url));
+  CIRCULA_TRY(auto answer, client.get("/v1/rejections"));
   std::string text;
-  for (const boost::json::value& item : array_at(*answer, "rejections")) {
+  for (const boost::json::value& item : array_at(answer, "rejections")) {
     const boost::json::object& row = object_in(item);
     const std::string field = text_at(row, "field").empty() ? "" : " (" + text_at(row, "field") + ")";
     text += text_at(row, "wall") + "  " + text_at(row, "code") + "  " +
             shown_sentence(translated(node::detail_at(row)) + field) + "\n";
   }
   if (text.empty()) text = tr("The node has refused no records since it started.\n");
-  shell.answer("rejections", *answer, text);
+  shell.answer("rejections", answer, text);
   return 0;
 }
 
 // Lists what the node holds, or writes one piece as a file for others.
 Result<int> evidence(Shell& shell, const Arguments& arguments) {
-  auto url = shell.operator_url();
-  if (!url) return url.error();
-  auto client = NodeClient::make_for(shell, *url);
-  if (!client) return client.error();
+  CIRCULA_TRY(auto url, shell.operator_url());
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, url));
   if (arguments.has("ID")) {
     const std::string id = arguments.id("ID");
-    auto file = client->get_text("/v1/evidence/" + id);
-    if (!file) return file.error();
+    CIRCULA_TRY(auto file, client.get_text("/v1/evidence/" + id));
     const std::string path = arguments.text("output", id.substr(0, 16) + ".evidence.json");
-    if (auto written = write_text(path, *file); !written) return written.error();
+    CIRCULA_TRY(write_text(path, file));
     shell.answer("evidence_file", {{"file", path}},
                  tr("{}\n  Verify the evidence offline: {}\n", path, shell.next_command({"verify", path})));
     return 0;
   }
   if (arguments.has("output")) return error(Code::E_USAGE, "-o requires the ID of the evidence to save");
-  auto answer = client->get("/v1/evidence");
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto answer, client.get("/v1/evidence"));
   std::string text;
-  for (const boost::json::value& item : array_at(*answer, "evidence")) {
+  for (const boost::json::value& item : array_at(answer, "evidence")) {
     const boost::json::object& row = object_in(item);
     text += text_at(row, "id") + tr("  node {}  ", text_at(row, "signer")) +
             translated_report(text_at(row, "reason")) + "\n";
   }
   if (text.empty()) text = tr("The node has no evidence of misconduct.\n");
-  shell.answer("evidence", *answer, text);
+  shell.answer("evidence", answer, text);
   return 0;
 }
 

@@ -11,6 +11,7 @@
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
+#include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/storage/durable_file.h"
 #include "node/peers/host_port.h"
@@ -55,10 +56,9 @@ Result<Listeners> choose_listeners(const NewNode& node, const ledger::Genesis& g
     taken.insert(own->port);
   else
     return error(Code::E_USAGE, own.error().detail, "--listen");
-  auto port = take_free_ports(2, taken);
-  if (!port) return port.error();
-  chosen.http = "127.0.0.1:" + std::to_string(*port);
-  chosen.inner = "127.0.0.1:" + std::to_string(*port + 1);
+  CIRCULA_TRY(auto port, take_free_ports(2, taken));
+  chosen.http = "127.0.0.1:" + std::to_string(port);
+  chosen.inner = "127.0.0.1:" + std::to_string(port + 1);
   return chosen;
 }
 
@@ -89,8 +89,7 @@ Result<void> write_files(const NewNode& node, const ledger::Genesis& genesis, co
 Result<void> settle_home(const Home& home, const ledger::Genesis& genesis, const std::string& directory,
                          const Listeners& listeners) {
   if (!home.has_settings || (!home.settings.chain_id.empty() && !home.settings.url.empty())) return {};
-  auto base = absolute_path(home.directory);
-  if (!base) return base.error();
+  CIRCULA_TRY(auto base, absolute_path(home.directory));
   Settings settings = home.settings;
   settings.url = "http://" + listeners.http;
   settings.operator_url = "http://" + listeners.inner;
@@ -99,8 +98,8 @@ Result<void> settle_home(const Home& home, const ledger::Genesis& genesis, const
   settings.clock = genesis.message().clock() == ledger::proto::CLOCK_WALL ? "wall" : "scripted";
   settings.profile =
       genesis.message().profile() == ledger::proto::PROFILE_PRODUCTION ? "production" : "rehearsal";
-  settings.policy = path_from(*base, directory + "/policy.txt");
-  settings.genesis = path_from(*base, directory + "/genesis.json");
+  settings.policy = path_from(base, directory + "/policy.txt");
+  settings.genesis = path_from(base, directory + "/genesis.json");
   return write_settings(home.directory, settings);
 }
 
@@ -122,9 +121,8 @@ Result<std::optional<OwnMember>> own_member(
     const auto found =
         std::ranges::find(members, key->public_key().text(), &ledger::proto::Member::transport_key);
     if (found == members.end()) continue;
-    auto place = absolute_path(keys);
-    if (!place) return place.error();
-    return OwnMember{*found, *place};
+    CIRCULA_TRY(auto place, absolute_path(keys));
+    return OwnMember{*found, place};
   }
   return std::nullopt;
 }
@@ -136,33 +134,28 @@ Result<NodeReady> set_up_node(const Home& home, const NewNode& node, const NodeP
                  UserMessage("{} already exists; start that node with `circula node run --config {}`, or "
                              "move the file away to use another chain or invite",
                              config, config));
-  auto genesis = ledger::Genesis::decode(node.genesis.genesis);
-  if (!genesis) return genesis.error();
-  auto listeners = choose_listeners(node, *genesis, place.listen);
-  if (!listeners) return listeners.error();
-  const std::string toml = node_toml(node, place.directory, *listeners);
-  if (auto written = write_files(node, *genesis, place.directory, toml); !written) return written.error();
-  if (auto settled = settle_home(home, *genesis, place.directory, *listeners); !settled)
-    return settled.error();
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(node.genesis.genesis));
+  CIRCULA_TRY(auto listeners, choose_listeners(node, genesis, place.listen));
+  const std::string toml = node_toml(node, place.directory, listeners);
+  CIRCULA_TRY(write_files(node, genesis, place.directory, toml));
+  CIRCULA_TRY(settle_home(home, genesis, place.directory, listeners));
   return NodeReady{
-      config, "http://" + listeners->http,
-      tr("Node {} is set up for {}\n", node.node_id, genesis->message().origin()) +
-          aligned_rows({{tr("fingerprint"), tr("{} (compare it by telephone)", genesis->fingerprint())},
+      config, "http://" + listeners.http,
+      tr("Node {} is set up for {}\n", node.node_id, genesis.message().origin()) +
+          aligned_rows({{tr("fingerprint"), tr("{} (compare it by telephone)", genesis.fingerprint())},
                         {tr("directory"), place.directory}})};
 }
 
 Result<std::optional<NewNode>> founding_node(const Home& home, const std::string& directory,
                                              const ledger::GenesisFile& file) {
-  auto genesis = ledger::Genesis::decode(file.genesis);
-  if (!genesis) return genesis.error();
-  auto own = own_member(home, directory, genesis->configuration().members());
-  if (!own) return own.error();
-  if (!*own) return std::nullopt;
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  CIRCULA_TRY(auto own, own_member(home, directory, genesis.configuration().members()));
+  if (!own) return std::nullopt;
   NewNode node;
   node.genesis = file;
-  node.node_id = (*own)->member.node_id();
-  node.keys = (*own)->keys;
-  for (const auto& hint : genesis->message().addresses()) {
+  node.node_id = own->member.node_id();
+  node.keys = own->keys;
+  for (const auto& hint : genesis.message().addresses()) {
     if (hint.node_id() == node.node_id) node.address = hint.address();
   }
   return node;

@@ -10,6 +10,7 @@
 #include "client/home/key_store.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_view.h"
 #include "node/chain/recovery.h"
@@ -26,21 +27,16 @@ struct StoppedNode {
 };
 
 Result<StoppedNode> stopped_node(const Arguments& arguments) {
-  auto config = node::read_config(arguments.text("config"));
-  if (!config) return config.error();
-  auto text = read_text(config->genesis.string());
-  if (!text) return text.error();
-  auto file = ledger::read_genesis_file(*text);
-  if (!file) return file.error();
-  auto genesis = ledger::Genesis::decode(file->genesis);
-  if (!genesis) return genesis.error();
-  return StoppedNode{std::move(*config), std::move(*genesis)};
+  CIRCULA_TRY(auto config, node::read_config(arguments.text("config")));
+  CIRCULA_TRY(auto text, read_text(config.genesis.string()));
+  CIRCULA_TRY(auto file, ledger::read_genesis_file(text));
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  return StoppedNode{std::move(config), std::move(genesis)};
 }
 
 Result<node::proto::RecoveryPlan> read_plan(const Arguments& arguments) {
-  auto text = read_text(arguments.text("FILE"));
-  if (!text) return text.error();
-  return node::read_recovery(*text);
+  CIRCULA_TRY(auto text, read_text(arguments.text("FILE")));
+  return node::read_recovery(text);
 }
 
 void answer_plan(Shell& shell, const std::string& path, const node::proto::RecoveryPlan& plan,
@@ -49,8 +45,7 @@ void answer_plan(Shell& shell, const std::string& path, const node::proto::Recov
 }
 
 Result<int> plan(Shell& shell, const Arguments& arguments) {
-  auto stopped = stopped_node(arguments);
-  if (!stopped) return stopped.error();
+  CIRCULA_TRY(auto stopped, stopped_node(arguments));
   std::set<std::uint32_t> lost;
   for (const std::string& node : arguments.list("lost")) {
     if (node == "none") continue;
@@ -59,18 +54,17 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
       return error(Code::E_USAGE, UserMessage("--lost must list node ids, not \"{}\"", node));
     lost.insert(static_cast<std::uint32_t>(*number));
   }
-  auto planned = node::Recovery(stopped->genesis, stopped->config).plan(lost);
-  if (!planned) return planned.error();
+  CIRCULA_TRY(auto planned, node::Recovery(stopped.genesis, stopped.config).plan(lost));
   const std::string path = arguments.text("output", "recovery.json");
   const auto there = exists(path) ? read_text(path) : Result<std::string>(std::string{});
   const auto earlier = there ? node::read_recovery(*there) : Result<node::proto::RecoveryPlan>(there.error());
   if (earlier && earlier->configuration().recovery().approvals_size() > 0)
     return error(Code::E_FILE,
                  UserMessage("{} already exists and has signatures; choose another file with -o", path));
-  if (auto written = write_text(path, node::write_recovery(*planned)); !written) return written.error();
+  CIRCULA_TRY(write_text(path, node::write_recovery(planned)));
   answer_plan(
-      shell, path, *planned,
-      recovery_text(shell, *planned) +
+      shell, path, planned,
+      recovery_text(shell, planned) +
           tr("{}: plan saved\n1. Stop every other surviving node, and check the plan there:\n  {}\n2. Have "
              "officers of two organisations sign it:\n  {}\n3. Apply it on this node:\n  {}\n",
              path, shell.terminal().command({"recover", "check", path, "--config", "node.toml"}),
@@ -80,61 +74,51 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
 }
 
 Result<int> check_recovery(Shell& shell, const Arguments& arguments) {
-  auto stopped = stopped_node(arguments);
-  if (!stopped) return stopped.error();
-  auto plan = read_plan(arguments);
-  if (!plan) return plan.error();
-  if (auto done = node::Recovery(stopped->genesis, stopped->config).check(*plan); !done) return done.error();
+  CIRCULA_TRY(auto stopped, stopped_node(arguments));
+  CIRCULA_TRY(auto plan, read_plan(arguments));
+  CIRCULA_TRY(node::Recovery(stopped.genesis, stopped.config).check(plan));
   answer_plan(
-      shell, arguments.text("FILE"), *plan,
+      shell, arguments.text("FILE"), plan,
       tr("Node {} can follow node {} from block {}. Keep it stopped until it has accepted the recovery.\n",
-         stopped->config.node_id, plan->survivor(), plan->height()));
+         stopped.config.node_id, plan.survivor(), plan.height()));
   return 0;
 }
 
 Result<int> apply(Shell& shell, const Arguments& arguments) {
-  auto stopped = stopped_node(arguments);
-  if (!stopped) return stopped.error();
-  auto plan = read_plan(arguments);
-  if (!plan) return plan.error();
+  CIRCULA_TRY(auto stopped, stopped_node(arguments));
+  CIRCULA_TRY(auto plan, read_plan(arguments));
   // Typed by whoever does it, and not answered by --yes.
-  const std::string words = "without " + ledger::lost_nodes(plan->configuration().recovery());
+  const std::string words = "without " + ledger::lost_nodes(plan.configuration().recovery());
   if (arguments.text("confirm") != words) {
-    shell.terminal().note(recovery_text(shell, *plan));
+    shell.terminal().note(recovery_text(shell, plan));
     return error(
         Code::E_USAGE,
         UserMessage(
             "the excluded nodes must never run again; if you are certain of this, add --confirm \"{}\"",
             words));
   }
-  auto key = open_key_file(shell, (stopped->config.keys_dir / "node.pem").string());
-  if (!key) return key.error();
-  if (auto done = node::Recovery(stopped->genesis, stopped->config).apply(*plan, *key, node::wall_ms());
-      !done)
-    return done.error();
+  CIRCULA_TRY(auto key, open_key_file(shell, (stopped.config.keys_dir / "node.pem").string()));
+  CIRCULA_TRY(node::Recovery(stopped.genesis, stopped.config).apply(plan, key, node::wall_ms()));
   const std::string path = arguments.text("output", arguments.text("FILE"));
-  if (auto written = write_text(path, node::write_recovery(*plan)); !written) return written.error();
-  answer_plan(shell, path, *plan,
+  CIRCULA_TRY(write_text(path, node::write_recovery(plan)));
+  answer_plan(shell, path, plan,
               tr("Node {} is the only voter from block {}. Start it now.\nCopy {} to every other surviving "
                  "node, and run this before starting it:\n  {}\n",
-                 plan->survivor(), plan->height(), path,
+                 plan.survivor(), plan.height(), path,
                  shell.terminal().command({"recover", "accept", path, "--config", "node.toml"})));
   return 0;
 }
 
 Result<int> accept(Shell& shell, const Arguments& arguments) {
-  auto stopped = stopped_node(arguments);
-  if (!stopped) return stopped.error();
-  auto plan = read_plan(arguments);
-  if (!plan) return plan.error();
-  auto agreed =
-      shell.terminal().confirm(recovery_text(shell, *plan), tr("Follow node {}?", plan->survivor()));
-  if (!agreed) return agreed.error();
-  if (!*agreed) return declined("not accepted");
-  if (auto done = node::Recovery(stopped->genesis, stopped->config).accept(*plan); !done) return done.error();
-  answer_plan(shell, arguments.text("FILE"), *plan,
-              tr("Node {} follows node {} from block {}. Start it now.\n", stopped->config.node_id,
-                 plan->survivor(), plan->height()));
+  CIRCULA_TRY(auto stopped, stopped_node(arguments));
+  CIRCULA_TRY(auto plan, read_plan(arguments));
+  CIRCULA_TRY(auto agreed,
+              shell.terminal().confirm(recovery_text(shell, plan), tr("Follow node {}?", plan.survivor())));
+  if (!agreed) return declined("not accepted");
+  CIRCULA_TRY(node::Recovery(stopped.genesis, stopped.config).accept(plan));
+  answer_plan(shell, arguments.text("FILE"), plan,
+              tr("Node {} follows node {} from block {}. Start it now.\n", stopped.config.node_id,
+                 plan.survivor(), plan.height()));
   return 0;
 }
 

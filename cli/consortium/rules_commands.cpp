@@ -38,9 +38,8 @@ Result<void> check_next_rules(const boost::json::object& status, std::uint64_t n
 // When they begin. The chain gives everybody some time to get ready, and nodes take no plan for a later month.
 Result<std::uint64_t> begin_of_rules(NodeClient& client, const boost::json::object& status,
                                      std::optional<std::int64_t> from_s) {
-  auto parameters = client.get("/v1/subjects/config/parameters");
-  if (!parameters) return parameters.error();
-  const boost::json::object fields = object_at(*parameters, "fields");
+  CIRCULA_TRY(auto parameters, client.get("/v1/subjects/config/parameters"));
+  const boost::json::object fields = object_at(parameters, "fields");
   const std::uint64_t ledger_ms = number_at(status, "ledger_time_ms");
   // Ledger time stands still while nothing is ordered.
   const std::uint64_t now_ms =
@@ -63,41 +62,35 @@ Result<std::uint64_t> begin_of_rules(NodeClient& client, const boost::json::obje
 
 Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto number, parse_rules_number(arguments.text("NUMBER")));
-  auto from = time_option(arguments, "from");
-  if (!from) return from.error();
-  if (*from < 0) return error(Code::E_USAGE, "--from must not be before 1970 (UTC)");
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto status = client->get("/v1/status");
-  if (!status) return status.error();
-  if (auto next = check_next_rules(*status, number); !next) return next.error();
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*status, "chain_id"), "chain id");
+  CIRCULA_TRY(auto from, time_option(arguments, "from"));
+  if (from < 0) return error(Code::E_USAGE, "--from must not be before 1970 (UTC)");
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  CIRCULA_TRY(check_next_rules(status, number));
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(status, "chain_id"), "chain id");
   if (!chain)
     return error(Code::E_FORMAT,
                  UserMessage("the node returned no valid chain id: {}", chain.error().detail));
 
-  auto from_ms =
-      begin_of_rules(*client, *status, arguments.has("from") ? std::optional(*from) : std::nullopt);
-  if (!from_ms) return from_ms.error();
+  CIRCULA_TRY(auto from_ms,
+              begin_of_rules(client, status, arguments.has("from") ? std::optional(from) : std::nullopt));
 
   RulesPlan plan{*chain, {}, {}};
   plan.rules.set_number(static_cast<std::uint32_t>(number));
   plan.rules.set_program(first_release_of_rules(number));
-  plan.rules.set_from_ms(*from_ms);
-  auto path = place_for_draft(arguments.text("output"), "rules.json");
-  if (!path) return path.error();
-  if (auto written = write_text(*path, write_rules_plan(plan)); !written) return written.error();
+  plan.rules.set_from_ms(from_ms);
+  CIRCULA_TRY(auto path, place_for_draft(arguments.text("output"), "rules.json"));
+  CIRCULA_TRY(write_text(path, write_rules_plan(plan)));
 
-  boost::json::array not_ready = nodes_not_ready(*status, plan.rules);
+  boost::json::array not_ready = nodes_not_ready(status, plan.rules);
   std::string text = rules_plan_text(plan) + not_ready_text(shell.terminal(), not_ready);
   text +=
       tr("{}: officers of two thirds of the voters and of each regulator with a veto must sign\n  {}\nThen "
          "submit the plan to any node:\n  {}\n",
-         *path, shell.terminal().command({"sign", *path}), shell.next_command({"submit", *path}));
+         path, shell.terminal().command({"sign", path}), shell.next_command({"submit", path}));
   shell.answer(
       "rules_plan",
-      {{"draft", *path}, {"rules", ledger::json_view(plan.rules)}, {"not_ready", std::move(not_ready)}},
-      text);
+      {{"draft", path}, {"rules", ledger::json_view(plan.rules)}, {"not_ready", std::move(not_ready)}}, text);
   return 0;
 }
 

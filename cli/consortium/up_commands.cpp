@@ -86,10 +86,10 @@ Result<std::vector<ClusterNode>> start_nodes(const Cluster& cluster, Outlives ou
   for (const ClusterNode& node : cluster.nodes) {
     if (read_pid_file(cluster.pid_file(node))) continue;
     const std::string config = cluster.node_directory(node) + "/node.toml";
-    auto process = start_self({"node", "run", "--config", config}, log_file(cluster, node), outlives);
-    if (!process) return process.error();
-    started.add(*process);
-    if (auto written = write_pid_file(cluster.pid_file(node), *process); !written) return written.error();
+    CIRCULA_TRY(auto process,
+                start_self({"node", "run", "--config", config}, log_file(cluster, node), outlives));
+    started.add(process);
+    CIRCULA_TRY(write_pid_file(cluster.pid_file(node), process));
     begun.push_back(node);
   }
   return begun;
@@ -97,10 +97,9 @@ Result<std::vector<ClusterNode>> start_nodes(const Cluster& cluster, Outlives ou
 
 // Nodes of this directory that are members still. The chain may have others, which somebody else starts.
 Result<std::size_t> count_members(NodeClient& client, const Cluster& cluster) {
-  auto voters = client.get("/v1/subjects/config/voters");
-  if (!voters) return voters.error();
+  CIRCULA_TRY(auto voters, client.get("/v1/subjects/config/voters"));
   std::size_t members = 0;
-  for (const boost::json::value& member : array_at(object_at(*voters, "fields"), "members")) {
+  for (const boost::json::value& member : array_at(object_at(voters, "fields"), "members")) {
     const std::uint64_t id = number_at(object_in(member), "node_id");
     members += std::ranges::find(cluster.nodes, id, &ClusterNode::id) != cluster.nodes.end() ? 1 : 0;
   }
@@ -142,9 +141,8 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
       return error(ended->exit_code == exit_code(Code::E_CONNECT) ? Code::E_CONNECT : Code::E_UNAVAILABLE,
                    UserMessage("node {} exited:\n{}", node.id, last_lines(log_file(cluster, node))));
     }
-    const auto is_next = is_ready(shell, cluster, cluster.nodes[ready]);
-    if (!is_next) return is_next.error();
-    if (*is_next) {
+    CIRCULA_TRY(const auto is_next, is_ready(shell, cluster, cluster.nodes[ready]));
+    if (is_next) {
       ++ready;
       continue;
     }
@@ -155,32 +153,29 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     }
     std::this_thread::sleep_for(kPoll);
   }
-  auto client = NodeClient::make_for(shell, cluster.nodes.front().url());
-  if (!client) return client.error();
-  auto status = client->get("/v1/status");
-  if (!status) return status.error();
-  return number_at(*status, "leader");
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, cluster.nodes.front().url()));
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  return number_at(status, "leader");
 }
 
 // Names for the homes, of a market only for those that a small consortium has. The provider's is selected,
 // since it is the one that begins; but not where somebody has a home: false then.
 Result<bool> select_contexts(const std::string& base, const Cluster& cluster) {
-  auto contexts = read_contexts(base);
-  if (!contexts) return contexts.error();
+  CIRCULA_TRY(auto contexts, read_contexts(base));
   const bool is_home = exists(base + "/settings.json");
-  const std::string before = is_home && contexts->current ? contexts->entries[*contexts->current].home : "";
-  std::erase_if(contexts->entries,
+  const std::string before = is_home && contexts.current ? contexts.entries[*contexts.current].home : "";
+  std::erase_if(contexts.entries,
                 [&](const ContextEntry& entry) { return entry.cluster == cluster.directory; });
-  contexts->current.reset();
+  contexts.current.reset();
   for (std::size_t at = 0; at < std::min(cluster.members.size(), kContextsMax); ++at) {
     const ClusterMember& member = cluster.members[at];
-    if (member.name == "provider" && !is_home) contexts->current = contexts->entries.size();
-    contexts->entries.push_back({cluster.directory, member.name, cluster.home(member.name)});
+    if (member.name == "provider" && !is_home) contexts.current = contexts.entries.size();
+    contexts.entries.push_back({cluster.directory, member.name, cluster.home(member.name)});
   }
-  const auto selected = std::ranges::find(contexts->entries, before, &ContextEntry::home);
-  if (!before.empty() && selected != contexts->entries.end())
-    contexts->current = static_cast<std::size_t>(selected - contexts->entries.begin());
-  if (auto written = write_contexts(base, *contexts); !written) return written.error();
+  const auto selected = std::ranges::find(contexts.entries, before, &ContextEntry::home);
+  if (!before.empty() && selected != contexts.entries.end())
+    contexts.current = static_cast<std::size_t>(selected - contexts.entries.begin());
+  CIRCULA_TRY(write_contexts(base, contexts));
   return !is_home;
 }
 
@@ -191,9 +186,8 @@ struct Running {
 };
 
 Result<void> move_taken_ports(Terminal& terminal, Cluster& cluster) {
-  auto moved = settle_ports(cluster);
-  if (!moved) return moved.error();
-  for (const auto& [before, now] : *moved) {
+  CIRCULA_TRY(auto moved, settle_ports(cluster));
+  for (const auto& [before, now] : moved) {
     terminal.note(tr("  {} port {} changed to {}", terminal.attention(), before, now));
   }
   return {};
@@ -206,13 +200,12 @@ struct Begun {
 
 Result<Begun> start_until_ready(Shell& shell, Cluster& cluster, Outlives outlives, Started& started) {
   for (int attempt = 1;; ++attempt) {
-    auto begun = start_nodes(cluster, outlives, started);
-    if (!begun) return begun.error();
-    auto leader = wait_until_ready(shell, cluster, started, *begun);
-    if (leader) return Begun{begun->size(), *leader};
+    CIRCULA_TRY(auto begun, start_nodes(cluster, outlives, started));
+    auto leader = wait_until_ready(shell, cluster, started, begun);
+    if (leader) return Begun{begun.size(), *leader};
     if (leader.error().code != Code::E_CONNECT || attempt == kPortAttempts) return leader.error();
     started.stop();
-    if (auto done = move_taken_ports(shell.terminal(), cluster); !done) return done.error();
+    CIRCULA_TRY(move_taken_ports(shell.terminal(), cluster));
   }
 }
 
@@ -229,22 +222,21 @@ Result<Running> bring_up(Shell& shell, const std::string& directory, const Clust
   };
   Running running;
   running.founded = !is_cluster(directory);
-  auto cluster = running.founded ? found_cluster(directory, plan, progress) : read_cluster(directory);
-  if (!cluster) return cluster.error();
+  CIRCULA_TRY(auto cluster,
+              running.founded ? found_cluster(directory, plan, progress) : read_cluster(directory));
   if (!running.founded) {
-    if (auto done = move_taken_ports(terminal, *cluster); !done) return done.error();
+    CIRCULA_TRY(move_taken_ports(terminal, cluster));
   }
   for (const char* name : {"circula.html", "verify.html"}) {
     const auto page = web_file(name);
     if (!page) continue;
     CIRCULA_TRY(write_text(directory + "/" + name, *page));
   }
-  auto begun = start_until_ready(shell, *cluster, outlives, started);
-  if (!begun) return begun.error();
-  progress(tr("nodes"), tr("{} started, {} already running; node {} is the leader", begun->nodes,
-                           cluster->nodes.size() - begun->nodes, begun->leader));
-  running.leader = begun->leader;
-  running.cluster = std::move(*cluster);
+  CIRCULA_TRY(auto begun, start_until_ready(shell, cluster, outlives, started));
+  progress(tr("nodes"), tr("{} started, {} already running; node {} is the leader", begun.nodes,
+                           cluster.nodes.size() - begun.nodes, begun.leader));
+  running.leader = begun.leader;
+  running.cluster = std::move(cluster);
   return running;
 }
 
@@ -300,9 +292,8 @@ Result<ClusterPlan> plan_of(const Arguments& arguments) {
   plan.profile = arguments.text("profile", plan.profile);
   plan.clock = arguments.text("clock", plan.clock);
   plan.time = arguments.text("time");
-  auto rules = arguments.number("rules", plan.rules);
-  if (!rules) return rules.error();
-  plan.rules = *rules;
+  CIRCULA_TRY(auto rules, arguments.number("rules", plan.rules));
+  plan.rules = rules;
   CIRCULA_TRY(plan.scheme, scheme_option(arguments));
   plan.market = arguments.has("market");
   plan.holidays = arguments.list("holidays");
@@ -330,15 +321,14 @@ Result<void> check_calendar_options(const Arguments& arguments) {
 
 // What was asked for must be what stands there: a consortium is founded once.
 Result<void> check_same_plan(const std::string& directory, const Arguments& arguments) {
-  auto cluster = read_cluster(directory);
-  if (!cluster) return cluster.error();
+  CIRCULA_TRY(auto cluster, read_cluster(directory));
   const auto voters = static_cast<std::uint64_t>(
-      std::ranges::count_if(cluster->nodes, [](const ClusterNode& node) { return node.voter; }));
+      std::ranges::count_if(cluster.nodes, [](const ClusterNode& node) { return node.voter; }));
   for (const auto& [option, there] :
        {std::pair("voters", std::to_string(voters)),
-        std::pair("learners", std::to_string(cluster->nodes.size() - voters)),
-        std::pair("profile", cluster->profile), std::pair("clock", cluster->clock),
-        std::pair("rules", std::to_string(cluster->rules))}) {
+        std::pair("learners", std::to_string(cluster.nodes.size() - voters)),
+        std::pair("profile", cluster.profile), std::pair("clock", cluster.clock),
+        std::pair("rules", std::to_string(cluster.rules))}) {
     if (!arguments.has(option) || arguments.text(option) == there) continue;
     return error(Code::E_USAGE, UserMessage("the consortium in {} was founded with --{} {}, not {}; omit the "
                                             "option, or create a new consortium in another --dir",
@@ -366,35 +356,32 @@ std::vector<ProcessName> running_nodes(const Cluster& cluster) {
 }
 
 Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::string& given, bool foreground) {
-  auto directory = absolute_path(given);
-  if (!directory) return directory.error();
-  auto plan = plan_of(arguments);
-  if (!plan) return plan.error();
+  CIRCULA_TRY(auto directory, absolute_path(given));
+  CIRCULA_TRY(auto plan, plan_of(arguments));
   watch_for_interrupts();
-  if (is_cluster(*directory)) {
-    if (auto same = check_same_plan(*directory, arguments); !same) return same.error();
+  if (is_cluster(directory)) {
+    CIRCULA_TRY(check_same_plan(directory, arguments));
     if (arguments.has("holidays") || arguments.has("workdays"))
       shell.terminal().note(
           tr("The consortium already exists, so its calendar is unchanged. To change it, use `circula decide "
              "holidays`."));
   } else {
-    if (plan->profile == "production" && plan->clock == "wall")
+    if (plan.profile == "production" && plan.clock == "wall")
       return error(
           Code::E_USAGE,
           "`circula up` creates only test chains, so --profile production requires --clock scripted; to "
           "found a production chain, use `circula org init` and `circula genesis assemble`");
     CIRCULA_TRY(check_calendar_options(arguments));
-    if (auto fit = check_founding_place(*directory); !fit) return fit.error();
-    shell.terminal().note(
-        tr("Creating a {}-node local chain in {}", plan->voters + plan->learners, *directory));
+    CIRCULA_TRY(check_founding_place(directory));
+    shell.terminal().note(tr("Creating a {}-node local chain in {}", plan.voters + plan.learners, directory));
   }
-  auto lock = ledger::DirectoryLock::take(ledger::system_disk(), *directory);
+  auto lock = ledger::DirectoryLock::take(ledger::system_disk(), directory);
   if (!lock) {
     const bool taken = lock.error().code == Code::E_STORAGE_LOCKED;
     return error(taken ? Code::E_STORAGE_LOCKED : Code::E_FILE, lock.error().detail);
   }
   Started started;
-  auto running = bring_up(shell, *directory, *plan, foreground ? Outlives::kNo : Outlives::kYes, started);
+  auto running = bring_up(shell, directory, plan, foreground ? Outlives::kNo : Outlives::kYes, started);
   if (interrupted()) return kInterrupted;
   if (!running) return running.error();
   std::string context = "provider";
@@ -424,21 +411,19 @@ Result<int> up(Shell& shell, const Arguments& arguments) {
 }
 
 Result<int> down(Shell& shell, const Arguments& arguments) {
-  auto directory = absolute_path(arguments.text("dir", "circula-net"));
-  if (!directory) return directory.error();
-  if (!is_cluster(*directory))
+  CIRCULA_TRY(auto directory, absolute_path(arguments.text("dir", "circula-net")));
+  if (!is_cluster(directory))
     return error(Code::E_NOT_FOUND,
                  UserMessage("{} contains no consortium created by `circula up`; to stop a node started with "
                              "`circula node run`, press Ctrl-C or `kill` its process",
-                             *directory));
-  auto cluster = read_cluster(*directory);
-  if (!cluster) return cluster.error();
-  const auto processes = running_nodes(*cluster);
+                             directory));
+  CIRCULA_TRY(auto cluster, read_cluster(directory));
+  const auto processes = running_nodes(cluster);
   const std::size_t killed = stop_processes(processes, kStopPatience);
-  shell.answer("down", {{"dir", *directory}, {"stopped", processes.size()}, {"killed", killed}},
+  shell.answer("down", {{"dir", directory}, {"stopped", processes.size()}, {"killed", killed}},
                (processes.size() == 1 ? tr("1 node stopped\n") : tr("{} nodes stopped\n", processes.size())) +
                    (killed == 0 ? "" : tr("Killed after a timeout: {}\n", killed)) +
-                   tr("Start again: {}\n", shell.terminal().command({"up", "--dir", *directory})));
+                   tr("Start again: {}\n", shell.terminal().command({"up", "--dir", directory})));
   return 0;
 }
 

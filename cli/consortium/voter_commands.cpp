@@ -39,32 +39,27 @@ std::string members_text(Terminal& terminal, const ledger::proto::Configuration&
 }
 
 Result<int> list(Shell& shell, const Arguments&) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  Names names(*client, *home);
-  auto now = members_now(names);
-  if (!now) return now.error();
-  auto parameters = names.fields("config/parameters");
-  if (!parameters) return parameters.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto home, shell.home());
+  Names names(client, home);
+  CIRCULA_TRY(auto now, members_now(names));
+  CIRCULA_TRY(auto parameters, names.fields("config/parameters"));
   auto next = names.fields("config/voters/next");
   if (!next && next.error().code != Code::E_NOT_FOUND) return next.error();
-  const auto extra = static_cast<std::uint32_t>(number_at(*parameters, "finality_extra"));
+  const auto extra = static_cast<std::uint32_t>(number_at(parameters, "finality_extra"));
 
-  auto status = client->get("/v1/status");
-  if (!status) return status.error();
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
 
-  std::string text = members_text(shell.terminal(), *now, *status, names);
-  text += translated(quorums_text(*now, extra)) + "\n" + survives_text(*status) +
-          findings_text(shell.terminal(), *status);
-  boost::json::object answer = ledger::json_view(*now);
-  answer["nodes"] = array_at(*status, "nodes");
-  answer["findings"] = array_at(*status, "findings");
+  std::string text = members_text(shell.terminal(), now, status, names);
+  text += translated(quorums_text(now, extra)) + "\n" + survives_text(status) +
+          findings_text(shell.terminal(), status);
+  boost::json::object answer = ledger::json_view(now);
+  answer["nodes"] = array_at(status, "nodes");
+  answer["findings"] = array_at(status, "findings");
   answer["next"] = nullptr;
   if (next && next->contains("configuration")) {
     ledger::proto::Configuration after;
-    if (auto read = ledger::message_from_json(next->at("configuration"), after); !read) return read.error();
+    CIRCULA_TRY(ledger::message_from_json(next->at("configuration"), after));
     text += tr("Pending change: {} nodes; {}\n", after.members_size(), quorums_text(after, extra));
     answer["next"] = ledger::json_view(after).at("members");
   }
@@ -89,38 +84,32 @@ Result<void> warn_of_exchanges(Terminal& terminal, const MemberPlan& plan, Names
 }
 
 Result<int> change(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"--dry-run", "--output"}); !one) return one.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  Names names(*client, *home);
-  auto input = make_record(shell, names, kind, arguments);
-  if (!input) return input.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--dry-run", "--output"}));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto home, shell.home());
+  Names names(client, home);
+  CIRCULA_TRY(auto input, make_record(shell, names, kind, arguments));
   ledger::proto::GovernPropose proposal;
-  if (auto read = ledger::message_from_json(input->body.at("propose"), proposal); !read) return read.error();
-  auto plan = plan_change(names, proposal.members(), home->settings.oid, arguments.list("signer"));
-  if (!plan) return plan.error();
-  const std::string text = plan_text(*plan, names);
+  CIRCULA_TRY(ledger::message_from_json(input.body.at("propose"), proposal));
+  CIRCULA_TRY(auto plan, plan_change(names, proposal.members(), home.settings.oid, arguments.list("signer")));
+  const std::string text = plan_text(plan, names);
   DraftingOptions options;
-  options.signers.assign(std::next(plan->signers.begin()), plan->signers.end());
+  options.signers.assign(std::next(plan.signers.begin()), plan.signers.end());
   // Whoever signs agrees to these quorums: two removals side by side must not both come about.
-  options.expects = {"config/voters=" + std::to_string(plan->version)};
-  auto drafted = draft_record(shell, *client, names, *input, options);
-  if (!drafted) return drafted.error();
-  CIRCULA_TRY(warn_of_exchanges(shell.terminal(), *plan, names));
+  options.expects = {"config/voters=" + std::to_string(plan.version)};
+  CIRCULA_TRY(auto drafted, draft_record(shell, client, names, input, options));
+  CIRCULA_TRY(warn_of_exchanges(shell.terminal(), plan, names));
   if (arguments.has("dry-run")) {
-    boost::json::object answer = plan_json(*plan);
-    answer["dry_run"] = drafted->dry_run;
+    boost::json::object answer = plan_json(plan);
+    answer["dry_run"] = drafted.dry_run;
     shell.answer("plan", answer,
-                 text + forecast_text(drafted->dry_run, telling_of(names), shell.terminal().width()));
+                 text + forecast_text(drafted.dry_run, telling_of(names), shell.terminal().width()));
     return 0;
   }
   std::string usual = std::string(kind.path) + ".draft.json";
   std::ranges::replace(usual, ' ', '-');
-  auto path = place_for_draft(arguments.text("output"), std::move(usual));
-  if (!path) return path.error();
-  return answer_draft(shell, *drafted, *path, {text, {{"plan", plan_json(*plan)}}});
+  CIRCULA_TRY(auto path, place_for_draft(arguments.text("output"), std::move(usual)));
+  return answer_draft(shell, drafted, path, {text, {{"plan", plan_json(plan)}}});
 }
 
 constexpr std::string_view kVoterDetails =

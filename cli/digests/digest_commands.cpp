@@ -18,7 +18,7 @@ namespace circula::cli {
 namespace {
 
 Result<int> make(Shell& shell, const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"--salted", "--reference"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--salted", "--reference"}));
   CIRCULA_TRY(at_most_one(arguments, {"--endpoint", "--reference"}));
   boost::json::array rows;
   std::string text;
@@ -54,29 +54,27 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("FILE");
   auto wanted = crypto::fixed_from_hex<crypto::Digest>(arguments.text("DIGEST"), "digest");
   if (!wanted) return error(Code::E_USAGE, wanted.error().detail);
-  auto digest = arguments.has("salt") ? salted_digest(path, arguments.text("salt")) : plain_digest(path);
-  if (!digest) return digest.error();
-  bool same = *digest == *wanted;
+  CIRCULA_TRY(auto digest,
+              arguments.has("salt") ? salted_digest(path, arguments.text("salt")) : plain_digest(path));
+  bool same = digest == *wanted;
   if (!same && !arguments.has("salt")) {  // records name an account by what is written in its file
     const auto reference = reference_digest("file:" + path);
     same = reference && *reference == *wanted;
   }
   shell.answer(
-      "digest_check", {{"file", path}, {"matches", same}, {"computed", crypto::to_hex(digest->view())}},
+      "digest_check", {{"file", path}, {"matches", same}, {"computed", crypto::to_hex(digest.view())}},
       same ? tr("{} {} matches the digest\n", shell.terminal().good(), path)
-           : tr("{} {} has the digest {}\n", shell.terminal().bad(), path, crypto::to_hex(digest->view())));
+           : tr("{} {} has the digest {}\n", shell.terminal().bad(), path, crypto::to_hex(digest.view())));
   if (!same) return error(Code::E_PROOF, UserMessage("{} does not match the digest", path));
   return 0;
 }
 
 Result<int> evaluate(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("FILE");
-  auto text = path == "-" ? shell.terminal().read_stdin(kLocalFileBytesMax) : read_text(path);
-  if (!text) return text.error();
-  auto document = ledger::evaluate_revenue_document(*text);
-  if (!document) return document.error();
-  shell.terminal().print(*document);
-  if (!document->ends_with('\n')) shell.terminal().print("\n");
+  CIRCULA_TRY(auto text, path == "-" ? shell.terminal().read_stdin(kLocalFileBytesMax) : read_text(path));
+  CIRCULA_TRY(auto document, ledger::evaluate_revenue_document(text));
+  shell.terminal().print(document);
+  if (!document.ends_with('\n')) shell.terminal().print("\n");
   return 0;
 }
 

@@ -71,10 +71,9 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
   const auto now_s = static_cast<std::int64_t>(names.time_ms() / 1000);
   std::vector<OtherTitle> others;
   for (const std::string& other : listed) {
-    const auto state = names.fields("asset/" + other);
-    if (!state) return state.error();
-    if (text_at(*state, "status") == "certified" && now_s < signed_at(*state, "valid_to_s"))
-      others.push_back({other, text_at(*state, "applicant")});
+    CIRCULA_TRY(const auto state, names.fields("asset/" + other));
+    if (text_at(state, "status") == "certified" && now_s < signed_at(state, "valid_to_s"))
+      others.push_back({other, text_at(state, "applicant")});
   }
   return others;
 }

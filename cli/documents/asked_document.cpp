@@ -15,26 +15,24 @@ namespace circula::cli {
 namespace {
 
 Result<int> print_document(Shell& shell, NodeClient& client, std::vector<std::string> proofs) {
-  auto page = make_document(client, shell, std::move(proofs));
-  if (!page) return page.error();
-  shell.terminal().print(*page);
+  CIRCULA_TRY(auto page, make_document(client, shell, std::move(proofs)));
+  shell.terminal().print(page);
   return 0;
 }
 
 // The holders at a date follow from every event before it, so a dated history starts with the first event.
 Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
   if (!arguments.has("as-of")) return ledger::BundleQuestion(ledger::AskHistory());
-  const auto bound = as_of_option(arguments);
-  if (!bound) return bound.error();
+  CIRCULA_TRY(const auto bound, as_of_option(arguments));
   constexpr std::string_view kHeight = "height:";
-  if (bound->text.starts_with(kHeight))
+  if (bound.text.starts_with(kHeight))
     return ledger::BundleQuestion(
-        ledger::AskHistoryTo{crypto::u64_from_decimal(bound->text.substr(kHeight.size())).value()});
-  const auto time = ledger::parse_time(bound->text);
+        ledger::AskHistoryTo{crypto::u64_from_decimal(bound.text.substr(kHeight.size())).value()});
+  const auto time = ledger::parse_time(bound.text);
   if (!time || *time <= 0)
     return error(Code::E_USAGE,
                  UserMessage("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
-  return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound->and_at ? 1 : 0)});
+  return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound.and_at ? 1 : 0)});
 }
 
 // Asks for one proof after the other.
@@ -44,16 +42,13 @@ class Proofs {
 
   [[nodiscard]] Result<void> add(const std::string& path, const ledger::BundleQuestion& question) {
     if (!policy_) {
-      auto policy = shell_.trust_policy();
-      if (!policy) return policy.error();
-      policy_ = std::move(*policy);
+      CIRCULA_TRY(auto policy, shell_.trust_policy());
+      policy_ = std::move(policy);
     }
-    auto subject = subject_key(names_, path);
-    if (!subject) return subject.error();
-    auto answer = proven_answer(client_, *subject, question, *policy_);
-    if (!answer) return answer.error();
-    is_there_ = answer->facts.value.has_value();
-    texts_.push_back(std::move(answer->bundle));
+    CIRCULA_TRY(auto subject, subject_key(names_, path));
+    CIRCULA_TRY(auto answer, proven_answer(client_, subject, question, *policy_));
+    is_there_ = answer.facts.value.has_value();
+    texts_.push_back(std::move(answer.bundle));
     return {};
   }
   // What somebody has asked for by its id. E_NOT_FOUND: a slip in an id would make a page about nothing.
@@ -100,39 +95,34 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
       return error(Code::E_USAGE,
                    UserMessage("a document cannot use --{}; use --as-of for the history up to a date", part));
   }
-  const auto question = history_question(arguments);
-  if (!question) return question.error();
+  CIRCULA_TRY(const auto question, history_question(arguments));
   Proofs proofs(shell, client, names);
   const bool is_object = path.starts_with("asset/") || path.starts_with("product/");
   if (is_object) {
-    if (auto added = proofs.add_rights(path.substr(path.find('/') + 1), *question); !added)
-      return added.error();
+    CIRCULA_TRY(proofs.add_rights(path.substr(path.find('/') + 1), question));
   }
-  if (auto added = proofs.add_existing(path, *question); !added) return added.error();
+  CIRCULA_TRY(proofs.add_existing(path, question));
   if (constexpr std::string_view kRight = "right/"; path.starts_with(kRight)) {
-    CIRCULA_TRY(proofs.add_pledges(path.substr(kRight.size(), path.rfind('/') - kRight.size()), *question));
+    CIRCULA_TRY(proofs.add_pledges(path.substr(kRight.size(), path.rfind('/') - kRight.size()), question));
   }
   return print_document(shell, client, proofs.take());
 }
 
 Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const std::string& path) {
   Proofs proofs(shell, client, names);
-  if (auto added = proofs.add_existing(path, ledger::AskState{}); !added) return added.error();
+  CIRCULA_TRY(proofs.add_existing(path, ledger::AskState{}));
   if (path.starts_with("certificate/")) {
-    const auto fields = names.fields(path);
-    if (!fields) return fields.error();
-    if (auto added = proofs.add_rights(text_at(*fields, "asset"), ledger::AskState{}); !added)
-      return added.error();
+    CIRCULA_TRY(const auto fields, names.fields(path));
+    CIRCULA_TRY(proofs.add_rights(text_at(fields, "asset"), ledger::AskState{}));
   }
   return print_document(shell, client, proofs.take());
 }
 
 Result<int> record_document(Shell& shell, NodeClient& client, const std::string& id) {
-  auto receipt = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
-  if (!receipt) return receipt.error();
+  CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
   CIRCULA_TRY(const auto policy, shell.trust_policy());
-  (void)verify_current(client, ledger::verify_receipt, *receipt, policy);  // the document reports any fault
-  return print_document(shell, client, {std::move(*receipt)});
+  (void)verify_current(client, ledger::verify_receipt, receipt, policy);  // the document reports any fault
+  return print_document(shell, client, {std::move(receipt)});
 }
 
 }  // namespace circula::cli

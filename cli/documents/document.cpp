@@ -57,11 +57,10 @@ json::object part_values(Sheet sheet, std::uint64_t time_ms, const crypto::Check
 }
 
 Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside& beside) {
-  auto sheet = sheet_for(verdict, beside);
-  if (!sheet) return sheet.error();
+  CIRCULA_TRY(auto sheet, sheet_for(verdict, beside));
   const ledger::BlockEntry& block = verdict.bundle->block.entry;
   json::object values =
-      part_values(std::move(*sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
+      part_values(std::move(sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
   values["height"] = std::to_string(block.height);
   if (beside.version == 1) return values;
   const Cutoff cutoff = cutoff_of(*verdict.bundle);
@@ -256,8 +255,7 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
 }
 
 Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<std::string> proofs) {
-  const auto policy = chosen_policy(shell);
-  if (!policy) return policy.error();
+  CIRCULA_TRY(const auto policy, chosen_policy(shell));
   DocumentParts parts;
   parts.language = shell.language();
   parts.proofs = std::move(proofs);
@@ -268,17 +266,16 @@ Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<
     return file && file->bundle.subject.starts_with("income/");
   };
   parts.details = fetch_details(client, views, std::ranges::none_of(views, is_income));
-  const VerifiedParts verified = verify_parts(parts, *policy);
-  if (auto good = verified.verdict.result(); !good) return good.error();
+  const VerifiedParts verified = verify_parts(parts, policy);
+  CIRCULA_TRY(verified.verdict.result());
   return document_page(parts, verified);
 }
 
 Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report) {
-  const auto policy = chosen_policy(shell);
-  if (!policy) return policy.error();
+  CIRCULA_TRY(const auto policy, chosen_policy(shell));
   const DocumentParts parts{shell.language(), {}, {}, std::move(checkpoint), std::move(report)};
-  const VerifiedParts verified = verify_parts(parts, *policy);
-  if (auto good = verified.verdict.result(); !good) return good.error();
+  const VerifiedParts verified = verify_parts(parts, policy);
+  CIRCULA_TRY(verified.verdict.result());
   return document_page(parts, verified);
 }
 

@@ -73,17 +73,16 @@ Result<json::object> right_values(const ledger::BundleVerdict& verdict, const Be
   const std::string object = object_in(subject);
   json::object values{{"object", named(object, beside.details.names)},
                       {"right", word(beside.language, "rights", subject.substr(subject.size() - 1))}};
-  const auto proven = proven_holders(verdict);
-  if (!proven) return proven.error();
-  json::array changes = change_list(proven->changes, beside);
+  CIRCULA_TRY(const auto proven, proven_holders(verdict));
+  json::array changes = change_list(proven.changes, beside);
   const Cutoff cutoff = cutoff_of(*verdict.bundle);
   add_cutoff(values, *verdict.bundle);
-  values["unproven"] = !proven->holders;
-  values["held"] = proven->holders && !proven->holders->empty();
+  values["unproven"] = !proven.holders;
+  values["held"] = proven.holders && !proven.holders->empty();
   const Certificate* certificate = beside.details.certificate_of(object);
   values["over"] = certificate != nullptr && has_ended_by(*certificate, cutoff);
   if (certificate != nullptr) values["certificate"] = standing(*certificate, beside);
-  values["holders"] = holder_list(proven->holders.value_or(ledger::HolderShares()), beside.details.names);
+  values["holders"] = holder_list(proven.holders.value_or(ledger::HolderShares()), beside.details.names);
   values["has_changes"] = !changes.empty();
   values["changes"] = std::move(changes);
   return values;

@@ -2,6 +2,7 @@
 
 #include "client/files/local_file.h"
 #include "client/proofs/policy_file.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 
 namespace circula::cli {
@@ -9,17 +10,14 @@ namespace circula::cli {
 Result<ledger::Genesis> known_genesis(Shell& shell, const Arguments& arguments) {
   std::string path = arguments.text("genesis");
   if (path.empty()) {
-    auto home = shell.home();
-    if (!home) return home.error();
-    if (!home->settings.genesis.empty()) path = home->resolve(home->settings.genesis);
+    CIRCULA_TRY(auto home, shell.home());
+    if (!home.settings.genesis.empty()) path = home.resolve(home.settings.genesis);
   }
   if (path.empty())
     return error(Code::E_USAGE, "verifying membership requires the genesis; specify --genesis FILE");
-  auto text = read_text(path);
-  if (!text) return text.error();
-  auto file = ledger::read_genesis_file(*text);
-  if (!file) return file.error();
-  return ledger::Genesis::decode(file->genesis);
+  CIRCULA_TRY(auto text, read_text(path));
+  CIRCULA_TRY(auto file, ledger::read_genesis_file(text));
+  return ledger::Genesis::decode(file.genesis);
 }
 
 Result<ledger::AcceptedRecoveries> read_recoveries(const ledger::Genesis& genesis,

@@ -4,6 +4,7 @@
 
 #include "client/files/local_file.h"
 #include "client/proofs/policy_file.h"
+#include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
@@ -18,11 +19,9 @@ std::optional<crypto::AcceptedCheckpoint> accepted_by(const crypto::Policy& poli
 }  // namespace
 
 Result<ChosenPolicy> chosen_policy(Shell& shell) {
-  auto path = shell.policy_path();
-  if (!path) return path.error();
-  auto policy = shell.trust_policy();
-  if (!policy) return policy.error();
-  return ChosenPolicy{std::move(*policy), std::move(*path)};
+  CIRCULA_TRY(auto path, shell.policy_path());
+  CIRCULA_TRY(auto policy, shell.trust_policy());
+  return ChosenPolicy{std::move(policy), std::move(path)};
 }
 
 // Documents print the time of the last cosignature, so ignoring a voter that has left could change their text.

@@ -10,6 +10,7 @@
 #include "client/proofs/proven_answer.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -20,17 +21,15 @@ Result<std::string> point_query(const Arguments& arguments) {
   std::string query;
   for (const std::string option : {"from", "to"}) {
     if (!arguments.has(option)) continue;
-    auto point = point_option(arguments, option);
-    if (!point) return point.error();
-    query += "&" + option + "=" + percent_encoded(*point);
+    CIRCULA_TRY(auto point, point_option(arguments, option));
+    query += "&" + option + "=" + percent_encoded(point);
   }
   if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
     return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
   }
   if (arguments.has("as-of")) {
-    auto point = as_of_option(arguments);
-    if (!point) return point.error();
-    query += (point->and_at ? "&at=" : "&to=") + percent_encoded(point->text);
+    CIRCULA_TRY(auto point, as_of_option(arguments));
+    query += (point.and_at ? "&at=" : "&to=") + percent_encoded(point.text);
   }
   return query;
 }
@@ -55,10 +54,9 @@ Result<std::optional<ledger::BundleQuestion>> question_of(const std::string& poi
     return std::optional<ledger::BundleQuestion>(ledger::AskHeight{and_at ? *height : *height - 1});
   }
   const auto month = ledger::parse_period(point);
-  const auto time = month && point.size() == kMonthCharacters ? Result<ledger::Seconds>(month->from)
-                                                              : ledger::parse_time(point);
-  if (!time) return time.error();
-  const auto time_ms = static_cast<std::uint64_t>(std::max<ledger::Seconds>(*time, 0)) * 1000;
+  CIRCULA_TRY(const auto time, month&& point.size() == kMonthCharacters ? Result<ledger::Seconds>(month->from)
+                                                                        : ledger::parse_time(point));
+  const auto time_ms = static_cast<std::uint64_t>(std::max<ledger::Seconds>(time, 0)) * 1000;
   return std::optional<ledger::BundleQuestion>(ledger::AskBefore{time_ms + (and_at ? 1 : 0)});
 }
 
@@ -67,40 +65,35 @@ Result<std::uint64_t> events_before(NodeClient& client, const ledger::SubjectKey
                                     const ProvenAnswer& whole, const std::string& point, bool and_at,
                                     const crypto::Policy& policy) {
   const std::uint64_t count = whole.facts.value->count;
-  auto question = question_of(point, and_at, whole.height);
-  if (!question) return question.error();
-  if (!*question) return count;
-  auto answer = proven_answer(client, subject, **question, policy);
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto question, question_of(point, and_at, whole.height));
+  if (!question) return count;
+  CIRCULA_TRY(auto answer, proven_answer(client, subject, *question, policy));
   // An older proof shows what stood then, or that there was nothing: not where the whole is to be cut.
-  if (!answer->facts.value || answer->facts.value->count < count)
+  if (!answer.facts.value || answer.facts.value->count < count)
     return error(Code::E_UNAVAILABLE, "the node's second proof is older than its first; try again");
-  const auto& last = answer->facts.answer;
+  const auto& last = answer.facts.answer;
   return last.empty() ? 0 : std::min(last.back().seq + 1, count);
 }
 
 // E_NOT_FOUND when it is proven that there is no such subject.
 Result<Proven> prove(NodeClient& client, const ledger::SubjectKey& subject, const Arguments& arguments,
                      const crypto::Policy& policy) {
-  auto whole = proven_answer(client, subject, ledger::AskHistory{}, policy);
-  if (!whole) return whole.error();
-  if (!whole->facts.value)
+  CIRCULA_TRY(auto whole, proven_answer(client, subject, ledger::AskHistory{}, policy));
+  if (!whole.facts.value)
     return error(Code::E_NOT_FOUND,
-                 UserMessage("the subject does not exist, as proven against the {}", whole->by));
-  std::uint64_t begin = 0, end = whole->facts.value->count;
+                 UserMessage("the subject does not exist, as proven against the {}", whole.by));
+  std::uint64_t begin = 0, end = whole.facts.value->count;
   for (const auto& [option, bound] :
        {std::pair("as-of", &end), std::pair("from", &begin), std::pair("to", &end)}) {
     if (!arguments.has(option)) continue;
-    auto point =
-        option == std::string_view("as-of") ? as_of_option(arguments) : bound_option(arguments, option);
-    if (!point) return point.error();
-    auto events = events_before(client, subject, *whole, point->text, point->and_at, policy);
-    if (!events) return events.error();
-    *bound = *events;
+    CIRCULA_TRY(auto point, option == std::string_view("as-of") ? as_of_option(arguments)
+                                                                : bound_option(arguments, option));
+    CIRCULA_TRY(auto events, events_before(client, subject, whole, point.text, point.and_at, policy));
+    *bound = events;
   }
-  const std::span<const ledger::HistoryRow> all(whole->facts.answer);
+  const std::span<const ledger::HistoryRow> all(whole.facts.answer);
   const auto part = all.first(end).subspan(std::min(begin, end));
-  return Proven{{part.begin(), part.end()}, whole->by};
+  return Proven{{part.begin(), part.end()}, whole.by};
 }
 
 // The rows of a history as the ledger's own reader of titles takes them.
@@ -119,20 +112,18 @@ Result<std::vector<ledger::HistoryRow>> rows_of(const boost::json::array& list) 
 // shows others.
 Result<boost::json::array> fetch(NodeClient& client, const std::string& path, const Proven& proven) {
   if (proven.rows.empty()) return boost::json::array{};
-  auto list = client.get_all("/v1/history/" + path +
-                                 "?limit=1000&from=" + std::to_string(proven.rows.front().log_index) +
-                                 "&at=" + std::to_string(proven.rows.back().log_index + 1),
-                             "rows");
-  if (!list) return list.error();
-  auto shown = rows_of(*list);
-  if (!shown) return shown.error();
+  CIRCULA_TRY(auto list, client.get_all("/v1/history/" + path + "?limit=1000&from=" +
+                                            std::to_string(proven.rows.front().log_index) +
+                                            "&at=" + std::to_string(proven.rows.back().log_index + 1),
+                                        "rows"));
+  CIRCULA_TRY(auto shown, rows_of(list));
   const auto same = [](const ledger::HistoryRow& one, const ledger::HistoryRow& other) {
     return one.seq == other.seq && one.leaf() == other.leaf();
   };
-  if (std::ranges::equal(*shown, proven.rows, same)) return std::move(*list);
+  if (std::ranges::equal(shown, proven.rows, same)) return list;
   return error(Code::E_PROOF,
                UserMessage("the node's history does not match its proof (events returned: {}, proven: {})",
-                           shown->size(), proven.rows.size()));
+                           shown.size(), proven.rows.size()));
 }
 
 }  // namespace
@@ -141,24 +132,22 @@ Result<std::vector<ledger::HistoryRow>> AskedEvents::history() const { return ro
 
 Result<AskedEvents> asked_events(NodeClient& client, Names& names, const std::string& path,
                                  const Arguments& arguments, const std::optional<crypto::Policy>& policy) {
-  auto query = point_query(arguments);
-  if (!query) return query.error();
+  CIRCULA_TRY(auto query, point_query(arguments));
   Result<Proven> proven = Proven{};
   if (policy) {
-    auto subject = subject_key(names, path);
-    if (!subject) return subject.error();
-    proven = prove(client, *subject, arguments, *policy);
+    CIRCULA_TRY(auto subject, subject_key(names, path));
+    proven = prove(client, subject, arguments, *policy);
   }
   const bool is_shown_all_the_same =
       !proven && (proven.error().code == Code::E_TRUST || proven.error().code == Code::E_LIMIT ||
                   proven.error().code == Code::E_WITHHELD);
   if (!proven && !is_shown_all_the_same) return proven.error();
-  auto list = policy && proven ? fetch(client, path, *proven)
-                               : client.get_all("/v1/history/" + path + "?limit=1000" + *query, "rows");
-  if (!list) return list.error();
+  CIRCULA_TRY(auto list, policy&& proven
+                             ? fetch(client, path, *proven)
+                             : client.get_all("/v1/history/" + path + "?limit=1000" + query, "rows"));
   if (!proven)
-    return AskedEvents{std::move(*list), {}, tr("Not proven: {}\n", proven.error().detail), proven.error()};
-  return AskedEvents{std::move(*list), proven->by.text(), proof_text(proven->by), {}};
+    return AskedEvents{std::move(list), {}, tr("Not proven: {}\n", proven.error().detail), proven.error()};
+  return AskedEvents{std::move(list), proven->by.text(), proof_text(proven->by), {}};
 }
 
 }  // namespace circula::cli

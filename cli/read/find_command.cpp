@@ -44,7 +44,7 @@ std::string found_rows(Names& names, const boost::json::object& row) {
 
 // What is looked for: the words, or the digest of a file.
 Result<std::string> question_of(const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"WORDS", "--file"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"WORDS", "--file"}));
   if (arguments.has("file")) {
     const auto digest = plain_digest(arguments.text("file"));
     return digest ? Result<std::string>(crypto::to_hex(digest->view())) : digest.error();
@@ -59,28 +59,24 @@ Result<std::string> question_of(const Arguments& arguments) {
 }  // namespace
 
 Result<int> find(Shell& shell, const Arguments& arguments) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  const auto limit = arguments.number("limit", kShownDefault);
-  if (!limit) return limit.error();
-  const auto question = question_of(arguments);
-  if (!question) return question.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto limit, arguments.number("limit", kShownDefault));
+  CIRCULA_TRY(const auto question, question_of(arguments));
   const std::string kinds = arguments.has("kind") ? "&kind=" + percent_encoded(arguments.text("kind")) : "";
-  auto answer =
-      client->get("/v1/search?q=" + percent_encoded(*question) + kinds + "&limit=" + std::to_string(*limit));
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto answer, client.get("/v1/search?q=" + percent_encoded(question) + kinds +
+                                      "&limit=" + std::to_string(limit)));
   CIRCULA_TRY(const auto home, shell.home());
-  Names names(*client, home);
+  Names names(client, home);
   std::string text;
-  for (const boost::json::value& row : array_at(*answer, "found")) text += found_rows(names, object_in(row));
+  for (const boost::json::value& row : array_at(answer, "found")) text += found_rows(names, object_in(row));
   if (text.empty()) {
     text = arguments.has("file")
                ? tr("No title matches this file. Titles with salted digests cannot be found this way.\n")
                : tr("No public name matches all the words. Try fewer or shorter words.\n");
   }
-  if (answer->contains("next"))
-    text += tr("More results are available: add a word, or use `--limit {}`.\n", 10 * *limit);
-  shell.answer("found", *answer, text);
+  if (answer.contains("next"))
+    text += tr("More results are available: add a word, or use `--limit {}`.\n", 10 * limit);
+  shell.answer("found", answer, text);
   return 0;
 }
 

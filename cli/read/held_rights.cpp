@@ -9,6 +9,7 @@
 #include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 
 namespace circula::cli {
@@ -17,17 +18,14 @@ namespace {
 // The second of which an answer with --as-of speaks: the last one before its bound, or that at which the
 // block of a height was posted.
 Result<ledger::Seconds> requested_moment(NodeClient& client, const Arguments& arguments) {
-  const auto bound = as_of_option(arguments);
-  if (!bound) return bound.error();
+  CIRCULA_TRY(const auto bound, as_of_option(arguments));
   constexpr std::string_view kHeight = "height:";
-  if (bound->text.starts_with(kHeight)) {
-    auto block = client.get("/v1/blocks/" + bound->text.substr(kHeight.size()));
-    if (!block) return block.error();
-    return static_cast<ledger::Seconds>(number_at(*block, "time_ms") / 1000);
+  if (bound.text.starts_with(kHeight)) {
+    CIRCULA_TRY(auto block, client.get("/v1/blocks/" + bound.text.substr(kHeight.size())));
+    return static_cast<ledger::Seconds>(number_at(block, "time_ms") / 1000);
   }
-  auto time = ledger::parse_time(bound->text);
-  if (!time) return time.error();
-  return *time - (bound->and_at ? 0 : 1);
+  CIRCULA_TRY(auto time, ledger::parse_time(bound.text));
+  return time - (bound.and_at ? 0 : 1);
 }
 
 boost::json::array holders_list(Names& names, const ledger::HolderShares& shares) {
@@ -56,29 +54,25 @@ bool is_about_rights(const std::string& path) {
 Result<std::optional<Certificate>> certificate_of(NodeClient& client, Names& names, const std::string& path,
                                                   const Arguments& arguments,
                                                   const std::optional<crypto::Policy>& policy) {
-  const auto object = names.fields(object_path(path));
-  if (!object) return object.error();
-  Certificate certificate{text_at(*object, "certificate"), {}, 0};
+  CIRCULA_TRY(const auto object, names.fields(object_path(path)));
+  Certificate certificate{text_at(object, "certificate"), {}, 0};
   if (certificate.number.empty()) return std::optional<Certificate>{};
   const ledger::SubjectKey subject = "certificate/" + certificate.number;
   if (policy) {
-    auto answer = proven_answer(client, subject, ledger::AskState{}, *policy);
-    if (!answer) return answer.error();
-    if (!answer->facts.value || !certificate.state.ParseFromString(answer->facts.value->fields))
+    CIRCULA_TRY(auto answer, proven_answer(client, subject, ledger::AskState{}, *policy));
+    if (!answer.facts.value || !certificate.state.ParseFromString(answer.facts.value->fields))
       return error(Code::E_PROOF,
                    UserMessage("the node reports certificate {}, but its proof does not contain it",
                                certificate.number));
-    certificate.at = static_cast<ledger::Seconds>(answer->as_of_ms / 1000);
+    certificate.at = static_cast<ledger::Seconds>(answer.as_of_ms / 1000);
   } else {
-    const auto fields = names.fields(subject);
-    if (!fields) return fields.error();
-    if (auto read = ledger::message_from_json(*fields, certificate.state); !read) return read.error();
+    CIRCULA_TRY(const auto fields, names.fields(subject));
+    CIRCULA_TRY(ledger::message_from_json(fields, certificate.state));
     certificate.at = static_cast<ledger::Seconds>(names.time_ms() / 1000);
   }
   if (arguments.has("as-of")) {
-    const auto moment = requested_moment(client, arguments);
-    if (!moment) return moment.error();
-    certificate.at = std::min(certificate.at, *moment);
+    CIRCULA_TRY(const auto moment, requested_moment(client, arguments));
+    certificate.at = std::min(certificate.at, moment);
   }
   // Then there was none yet.
   if (certificate.at < certificate.state.issued_at_s()) return std::optional<Certificate>{};
@@ -88,19 +82,17 @@ Result<std::optional<Certificate>> certificate_of(NodeClient& client, Names& nam
 Result<ledger::Seconds> as_of_time(NodeClient& client, Names& names, const Arguments& arguments) {
   const auto now = static_cast<ledger::Seconds>(names.time_ms() / 1000);
   if (!arguments.has("as-of")) return now;
-  const auto moment = requested_moment(client, arguments);
-  if (!moment) return moment.error();
-  return std::min(now, *moment);
+  CIRCULA_TRY(const auto moment, requested_moment(client, arguments));
+  return std::min(now, moment);
 }
 
 Result<std::string> as_of_text(Names& names, const Arguments& arguments) {
   if (!arguments.has("as-of")) return std::string();
-  const auto bound = as_of_option(arguments);
-  if (!bound) return bound.error();
+  CIRCULA_TRY(const auto bound, as_of_option(arguments));
   const std::string date = date_text(arguments.text("as-of"));
-  const std::string requested = bound->and_at ? date : tr("the end of {}", date);
+  const std::string requested = bound.and_at ? date : tr("the end of {}", date);
   const auto now = static_cast<ledger::Seconds>(names.time_ms() / 1000);
-  if (const auto time = ledger::parse_time(bound->text); time && *time > now)
+  if (const auto time = ledger::parse_time(bound.text); time && *time > now)
     return tr("  as of {} (the ledger has not reached {})", date_text(ledger::format_time(now)), requested);
   return tr("  as of {}", requested);
 }
@@ -108,17 +100,16 @@ Result<std::string> as_of_text(Names& names, const Arguments& arguments) {
 Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
                              const std::vector<ledger::HistoryRow>& history,
                              const std::optional<Certificate>& certificate) {
-  auto lines = ledger::chain_of_title(history);
-  if (!lines) return lines.error();
+  CIRCULA_TRY(auto lines, ledger::chain_of_title(history));
   // A node that named another one, or none, would hide that this one is revoked.
-  if (!lines->empty() && (!certificate || certificate->number != lines->front().certificate))
+  if (!lines.empty() && (!certificate || certificate->number != lines.front().certificate))
     return error(Code::E_PROOF,
                  UserMessage("the right was registered under certificate {}, but the node reports {}",
-                             lines->front().certificate, certificate ? certificate->number : "(none)"));
+                             lines.front().certificate, certificate ? certificate->number : "(none)"));
   boost::json::array entries;
   std::map<std::uint64_t, std::string> times;
-  for (std::size_t at = 0; at < lines->size(); ++at) {
-    const ledger::TitleLine& line = (*lines)[at];
+  for (std::size_t at = 0; at < lines.size(); ++at) {
+    const ledger::TitleLine& line = lines[at];
     const boost::json::object& row = object_in(rows[at]);
     boost::json::object entry{
         {"seq", std::to_string(line.seq)},      {"entry", std::to_string(line.log_index)},
@@ -130,14 +121,14 @@ Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
     times[line.log_index] = text_at(row, "time");
     entries.push_back(std::move(entry));
   }
-  const ledger::HolderShares holders = lines->empty() ? ledger::HolderShares{} : lines->back().after;
+  const ledger::HolderShares holders = lines.empty() ? ledger::HolderShares{} : lines.back().after;
   const bool stands = !certificate || certificate->is_in_force();
   HeldRight right;
   right.json["holders"] = holders_list(names, holders);
   right.json["lines"] = std::move(entries);
   right.text =
       title_text(
-          *lines, [&times](std::uint64_t entry) { return times.at(entry); }, names_for_people(names)) +
+          lines, [&times](std::uint64_t entry) { return times.at(entry); }, names_for_people(names)) +
       (stands ? tr("  Holders\n") : tr("  Last holders\n")) + holders_text(holders, names_for_people(names));
   return right;
 }

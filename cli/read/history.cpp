@@ -47,22 +47,18 @@ std::string standing_text(const std::optional<Certificate>& certificate, Names& 
 }
 
 Result<void> answer_right(const HistoryReader& reader, const std::string& path, const AskedEvents& events) {
-  auto certificate = reader.certificate(path, events);
-  if (!certificate) return certificate.error();
-  auto history = events.history();
-  if (!history) return history.error();
-  auto right = held_right(reader.names, events.rows, *history, *certificate);
-  if (!right) return right.error();
-  auto as_of = as_of_text(reader.names, reader.arguments);
-  if (!as_of) return as_of.error();
+  CIRCULA_TRY(auto certificate, reader.certificate(path, events));
+  CIRCULA_TRY(auto history, events.history());
+  CIRCULA_TRY(auto right, held_right(reader.names, events.rows, history, certificate));
+  CIRCULA_TRY(auto as_of, as_of_text(reader.names, reader.arguments));
   boost::json::object answer{
       {"subject", path}, {"as_of", reader.arguments.text("as-of")}, {"proven_by", events.proven_by}};
-  if (*certificate) answer["certificate"] = (*certificate)->json();
-  answer.insert(right->json.begin(), right->json.end());
+  if (certificate) answer["certificate"] = certificate->json();
+  answer.insert(right.json.begin(), right.json.end());
   const std::string object = path.substr(path.find('/') + 1, path.rfind('/') - path.find('/') - 1);
   reader.shell.answer("title", answer,
-                      as_sentence(right_text(path.back(), names_for_people(reader.names)(object))) + *as_of +
-                          "\n" + standing_text(*certificate, reader.names) + right->text + events.proof);
+                      as_sentence(right_text(path.back(), names_for_people(reader.names)(object))) + as_of +
+                          "\n" + standing_text(certificate, reader.names) + right.text + events.proof);
   return {};
 }
 
@@ -70,22 +66,18 @@ Result<void> answer_right(const HistoryReader& reader, const std::string& path, 
 Result<void> add_rights(const HistoryReader& reader, const std::string& path, const AskedEvents& of_object,
                         boost::json::object& answer, std::string& text) {
   const std::string id = path.substr(path.find('/') + 1);
-  auto certificate = reader.certificate(path, of_object);
-  if (!certificate) return certificate.error();
-  text += standing_text(*certificate, reader.names);
-  if (!*certificate) return {};
-  answer["certificate"] = (*certificate)->json();
+  CIRCULA_TRY(auto certificate, reader.certificate(path, of_object));
+  text += standing_text(certificate, reader.names);
+  if (!certificate) return {};
+  answer["certificate"] = certificate->json();
   boost::json::array rights;
   for (const char letter : {'H', 'U', 'O'}) {
-    auto events = reader.events("right/" + id + "/" + letter);
-    if (!events) return events.error();
-    auto history = events->history();
-    if (!history) return history.error();
-    auto right = held_right(reader.names, events->rows, *history, *certificate);
-    if (!right) return right.error();
-    right->json["right"] = std::string(1, letter);
-    rights.push_back(std::move(right->json));
-    text += right_heading(letter) + "\n" + right->text;
+    CIRCULA_TRY(auto events, reader.events("right/" + id + "/" + letter));
+    CIRCULA_TRY(auto history, events.history());
+    CIRCULA_TRY(auto right, held_right(reader.names, events.rows, history, certificate));
+    right.json["right"] = std::string(1, letter);
+    rights.push_back(std::move(right.json));
+    text += right_heading(letter) + "\n" + right.text;
   }
   answer["rights"] = std::move(rights);
   return {};
@@ -93,9 +85,8 @@ Result<void> add_rights(const HistoryReader& reader, const std::string& path, co
 
 Result<void> answer_events(const HistoryReader& reader, const std::string& path, AskedEvents events) {
   const ledger::ObjectKindOf kind_of = kind_of_sold(reader.client);
-  auto as_of = as_of_text(reader.names, reader.arguments);
-  if (!as_of) return as_of.error();
-  std::string text = path + *as_of + "\n";
+  CIRCULA_TRY(auto as_of, as_of_text(reader.names, reader.arguments));
+  std::string text = path + as_of + "\n";
   std::string currency = currency_in(path);
   // Corrections of a deposit do not repeat it.
   if (path.starts_with("deposit/")) {
@@ -123,12 +114,11 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
       {"subject", path}, {"count", events.rows.size()}, {"proven_by", events.proven_by}};
   if (is_about_rights(path) && !path.starts_with("right/") && !reader.arguments.has("from") &&
       !reader.arguments.has("to")) {
-    if (auto added = add_rights(reader, path, events, answer, text); !added) return added.error();
+    CIRCULA_TRY(add_rights(reader, path, events, answer, text));
     if (!reader.arguments.has("as-of"))
       text += reported_title(reader.names, path.substr(path.find('/') + 1), reader.shell.terminal().width());
-    const auto restriction = add_restriction(reader.client, reader.names, path, answer);
-    if (!restriction) return restriction.error();
-    text += *restriction;
+    CIRCULA_TRY(const auto restriction, add_restriction(reader.client, reader.names, path, answer));
+    text += restriction;
   }
   answer["rows"] = std::move(events.rows);
   reader.shell.answer("history", answer, text + events.proof);
@@ -139,24 +129,20 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
 
 Result<int> history(Shell& shell, const Arguments& typed) {
   CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "--to"));
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  Names names(*client, *home, NamesFrom::kLedgerToo);
-  auto path = subject_path(names, arguments.id("ID"), arguments.text("right"));
-  if (!path) return path.error();
-  if (wants_document(shell, arguments)) return history_document(shell, *client, names, *path, arguments);
-  auto policy = policy_if_named(shell);
-  if (!policy) return policy.error();
-  const HistoryReader reader{shell, *client, names, arguments, *policy};
-  auto events = reader.events(*path);
-  if (!events) return explain_absence(events.error(), *path);
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(auto path, subject_path(names, arguments.id("ID"), arguments.text("right")));
+  if (wants_document(shell, arguments)) return history_document(shell, client, names, path, arguments);
+  CIRCULA_TRY(auto policy, policy_if_named(shell));
+  const HistoryReader reader{shell, client, names, arguments, policy};
+  auto events = reader.events(path);
+  if (!events) return explain_absence(events.error(), path);
   note_last_day(shell, typed, "--to");
   const Result<void> checked = events->checked;
-  const bool is_title = path->starts_with("right/") && !arguments.has("from") && !arguments.has("to");
+  const bool is_title = path.starts_with("right/") && !arguments.has("from") && !arguments.has("to");
   const auto answered =
-      is_title ? answer_right(reader, *path, *events) : answer_events(reader, *path, std::move(*events));
+      is_title ? answer_right(reader, path, *events) : answer_events(reader, path, std::move(*events));
   if (!answered) return answered.error();
   if (!checked) return checked.error();
   return 0;

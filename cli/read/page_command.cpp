@@ -47,24 +47,22 @@ Result<std::string> portals_parameter(NodeClient& client, const ledger::KeyHandl
 // The address that a browser will open is signed, not the one that the node names.
 Result<std::string> link_of(Shell& shell, NodeClient& client, const std::string& origin,
                             const StoredKey& stored) {
-  auto challenge = client.get("/v1/session/challenge");
-  if (!challenge) return challenge.error();
-  const auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*challenge, "chain_id"), "chain id");
-  const auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(*challenge, "nonce"), "nonce");
+  CIRCULA_TRY(auto challenge, client.get("/v1/session/challenge"));
+  const auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
+  const auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(challenge, "nonce"), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
   CIRCULA_TRY(const auto key, open_key(shell, stored.path));
-  const auto statement = node::session_statement(*chain, origin, *nonce, number_at(*challenge, "expires_ms"));
+  const auto statement = node::session_statement(*chain, origin, *nonce, number_at(challenge, "expires_ms"));
   CIRCULA_TRY(const auto signature, key.sign(statement));
   const std::string claim =
       boost::json::serialize(boost::json::object{{"key", crypto::to_hex(stored.key.view())},
                                                  {"nonce", crypto::to_hex(nonce->view())},
-                                                 {"expires_ms", text_at(*challenge, "expires_ms")},
+                                                 {"expires_ms", text_at(challenge, "expires_ms")},
                                                  {"origin", origin},
                                                  {"signature", crypto::to_hex(signature.view())}});
-  auto opened = client.post_bytes("/v1/session", crypto::as_bytes(claim));
-  if (!opened) return opened.error();
+  CIRCULA_TRY(auto opened, client.post_bytes("/v1/session", crypto::as_bytes(claim)));
   CIRCULA_TRY(const auto portals, portals_parameter(client, key));
-  return origin + "/#/sign-in/" + text_at(*opened, "token") + portals;
+  return origin + "/#/sign-in/" + text_at(opened, "token") + portals;
 }
 
 // An audit key that an interrupted run left unregistered, or else an unused name. A revoked or expired key can
@@ -101,12 +99,12 @@ Result<std::string> passphrase_of(Shell& shell, const StoredKey& key) {
 Result<void> register_key(Shell& shell, const Home& home, const std::string& name, const std::string& url) {
   const std::string officer[] = {"officer"};
   CIRCULA_TRY(const auto signer, key_for(home, officer));
-  auto agreed = shell.terminal().confirm_typed(tr("This home has no active audit (read-only) key. One will "
-                                                  "be created in {} and registered with an officer key.\n",
-                                                  home.path("keys")),
-                                               tr("Continue?"));
-  if (!agreed) return agreed.error();
-  if (!*agreed) return declined("no key was registered");
+  CIRCULA_TRY(auto agreed,
+              shell.terminal().confirm_typed(tr("This home has no active audit (read-only) key. One will "
+                                                "be created in {} and registered with an officer key.\n",
+                                                home.path("keys")),
+                                             tr("Continue?")));
+  if (!agreed) return declined("no key was registered");
   CIRCULA_TRY(const auto officer_key, open_key(shell, signer.path));
   CIRCULA_TRY(const auto passphrase, passphrase_of(shell, signer));
   if (!exists(home.path("keys/" + name + ".pub"))) {
@@ -124,40 +122,34 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
 }
 
 Result<std::string> sign_in_link(Shell& shell) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto url = shell.url();
-  if (!url) return url.error();
-  const std::string first = url->substr(0, url->find(','));  // each node has sessions of its own
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto url, shell.url());
+  const std::string first = url.substr(0, url.find(','));  // each node has sessions of its own
   node::HttpClientOptions options;
   options.url = first;
-  auto address = node::HttpClient::make(std::move(options));
-  if (!address) return address.error();
-  auto client = NodeClient::make_for(shell, first);
-  if (!client) return client.error();
-  auto keys = audit_keys(*home);
+  CIRCULA_TRY(auto address, node::HttpClient::make(std::move(options)));
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, first));
+  auto keys = audit_keys(home);
   if (!keys) return keys.error();
   for (const StoredKey& key : *keys) {
-    auto link = link_of(shell, *client, address->origin(), key);
+    auto link = link_of(shell, client, address.origin(), key);
     if (link || link.error().code != Code::E_KEY_UNKNOWN) return link;
   }
-  const auto name = name_to_register(*client, *home, *keys);
-  if (!name) return name.error();
-  if (auto done = register_key(shell, *home, *name, first); !done) return done.error();
-  keys = audit_keys(*home);
+  CIRCULA_TRY(const auto name, name_to_register(client, home, *keys));
+  CIRCULA_TRY(register_key(shell, home, name, first));
+  keys = audit_keys(home);
   if (!keys) return keys.error();
-  const auto key = std::ranges::find(*keys, *name, &StoredKey::name);
+  const auto key = std::ranges::find(*keys, name, &StoredKey::name);
   if (key == keys->end())
-    return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", *name, home->path("keys")));
-  return link_of(shell, *client, address->origin(), *key);
+    return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in {}", name, home.path("keys")));
+  return link_of(shell, client, address.origin(), *key);
 }
 
 // Everybody on this machine can read the words that a browser is started with. So these name a file that only its
 // owner reads, and the browser goes on from there to the link.
 Result<std::string> write_redirection(Shell& shell, const std::string& link) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto file = absolute_path(home->path("sign-in.html"));
+  CIRCULA_TRY(auto home, shell.home());
+  auto file = absolute_path(home.path("sign-in.html"));
   if (!file) return file.error();
   const mode_t usual = umask(S_IRWXG | S_IRWXO);
   const auto written = write_text(*file,
@@ -192,16 +184,14 @@ Result<void> open_in_browser(std::string file) {
 
 Result<int> page(Shell& shell, const Arguments& arguments) {
   if (arguments.has("app")) {
-    if (auto alone = stands_alone(arguments, "--app", kPageOptions); !alone) return alone.error();
+    CIRCULA_TRY(stands_alone(arguments, "--app", kPageOptions));
     return write_web_file(shell, arguments, "circula.html", "app");
   }
-  auto link = sign_in_link(shell);
-  if (!link) return link.error();
-  shell.answer("page", {{"link", *link}}, *link + "\n");
+  CIRCULA_TRY(auto link, sign_in_link(shell));
+  shell.answer("page", {{"link", link}}, link + "\n");
   if (!arguments.has("open")) return 0;
-  auto file = write_redirection(shell, *link);
-  if (!file) return file.error();
-  auto opened = open_in_browser(std::move(*file));
+  CIRCULA_TRY(auto file, write_redirection(shell, link));
+  auto opened = open_in_browser(std::move(file));
   return opened ? Result<int>(0) : opened.error();
 }
 

@@ -25,9 +25,8 @@ Result<void> read_pairs(const Arguments& arguments, std::string_view option,
 }
 
 Result<bank::ReadOptions> load_profile(const std::string& path) {
-  const auto file = read_json(path);
-  if (!file) return file.error();
-  auto options = bank::parse_profile(*file);
+  CIRCULA_TRY(const auto file, read_json(path));
+  auto options = bank::parse_profile(file);
   return options ? options : error(options.error().code, UserMessage("{}: {}", path, options.error().detail));
 }
 

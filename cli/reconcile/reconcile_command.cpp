@@ -10,6 +10,7 @@
 #include "client/proofs/proven_answer.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "readers/statements/statement_file.h"
 #include "readers/tables/refusal.h"
 #include "readers/tables/vocabulary.h"
@@ -41,10 +42,9 @@ Result<ComparedPeriod> choose_period(const Statement& statement, const std::opti
 
 // A statement is no evidence for days that it does not cover.
 Result<void> check_covers(const Books& books, const Statement& statement, const DayRange& period) {
-  const auto now = ledger_time(books.client);
-  if (!now) return now.error();
+  CIRCULA_TRY(const auto now, ledger_time(books.client));
   if (const auto& stated = statement.period) {
-    if (stated->contains(period.first) && std::min(period.last, ledger::day_of(*now)) <= stated->last)
+    if (stated->contains(period.first) && std::min(period.last, ledger::day_of(now)) <= stated->last)
       return {};
     return error(
         Code::E_USAGE,
@@ -62,16 +62,14 @@ Result<void> check_covers(const Books& books, const Statement& statement, const 
 
 Result<int> reconcile_statement(const Books& books, const Statement& statement,
                                 const std::optional<DayRange>& requested) {
-  const auto period = choose_period(statement, requested);
-  if (!period) return period.error();
-  if (auto covers = check_covers(books, statement, period->days); !covers) return covers.error();
-  const auto ledger = read_account(books, period->days);
-  if (!ledger) return ledger.error();
+  CIRCULA_TRY(const auto period, choose_period(statement, requested));
+  CIRCULA_TRY(check_covers(books, statement, period.days));
+  CIRCULA_TRY(const auto ledger, read_account(books, period.days));
   Report report(books);
-  report.add_comparison(statement, compare(statement, ledger->account, period->days), *period);
+  report.add_comparison(statement, compare(statement, ledger.account, period.days), period);
   report.add_skipped(statement);
-  report.add_text(proof_text(ledger->proven_by));
-  if (!ledger->proven_by.empty())
+  report.add_text(proof_text(ledger.proven_by));
+  if (!ledger.proven_by.empty())
     report.add_text(
         tr("The proof covers amounts; value dates and references are as reported by the node.\n"));
   return report.finish();
@@ -79,8 +77,7 @@ Result<int> reconcile_statement(const Books& books, const Statement& statement,
 
 Result<int> reconcile_members(const Books& books, const Statement& statement,
                               const std::optional<DayRange>& requested) {
-  auto balances = read_member_balances(books, requested);
-  if (!balances) return balances.error();
+  CIRCULA_TRY(auto balances, read_member_balances(books, requested));
   Report report(books);
   report.add_text(requested ? tr("  Available balances at the end of {}\n",
                                  date_text(ledger::format_date(requested->last)))
@@ -94,9 +91,9 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
     if (!listed.insert(*oid).second)
       return error(Code::E_FORMAT, UserMessage("{}: {} is listed twice; merge the rows, or use --skip-row {}",
                                                row, tables::excerpt(one.member), one.row));
-    report.add_member(one.row, *oid, one.balance_minor, (*balances)[*oid]);
+    report.add_member(one.row, *oid, one.balance_minor, balances[*oid]);
   }
-  for (const auto& [oid, balance] : *balances) {
+  for (const auto& [oid, balance] : balances) {
     if (!listed.contains(oid)) report.add_member(0, oid, 0, balance);
   }
   report.add_skipped(statement);
@@ -115,41 +112,35 @@ Result<void> save_profile(const std::string& path, const ReadOptions& options) {
 }
 
 Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
-  const auto options = read_statement_options(arguments);
-  if (!options) return options.error();
+  CIRCULA_TRY(const auto options, read_statement_options(arguments));
   const std::string path = arguments.text("FILE");
-  const auto bytes = read_text(path, tables::limit("file_bytes"));
-  if (!bytes) return bytes.error();
-  const auto statement = read_statement(*bytes, *options);
+  CIRCULA_TRY(const auto bytes, read_text(path, tables::limit("file_bytes")));
+  const auto statement = read_statement(bytes, options);
   if (!statement) return error(statement.error().code, UserMessage("{}: {}", path, statement.error().detail));
   if (arguments.has("save-profile")) {
-    if (auto saved = save_profile(arguments.text("save-profile"), *options); !saved) return saved.error();
+    CIRCULA_TRY(save_profile(arguments.text("save-profile"), options));
   }
 
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  Names names(*client, *home, NamesFrom::kLedgerToo);
-  const auto exchange = names.oid(arguments.text("exchange", home->settings.oid));
-  if (!exchange) return exchange.error();
-  if (auto bank = names.fields("bank/" + *exchange + "/" + options->currency); !bank) {
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(const auto exchange, names.oid(arguments.text("exchange", home.settings.oid)));
+  if (auto bank = names.fields("bank/" + exchange + "/" + options.currency); !bank) {
     if (bank.error().code != Code::E_NOT_FOUND) return bank.error();
     return error(
         Code::E_USAGE,
         UserMessage("{} is not an exchange with a settlement bank for {}; choose one with --exchange",
-                    names.described(*exchange), options->currency));
+                    names.described(exchange), options.currency));
   }
-  const auto requested = requested_period(arguments, *client);
-  if (!requested) return requested.error();
+  CIRCULA_TRY(const auto requested, requested_period(arguments, client));
   if (arguments.has("member") && !statement->is_ledger_export)
     return error(Code::E_USAGE,
                  "--member requires a file exported by `circula statement --account`; omit it");
-  const auto member = arguments.has("member") ? names.oid(arguments.text("member")) : std::string();
-  if (!member) return member.error();
-  const Books books{shell, *client, names, *exchange, options->currency, *member};
-  return statement->members.empty() ? reconcile_statement(books, *statement, *requested)
-                                    : reconcile_members(books, *statement, *requested);
+  CIRCULA_TRY(const auto member,
+              arguments.has("member") ? names.oid(arguments.text("member")) : std::string());
+  const Books books{shell, client, names, exchange, options.currency, member};
+  return statement->members.empty() ? reconcile_statement(books, *statement, requested)
+                                    : reconcile_members(books, *statement, requested);
 }
 
 constexpr Option kReconcileOptions[] = {

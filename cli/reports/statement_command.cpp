@@ -112,7 +112,7 @@ Result<void> write_proofs(Shell& shell, NodeClient& client, const std::string& f
   for (const ProvenStatement& statement : statements) {
     for (const std::string& bundle : statement.proven.bundles) {
       const std::string path = ++number == 1 ? file : file + "." + std::to_string(number);
-      if (auto written = write_proof(client, path, bundle); !written) return written.error();
+      CIRCULA_TRY(write_proof(client, path, bundle));
       if (!shell.json() && exists(details_path(path)))
         shell.terminal().note(
             tr("Saved the proof in {}, and its names and posting dates in {}. Keep both files together.",
@@ -189,14 +189,13 @@ Result<boost::json::object> json_of(const StatementAnswer& answer, const ledger:
   boost::json::object first;
   boost::json::array others;
   for (std::size_t at = 0; at < answer.statements.size(); ++at) {
-    auto object = statement_json(answer.statements[at], kind_of);
-    if (!object) return object.error();
-    if (!answer.recomputed.empty()) (*object)["recomputed"] = {{"lines", answer.recomputed[at]}};
-    if (!answer.calls.empty()) (*object)["calls"] = metered_income_json(answer.calls[at]);
+    CIRCULA_TRY(auto object, statement_json(answer.statements[at], kind_of));
+    if (!answer.recomputed.empty()) object["recomputed"] = {{"lines", answer.recomputed[at]}};
+    if (!answer.calls.empty()) object["calls"] = metered_income_json(answer.calls[at]);
     if (at == 0) {
-      first = std::move(*object);
+      first = std::move(object);
     } else {
-      others.push_back(std::move(*object));
+      others.push_back(std::move(object));
     }
   }
   if (!others.empty()) first["other_currencies"] = std::move(others);
@@ -224,19 +223,17 @@ Result<int> show_answer(Shell& shell, NodeClient& client, Names& names, const Ar
                         StatementFormat format, const StatementAnswer& answer,
                         const ledger::ObjectKindOf& kind_of) {
   if (format == StatementFormat::kText) {
-    auto object =
-        shell.json() ? json_of(answer, kind_of) : Result<boost::json::object>(boost::json::object{});
-    if (!object) return object.error();
-    shell.answer("statement", *object,
+    CIRCULA_TRY(auto object,
+                shell.json() ? json_of(answer, kind_of) : Result<boost::json::object>(boost::json::object{}));
+    shell.answer("statement", object,
                  shell.json() ? "" : text_of(answer, names_for_people(names), shell.terminal().width()));
     return 0;
   }
   const std::vector<StatementSheet> sheets = sheets_of(answer.statements);
   const NameOf name_of = [&names](const std::string& id) { return names.recorded(id); };
-  const auto now = ledger_time(client);
-  if (!now) return now.error();
-  shell.terminal().print(format == StatementFormat::kCamt053 ? camt_text(sheets, name_of, *now)
-                         : format == StatementFormat::kCsv   ? csv_text(sheets, name_of, *now)
+  CIRCULA_TRY(const auto now, ledger_time(client));
+  shell.terminal().print(format == StatementFormat::kCamt053 ? camt_text(sheets, name_of, now)
+                         : format == StatementFormat::kCsv   ? csv_text(sheets, name_of, now)
                                                              : journal_text(sheets, name_of, answer.holds));
   note_result(shell, answer, arguments);
   return 0;
@@ -247,9 +244,8 @@ Result<int> show_document(Shell& shell, NodeClient& client, const StatementAnswe
   std::vector<std::string> proofs;
   for (const ProvenStatement& statement : answer.statements)
     proofs.insert(proofs.end(), statement.proven.bundles.begin(), statement.proven.bundles.end());
-  auto page = make_document(client, shell, std::move(proofs));
-  if (!page) return page.error();
-  shell.terminal().print(*page);
+  CIRCULA_TRY(auto page, make_document(client, shell, std::move(proofs)));
+  shell.terminal().print(page);
   if (arguments.has("output"))
     shell.terminal().note(tr("{}: printable document with embedded proof. Verify it with: {}",
                              arguments.text("output"),
@@ -260,52 +256,44 @@ Result<int> show_document(Shell& shell, NodeClient& client, const StatementAnswe
 }  // namespace
 
 Result<int> statement(Shell& shell, const Arguments& arguments) {
-  if (auto good = check_statement_words(arguments); !good) return good.error();
-  auto format = format_of(shell, arguments);
-  if (!format) return format.error();
-  if (auto good = check_format(*format, arguments); !good) return good.error();
+  CIRCULA_TRY(check_statement_words(arguments));
+  CIRCULA_TRY(auto format, format_of(shell, arguments));
+  CIRCULA_TRY(check_format(format, arguments));
   auto period = statement_period(arguments, [&shell]() -> Result<ledger::Seconds> {
     auto client = NodeClient::make(shell);
     return client ? ledger_time(*client) : Result<ledger::Seconds>(client.error());
   });
   if (!period) return period.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  Names names(*client, *home, NamesFrom::kLedgerToo);
-  auto policy = policy_if_named(shell);
-  if (!policy) return policy.error();
-  if (*format == StatementFormat::kDocument && !*policy)
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(auto policy, policy_if_named(shell));
+  if (format == StatementFormat::kDocument && !policy)
     return error(Code::E_USAGE, "a document requires a trust policy for its proof; specify --policy FILE");
-  auto subjects = statement_subject(names, arguments, home->settings.oid);
-  if (!subjects) return subjects.error();
-  if (subjects->owner != home->settings.oid) read_as(shell, *client, subjects->owner);
+  CIRCULA_TRY(auto subjects, statement_subject(names, arguments, home.settings.oid));
+  if (subjects.owner != home.settings.oid) read_as(shell, client, subjects.owner);
   if (!arguments.has("currency")) {
-    CIRCULA_TRY(add_other_currencies(*client, *subjects));
+    CIRCULA_TRY(add_other_currencies(client, subjects));
   }
-  const ledger::ObjectKindOf kind_of = kind_of_sold(*client);
+  const ledger::ObjectKindOf kind_of = kind_of_sold(client);
   StatementAnswer answer;
-  for (const ledger::SubjectKey& subject : subjects->keys) {
-    auto made = proven_statement(*client, subject, *period, *policy ? &**policy : nullptr, kind_of);
-    if (!made) return made.error();
-    if (!answer.statements.empty() && !made->proven.is_there) continue;  // another currency, never used
-    CIRCULA_TRY(add_income_details(*client, arguments, *policy ? &**policy : nullptr, *made, answer));
-    answer.statements.push_back(std::move(*made));
+  for (const ledger::SubjectKey& subject : subjects.keys) {
+    CIRCULA_TRY(auto made, proven_statement(client, subject, *period, policy ? &*policy : nullptr, kind_of));
+    if (!answer.statements.empty() && !made.proven.is_there) continue;  // another currency, never used
+    CIRCULA_TRY(add_income_details(client, arguments, policy ? &*policy : nullptr, made, answer));
+    answer.statements.push_back(std::move(made));
   }
-  if (*format == StatementFormat::kHledger) {
-    if (auto added = add_journal_holds(shell, *client, *policy ? &**policy : nullptr, answer); !added)
-      return added.error();
+  if (format == StatementFormat::kHledger) {
+    CIRCULA_TRY(add_journal_holds(shell, client, policy ? &*policy : nullptr, answer));
   }
-  if (auto written = write_proofs(shell, *client, arguments.text("proof"), answer.statements); !written)
-    return written.error();
+  CIRCULA_TRY(write_proofs(shell, client, arguments.text("proof"), answer.statements));
   if (arguments.has("account") && !shell.json()) {
-    std::string frozen = reported_freezes(names, subjects->owner, shell.terminal().width());
+    std::string frozen = reported_freezes(names, subjects.owner, shell.terminal().width());
     if (!frozen.empty()) frozen.pop_back();
     if (!frozen.empty()) shell.terminal().note(frozen);
   }
-  if (*format == StatementFormat::kDocument) return show_document(shell, *client, answer, arguments);
-  return show_answer(shell, *client, names, arguments, *format, answer, kind_of);
+  if (format == StatementFormat::kDocument) return show_document(shell, client, answer, arguments);
+  return show_answer(shell, client, names, arguments, format, answer, kind_of);
 }
 
 }  // namespace circula::cli

@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -347,23 +348,21 @@ Result<Invocation> parse_command_line(const std::vector<std::string>& given) {
     words[first] = "version";
     words.emplace_back("--short");
   }
-  auto split = split_path(words);
-  if (!split) return split.error();
-  invocation.command = find_command(split->path);
-  invocation.group = split->path;
+  CIRCULA_TRY(auto split, split_path(words));
+  invocation.command = find_command(split.path);
+  invocation.group = split.path;
   invocation.help = has_flag(words, "--help") || has_flag(words, "-h");
   if (invocation.help) return invocation;
   if (invocation.command == nullptr) {
-    if (split->path.empty() && split->rest.empty()) {
+    if (split.path.empty() && split.rest.empty()) {
       invocation.help = true;
       return invocation;
     }
     return error(Code::E_USAGE, UserMessage("a command is missing after \"circula{}\"",
-                                            (split->path.empty() ? "" : " " + split->path)));
+                                            (split.path.empty() ? "" : " " + split.path)));
   }
-  auto arguments = parse_options(*invocation.command, std::move(split->rest));
-  if (!arguments) return arguments.error();
-  invocation.arguments = std::move(*arguments);
+  CIRCULA_TRY(auto arguments, parse_options(*invocation.command, std::move(split.rest)));
+  invocation.arguments = std::move(arguments);
   return invocation;
 }
 

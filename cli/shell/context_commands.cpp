@@ -7,6 +7,7 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -27,9 +28,8 @@ boost::json::object settings_json(const Home& home) {
 }
 
 Result<int> show(Shell& shell, const Arguments&) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto object = settings_json(*home);
+  CIRCULA_TRY(auto home, shell.home());
+  auto object = settings_json(home);
   std::string text;
   for (const auto& [key, value] : object) {
     std::string line(key);
@@ -42,13 +42,12 @@ Result<int> show(Shell& shell, const Arguments&) {
 }
 
 Result<int> list(Shell& shell, const Arguments&) {
-  auto contexts = read_contexts(shell.base_directory());
-  if (!contexts) return contexts.error();
+  CIRCULA_TRY(auto contexts, read_contexts(shell.base_directory()));
   boost::json::array rows;
   std::string text;
-  for (std::size_t at = 0; at < contexts->entries.size(); ++at) {
-    const ContextEntry& entry = contexts->entries[at];
-    const bool current = contexts->current == at;
+  for (std::size_t at = 0; at < contexts.entries.size(); ++at) {
+    const ContextEntry& entry = contexts.entries[at];
+    const bool current = contexts.current == at;
     rows.push_back(
         boost::json::object{{"name", entry.display()}, {"home", entry.home}, {"current", current}});
     text += std::string(current ? "* " : "  ") + entry.display() + "  " + entry.home + "\n";
@@ -59,33 +58,29 @@ Result<int> list(Shell& shell, const Arguments&) {
 }
 
 Result<int> use(Shell& shell, const Arguments& arguments) {
-  auto contexts = read_contexts(shell.base_directory());
-  if (!contexts) return contexts.error();
-  auto found = contexts->find(arguments.text("NAME"));
-  if (!found) return found.error();
-  contexts->current = *found;
-  if (auto written = write_contexts(shell.base_directory(), *contexts); !written) return written.error();
-  const ContextEntry& entry = contexts->entries[*found];
+  CIRCULA_TRY(auto contexts, read_contexts(shell.base_directory()));
+  CIRCULA_TRY(auto found, contexts.find(arguments.text("NAME")));
+  contexts.current = found;
+  CIRCULA_TRY(write_contexts(shell.base_directory(), contexts));
+  const ContextEntry& entry = contexts.entries[found];
   shell.answer("context_used", {{"context", entry.display()}, {"home", entry.home}},
                tr("Selected context {}\n", entry.display()));
   return 0;
 }
 
 Result<int> add(Shell& shell, const Arguments& arguments) {
-  auto contexts = read_contexts(shell.base_directory());
-  if (!contexts) return contexts.error();
-  auto directory = absolute_path(arguments.text("DIR"));
-  if (!directory) return directory.error();
-  ContextEntry entry{"", arguments.text("NAME"), *directory};
-  for (const ContextEntry& known : contexts->entries) {
+  CIRCULA_TRY(auto contexts, read_contexts(shell.base_directory()));
+  CIRCULA_TRY(auto directory, absolute_path(arguments.text("DIR")));
+  ContextEntry entry{"", arguments.text("NAME"), directory};
+  for (const ContextEntry& known : contexts.entries) {
     if (known.display() == entry.name) {
       return error(Code::E_USAGE,
                    UserMessage("the context {} already exists, with the home {}", entry.name, known.home));
     }
   }
-  contexts->entries.push_back(entry);
-  contexts->current = contexts->entries.size() - 1;
-  if (auto written = write_contexts(shell.base_directory(), *contexts); !written) return written.error();
+  contexts.entries.push_back(entry);
+  contexts.current = contexts.entries.size() - 1;
+  CIRCULA_TRY(write_contexts(shell.base_directory(), contexts));
   shell.answer("context_added", {{"context", entry.name}, {"home", entry.home}},
                tr("Added and selected context {}\n", entry.name));
   return 0;
@@ -102,20 +97,19 @@ std::string chain_named_in(const std::string& policy_path) {
 }
 
 Result<int> set(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  Settings settings = home->settings;
+  CIRCULA_TRY(auto home, shell.home());
+  Settings settings = home.settings;
   for (const auto& [option, field] :
        {std::pair("node", &settings.url), std::pair("trust", &settings.policy),
         std::pair("chain", &settings.chain_id), std::pair("oid", &settings.oid),
         std::pair("name", &settings.name), std::pair("clock", &settings.clock)}) {
     if (arguments.has(option)) *field = arguments.text(option);
   }
-  const std::string policy = arguments.text("trust").empty() ? "" : home->resolve(settings.policy);
+  const std::string policy = arguments.text("trust").empty() ? "" : home.resolve(settings.policy);
   const std::string named = policy.empty() ? "" : chain_named_in(policy);
   if (settings.chain_id.empty()) settings.chain_id = named;
-  if (auto written = write_settings(home->directory, settings); !written) return written.error();
-  home->settings = settings;
+  CIRCULA_TRY(write_settings(home.directory, settings));
+  home.settings = settings;
   if (!named.empty() && named != settings.chain_id)
     shell.terminal().complain(
         tr("{} {} is for the chain {}, but this home uses {}. Correct --trust or --chain\n",
@@ -124,7 +118,7 @@ Result<int> set(Shell& shell, const Arguments& arguments) {
     shell.terminal().complain(
         tr("{} {} does not exist. Copy the trust policy there, or give --trust an absolute path\n",
            shell.terminal().attention(), policy));
-  shell.answer("context", settings_json(*home), tr("Saved {}\n", home->path("settings.json")));
+  shell.answer("context", settings_json(home), tr("Saved {}\n", home.path("settings.json")));
   return 0;
 }
 

@@ -29,15 +29,13 @@ Result<std::string> usage_option(const Arguments& arguments) {
 }
 
 Result<int> make(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
+  CIRCULA_TRY(auto home, shell.home());
   CIRCULA_TRY(const auto usage, usage_option(arguments));
   const std::string name = arguments.text("NAME");
   CIRCULA_TRY(const auto scheme, scheme_option(arguments));
-  auto key =
-      make_key(shell, *home, name, usage, arguments.has("encrypt") || shell.has_passphrase_source(), scheme);
-  if (!key) return key.error();
-  const StoredKey made{name, usage, key->public_key(), home->path("keys/" + name + ".pem")};
+  CIRCULA_TRY(auto key, make_key(shell, home, name, usage,
+                                 arguments.has("encrypt") || shell.has_passphrase_source(), scheme));
+  const StoredKey made{name, usage, key.public_key(), home.path("keys/" + name + ".pem")};
   shell.answer(
       "key", key_json(made),
       tr("{}\n{} contains the new {} key. Back it up, then register it with `circula submit key add {}`.\n",
@@ -60,13 +58,11 @@ Result<int> link_external(Shell& shell, const Arguments& arguments) {
 }
 
 Result<int> list_keys(Shell& shell, const Arguments&) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto keys = list_keys(*home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto keys, list_keys(home));
   boost::json::array rows;
   std::string text;
-  for (const StoredKey& key : *keys) {
+  for (const StoredKey& key : keys) {
     rows.push_back(key_json(key));
     std::string name = key.name;
     if (name.size() < 12) name.resize(12, ' ');
@@ -75,24 +71,22 @@ Result<int> list_keys(Shell& shell, const Arguments&) {
     text += name + " " + usage + crypto::to_hex(key.key.view());
     text += is_external_key(key.path) ? tr("  (external signer)\n") : "\n";
   }
-  if (text.empty()) text = tr("No keys in {}\n", home->path("keys"));
+  if (text.empty()) text = tr("No keys in {}\n", home.path("keys"));
   shell.answer("keys", {{"keys", std::move(rows)}}, text);
   return 0;
 }
 
 Result<int> show_key(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto keys = list_keys(*home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto keys, list_keys(home));
   const std::string name = arguments.text("NAME");
-  for (const StoredKey& key : *keys) {
+  for (const StoredKey& key : keys) {
     if (key.name != name) continue;
     boost::json::object object = key_json(key);
     std::string text = crypto::to_hex(key.key.view()) + "\n";
     if (arguments.has("possession")) {
       // Shows to a chain that the holder of this key wants it in that organisation.
-      auto chain = crypto::fixed_from_hex<crypto::Digest>(home->settings.chain_id, "chain id");
+      auto chain = crypto::fixed_from_hex<crypto::Digest>(home.settings.chain_id, "chain id");
       if (!chain)
         return error(Code::E_USAGE,
                      "this home has no chain id; copy the trust policy into it, and run `circula context set "
@@ -112,7 +106,7 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
     shell.answer("key", object, text);
     return 0;
   }
-  return error(Code::E_NOT_FOUND, UserMessage("no key \"{}\" in {}", name, home->path("keys")));
+  return error(Code::E_NOT_FOUND, UserMessage("no key \"{}\" in {}", name, home.path("keys")));
 }
 
 // What a member's home knows of its chain, for another person who signs there.
@@ -122,40 +116,34 @@ Result<void> found_home(const Home& home, const std::string& directory) {
   for (const auto& [path, name] :
        {std::pair(&settings.policy, "policy.txt"), std::pair(&settings.genesis, "genesis.json")}) {
     if (path->empty()) continue;
-    auto text = read_text(home.resolve(*path));
-    if (!text) return text.error();
-    if (auto written = write_text(directory + "/" + name, *text); !written) return written;
+    CIRCULA_TRY(auto text, read_text(home.resolve(*path)));
+    if (auto written = write_text(directory + "/" + name, text); !written) return written;
     *path = name;
   }
   if (exists(home.path("aliases.json"))) {
-    auto text = read_text(home.path("aliases.json"));
-    if (!text) return text.error();
-    if (auto written = write_text(directory + "/aliases.json", *text); !written) return written;
+    CIRCULA_TRY(auto text, read_text(home.path("aliases.json")));
+    if (auto written = write_text(directory + "/aliases.json", text); !written) return written;
   }
   return write_settings(directory, settings);
 }
 
 Result<int> move(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
+  CIRCULA_TRY(auto home, shell.home());
   const std::string name = arguments.text("NAME"), directory = arguments.text("DIR");
-  auto other = open_home(directory, {});
-  if (!other) return other.error();
-  if (other->has_settings && other->settings.oid != home->settings.oid)
+  CIRCULA_TRY(auto other, open_home(directory, {}));
+  if (other.has_settings && other.settings.oid != home.settings.oid)
     return error(Code::E_USAGE,
-                 UserMessage("{} is the home of another organisation, {}", directory, other->settings.name));
-  auto keys = list_keys(*home);
-  if (!keys) return keys.error();
+                 UserMessage("{} is the home of another organisation, {}", directory, other.settings.name));
+  CIRCULA_TRY(auto keys, list_keys(home));
   const bool is_there = std::ranges::any_of(
-      *keys, [&](const StoredKey& key) { return key.name == name && is_record_usage(key.usage); });
-  if (is_there && !other->has_settings) {
-    if (auto founded = found_home(*home, directory); !founded) return founded.error();
+      keys, [&](const StoredKey& key) { return key.name == name && is_record_usage(key.usage); });
+  if (is_there && !other.has_settings) {
+    CIRCULA_TRY(found_home(home, directory));
   }
-  auto moved = move_key(*home, name, *other);
-  if (!moved) return moved.error();
-  shell.answer("key", key_json(*moved),
-               tr("Moved the key {} from {} to {}\n  To sign with it: {}\n", name, home->path("keys"),
-                  moved->path, shell.terminal().command({"sign", "FILE", "--home", directory})));
+  CIRCULA_TRY(auto moved, move_key(home, name, other));
+  shell.answer("key", key_json(moved),
+               tr("Moved the key {} from {} to {}\n  To sign with it: {}\n", name, home.path("keys"),
+                  moved.path, shell.terminal().command({"sign", "FILE", "--home", directory})));
   return 0;
 }
 

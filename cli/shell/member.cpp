@@ -6,6 +6,7 @@
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/json_view.h"
 
@@ -45,9 +46,8 @@ std::string write_member(const MemberFile& member) {
 }
 
 ledger::Result<MemberFile> read_member(const std::string& path) {
-  auto value = read_json(path);
-  if (!value) return value.error();
-  const boost::json::object* object = value->if_object();
+  CIRCULA_TRY(auto value, read_json(path));
+  const boost::json::object* object = value.if_object();
   const boost::json::value* format = object == nullptr ? nullptr : object->if_contains("format");
   const boost::json::value* organisation = object == nullptr ? nullptr : object->if_contains("organisation");
   const boost::json::value* node = object == nullptr ? nullptr : object->if_contains("node");
@@ -77,9 +77,8 @@ ledger::Result<MemberFile> read_member(const std::string& path) {
 }
 
 ledger::Result<std::string> member_fingerprint(const std::string& path) {
-  auto text = read_text(path);
-  if (!text) return text.error();
-  return fingerprint(crypto::sha256(*text));
+  CIRCULA_TRY(auto text, read_text(path));
+  return fingerprint(crypto::sha256(text));
 }
 
 }  // namespace circula::cli

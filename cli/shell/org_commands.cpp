@@ -46,13 +46,12 @@ Result<proto::OrgKind> kind_from_text(const std::string& text) {
 Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments) {
   proto::GenesisOrganisation organisation;
   const std::string oid = arguments.id("oid");
-  if (auto good = ledger::check_oid(oid); !good) return good.error();
+  CIRCULA_TRY(ledger::check_oid(oid));
   organisation.set_oid(oid);
   std::map<int, int> kinds;
   for (const std::string& text : arguments.list("kind")) {
-    auto kind = kind_from_text(text);
-    if (!kind) return kind.error();
-    kinds[*kind] = 1;
+    CIRCULA_TRY(auto kind, kind_from_text(text));
+    kinds[kind] = 1;
   }
   for (const auto& [kind, unused] : kinds) organisation.add_kinds(static_cast<proto::OrgKind>(kind));
   if (auto good = ledger::check_text(typed_name(arguments.text("name")), kNameBytesMax, "--name"); !good) {
@@ -106,26 +105,22 @@ std::string steps_after_init(const Shell& shell, const Home& home, const MemberF
 }
 
 Result<int> init(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  if (home->has_settings) {
+  CIRCULA_TRY(auto home, shell.home());
+  if (home.has_settings) {
     return error(Code::E_USAGE, UserMessage("{} is already the home of {}; choose another with --home DIR, "
                                             "or edit its member.json to correct the address",
-                                            home->directory, home->settings.name));
+                                            home.directory, home.settings.name));
   }
   MemberFile member;
-  auto organisation = organisation_from(arguments);
-  if (!organisation) return organisation.error();
-  member.organisation = std::move(*organisation);
-  auto address = typed_address(shell, arguments, "address");
-  if (!address) return address.error();
-  member.address = std::move(*address);
+  CIRCULA_TRY(auto organisation, organisation_from(arguments));
+  member.organisation = std::move(organisation);
+  CIRCULA_TRY(auto address, typed_address(shell, arguments, "address"));
+  member.address = std::move(address);
   const bool encrypted = arguments.has("encrypt") || shell.has_passphrase_source();
   CIRCULA_TRY(const auto scheme, scheme_option(arguments));
-  CIRCULA_TRY(make_record_keys(shell, *home, encrypted, scheme, member.organisation));
-  auto node = make_node_keys(shell, home->path("node"));
-  if (!node) return node.error();
-  member.node = std::move(*node);
+  CIRCULA_TRY(make_record_keys(shell, home, encrypted, scheme, member.organisation));
+  CIRCULA_TRY(auto node, make_node_keys(shell, home.path("node")));
+  member.node = std::move(node);
   Settings settings;
   warn_if_flattened(shell.terminal(), "--name", arguments.text("name"));
   settings.name = typed_name(arguments.text("name"));
@@ -133,20 +128,18 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   for (const int kind : member.organisation.kinds()) {
     settings.kinds.push_back(ledger::enum_text(*proto::OrgKind_descriptor()->FindValueByNumber(kind)));
   }
-  const std::string path = arguments.text("output", home->path("member.json"));
-  if (auto written = write_text(path, write_member(member)); !written) return written.error();
+  const std::string path = arguments.text("output", home.path("member.json"));
+  CIRCULA_TRY(write_text(path, write_member(member)));
   // `node init` reads it here, when a node has to be replaced.
-  if (auto written = write_text(home->path("member.json"), write_member(member)); !written)
-    return written.error();
-  if (auto written = write_settings(home->directory, settings); !written) return written.error();
-  auto print = member_fingerprint(path);
-  if (!print) return print.error();
+  CIRCULA_TRY(write_text(home.path("member.json"), write_member(member)));
+  CIRCULA_TRY(write_settings(home.directory, settings));
+  CIRCULA_TRY(auto print, member_fingerprint(path));
   shell.answer("member",
-               {{"member", path}, {"oid", settings.oid}, {"fingerprint", *print}, {"home", home->directory}},
+               {{"member", path}, {"oid", settings.oid}, {"fingerprint", print}, {"home", home.directory}},
                tr("{} ({})\n  Keys         {} (back them up; never share them)\n  Member file  {}\n  "
                   "Fingerprint  {} (compare it by telephone)\n",
-                  settings.name, settings.oid, home->path("keys"), path, *print) +
-                   steps_after_init(shell, *home, member));
+                  settings.name, settings.oid, home.path("keys"), path, print) +
+                   steps_after_init(shell, home, member));
   return 0;
 }
 

@@ -7,6 +7,7 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/private_file.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -87,10 +88,9 @@ Result<std::string> Shell::url() {
   };
   if (const std::string given = setting("url", "CIRCULA_URL"); !given.empty())
     return without_credentials(given);
-  auto opened = home();
-  if (!opened) return opened.error();
-  if (!opened->settings.url.empty()) return without_credentials(opened->settings.url);
-  if (!opened->settings.oid.empty()) {
+  CIRCULA_TRY(auto opened, home());
+  if (!opened.settings.url.empty()) return without_credentials(opened.settings.url);
+  if (!opened.settings.oid.empty()) {
     return error(Code::E_USAGE,
                  UserMessage("this home has no node; a founder runs `{}`, and other members run `{}`",
                              next_command({"node", "join", "genesis.json"}),
@@ -107,9 +107,8 @@ Result<std::string> Shell::url() {
 
 Result<std::string> Shell::operator_url() {
   if (const std::string given = setting("url", "CIRCULA_OPERATOR_URL"); !given.empty()) return given;
-  auto opened = home();
-  if (!opened) return opened.error();
-  if (!opened->settings.operator_url.empty()) return opened->settings.operator_url;
+  CIRCULA_TRY(auto opened, home());
+  if (!opened.settings.operator_url.empty()) return opened.settings.operator_url;
   return error(Code::E_USAGE,
                "this command needs a node's operator listener; use --url, or the context of the exchange "
                "that runs the node");
@@ -117,9 +116,8 @@ Result<std::string> Shell::operator_url() {
 
 Result<std::string> Shell::policy_path() {
   if (const std::string given = setting("policy", "CIRCULA_POLICY"); !given.empty()) return given;
-  auto opened = home();
-  if (!opened) return opened.error();
-  if (!opened->settings.policy.empty()) return opened->resolve(opened->settings.policy);
+  CIRCULA_TRY(auto opened, home());
+  if (!opened.settings.policy.empty()) return opened.resolve(opened.settings.policy);
   return error(Code::E_USAGE, "no trust policy is configured; use --policy FILE");
 }
 

@@ -1,6 +1,7 @@
 #include "cli/shell/time_option.h"
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -25,7 +26,7 @@ Result<ledger::Seconds> time_option(const Arguments& arguments, std::string_view
 
 Result<void> check_time_options(const Arguments& arguments, std::initializer_list<std::string_view> options) {
   for (const std::string_view option : options) {
-    if (auto time = time_option(arguments, option); !time) return time.error();
+    CIRCULA_TRY(time_option(arguments, option));
   }
   return {};
 }
@@ -61,17 +62,15 @@ Result<std::string> point_option(const Arguments& arguments, std::string_view op
 }
 
 Result<PointBound> bound_option(const Arguments& arguments, std::string_view option) {
-  auto point = point_option(arguments, option);
-  if (!point) return point.error();
-  return PointBound{std::move(*point)};
+  CIRCULA_TRY(auto point, point_option(arguments, option));
+  return PointBound{std::move(point)};
 }
 
 Result<PointBound> as_of_option(const Arguments& arguments) {
-  auto point = point_option(arguments, "as-of");
-  if (!point) return point.error();
-  const auto period = ledger::parse_period(*point);
+  CIRCULA_TRY(auto point, point_option(arguments, "as-of"));
+  const auto period = ledger::parse_period(point);
   if (period) return PointBound{ledger::format_time(period->to)};
-  return PointBound{std::move(*point), true};
+  return PointBound{std::move(point), true};
 }
 
 }  // namespace circula::cli

@@ -7,6 +7,7 @@
 #include "client/nodes/subject_path.h"
 #include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -23,9 +24,8 @@ Result<ledger::StatementRow> row_of(const boost::json::value& item) {
 
 Result<void> append_rows(const boost::json::array& list, ProvenRows& fetched) {
   for (const boost::json::value& item : list) {
-    auto row = row_of(item);
-    if (!row) return row.error();
-    fetched.rows.push_back(std::move(*row));
+    CIRCULA_TRY(auto row, row_of(item));
+    fetched.rows.push_back(std::move(row));
   }
   return {};
 }
@@ -36,15 +36,13 @@ Result<void> fetch(NodeClient& client, const std::string& path, const MaybePerio
   std::string query = "?limit=1000" + at;
   if (period) {
     const std::string from = percent_encoded(ledger::format_time(period->from));
-    auto before = client.get(path + "?limit=1&order=desc&to=" + from + at);
-    if (!before) return before.error();
-    if (auto read = append_rows(array_at(*before, "rows"), fetched); !read) return read;
+    CIRCULA_TRY(auto before, client.get(path + "?limit=1&order=desc&to=" + from + at));
+    if (auto read = append_rows(array_at(before, "rows"), fetched); !read) return read;
     query += "&from=" + from + "&to=" + percent_encoded(ledger::format_time(period->to));
   }
-  auto inside = client.get_all(path + query, "rows");
-  if (!inside) return inside.error();
-  fetched.inside = inside->size();
-  if (auto read = append_rows(*inside, fetched); !read) return read;
+  CIRCULA_TRY(auto inside, client.get_all(path + query, "rows"));
+  fetched.inside = inside.size();
+  if (auto read = append_rows(inside, fetched); !read) return read;
   // A line of another time would pass for the one before the period, and its total for the opening.
   const auto lies_inside = [&period](const ledger::StatementRow& row) {
     return !period ||
@@ -90,13 +88,12 @@ Result<ProvenRows> one_part(NodeClient& client, const ledger::SubjectKey& subjec
   std::optional<ledger::BundleFacts> facts;
   std::string at;
   if (policy != nullptr) {
-    auto answer = proven_answer(client, subject, question_of(period), *policy);
-    if (!answer) return answer.error();
-    part.by = std::move(answer->by);
-    part.as_of_ms = answer->as_of_ms;
-    part.bundles.push_back(std::move(answer->bundle));
-    at = "&at=" + std::to_string(answer->log_size);
-    facts = std::move(answer->facts);
+    CIRCULA_TRY(auto answer, proven_answer(client, subject, question_of(period), *policy));
+    part.by = std::move(answer.by);
+    part.as_of_ms = answer.as_of_ms;
+    part.bundles.push_back(std::move(answer.bundle));
+    at = "&at=" + std::to_string(answer.log_size);
+    facts = std::move(answer.facts);
     if (!facts->value) return part;
   }
   auto fetched = fetch(client, "/v1/lines/" + subject, period, at, part);
@@ -112,7 +109,7 @@ Result<ProvenRows> one_part(NodeClient& client, const ledger::SubjectKey& subjec
   }
   part.is_there = true;
   if (facts) {
-    if (auto same = compare(*facts, part); !same) return same.error();
+    CIRCULA_TRY(compare(*facts, part));
   }
   return part;
 }
@@ -148,16 +145,15 @@ Result<ProvenRows> in_parts(NodeClient& client, const ledger::SubjectKey& subjec
   if (!rows) return rows;
   auto rest = in_parts(client, subject, {middle, period.to}, policy);
   if (!rest) return rest;
-  if (auto joined = append_part(*rows, std::move(*rest)); !joined) return joined.error();
+  CIRCULA_TRY(append_part(*rows, std::move(*rest)));
   return rows;
 }
 
 }  // namespace
 
 Result<ledger::Seconds> ledger_time(NodeClient& client) {
-  auto clock = client.get("/v1/clock");
-  if (!clock) return clock.error();
-  return static_cast<ledger::Seconds>(number_at(*clock, "ledger_time_ms") / 1000);
+  CIRCULA_TRY(auto clock, client.get("/v1/clock"));
+  return static_cast<ledger::Seconds>(number_at(clock, "ledger_time_ms") / 1000);
 }
 
 Result<ProvenRows> proven_rows(NodeClient& client, const ledger::SubjectKey& subject,
@@ -165,10 +161,9 @@ Result<ProvenRows> proven_rows(NodeClient& client, const ledger::SubjectKey& sub
   auto whole = one_part(client, subject, period, policy);
   if (whole || whole.error().code != Code::E_LIMIT) return whole;
   // Parts end where the ledger stands: what is posted meanwhile would lie between two of them.
-  auto now = ledger_time(client);
-  if (!now) return now.error();
+  CIRCULA_TRY(auto now, ledger_time(client));
   ledger::Period span = period.value_or(ledger::Period{0, std::numeric_limits<ledger::Seconds>::max()});
-  span.to = std::min(span.to, *now + 1);
+  span.to = std::min(span.to, now + 1);
   return in_parts(client, subject, span, policy);
 }
 

@@ -7,6 +7,7 @@
 #include "cli/statements/income_lines.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -35,20 +36,17 @@ UserMessage ProvenStatement::proven_by() const {
 Result<ProvenStatement> proven_statement(NodeClient& client, const ledger::SubjectKey& subject,
                                          const std::optional<ledger::Period>& period,
                                          const crypto::Policy* policy, const ledger::ObjectKindOf& kind_of) {
-  auto rows = proven_rows(client, subject, period, policy);
-  if (!rows) return rows.error();
-  auto sheet = make_sheet(subject, rows->rows, period, kind_of);
-  if (!sheet) return sheet.error();
-  return ProvenStatement{subject, std::move(*sheet), std::move(*rows)};
+  CIRCULA_TRY(auto rows, proven_rows(client, subject, period, policy));
+  CIRCULA_TRY(auto sheet, make_sheet(subject, rows.rows, period, kind_of));
+  return ProvenStatement{subject, std::move(sheet), std::move(rows)};
 }
 
 Result<boost::json::object> statement_json(const ProvenStatement& statement,
                                            const ledger::ObjectKindOf& kind_of) {
   const StatementSheet& sheet = statement.sheet;
   const bool is_income = sheet.account.empty();
-  auto lines = is_income ? income_lines(statement.proven.in_period(), kind_of)
-                         : account_lines(statement.proven.in_period(), sheet);
-  if (!lines) return lines.error();
+  CIRCULA_TRY(auto lines, is_income ? income_lines(statement.proven.in_period(), kind_of)
+                                    : account_lines(statement.proven.in_period(), sheet));
   boost::json::object out{{"org", sheet.owner}};
   if (!is_income) {
     out["exchange"] = sheet.exchange;
@@ -69,8 +67,8 @@ Result<boost::json::object> statement_json(const ProvenStatement& statement,
   if (!statement.proven.by.empty() && period) out["period_is_over"] = statement.is_over();
   out["first_seq"] = std::to_string(inside.empty() ? 0 : inside.front().seq);
   out["end_seq"] = std::to_string(inside.empty() ? 0 : inside.back().seq + 1);
-  out["count"] = lines->size();
-  out["lines"] = std::move(*lines);
+  out["count"] = lines.size();
+  out["lines"] = std::move(lines);
   return out;
 }
 

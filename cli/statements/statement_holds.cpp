@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/proof/statement.h"
 #include "ledger/trade/hold.h"
@@ -19,10 +20,10 @@ struct PlacedHold {
 using PlacedHolds = std::map<ledger::SubjectKey, PlacedHold>;
 
 Result<PlacedHolds> holds_placed_in(std::span<const ledger::StatementRow> rows) {
-  const auto account = ledger::make_account_statement(rows, 0, std::numeric_limits<std::uint64_t>::max());
-  if (!account) return account.error();
+  CIRCULA_TRY(const auto account,
+              ledger::make_account_statement(rows, 0, std::numeric_limits<std::uint64_t>::max()));
   PlacedHolds holds;
-  for (const auto& entry : account->entries) {
+  for (const auto& entry : account.entries) {
     if (entry.booked.cause() != ledger::proto::MONEY_CAUSE_HOLD) continue;
     if (entry.booked.reference().size() != ledger::ObjectId::kSize)
       return error(Code::E_FORMAT,
@@ -40,9 +41,9 @@ Result<PlacedHolds> holds_placed_by(NodeClient& client, const ProvenStatement& s
   auto within = holds_placed_in(statement.proven.in_period());
   const auto& period = statement.sheet.period;
   if (!within || !period || statement.proven.rows.size() == statement.proven.inside) return within;
-  const auto earlier = proven_rows(client, statement.subject, ledger::Period{0, period->from}, policy);
-  if (!earlier) return earlier.error();
-  auto holds = holds_placed_in(earlier->rows);
+  CIRCULA_TRY(const auto earlier,
+              proven_rows(client, statement.subject, ledger::Period{0, period->from}, policy));
+  auto holds = holds_placed_in(earlier.rows);
   if (holds) holds->merge(*within);
   return holds;
 }
@@ -66,13 +67,11 @@ Result<void> add_hold_history(StatementHolds& holds, const PlacedHold& hold, con
 
 Result<StatementHolds> statement_holds(NodeClient& client, const ProvenStatement& statement,
                                        const crypto::Policy* policy) {
-  const auto placed = holds_placed_by(client, statement, policy);
-  if (!placed) return placed.error();
+  CIRCULA_TRY(const auto placed, holds_placed_by(client, statement, policy));
   StatementHolds holds;
-  for (const auto& [subject, hold] : *placed) {
-    const auto history = proven_rows(client, subject, statement.sheet.period, policy);
-    if (!history) return history.error();
-    if (auto added = add_hold_history(holds, hold, *history); !added) return added.error();
+  for (const auto& [subject, hold] : placed) {
+    CIRCULA_TRY(const auto history, proven_rows(client, subject, statement.sheet.period, policy));
+    CIRCULA_TRY(add_hold_history(holds, hold, history));
   }
   std::ranges::stable_sort(holds.ended, {}, &EndedHold::entry);
   return holds;

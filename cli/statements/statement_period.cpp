@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cli/display/statement_sheet.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -65,9 +66,8 @@ Result<Period> whole_unit(const Arguments& arguments, const PeriodUnit& unit, co
     const auto period = unit.parse(text);
     return period ? Result<Period>(*period) : misread(unit.option, unit.expected, text);
   }
-  const auto time = now();
-  if (!time) return time.error();
-  const Period current = unit.containing(*time);
+  CIRCULA_TRY(const auto time, now());
+  const Period current = unit.containing(time);
   return word == "this" ? current : unit.containing(current.from - 1);
 }
 
@@ -82,24 +82,20 @@ Result<ledger::Seconds> period_bound(const Arguments& arguments, std::string_vie
 
 Result<Period> from_to(const Arguments& arguments, const AskNow& now) {
   if (!arguments.has("from")) return error(Code::E_USAGE, "--to requires --from");
-  const auto from = period_bound(arguments, "from", false);
-  if (!from) return from.error();
+  CIRCULA_TRY(const auto from, period_bound(arguments, "from", false));
   if (arguments.has("to")) {
-    const auto to = period_bound(arguments, "to", true);
-    if (!to) return to.error();
-    return Period{*from, *to};
+    CIRCULA_TRY(const auto to, period_bound(arguments, "to", true));
+    return Period{from, to};
   }
-  const auto time = now();
-  if (!time) return time.error();
-  return Period{*from, ledger::start_of_day(ledger::day_of(*time) + 1)};
+  CIRCULA_TRY(const auto time, now());
+  return Period{from, ledger::start_of_day(ledger::day_of(time) + 1)};
 }
 
 }  // namespace
 
 Result<std::optional<Period>> statement_period(const Arguments& arguments, const AskNow& now) {
-  if (auto one = at_most_one(arguments, {"--month", "--quarter", "--year", "--from"}); !one)
-    return one.error();
-  if (auto one = at_most_one(arguments, {"--month", "--quarter", "--year", "--to"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--month", "--quarter", "--year", "--from"}));
+  CIRCULA_TRY(at_most_one(arguments, {"--month", "--quarter", "--year", "--to"}));
   Result<Period> period = Period{};
   if (arguments.has("from") || arguments.has("to")) {
     period = from_to(arguments, now);

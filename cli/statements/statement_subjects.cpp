@@ -5,6 +5,7 @@
 #include <set>
 
 #include "cli/shell/currency_option.h"
+#include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -37,23 +38,20 @@ Result<void> check_statement_words(const Arguments& arguments) {
                                             kind)
                                     .followed_by(ledger::nearest_name_hint(kind, kinds)));
   }
-  if (auto currency = currency_option(arguments); !currency) return currency.error();
+  CIRCULA_TRY(currency_option(arguments));
   return {};
 }
 
 Result<StatementSubjects> statement_subject(Names& names, const Arguments& arguments,
                                             const std::string& own) {
-  const auto currency = currency_option(arguments);
-  if (!currency) return currency.error();
+  CIRCULA_TRY(const auto currency, currency_option(arguments));
   const std::string kind = arguments.text("kind", "avail");
   // The accounts of an exchange itself need only its name.
   const bool is_named = is_of_exchange(kind) && arguments.has("exchange") && !arguments.has("org");
-  auto owner = names.oid(is_named ? arguments.text("exchange") : arguments.text("org", own));
-  if (!owner) return owner.error();
-  if (!arguments.has("account")) return StatementSubjects{*owner, {ledger::income_key(*owner, *currency)}};
-  auto exchange = exchange_of_account(names, arguments, *owner);
-  if (!exchange) return exchange.error();
-  return StatementSubjects{*owner, {ledger::account_key(kind, *owner, *exchange, *currency)}};
+  CIRCULA_TRY(auto owner, names.oid(is_named ? arguments.text("exchange") : arguments.text("org", own)));
+  if (!arguments.has("account")) return StatementSubjects{owner, {ledger::income_key(owner, currency)}};
+  CIRCULA_TRY(auto exchange, exchange_of_account(names, arguments, owner));
+  return StatementSubjects{owner, {ledger::account_key(kind, owner, exchange, currency)}};
 }
 
 Result<void> add_other_currencies(NodeClient& client, StatementSubjects& subjects) {

@@ -8,6 +8,7 @@
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/genesis.h"
 
@@ -51,9 +52,8 @@ Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::j
                  "the node runs a version older than 0.2, which cannot upgrade the rules; use --url to query "
                  "another node");
   if (!rules) return rules.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  Names names(client, *home);
+  CIRCULA_TRY(auto home, shell.home());
+  Names names(client, home);
   const boost::json::object& agreed = object_at(*rules, "agreed");
   shell.answer("rules", *rules,
                rules_row(tr("in force"), tr("rules {}; the node supports up to rules {}",
@@ -67,16 +67,14 @@ Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::j
 }  // namespace
 
 Result<int> show_rules(Shell& shell) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  return answer_rules(shell, *client, client->get("/v1/rules"));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  return answer_rules(shell, client, client.get("/v1/rules"));
 }
 
 Result<int> submit_rules_plan(Shell& shell, const RulesPlan& plan) {
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
   const std::string target = "/v1/rules?chain=" + crypto::to_hex(plan.chain_id.view());
-  return answer_rules(shell, *client, client->post_bytes(target, ledger::serialise_canonical(plan.agreed())));
+  return answer_rules(shell, client, client.post_bytes(target, ledger::serialise_canonical(plan.agreed())));
 }
 
 }  // namespace circula::cli

@@ -134,17 +134,15 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
     shell.terminal().print(*finding.file);
   else
     shell.answer("verify", answer, text);
-  if (auto result = verdict.result(); !result) return result.error();
+  CIRCULA_TRY(verdict.result());
   return 0;
 }
 
 // Against genesis, which says who the members were at first.
 Result<int> verify_held_evidence(Shell& shell, const Arguments& arguments, const std::string& text) {
-  auto genesis = known_genesis(shell, arguments);
-  if (!genesis) return genesis.error();
-  auto recoveries = read_recoveries(*genesis, arguments);
-  if (!recoveries) return recoveries.error();
-  node::EvidenceVerdict verdict = node::verify_evidence(*genesis, text, *recoveries);
+  CIRCULA_TRY(auto genesis, known_genesis(shell, arguments));
+  CIRCULA_TRY(auto recoveries, read_recoveries(genesis, arguments));
+  node::EvidenceVerdict verdict = node::verify_evidence(genesis, text, recoveries);
   if (verdict.unknown_recovery)
     return error(Code::E_USAGE, UserMessage("the membership proof depends on a recovery at block {}; get the "
                                             "recovery file from a node operator and specify --recovery FILE",
@@ -160,11 +158,9 @@ Result<int> verify_held_evidence(Shell& shell, const Arguments& arguments, const
 }
 
 Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::string& text) {
-  auto genesis = known_genesis(shell, arguments);
-  if (!genesis) return genesis.error();
-  auto recoveries = read_recoveries(*genesis, arguments);
-  if (!recoveries) return recoveries.error();
-  const auto proven = node::verify_voters_file(*genesis, text, *recoveries);
+  CIRCULA_TRY(auto genesis, known_genesis(shell, arguments));
+  CIRCULA_TRY(auto recoveries, read_recoveries(genesis, arguments));
+  const auto proven = node::verify_voters_file(genesis, text, recoveries);
   ledger::Verdict verdict;
   Finding finding{.kind = "voters"};
   if (!proven) {
@@ -173,7 +169,7 @@ Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::s
     return conclude(shell, verdict, std::move(finding));
   }
   KnownNames names;
-  names.add_genesis(*genesis);
+  names.add_genesis(genesis);
   boost::json::array voters;
   for (const ledger::proto::Member& member : proven->voters.back().members()) {
     if (!ledger::votes(member)) continue;
@@ -254,12 +250,11 @@ Result<std::string> document_of_file(Shell& shell, const Arguments& arguments, c
   parts.proofs.push_back(text);
   const std::string path = details_path(arguments.text("FILE"));
   if (exists(path)) {
-    auto details = read_text(path, ledger::kProofFileBytesMax);
-    if (!details) return details.error();
-    parts.details = std::move(*details);
+    CIRCULA_TRY(auto details, read_text(path, ledger::kProofFileBytesMax));
+    parts.details = std::move(details);
   }
   const VerifiedParts verified = verify_parts(parts, policy);
-  if (auto good = verified.verdict.result(); !good) return good.error();
+  CIRCULA_TRY(verified.verdict.result());
   return document_page(parts, verified);
 }
 
@@ -289,9 +284,8 @@ Result<void> check_signer_certificate(const Arguments& arguments, ledger::Receip
 template <class FileVerdict>
 Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_view kind,
                          VerifyText<FileVerdict> verify, const std::string& text) {
-  auto chosen = chosen_policy(shell);
-  if (!chosen) return chosen.error();
-  ChosenPolicy policy = std::move(*chosen);
+  CIRCULA_TRY(auto chosen, chosen_policy(shell));
+  ChosenPolicy policy = std::move(chosen);
   FileVerdict verdict = judge(verify, text, policy);
   Finding finding{.kind = kind, .policy = policy.path};
   if (!verdict.good() && verdict.steps.back().name == ledger::kFormStep) {
@@ -315,9 +309,8 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
     finding.content.text += note;
     if (ends_with(shell, arguments, ".csv")) finding.file = finding.content.csv;
     if (wants_document(shell, arguments)) {
-      auto page = document_of_file(shell, arguments, text, policy);
-      if (!page) return page.error();
-      finding.file = std::move(*page);
+      CIRCULA_TRY(auto page, document_of_file(shell, arguments, text, policy));
+      finding.file = std::move(page);
     }
     finding.shows = file_of(verdict).shows();
     finding.does_not_show = file_of(verdict).does_not_show();
@@ -376,9 +369,8 @@ Result<void> add_document_content(Shell& shell, const DocumentParts& parts, cons
 
 // A page with its proofs inside, which is made again from them.
 Result<int> verify_document(Shell& shell, const Arguments& arguments, const std::string& page) {
-  auto newest = chosen_policy(shell);
-  if (!newest) return newest.error();
-  Finding finding{.kind = "document", .policy = newest->path};
+  CIRCULA_TRY(auto newest, chosen_policy(shell));
+  Finding finding{.kind = "document", .policy = newest.path};
   ledger::Verdict verdict;
   const std::string restored = restored_page(page);
   const auto parts = read_document(restored);
@@ -386,19 +378,18 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
     verdict.add(ledger::kFormStep, ledger::proof_error("the document contains no readable proof"));
     return conclude(shell, verdict, std::move(finding));
   }
-  VerifiedParts verified = verify_parts(*parts, *newest);
+  VerifiedParts verified = verify_parts(*parts, newest);
   verdict = std::move(verified.verdict);
   finding.policy = verified.policy;
   if (!verdict.good()) return conclude(shell, verdict, std::move(finding));
-  const auto made = document_page(*parts, verified);
-  if (!made) return made.error();
-  if (*made != page && *made == restored) {
+  CIRCULA_TRY(const auto made, document_page(*parts, verified));
+  if (made != page && made == restored) {
     verdict.add(ledger::kFormStep, ledger::proof_error("the document differs from the original"));
     finding.differs = difference(page);
     return conclude(shell, verdict, std::move(finding));
   }
-  if (*made != page) {
-    const ChangedPassage changed = first_change(page, *made);
+  if (made != page) {
+    const ChangedPassage changed = first_change(page, made);
     verdict.add("document", error(ledger::Code::E_PROOF,
                                   UserMessage("the document shows {}, but its proof gives {}",
                                               quoted_text(changed.said), quoted_text(changed.shown))));
@@ -466,19 +457,18 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
 
 // A signed checkpoint alone, or with a path to it from an entry that somebody else must bring.
 Result<int> verify_checkpoint(Shell& shell, const GivenFile& file) {
-  auto newest = chosen_policy(shell);
-  if (!newest) return newest.error();
+  CIRCULA_TRY(auto newest, chosen_policy(shell));
   const bool is_log_proof = file.kind == ProofKind::kLogProof;
   const auto proof = is_log_proof
                          ? crypto::TlogProof::parse(file.text)
                          : crypto::Result<crypto::TlogProof>(crypto::TlogProof{{}, 0, {}, file.text});
   ledger::Verdict verdict;
-  Finding finding{.kind = is_log_proof ? "tlog-proof" : "checkpoint", .policy = newest->path};
+  Finding finding{.kind = is_log_proof ? "tlog-proof" : "checkpoint", .policy = newest.path};
   if (!proof) {
     verdict.add(ledger::kFormStep, ledger::proof_error(proof.error().detail));
     return conclude(shell, verdict, std::move(finding));
   }
-  const ChosenPolicy policy = policy_of_then(std::move(*newest), proof->checkpoint);
+  const ChosenPolicy policy = policy_of_then(std::move(newest), proof->checkpoint);
   finding.policy = policy.path;
   const auto accepted = policy.policy.accept(proof->checkpoint);
   if (!accepted) {

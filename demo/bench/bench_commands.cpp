@@ -52,18 +52,15 @@ Result<BenchPlan> plan_of(const Arguments& arguments) {
                    UserMessage("--{} must be from {} to {}, not {}", name, least, most, *value));
     return value;
   };
-  auto rate = within("rate", 0, 1, kRateMax);
-  if (!rate) return rate.error();
-  auto seconds = within("seconds", kDefaultSeconds, 1, kSecondsMax);
-  if (!seconds) return seconds.error();
-  auto clients = within("clients", *rate == 0 ? kClosedLoopClients : kOpenLoopClients, 1, kClientsMax);
-  if (!clients) return clients.error();
-  auto batch = within("records-per-envelope", 1, 1, 1'000);
-  if (!batch) return batch.error();
-  plan.records_per_second = *rate;
-  plan.seconds = *seconds;
-  plan.clients = *clients;
-  plan.records_per_envelope = *batch;
+  CIRCULA_TRY(auto rate, within("rate", 0, 1, kRateMax));
+  CIRCULA_TRY(auto seconds, within("seconds", kDefaultSeconds, 1, kSecondsMax));
+  CIRCULA_TRY(auto clients,
+              within("clients", rate == 0 ? kClosedLoopClients : kOpenLoopClients, 1, kClientsMax));
+  CIRCULA_TRY(auto batch, within("records-per-envelope", 1, 1, 1'000));
+  plan.records_per_second = rate;
+  plan.seconds = seconds;
+  plan.clients = clients;
+  plan.records_per_envelope = batch;
   plan.wait = arguments.text("wait", plan.wait);
   plan.is_synced = arguments.has("kill-leader");
   if (plan.wait != "ordered" && plan.wait != "final")
@@ -83,7 +80,7 @@ std::vector<std::string> split(const std::string& list) {
 
 // --dir or --url, else the cluster in which the selected home stands (D/homes/NAME), else the home's URLs.
 Result<BenchTarget> target_of(Shell& shell, const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"--dir", "--url"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"--dir", "--url"}));
   if (arguments.has("dir")) return BenchTarget::of_directory(arguments.text("dir"));
   if (arguments.has("url")) return BenchTarget::of_urls(split(arguments.text("url")));
   auto home = shell.home();
@@ -92,9 +89,8 @@ Result<BenchTarget> target_of(Shell& shell, const Arguments& arguments) {
     std::error_code failed;
     if (fs::exists(cluster / "cluster.json", failed)) return BenchTarget::of_directory(cluster.string());
   }
-  auto urls = shell.url();
-  if (!urls) return urls.error();
-  return BenchTarget::of_urls(split(*urls));
+  CIRCULA_TRY(auto urls, shell.url());
+  return BenchTarget::of_urls(split(urls));
 }
 
 Result<std::vector<ledger::KeyHandle>> keys_of(Shell& shell, const Arguments& arguments,
@@ -103,9 +99,8 @@ Result<std::vector<ledger::KeyHandle>> keys_of(Shell& shell, const Arguments& ar
   const bool given = !files.empty();
   if (!given && target.is_local()) files = key_files_of_cluster(target.directory);
   if (files.empty()) {
-    auto home = shell.home();
-    if (!home) return home.error();
-    files = key_files_of_home(home->directory);
+    CIRCULA_TRY(auto home, shell.home());
+    files = key_files_of_home(home.directory);
   }
   std::vector<ledger::KeyHandle> keys;
   for (const std::string& file : files) {
@@ -114,9 +109,8 @@ Result<std::vector<ledger::KeyHandle>> keys_of(Shell& shell, const Arguments& ar
     std::string passphrase;
     if (encrypted && *encrypted) {
       if (!given) continue;
-      auto asked = shell.passphrase();
-      if (!asked) return asked.error();
-      passphrase = *asked;
+      CIRCULA_TRY(auto asked, shell.passphrase());
+      passphrase = asked;
     }
     auto key = crypto::read_member_key_file(file, passphrase);
     if (!key) return error(Code::E_KEY_FILE, UserMessage("{}: {}", file, key.error().detail));
@@ -263,12 +257,11 @@ std::uint64_t envelopes_to_prepare(const BenchPlan& plan) {
 }
 
 Result<void> describe_cluster(node::HttpClient& client, BenchReport& report) {
-  auto reply = client.get("/v1/status");
-  if (!reply) return reply.error();
+  CIRCULA_TRY(auto reply, client.get("/v1/status"));
   boost::system::error_code failed;
-  const auto status = boost::json::parse(reply->body, failed);
-  if (reply->status != 200 || failed || !status.is_object())
-    return error(Code::E_UNAVAILABLE, UserMessage("/v1/status returned HTTP {}", reply->status));
+  const auto status = boost::json::parse(reply.body, failed);
+  if (reply.status != 200 || failed || !status.is_object())
+    return error(Code::E_UNAVAILABLE, UserMessage("/v1/status returned HTTP {}", reply.status));
   const auto* voters = status.as_object().if_contains("voters");
   const auto* durability = status.as_object().if_contains("durability");
   if (voters != nullptr && voters->is_int64()) report.voters = static_cast<std::uint64_t>(voters->as_int64());
@@ -282,9 +275,8 @@ Result<BenchReport> measure(Shell& shell, const BenchTarget& target, const Bench
   report.machine = this_machine();
   report.plan = plan;
   report.workload = workload.description();
-  auto client = node::HttpClient::make({.url = target.nodes.front().url});
-  if (!client) return client.error();
-  if (auto described = describe_cluster(*client, report); !described) return described.error();
+  CIRCULA_TRY(auto client, node::HttpClient::make({.url = target.nodes.front().url}));
+  CIRCULA_TRY(describe_cluster(client, report));
   auto prepared = workload.prepare(envelopes_to_prepare(plan));
   shell.terminal().note(tr("Signed {} envelopes. Running the load for {} s.", prepared.size(), plan.seconds));
 
@@ -332,41 +324,35 @@ Result<BenchReport> measure(Shell& shell, const BenchTarget& target, const Bench
 }
 
 Result<int> bench(Shell& shell, const Arguments& arguments) {
-  auto plan = plan_of(arguments);
-  if (!plan) return plan.error();
-  auto target = target_of(shell, arguments);
-  if (!target) return target.error();
+  CIRCULA_TRY(auto plan, plan_of(arguments));
+  CIRCULA_TRY(auto target, target_of(shell, arguments));
   const bool kill_leader = arguments.has("kill-leader");
-  if (kill_leader && !target->is_local())
+  if (kill_leader && !target.is_local())
     return error(Code::E_USAGE,
                  "--kill-leader requires a cluster on this machine; specify its directory with --dir DIR");
   const std::string kind = arguments.text("record", "asset");
   if (kind != "asset" && kind != "org")
     return error(Code::E_USAGE, UserMessage("--record must be asset or org, not \"{}\"", kind));
-  auto keys = keys_of(shell, arguments, *target);
-  if (!keys) return keys.error();
-  auto client = node::HttpClient::make({.url = target->nodes.front().url});
-  if (!client) return client.error();
-  auto workload = BenchWorkload::make(std::move(*keys), kind, plan->records_per_envelope, *client);
-  if (!workload) return workload.error();
+  CIRCULA_TRY(auto keys, keys_of(shell, arguments, target));
+  CIRCULA_TRY(auto client, node::HttpClient::make({.url = target.nodes.front().url}));
+  CIRCULA_TRY(auto workload, BenchWorkload::make(std::move(keys), kind, plan.records_per_envelope, client));
 
   const auto stamp = std::chrono::system_clock::now().time_since_epoch() / milliseconds(1);
-  const fs::path base = target->is_local() ? fs::path(target->directory) : fs::path(shell.base_directory());
+  const fs::path base = target.is_local() ? fs::path(target.directory) : fs::path(shell.base_directory());
   const std::string directory = (base / ("bench-" + std::to_string(stamp))).string();
-  auto report = measure(shell, *target, *workload, *plan, kill_leader, directory);
-  if (!report) return report.error();
+  CIRCULA_TRY(auto report, measure(shell, target, workload, plan, kill_leader, directory));
   // The leader was started again: one that does not answer may have lost everything.
-  const bool all_answer = !kill_leader || report->lookup.not_asked.empty();
-  const bool good = all_answer && report->lookup.lost_count == 0 && report->lookup.contradictions.empty();
+  const bool all_answer = !kill_leader || report.lookup.not_asked.empty();
+  const bool good = all_answer && report.lookup.lost_count == 0 && report.lookup.contradictions.empty();
   std::error_code failed;
   if (good) {
     fs::remove_all(directory, failed);
   } else {
     shell.terminal().note(tr("The acknowledgements are kept in {}", directory));
   }
-  shell.answer("bench", report_json(*report), report_text(*report));
+  shell.answer("bench", report_json(report), report_text(report));
   if (!good) return kLost;
-  return kill_leader && !report->ordered_again_ms ? 1 : 0;
+  return kill_leader && !report.ordered_again_ms ? 1 : 0;
 }
 
 constexpr Option kOptions[] = {

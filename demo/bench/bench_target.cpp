@@ -15,6 +15,7 @@
 #include <thread>
 
 #include "cli/shell/process.h"
+#include "crypto/try.h"
 #include "node/chain/config.h"
 #include "node/http/http_client.h"
 
@@ -42,14 +43,13 @@ std::vector<std::string> process_fields(pid_t pid) {
 }
 
 Result<BenchNode> node_of(const fs::path& config_file) {
-  auto config = node::read_config(config_file);
-  if (!config) return config.error();
+  CIRCULA_TRY(auto config, node::read_config(config_file));
   BenchNode node;
-  node.id = config->node_id;
-  node.url = url_of(config->listen_http);
-  node.operator_url = url_of(config->listen_operator);
+  node.id = config.node_id;
+  node.url = url_of(config.listen_http);
+  node.operator_url = url_of(config.listen_operator);
   node.config = config_file.string();
-  node.data_directory = config->data_dir.string();
+  node.data_directory = config.data_dir.string();
   node.pid_file = (config_file.parent_path() / "node.pid").string();
   node.log_file = (config_file.parent_path() / "node.log").string();
   return node;
@@ -64,9 +64,8 @@ Result<BenchTarget> BenchTarget::of_directory(const std::string& directory) {
   for (const fs::directory_entry& entry : fs::directory_iterator(target.directory, failed)) {
     const fs::path config_file = entry.path() / "node.toml";
     if (!fs::exists(config_file, failed)) continue;
-    auto node = node_of(config_file);
-    if (!node) return node.error();
-    target.nodes.push_back(std::move(*node));
+    CIRCULA_TRY(auto node, node_of(config_file));
+    target.nodes.push_back(std::move(node));
   }
   std::ranges::sort(target.nodes, {}, &BenchNode::id);
   if (target.nodes.empty())
@@ -144,9 +143,8 @@ Result<void> kill_node(const BenchNode& node) {
 }
 
 Result<void> start_node(const BenchNode& node) {
-  auto process = start_self({"node", "run", "--config", node.config}, node.log_file);
-  if (!process) return process.error();
-  return write_pid_file(node.pid_file, *process);
+  CIRCULA_TRY(auto process, start_self({"node", "run", "--config", node.config}, node.log_file));
+  return write_pid_file(node.pid_file, process);
 }
 
 std::optional<std::size_t> find_leader(const BenchTarget& target) {

@@ -10,6 +10,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/merkle.h"
+#include "crypto/try.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
@@ -35,11 +36,10 @@ const json::object* fields_of(const json::object& subject) {
 
 // The update that changes nothing.
 Result<crypto::Bytes> org_update_body(node::HttpClient& client, const std::string& oid) {
-  auto subject = get_object(client, "/v1/subjects/org/" + oid);
-  if (!subject) return subject.error();
+  CIRCULA_TRY(auto subject, get_object(client, "/v1/subjects/org/" + oid));
   ledger::proto::Org body;
   body.mutable_update()->set_oid(oid);
-  const json::object* fields = fields_of(*subject);
+  const json::object* fields = fields_of(subject);
   const auto* profile = fields == nullptr ? nullptr : fields->if_contains("profile");
   if (profile == nullptr)
     return error(Code::E_UNAVAILABLE, UserMessage("the organisation {} has no profile", oid));
@@ -84,17 +84,15 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<ledger::KeyHandle> keys, c
   BenchWorkload workload;
   workload.kind_ = kind;
   workload.records_per_envelope_ = records_per_envelope;
-  auto status = get_object(client, "/v1/status");
-  if (!status) return status.error();
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*status, "chain_id"), "chain_id");
+  CIRCULA_TRY(auto status, get_object(client, "/v1/status"));
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(status, "chain_id"), "chain_id");
   if (!chain) return error(Code::E_UNAVAILABLE, chain.error().detail);
   workload.chain_id_ = *chain;
-  if (!flag_at(*status, "rehearsal"))
+  if (!flag_at(status, "rehearsal"))
     return error(Code::E_USAGE, "cannot benchmark a production chain: the test records would be permanent");
-  auto clock = get_object(client, "/v1/clock");
-  if (!clock) return clock.error();
-  auto ledger_time = crypto::u64_from_decimal(text_at(*clock, "ledger_time_ms"));
-  const bool scripted = text_at(*clock, "clock") == "scripted";
+  CIRCULA_TRY(auto clock, get_object(client, "/v1/clock"));
+  auto ledger_time = crypto::u64_from_decimal(text_at(clock, "ledger_time_ms"));
+  const bool scripted = text_at(clock, "clock") == "scripted";
   workload.created_at_ms_ = scripted && ledger_time ? *ledger_time : node::wall_ms();
 
   for (ledger::KeyHandle& key : keys) {
@@ -107,9 +105,8 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<ledger::KeyHandle> keys, c
     if (usage != (kind == "org" ? "officer" : "cdo")) continue;
     Author author{std::move(key), {}};
     if (kind == "org") {
-      auto body = org_update_body(client, text_at(*fields, "oid"));
-      if (!body) return body.error();
-      author.body = std::move(*body);
+      CIRCULA_TRY(auto body, org_update_body(client, text_at(*fields, "oid")));
+      author.body = std::move(body);
     }
     workload.authors_.push_back(std::move(author));
   }

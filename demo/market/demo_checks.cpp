@@ -10,6 +10,7 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "demo/generator/generator_diary.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
@@ -60,16 +61,14 @@ const ClusterNode& other_node(const Cluster& cluster, std::uint16_t submitted_to
 
 // Codes by record, as a node tells them of every envelope.
 Result<std::map<std::string, std::string>> codes_on(DemoSubject& demo, const ClusterNode& node) {
-  auto client = NodeClient::make_for(demo.shell, node.url());
-  if (!client) return client.error();
+  CIRCULA_TRY(auto client, NodeClient::make_for(demo.shell, node.url()));
   std::map<std::string, std::string> codes;
   std::set<std::string> envelopes;
   for (const AcknowledgedRecord& one : demo.acknowledged) envelopes.insert(one.envelope);
   for (const std::string& envelope : envelopes) {
-    auto status = client->get("/v1/records/" + envelope + "/status");
-    if (!status) return status.error();
-    const std::string word = text_at(*status, "status");
-    for (const boost::json::value& item : array_at(*status, "records")) {
+    CIRCULA_TRY(auto status, client.get("/v1/records/" + envelope + "/status"));
+    const std::string word = text_at(status, "status");
+    for (const boost::json::value& item : array_at(status, "records")) {
       const boost::json::object& row = item.get_object();
       codes[text_at(row, "record")] = word == "final" ? text_at(row, "code") : word;
     }
@@ -199,11 +198,10 @@ void check_pattern(DemoSubject& demo, const boost::json::object& audit, const ch
 }  // namespace
 
 Result<NodeClient> client_of(DemoSubject& demo, const ClusterNode& node, const std::string& member) {
-  auto home = open_home(demo.cluster.home(member), {});
-  if (!home) return home.error();
+  CIRCULA_TRY(auto home, open_home(demo.cluster.home(member), {}));
   auto client = NodeClient::make_for(demo.shell, node.url());
   if (!client) return client.error();
-  client->use_keys_of(std::move(*home));
+  client->use_keys_of(std::move(home));
   return client;
 }
 

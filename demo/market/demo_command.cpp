@@ -4,6 +4,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -27,13 +28,11 @@ Result<std::uint32_t> parse_scale(const std::string& text) {
 
 Result<int> demo(Shell& shell, const Arguments& arguments) {
   DemoPlan plan;
-  auto scale = parse_scale(arguments.text("scale", "0.02"));
-  if (!scale) return scale.error();
-  plan.scale_ppm = *scale;
-  auto seed = arguments.number("seed", plan.seed);
-  if (!seed) return seed.error();
+  CIRCULA_TRY(auto scale, parse_scale(arguments.text("scale", "0.02")));
+  plan.scale_ppm = scale;
+  CIRCULA_TRY(auto seed, arguments.number("seed", plan.seed));
   plan.directory = arguments.text("dir");
-  plan.seed = *seed;
+  plan.seed = seed;
   plan.language = shell.language();
   plan.once = arguments.has("once");
   plan.keep = arguments.has("keep");

@@ -3,6 +3,7 @@
 #include <cerrno>
 
 #include "client/files/local_file.h"
+#include "crypto/try.h"
 #include "ledger/storage/durable_file.h"
 
 namespace circula::cli {
@@ -31,13 +32,11 @@ Result<std::string> make_demo_directory(const std::string& name, const std::stri
   for (int number = 1; number <= kDemosMax; ++number) {
     const std::string free_name =
         place + "/" + std::string(kDemoName) + (number == 1 ? "" : "-" + std::to_string(number));
-    auto path = absolute_path(name.empty() ? free_name : name);
-    if (!path) return path.error();
-    auto made = make_new_directory(*path);
-    if (!made) return made.error();
-    if (*made) return *path;
+    CIRCULA_TRY(auto path, absolute_path(name.empty() ? free_name : name));
+    CIRCULA_TRY(auto made, make_new_directory(path));
+    if (made) return path;
     if (!name.empty())
-      return error(Code::E_FILE, UserMessage("{} already exists; remove it or choose another --dir", *path));
+      return error(Code::E_FILE, UserMessage("{} already exists; remove it or choose another --dir", path));
   }
   return error(Code::E_FILE,
                UserMessage("{} directories named {}-N already exist; remove them or specify --dir", kDemosMax,

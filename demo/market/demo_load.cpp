@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "demo/market/demo_acknowledged.h"
 
 namespace circula::cli {
@@ -26,11 +27,9 @@ milliseconds between(Clock::time_point began, Clock::time_point ended) {
 }
 
 Result<std::uint64_t> leader_of(Shell& shell, const Cluster& cluster) {
-  auto client = NodeClient::make_for(shell, cluster.nodes.front().url());
-  if (!client) return client.error();
-  auto status = client->get("/v1/status");
-  if (!status) return status.error();
-  return number_at(*status, "leader");
+  CIRCULA_TRY(auto client, NodeClient::make_for(shell, cluster.nodes.front().url()));
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  return number_at(status, "leader");
 }
 
 // One client: sends the same bytes, each time to the next voter, until they are final, and keeps the answer.
@@ -46,13 +45,11 @@ class Submitter {
     std::vector<NodeClient> clients;
     for (const ClusterNode& node : cluster.nodes) {
       if (!node.voter) continue;
-      auto client = NodeClient::make_for(shell, node.url());
-      if (!client) return client.error();
-      clients.push_back(std::move(*client));
+      CIRCULA_TRY(auto client, NodeClient::make_for(shell, node.url()));
+      clients.push_back(std::move(client));
     }
-    auto file = AcknowledgementFile::create(directory, name);
-    if (!file) return file.error();
-    return Submitter(cluster, std::move(clients), std::move(*file), first);
+    CIRCULA_TRY(auto file, AcknowledgementFile::create(directory, name));
+    return Submitter(cluster, std::move(clients), std::move(file), first);
   }
 
   [[nodiscard]] Result<void> submit(const GeneratedEnvelope& envelope) {
@@ -147,17 +144,15 @@ class Rush {
 };
 
 Result<void> run_rush(Shell& shell, const Cluster& cluster, const DemoData& data, DemoLoad& load) {
-  auto leader = leader_of(shell, cluster);
-  if (!leader) return leader.error();
-  const auto process = read_pid_file(cluster.pid_file(node_of(cluster, *leader)));
+  CIRCULA_TRY(auto leader, leader_of(shell, cluster));
+  const auto process = read_pid_file(cluster.pid_file(node_of(cluster, leader)));
   if (!process) return error(Code::E_NOT_FOUND, "cannot find the leader's process");
-  load.killed = static_cast<std::uint16_t>(*leader);
+  load.killed = static_cast<std::uint16_t>(leader);
   std::vector<Submitter> clients;
   for (std::size_t number = 0; number < kRushClients; ++number) {
-    auto client =
-        Submitter::make(shell, cluster, load.acknowledged, "client-" + std::to_string(number), number);
-    if (!client) return client.error();
-    clients.push_back(std::move(*client));
+    CIRCULA_TRY(auto client, Submitter::make(shell, cluster, load.acknowledged,
+                                             "client-" + std::to_string(number), number));
+    clients.push_back(std::move(client));
   }
   return Rush(data.rush, std::move(clients)).run(*process, load);
 }
@@ -173,27 +168,25 @@ const ClusterNode& node_of(const Cluster& cluster, std::uint64_t id) {
 
 Result<void> start_node(const Cluster& cluster, const ClusterNode& node) {
   const std::string directory = cluster.node_directory(node);
-  auto process = start_self({"node", "run", "--config", directory + "/node.toml"}, directory + "/node.log",
-                            Outlives::kNo);
-  if (!process) return process.error();
-  return write_pid_file(cluster.pid_file(node), *process);
+  CIRCULA_TRY(auto process, start_self({"node", "run", "--config", directory + "/node.toml"},
+                                       directory + "/node.log", Outlives::kNo));
+  return write_pid_file(cluster.pid_file(node), process);
 }
 
 Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData& data) {
   DemoLoad load;
   load.acknowledged = cluster.directory + "/acknowledged";
   const Clock::time_point began = Clock::now();
-  auto client = Submitter::make(shell, cluster, load.acknowledged, "year", 0);
-  if (!client) return client.error();
+  CIRCULA_TRY(auto client, Submitter::make(shell, cluster, load.acknowledged, "year", 0));
   for (std::size_t at = 0; at < data.year.size(); ++at) {
     if (at == data.rush_before) {
-      if (auto done = run_rush(shell, cluster, data, load); !done) return done.error();
+      CIRCULA_TRY(run_rush(shell, cluster, data, load));
       shell.terminal().note(
           tr("Halfway: killed the leader (node {}) to test failover. Loading the rest...", load.killed));
     }
-    if (auto done = client->submit(data.year[at]); !done) return done.error();
+    CIRCULA_TRY(client.submit(data.year[at]));
     if (at == data.rush_before + kRestartAfter) {
-      if (auto started = start_node(cluster, node_of(cluster, load.killed)); !started) return started.error();
+      CIRCULA_TRY(start_node(cluster, node_of(cluster, load.killed)));
     }
   }
   load.took_ms = between(began, Clock::now()).count();

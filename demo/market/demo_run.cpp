@@ -44,18 +44,17 @@ Result<void> found_demo(const std::string& directory, Language language) {
 Result<ProcessName> bring_up(const std::string& directory, Language language) {
   CIRCULA_TRY(found_demo(directory, language));
   const std::string log = directory + "/" + std::string(kUpLog);
-  auto up = start_self({"up", "--dir", directory, "--home", directory + "/cli", "--foreground", "--json"},
-                       log, Outlives::kNo);
-  if (!up) return up.error();
+  CIRCULA_TRY(auto up,
+              start_self({"up", "--dir", directory, "--home", directory + "/cli", "--foreground", "--json"},
+                         log, Outlives::kNo));
   // Its answer is one line, written when all nodes are ready; it gives up by itself when they are not.
-  while (is_running(*up) && !interrupted()) {
-    auto text = read_text(log);
-    if (!text) return text.error();
-    const auto answer = text->find("{\"schema\":\"circula.up/");
-    if (answer != std::string::npos && text->find('\n', answer) != std::string::npos) return *up;
+  while (is_running(up) && !interrupted()) {
+    CIRCULA_TRY(auto text, read_text(log));
+    const auto answer = text.find("{\"schema\":\"circula.up/");
+    if (answer != std::string::npos && text.find('\n', answer) != std::string::npos) return up;
     std::this_thread::sleep_for(kRunPoll);
   }
-  if (interrupted()) return *up;
+  if (interrupted()) return up;
   const auto text = read_text(log);
   return error(Code::E_UNAVAILABLE, UserMessage("`circula up` exited before the nodes were ready:\n{}",
                                                 (text ? *text : std::string{})));
@@ -106,16 +105,15 @@ Result<ledger::proto::OrgKind> kind_named(const std::string& text) {
 Result<GeneratedWorld> world_of(Shell& shell, const Cluster& cluster) {
   GeneratedWorld world;
   for (const ClusterMember& member : cluster.members) {
-    auto kind = kind_named(member.kind);
-    if (!kind) return kind.error();
+    CIRCULA_TRY(auto kind, kind_named(member.kind));
     GeneratedOrganisation organisation;
     organisation.name = member.name;
     organisation.oid = member.oid;
-    organisation.kinds = {*kind};
+    organisation.kinds = {kind};
     for (const std::string_view name : kGeneratedKeyNames) {
-      auto key = open_key_file(shell, cluster.home(member.name) + "/keys/" + std::string(name) + ".pem");
-      if (!key) return key.error();
-      organisation.keys.push_back(std::move(*key));
+      CIRCULA_TRY(auto key,
+                  open_key_file(shell, cluster.home(member.name) + "/keys/" + std::string(name) + ".pem"));
+      organisation.keys.push_back(std::move(key));
     }
     world.push_back(std::move(organisation));
   }
@@ -134,22 +132,20 @@ Result<DemoData> generate_for(GeneratedWorld& world, const Cluster& cluster, con
                            .notice_working_days = kNoticeWorkingDays,
                            .rules = cluster.rules,
                            .language = wanted.language};
-  auto year = generate_year(plan, world);
-  if (!year) return year.error();
+  CIRCULA_TRY(auto year, generate_year(plan, world));
   DemoData data;
-  data.rush_before = year->envelopes.size() / 2;
-  data.rush = generate_rush(plan, world, year->envelopes[data.rush_before].time_s, year->truth);
-  data.year = std::move(year->envelopes);
-  data.documents = std::move(year->documents);
-  auto written = write_text(truth_file(cluster), pretty(truth_json(year->truth)));
+  data.rush_before = year.envelopes.size() / 2;
+  data.rush = generate_rush(plan, world, year.envelopes[data.rush_before].time_s, year.truth);
+  data.year = std::move(year.envelopes);
+  data.documents = std::move(year.documents);
+  auto written = write_text(truth_file(cluster), pretty(truth_json(year.truth)));
   if (!written) return written.error();
   return data;
 }
 
 Result<GeneratorTruth> read_truth(const Cluster& cluster) {
-  auto document = read_json(truth_file(cluster));
-  if (!document) return document.error();
-  return truth_from_json(*document);
+  CIRCULA_TRY(auto document, read_json(truth_file(cluster)));
+  return truth_from_json(document);
 }
 
 struct DemoServices {
@@ -198,34 +194,29 @@ void stay(Shell& shell, const Cluster& cluster, const GeneratorTruth& truth, con
 Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   watch_for_interrupts();
   // Before there is a cleanup: what somebody else made is not ours to stop and remove.
-  auto directory = make_demo_directory(plan.directory);
-  if (!directory) return directory.error();
-  shell.terminal().note(tr("Starting 4 voters and 1 learner in {}...", *directory));
-  Cleanup cleanup(shell, *directory, plan.keep);
-  auto up = bring_up(*directory, plan.language);
+  CIRCULA_TRY(auto directory, make_demo_directory(plan.directory));
+  shell.terminal().note(tr("Starting 4 voters and 1 learner in {}...", directory));
+  Cleanup cleanup(shell, directory, plan.keep);
+  auto up = bring_up(directory, plan.language);
   if (up) cleanup.stop_first(*up);
   if (interrupted()) return kInterrupted;
   if (!up) return up.error();
-  auto cluster = read_cluster(*directory);
-  if (!cluster) return cluster.error();
-  CIRCULA_TRY(auto world, world_of(shell, *cluster));
-  auto data = generate_for(world, *cluster, plan);
-  if (!data) return data.error();
+  CIRCULA_TRY(auto cluster, read_cluster(directory));
+  CIRCULA_TRY(auto world, world_of(shell, cluster));
+  CIRCULA_TRY(auto data, generate_for(world, cluster, plan));
   shell.terminal().note(tr("Loading a year of sample trading..."));
-  auto load = load_year(shell, *cluster, *data);
+  auto load = load_year(shell, cluster, data);
   if (interrupted()) return kInterrupted;
   if (!load) return load.error();
-  auto truth = read_truth(*cluster);
-  if (!truth) return truth.error();
-  auto acknowledged = read_acknowledged(load->acknowledged);
-  if (!acknowledged) return acknowledged.error();
+  CIRCULA_TRY(auto truth, read_truth(cluster));
+  CIRCULA_TRY(auto acknowledged, read_acknowledged(load->acknowledged));
   shell.terminal().note(tr("Checking the ledger against the expected results..."));
   DemoReport report(shell, plan.once);
-  DemoSubject demo{shell, *cluster, *truth, *acknowledged, *load, world, data->documents, report};
+  DemoSubject demo{shell, cluster, truth, acknowledged, *load, world, data.documents, report};
   const DemoServices services = run_checks(demo);
   if (interrupted()) return kInterrupted;
   report.answer();
-  if (!plan.once) stay(shell, *cluster, *truth, services.seller ? services.seller->product() : "");
+  if (!plan.once) stay(shell, cluster, truth, services.seller ? services.seller->product() : "");
   cleanup.announce();  // the services stop before the cleanup runs
   return report.failed() == 0 ? 0 : 1;
 }
