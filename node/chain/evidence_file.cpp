@@ -240,11 +240,6 @@ std::string write_evidence(const proto::ProvenEvidence& evidence) {
   return write_message_file(kEvidenceFormat, kEvidence, evidence);
 }
 
-bool looks_like_evidence(std::string_view text) {
-  return text.substr(0, 64).find(kEvidenceFormat.substr(0, kEvidenceFormat.size() - 1)) !=
-         std::string_view::npos;
-}
-
 EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view text,
                                 const ledger::AcceptedRecoveries& recoveries) {
   EvidenceVerdict verdict;

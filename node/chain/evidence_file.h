@@ -32,7 +32,6 @@ struct EvidenceVerdict : ledger::Verdict {
   // The block of one that stands between genesis and the members, and that whoever checks has not accepted.
   std::optional<std::uint64_t> unknown_recovery;
 };
-[[nodiscard]] bool looks_like_evidence(std::string_view text);
 [[nodiscard]] EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view text,
                                               const ledger::AcceptedRecoveries& recoveries = {});
 
