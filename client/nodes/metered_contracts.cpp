@@ -34,7 +34,7 @@ Result<ledger::Period> billing_month(Names& names, const std::string& text) {
 }
 
 Result<std::optional<MeteredContract>> metered_in(const boost::json::object& subject, ledger::Period month) {
-  CIRCULA_TRY(const auto contract, decode_subject<ledger::proto::ContractState>(subject));
+  CIRCULA_TRY(const auto contract, decode_subject<ledger::proto::ContractState>(subject, Amounts::kUnused));
   for (std::uint32_t n = 0; const ledger::proto::MilestoneState& milestone : contract.milestones()) {
     ++n;
     if (ledger::is_metered(milestone) && month.contains(milestone.due_s()))

@@ -5,11 +5,11 @@
 #include <map>
 #include <thread>
 
+#include "client/nodes/subjects.h"
 #include "client/nodes/witness_policy.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/families.h"
 #include "ledger/values/text.h"
 #include "node/chain/config.h"
 #include "node/chain/withheld_list.h"
@@ -41,44 +41,6 @@ Result<boost::json::object> object_of(const std::string& target, const std::stri
                     target));
   }
   return std::move(value.get_object());
-}
-
-bool is_amount_key(std::string_view key) {
-  return key.ends_with("_minor") || key.ends_with("_micros") || key.ends_with("_units") || key == "units";
-}
-
-// Effects and record bodies omit an amount of 0. Only subjects, whose `type` is given, must contain every amount.
-// An amount that equals a withheld text is marked too. It passes, so that one text cannot make a whole list unreadable.
-Result<void> check_amounts(const boost::json::value& value,
-                           const google::protobuf::Descriptor* type = nullptr) {
-  if (value.is_array()) {
-    for (const boost::json::value& item : value.get_array()) {
-      CIRCULA_TRY(check_amounts(item, type));
-    }
-    return {};
-  }
-  const boost::json::object& object = object_in(value);
-  for (int at = 0; type != nullptr && at < type->field_count(); ++at) {
-    const auto& field = *type->field(at);
-    if (is_amount_key(field.name()) && !field.has_presence() && text_at(object, field.name()).empty())
-      return malformed_field(field.name());
-  }
-  for (const auto& [key, member] : object) {
-    if (member.is_structured()) {
-      const auto* field = type == nullptr ? nullptr : type->FindFieldByName(std::string(key));
-      CIRCULA_TRY(check_amounts(member, field == nullptr ? nullptr : field->message_type()));
-    } else if (is_amount_key(key) && text_at(object, key) != node::kWithheldMark && !amount_at(object, key) &&
-               !(key.ends_with("units") && count_at(object, key))) {
-      return malformed_field(ledger::shown_text(key));
-    }
-  }
-  return {};
-}
-
-Result<void> check_subject_amounts(const boost::json::object& view) {
-  const auto* state = ledger::rule_book().find_subject_fields(text_at(view, "subject"));
-  if (state == nullptr || !view.contains("fields")) return {};
-  return check_amounts(view.at("fields"), state->fields());
 }
 
 std::vector<std::string> split_urls(const std::string& urls) {
@@ -391,12 +353,8 @@ Result<std::string> NodeClient::get_text(const std::string& target, Freshness fr
 Result<boost::json::object> NodeClient::get(const std::string& target, Freshness freshness) {
   CIRCULA_TRY(auto text, get_text(target, freshness));
   CIRCULA_TRY(boost::json::value parsed, object_of(target, text));
-  CIRCULA_TRY(check_amounts(parsed));
+  CIRCULA_TRY(check_reported_amounts(parsed));
   boost::json::object answer = std::move(parsed.get_object());
-  CIRCULA_TRY(check_subject_amounts(answer));
-  for (const boost::json::value& listed : array_at(answer, "subjects")) {
-    CIRCULA_TRY(check_subject_amounts(object_in(listed)));
-  }
   if (flag_at(answer, "incomplete"))
     context_->warn(
         tr("warning: the list is incomplete because of a bug in a rule; report it to the node operator\n"));

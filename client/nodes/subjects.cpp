@@ -2,7 +2,9 @@
 
 #include <google/protobuf/message.h>
 
+#include "ledger/families.h"
 #include "ledger/format/json_field.h"
+#include "ledger/values/text.h"
 #include "node/chain/withheld_list.h"
 
 namespace circula::cli {
@@ -10,52 +12,88 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-bool is_unreadable(const boost::json::value& value, const FieldDescriptor& field) {
+bool is_amount_key(std::string_view key) {
+  return key.ends_with("_minor") || key.ends_with("_micros") || key.ends_with("_units") || key == "units";
+}
+
+// Effects and record bodies omit an amount of 0. Only subjects, whose `type` is given, must contain every amount.
+// An amount that equals a withheld text is marked too. It passes, so that one text cannot make a whole list unreadable.
+Result<void> check_amounts(const boost::json::value& value,
+                           const google::protobuf::Descriptor* type = nullptr) {
+  if (value.is_array()) {
+    for (const boost::json::value& item : value.get_array()) {
+      CIRCULA_TRY(check_amounts(item, type));
+    }
+    return {};
+  }
+  const boost::json::object& object = object_in(value);
+  for (int at = 0; type != nullptr && at < type->field_count(); ++at) {
+    const auto& field = *type->field(at);
+    if (is_amount_key(field.name()) && !field.has_presence() && text_at(object, field.name()).empty())
+      return malformed_field(field.name());
+  }
+  for (const auto& [key, member] : object) {
+    if (member.is_structured()) {
+      const auto* field = type == nullptr ? nullptr : type->FindFieldByName(std::string(key));
+      CIRCULA_TRY(check_amounts(member, field == nullptr ? nullptr : field->message_type()));
+    } else if (is_amount_key(key) && text_at(object, key) != node::kWithheldMark && !amount_at(object, key) &&
+               !(key.ends_with("units") && count_at(object, key))) {
+      return malformed_field(ledger::shown_text(key));
+    }
+  }
+  return {};
+}
+
+Result<void> check_subject_amounts(const boost::json::object& view) {
+  const auto* state = ledger::rule_book().find_subject_fields(text_at(view, "subject"));
+  if (state == nullptr || !view.contains("fields")) return {};
+  return check_amounts(view.at("fields"), state->fields());
+}
+
+bool is_unreadable(const boost::json::value& value, const FieldDescriptor& field, Amounts amounts) {
   const boost::json::string* text = value.if_string();
-  if (text == nullptr) return false;
-  if (field.enum_type() == nullptr)
-    return field.type() == FieldDescriptor::TYPE_BYTES && *text == node::kWithheldMark;
+  if (text == nullptr || field.type() == FieldDescriptor::TYPE_STRING) return false;
+  if (is_amount_key(field.name())) return amounts == Amounts::kUnused;
+  if (field.enum_type() == nullptr) return *text == node::kWithheldMark;
   for (int at = 0; at < field.enum_type()->value_count(); ++at) {
     if (ledger::enum_text(*field.enum_type()->value(at)) == *text) return false;
   }
   return true;
 }
 
-boost::json::value readable_value(const boost::json::value& value, const FieldDescriptor& field);
-
-// Nodes write every amount, even 0. A missing one becomes null, which the decoder refuses.
-boost::json::object readable_fields(const boost::json::object& fields,
-                                    const google::protobuf::Descriptor& type) {
+boost::json::value readable_part(const boost::json::value& value, const google::protobuf::Descriptor* type,
+                                 Amounts amounts) {
+  if (type == nullptr || !value.is_object()) return value;
   boost::json::object kept;
-  for (int at = 0; at < type.field_count(); ++at) {
-    const FieldDescriptor& field = *type.field(at);
-    if (const boost::json::value* value = fields.if_contains(field.name())) {
-      if (!is_unreadable(*value, field)) kept[field.name()] = readable_value(*value, field);
-    } else if (field.name().ends_with("_minor") && !field.has_presence()) {
-      kept[field.name()] = nullptr;
+  for (const auto& [key, member] : value.get_object()) {
+    const FieldDescriptor* field = type->FindFieldByName(std::string(key));
+    if (field == nullptr || is_unreadable(member, *field, amounts)) continue;
+    kept[key] =
+        member.is_array() ? boost::json::array() : readable_part(member, field->message_type(), amounts);
+    for (const boost::json::value& item : array_at(value.get_object(), key)) {
+      if (!is_unreadable(item, *field, amounts))
+        kept[key].get_array().push_back(readable_part(item, field->message_type(), amounts));
     }
-  }
-  return kept;
-}
-
-boost::json::value readable_value(const boost::json::value& value, const FieldDescriptor& field) {
-  if (value.is_object() && field.message_type() != nullptr)
-    return readable_fields(value.get_object(), *field.message_type());
-  if (!value.is_array()) return value;
-  boost::json::array kept;
-  for (const boost::json::value& item : value.get_array()) {
-    if (!is_unreadable(item, field)) kept.push_back(readable_value(item, field));
   }
   return kept;
 }
 
 }  // namespace
 
-Result<void> decode_subject_into(const boost::json::object& subject, google::protobuf::Message& state) {
+Result<void> check_reported_amounts(const boost::json::value& answer) {
+  CIRCULA_TRY(check_amounts(answer));
+  for (const boost::json::value& listed : array_at(object_in(answer), "subjects")) {
+    CIRCULA_TRY(check_subject_amounts(object_in(listed)));
+  }
+  return check_subject_amounts(object_in(answer));
+}
+
+Result<void> decode_subject_into(const boost::json::object& subject, google::protobuf::Message& state,
+                                 Amounts amounts) {
   const boost::json::value* fields = subject.if_contains("fields");
   if (fields == nullptr || !fields->is_object()) return malformed_field("fields");
-  const auto read =
-      ledger::message_from_json(readable_fields(fields->get_object(), *state.GetDescriptor()), state);
+  CIRCULA_TRY(check_amounts(*fields, state.GetDescriptor()));
+  const auto read = ledger::message_from_json(readable_part(*fields, state.GetDescriptor(), amounts), state);
   return read ? read : malformed_field(read.error().field);
 }
 

@@ -1,7 +1,7 @@
 // Ledger objects as a node reports them, in their generated types. client/proofs/proven_fields.h verifies them instead.
 //
 // A malformed field or a missing amount is E_UNAVAILABLE. Fields and enum values of newer releases are left unset, and so
-// are withheld bytes.
+// are withheld values other than texts and amounts.
 #pragma once
 
 #include <boost/json.hpp>
@@ -12,14 +12,21 @@
 
 namespace circula::cli {
 
+// NodeClient applies this to every answer. An amount that is added to a released message must therefore be `optional`.
+[[nodiscard]] Result<void> check_reported_amounts(const boost::json::value& answer);
+
+// kUnused leaves all amounts unset, so that a withheld one cannot stop work that needs none.
+enum class Amounts : std::uint8_t { kRequired, kUnused };
+
 // `subject` is an answer from /v1/subjects, or an item of a list of subjects.
 [[nodiscard]] Result<void> decode_subject_into(const boost::json::object& subject,
-                                               google::protobuf::Message& state);
+                                               google::protobuf::Message& state, Amounts amounts);
 
 template <class State>
-[[nodiscard]] Result<State> decode_subject(const boost::json::object& subject) {
+[[nodiscard]] Result<State> decode_subject(const boost::json::object& subject,
+                                           Amounts amounts = Amounts::kRequired) {
   State state;
-  CIRCULA_TRY(decode_subject_into(subject, state));
+  CIRCULA_TRY(decode_subject_into(subject, state, amounts));
   return state;
 }
 

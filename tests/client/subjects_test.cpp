@@ -37,7 +37,6 @@ class ReportedContract : public ::testing::Test {
     ASSERT_FALSE(decoded) << view_;
     EXPECT_EQ(decoded.error().code, Code::E_UNAVAILABLE);
     EXPECT_THAT(decoded.error().detail.text(), ::testing::HasSubstr(field));
-    EXPECT_FALSE(metered_in(view_, {}));
   }
 
   ContractState contract_;
@@ -62,7 +61,7 @@ TEST_F(ReportedContract, with_a_malformed_amount_is_an_error) {
 
 TEST_F(ReportedContract, without_an_amount_is_an_error) {
   ASSERT_EQ(milestone().erase("amount_minor"), 1U);
-  expect_refused("milestones[0].amount_minor");
+  expect_refused("amount_minor");
   EXPECT_FALSE(amount_at(milestone(), "amount_minor"));
   EXPECT_FALSE(count_at(milestone(), "amount_minor"));
 }
@@ -86,7 +85,15 @@ TEST_F(ReportedContract, with_withheld_values_keeps_the_others) {
   fields()["agreements"] = boost::json::array{"[withheld]"};
   contract_.set_forum("[withheld]");
   contract_.clear_product();
+  fields()["signed_at_s"] = "[withheld]";
+  contract_.clear_signed_at_s();
   expect_decoded();
+}
+
+TEST_F(ReportedContract, with_a_withheld_amount_is_still_metered) {
+  fields()["total_minor"] = "[withheld]";
+  milestone()["trigger"] = "usage";
+  EXPECT_EQ(metered_in(view_, {0, INT64_MAX}).value().value().milestone, 1U);
 }
 
 }  // namespace
