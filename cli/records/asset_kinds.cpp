@@ -7,9 +7,12 @@
 #include "cli/shell/shell.h"
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
+#include "client/nodes/subjects.h"
+#include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/title.pb.h"
 
 namespace circula::cli {
 namespace {
@@ -82,11 +85,12 @@ namespace {
 
 // A title has the rights that were applied for; before rules 2 all three.
 Result<bool> has_right(Making& making, std::string_view right) {
-  CIRCULA_TRY(const auto title, making.names.find("title/" + text_at(making.body, "subject")));
-  if (!title) return true;
-  const boost::json::array& rights = array_at(*title, "rights");
-  return std::ranges::any_of(
-      rights, [&](const boost::json::value& one) { return one.is_string() && one.get_string() == right; });
+  const auto title = read_subject<ledger::proto::TitleState>(making.names.client(),
+                                                             "title/" + text_at(making.body, "subject"));
+  if (!title) return is_absence(title.error()) ? Result<bool>(true) : title.error();
+  return std::ranges::any_of(title->rights(), [&](int one) {
+    return enum_name(one, ledger::proto::RightKind_descriptor()) == right;
+  });
 }
 
 // What only the records of rules 2 can say.

@@ -5,10 +5,14 @@
 
 #include "cli/summaries/name_proofs.h"
 #include "client/nodes/subject_path.h"
+#include "client/nodes/subjects.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
+#include "ledger/format/decided.pb.h"
+#include "ledger/market/listing.pb.h"
+#include "ledger/market/order.pb.h"
 #include "ledger/values/currency.h"
 
 namespace circula::cli {
@@ -16,14 +20,25 @@ namespace {
 
 Result<std::optional<unsigned>> decimals_of_added_currency(Names& names, const std::string& currency) {
   if (ledger::currency_decimals(currency)) return std::nullopt;
-  const auto codes = names.fields("config/codes");
+  const auto codes = read_subject<ledger::proto::AddedCodes>(names.client(), "config/codes");
   if (!codes && codes.error().code == Code::E_NOT_FOUND) return std::nullopt;
   CIRCULA_TRY(codes);
-  for (const boost::json::value& added : array_at(*codes, "currencies")) {
-    if (text_at(object_in(added), "code") == currency)
-      return std::optional(static_cast<unsigned>(number_at(object_in(added), "decimals")));
+  for (const auto& added : codes->currencies()) {
+    if (added.code() == currency) return std::optional(added.decimals());
   }
   return std::nullopt;
+}
+
+// Unlike a node's response, proven fields omit amounts of 0.
+Result<std::string> currency_field(std::string_view kind, const boost::json::object& fields, bool is_proven) {
+  const auto of = [&](auto deal) -> Result<std::string> {
+    CIRCULA_TRY(is_proven ? ledger::message_from_json(fields, deal)
+                          : decode_subject_into({{"fields", fields}}, deal));
+    return deal.currency();
+  };
+  if (kind == "listing") return of(ledger::proto::ListingState());
+  if (kind == "order") return of(ledger::proto::OrderState());
+  return kind == "contract" ? of(ledger::proto::ContractState()) : text_at(fields, "currency");
 }
 
 bool determines_minor_units(const std::string& text, const std::string& currency) {
@@ -39,7 +54,8 @@ Result<void> verify_deal_currency(Names& names, const std::string& deal, const s
   CIRCULA_TRY(const auto kind, subject_kind(deal));
   CIRCULA_TRY(const auto subject, subject_key(names, kind + "/" + deal));
   const SubjectState state = NameProofs(policy, &names.client()).state(subject);
-  if (!state.unverified && text_at(state.fields, "currency") == currency) return {};
+  const auto proven = currency_field(kind, state.fields, /*is_proven=*/true);
+  if (!state.unverified && proven && *proven == currency) return {};
   return error(Code::E_USAGE,
                UserMessage("the node did not prove that {} is in {}; if it is, write the amount as \"{} {}\"",
                            short_id(deal), currency, text, currency));
@@ -62,7 +78,7 @@ Result<std::uint64_t> amount_in_currency(Names& names, const std::string& curren
 Result<std::string> currency_of_deal(Names& names, const std::string& deal) {
   CIRCULA_TRY(const auto kind, subject_kind(deal));
   CIRCULA_TRY(const auto fields, names.fields(kind + "/" + deal));
-  return text_at(fields, "currency");
+  return currency_field(kind, fields, /*is_proven=*/false);
 }
 
 Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, const std::string& text,

@@ -2,8 +2,10 @@
 #include <fmt/core.h>
 
 #include "cli/records/record_kind.h"
+#include "client/nodes/subjects.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
+#include "ledger/trade/bill.pb.h"
 
 namespace circula::cli {
 namespace {
@@ -20,15 +22,14 @@ std::string bill_subject_of(const boost::json::object& settlement) {
 
 // Otherwise, a mistyped amount would appear only as a missing signature.
 void warn_of_reduced_settlement(Making& making) {
-  const auto contract = making.names.fields("contract/" + text_at(making.body, "contract"));
-  if (!contract) return;
-  const boost::json::array& milestones = array_at(*contract, "milestones");
+  const auto contract = read_subject<ledger::proto::ContractState>(
+      making.names.client(), "contract/" + text_at(making.body, "contract"));
   const std::uint64_t number = number_at(making.body, "milestone");
-  if (number == 0 || number > milestones.size()) return;
-  const std::int64_t agreed = signed_at(object_in(milestones[number - 1]), "amount_minor");
+  if (!contract || number == 0 || std::cmp_greater(number, contract->milestones_size())) return;
+  const std::int64_t agreed = contract->milestones(static_cast<int>(number) - 1).amount_minor();
   const std::int64_t amount = signed_at(making.body, "amount_minor");
   if (amount >= agreed || making.names.fields(bill_subject_of(making.body))) return;
-  const std::string currency = text_at(*contract, "currency");
+  const std::string& currency = contract->currency();
   Terminal& terminal = making.shell.terminal();
   terminal.note(
       tr("{} The amount {} is less than the milestone's {}. Check --amount: a reduction requires the "
@@ -41,14 +42,15 @@ Result<void> complete_settlement(Making& making) {
     if (!making.shell.json()) warn_of_reduced_settlement(making);
     return {};
   }
-  const auto bill = making.names.fields(bill_subject_of(making.body));
+  const auto bill =
+      read_subject<ledger::proto::BillState>(making.names.client(), bill_subject_of(making.body));
   // Nodes up to 0.2.0 have no route for bills.
   if (!bill && bill.error().code != Code::E_NOT_FOUND && bill.error().code != Code::E_NO_ROUTE)
     return bill.error();
   if (!bill)
     return error(Code::E_USAGE,
                  "the amount is missing, and the milestone has no bill; use --amount 12000.00");
-  making.body["amount_minor"] = number_at(*bill, "amount_minor");
+  making.body["amount_minor"] = bill->amount_minor();
   return {};
 }
 

@@ -4,21 +4,28 @@
 #include <array>
 #include <boost/json.hpp>
 #include <limits>
-#include <set>
 
+#include "cli/records/contract_defaults.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
-#include "cli/records/tariff_file.h"
 #include "cli/shell/shell.h"
 #include "client/nodes/chain_feature.h"
+#include "client/nodes/subjects.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/operated.pb.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/assets/title.pb.h"
 #include "ledger/market/delivery_mode.pb.h"
+#include "ledger/market/listing.pb.h"
 #include "ledger/market/price_cap.h"
 
 namespace circula::cli {
 namespace {
+
+namespace proto = ledger::proto;
 
 constexpr std::uint64_t kWholePpm = 1'000'000;
 
@@ -29,20 +36,20 @@ struct Input {
 
 // By a share of right U, or by a licence.
 Result<const char*> basis_of(Names& names, const std::string& own, const std::string& id) {
-  const auto is_own = [&](const boost::json::object& fields, std::string_view list, std::string_view field) {
-    return std::ranges::any_of(array_at(fields, list), [&](const boost::json::value& one) {
-      return text_at(object_in(one), field) == own;
-    });
-  };
-  CIRCULA_TRY(const auto table, names.find("right/" + id + "/U"));
-  if (!table) return "right";
-  if (is_own(*table, "holders", "oid")) {
-    CIRCULA_TRY(const auto operated, names.find("operated/" + id));
-    return operated && is_own(*operated, "operators", "operator") ? "licence" : "right";
+  const auto has_own = [&](const auto& rows, auto oid) { return std::ranges::count(rows, own, oid) != 0; };
+  const auto table = read_subject<proto::RightState>(names.client(), "right/" + id + "/U");
+  if (!table) return is_absence(table.error()) ? Result<const char*>("right") : table.error();
+  if (has_own(table->holders(), &proto::Holder::oid)) {
+    const auto operated = read_subject<proto::OperatedState>(names.client(), "operated/" + id);
+    if (!operated && !is_absence(operated.error())) return operated.error();
+    return operated && has_own(operated->operators(), &proto::ResourceOperator::operator_) ? "licence"
+                                                                                           : "right";
   }
-  CIRCULA_TRY(const auto title, names.find("title/" + id));
+  const auto title = read_subject<proto::TitleState>(names.client(), "title/" + id);
+  if (!title && !is_absence(title.error())) return title.error();
   // Purchases are private, so the ledger decides whether a product's licence was bought.
-  return id.starts_with("pd-") || (title && is_own(*title, "lent", "licensee")) ? "licence" : "right";
+  return id.starts_with("pd-") || (title && has_own(title->lent(), &proto::LentRight::licensee)) ? "licence"
+                                                                                                 : "right";
 }
 
 // "as-…", "as-…:400000", "pd-…@2:400000": what, of a product which version, and what it contributes.
@@ -75,8 +82,8 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
         UserMessage("--input must be an asset (as-…) or a product with its version (pd-…@1), not \"{}\"",
                     text));
   row["version"] = version;
-  CIRCULA_TRY(const auto product, names.fields("product/" + id));
-  if (text_at(product, "maker") == own) row["basis"] = "own";
+  CIRCULA_TRY(const auto product, read_subject<proto::ProductState>(names.client(), "product/" + id));
+  if (product.maker() == own) row["basis"] = "own";
   return Input{id, std::move(row)};
 }
 
@@ -96,25 +103,27 @@ Result<boost::json::array> inputs_of(Names& names, const std::string& own,
 
 // A default below the inputs would register a version that cannot be used without an assessor.
 Result<void> inherit_classification(Making& making, const boost::json::array& inputs) {
-  std::uint64_t grade = 1;
-  std::set<std::string> levels;
+  std::uint32_t grade = 1;
+  auto level = proto::PERSONAL_INFORMATION_NONE;
+  const auto inherit = [&](const auto& input) -> Result<void> {
+    // The ledger's refusal names a missing input.
+    if (!input) return input.error().code == Code::E_NOT_FOUND ? Result<void>() : input.error();
+    grade = std::max(grade, input->description().grade());
+    level = std::max(level, input->description().personal_information());
+    return {};
+  };
+  NodeClient& client = making.names.client();
   for (const boost::json::value& input : inputs) {
     const std::string id = text_at(object_in(input), "subject");
     const std::uint64_t version = number_at(object_in(input), "version");
-    const auto fields =
-        making.names.fields(version == 0 ? "asset/" + id : fmt::format("product/{}/{}", id, version));
-    if (!fields && fields.error().code == Code::E_NOT_FOUND)
-      continue;  // the ledger's refusal names the input
-    if (!fields) return fields.error();
-    const boost::json::object& described = object_at(*fields, "description");
-    grade = std::max(grade, number_at(described, "grade"));
-    levels.insert(text_at(described, "personal_information"));
+    CIRCULA_TRY(version == 0 ? inherit(read_subject<proto::AssetState>(client, "asset/" + id))
+                             : inherit(read_subject<proto::ProductVersionState>(
+                                   client, fmt::format("product/{}/{}", id, version))));
   }
   boost::json::object& description = making.body["description"].as_object();
   if (!making.typed.has("grade")) description["grade"] = grade;
-  for (const char* level : {"deidentified", "personal", "sensitive"}) {
-    if (levels.contains(level) && !making.typed.has("personal")) description["personal_information"] = level;
-  }
+  if (level >= proto::PERSONAL_INFORMATION_DEIDENTIFIED && !making.typed.has("personal"))
+    description["personal_information"] = enum_name(level, proto::PersonalInformation_descriptor());
   return {};
 }
 
@@ -132,8 +141,9 @@ Result<void> describe_product(Making& making) {
 }
 
 Result<void> describe_next_version(Making& making) {
-  CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
-  making.body["version"] = number_at(product, "versions") + 1;
+  CIRCULA_TRY(const auto product, read_subject<proto::ProductState>(
+                                      making.names.client(), "product/" + text_at(making.body, "product")));
+  making.body["version"] = product.versions() + 1;
   return describe_product(making);
 }
 
@@ -170,7 +180,7 @@ Result<void> add_listing_details(Making& making) {
   boost::json::object list;
   if (!details.empty()) list["details"] = std::move(details);
   if (making.arguments.has("tariff")) {
-    CIRCULA_TRY(list["tariff"], tariff_option(making, making.body, kDefaultTolerancePpm));
+    CIRCULA_TRY(list["tariff"], tariff_option(making, making.body, contract_default("/tolerance_ppm")));
     making.body["model"] = "tiered";
   }
   if (list.empty()) return {};
@@ -185,16 +195,15 @@ Result<void> complete_offer(Making& making) {
   CIRCULA_TRY(at_most_one(making.arguments, {"--tariff", "--price", "--price-minor"}));
   if (making.arguments.has("tolerance-ppm") && !making.arguments.has("tariff"))
     return error(Code::E_USAGE, "--tolerance-ppm requires --tariff");
-  CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
-  if (!making.body.contains("product_version"))
-    making.body["product_version"] = number_at(product, "versions");
+  CIRCULA_TRY(const auto product, read_subject<proto::ProductState>(
+                                      making.names.client(), "product/" + text_at(making.body, "product")));
+  if (!making.body.contains("product_version")) making.body["product_version"] = product.versions();
   making.body["model"] = number_at(making.body, "price_minor") == 0 ? "free" : "fixed";
   return add_listing_details(making);
 }
 
-Result<void> put_budget(Making& making, const boost::json::object& listing) {
+Result<void> put_budget(Making& making, bool has_tariff) {
   CIRCULA_TRY(at_most_one(making.arguments, {"--budget", "--total", "--total-minor"}));
-  const bool has_tariff = text_at(listing, "model") == "tiered";
   if (!making.arguments.has("budget")) {
     if (!has_tariff || making.body.contains("total_minor")) return {};
     return error(Code::E_USAGE, "the listing charges per call; specify a budget, such as --budget 1500.00");
@@ -209,23 +218,24 @@ Result<bool> is_free_public_order(Making& making, const boost::json::object& lis
   if (!ledger::is_public_purpose(text_at(making.body, "purpose"))) return false;
   CIRCULA_TRY(const bool possible, chain_has(making.names.client(), ledger::Feature::kOperations));
   if (!possible) return false;
-  const auto operated = making.names.fields("operated/" + text_at(listing, "product"));
+  const auto operated = making.names.subject(
+      "operated/" + shown_id<proto::ListingState>(listing, proto::ListingState::kProductFieldNumber));
   if (!operated && operated.error().code != Code::E_NOT_FOUND) return operated.error();
   return operated.has_value();
 }
 
 // What the order is placed at: the present price, or what the buyer says that it saw.
 Result<void> put_price(Making& making) {
-  CIRCULA_TRY(const auto listing, making.names.fields("listing/" + text_at(making.body, "listing")));
-  CIRCULA_TRY(const bool is_free, is_free_public_order(making, listing));
+  CIRCULA_TRY(const auto subject, making.names.subject("listing/" + text_at(making.body, "listing")));
+  CIRCULA_TRY(const auto listing, decode_subject<proto::ListingState>(subject));
+  CIRCULA_TRY(const bool is_free, is_free_public_order(making, subject));
   if (is_free) making.body.emplace("total_minor", 0);
-  CIRCULA_TRY(put_budget(making, listing));
+  CIRCULA_TRY(put_budget(making, listing.model() == proto::PRICING_MODEL_TIERED));
   std::uint64_t total = 0;
-  if (__builtin_mul_overflow(number_at(listing, "price_minor"), number_at(making.body, "quantity"), &total) ||
+  if (__builtin_mul_overflow(listing.price_minor(), number_at(making.body, "quantity"), &total) ||
       total > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()))
     return error(Code::E_USAGE, "--quantity is too large: the total overflows 64 bits");
-  if (!making.body.contains("price_version"))
-    making.body["price_version"] = number_at(listing, "price_version");
+  if (!making.body.contains("price_version")) making.body["price_version"] = listing.price_version();
   if (!making.body.contains("total_minor")) making.body["total_minor"] = total;
   return {};
 }

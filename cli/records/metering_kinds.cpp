@@ -3,7 +3,9 @@
 #include <boost/json.hpp>
 
 #include "cli/records/metering_options.h"
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
+#include "ledger/market/tariff.pb.h"
 
 namespace circula::cli {
 namespace {
@@ -13,13 +15,13 @@ const Signing kSystemKeyFirst{{"system", "cdo", "officer", "finance"}};
 Result<void> put_new_tariff(Making& making) {
   const std::string id = text_at(making.body, "listing");
   CIRCULA_TRY(const auto listing, making.names.fields("listing/" + id));
-  boost::json::object current;  // stays empty for a fixed price, which the ledger refuses to replace
+  ledger::proto::TariffState current;  // stays empty for a fixed price, which the ledger refuses to replace
   if (text_at(listing, "model") == "tiered") {
-    CIRCULA_TRY(current,
-                making.names.fields(fmt::format("tariff/{}/{}", id, number_at(listing, "price_version"))));
+    CIRCULA_TRY(current, read_subject<ledger::proto::TariffState>(
+                             making.names.client(),
+                             fmt::format("tariff/{}/{}", id, number_at(listing, "price_version"))));
   }
-  CIRCULA_TRY(making.body["tariff"],
-              tariff_option(making, listing, number_at(object_at(current, "tariff"), "tolerance_ppm")));
+  CIRCULA_TRY(making.body["tariff"], tariff_option(making, listing, current.tariff().tolerance_ppm()));
   return {};
 }
 

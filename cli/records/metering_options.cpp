@@ -8,8 +8,12 @@
 #include "cli/records/deal_amount.h"
 #include "cli/records/tariff_file.h"
 #include "client/files/local_file.h"
+#include "client/nodes/subjects.h"
+#include "client/text/document_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/market/order.pb.h"
 #include "ledger/trade/monthly.h"
 
 namespace circula::cli {
@@ -46,9 +50,14 @@ Result<void> add_months(Names& names, const std::string& deal, const std::string
 
 // The first months get the remainder.
 Result<void> share_budget(Names& names, const std::string& deal, std::vector<MonthlyBudget>& months) {
-  CIRCULA_TRY(const auto kind, subject_kind(deal));
-  CIRCULA_TRY(const auto fields, names.fields(kind + "/" + deal));
-  const std::uint64_t total = number_at(fields, "total_minor");
+  const auto total_of = [](const auto& state) -> Result<std::uint64_t> {
+    CIRCULA_TRY(state);
+    return static_cast<std::uint64_t>(state->total_minor());
+  };
+  CIRCULA_TRY(const auto total,
+              deal.starts_with("or-")
+                  ? total_of(read_subject<ledger::proto::OrderState>(names.client(), "order/" + deal))
+                  : total_of(read_subject<ledger::proto::ContractState>(names.client(), "contract/" + deal)));
   for (std::size_t at = 0; at < months.size(); ++at) {
     if (months[at].amount_minor != 0)
       return error(Code::E_USAGE, "specify an amount either in every --monthly or in none");
@@ -69,18 +78,18 @@ Result<boost::json::object> tariff_option(Making& making, const boost::json::obj
     return error(Code::E_USAGE,
                  UserMessage("--tolerance-ppm must be a number such as 10000 (1%), not \"{}\"", typed));
   CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
-  CIRCULA_TRY(const auto product, making.names.fields(fmt::format("product/{}/{}", text_at(offer, "product"),
-                                                                  number_at(offer, "product_version"))));
+  CIRCULA_TRY(const auto product,
+              read_subject<ledger::proto::ProductVersionState>(
+                  making.names.client(), fmt::format("product/{}/{}", text_at(offer, "product"),
+                                                     number_at(offer, "product_version"))));
   const auto file =
-      read_tariff(bytes, text_at(offer, "currency"), text_at(object_at(product, "description"), "unit"),
+      read_tariff(bytes, text_at(offer, "currency"),
+                  enum_name(product.description().unit(), ledger::proto::ProductUnit_descriptor()),
                   arguments.text("encoding"));
   if (!file) return error(Code::E_FORMAT, UserMessage("{}: {}", path, file.error().detail));
   making.record.report = report_tariff(making.shell, *file);
-  boost::json::array tiers;
-  for (const ledger::proto::TariffTier& tier : file->tariff.tiers())
-    tiers.push_back(
-        boost::json::object{{"up_to_units", tier.up_to_units()}, {"price_micros", tier.price_micros()}});
-  return boost::json::object{{"tiers", std::move(tiers)}, {"tolerance_ppm", *tolerance}};
+  return boost::json::object{{"tiers", array_at(ledger::json_view(file->tariff), "tiers")},
+                             {"tolerance_ppm", *tolerance}};
 }
 
 Result<void> put_monthly_schedule(Making& making, const std::string& deal) {

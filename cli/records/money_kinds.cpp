@@ -5,8 +5,10 @@
 #include "cli/records/payout_accounts.h"
 #include "cli/records/record_kind.h"
 #include "client/files/typed_reference.h"
+#include "client/nodes/subjects.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/money/deposit.pb.h"
 #include "ledger/values/feature.h"
 
 namespace circula::cli {
@@ -16,12 +18,12 @@ namespace {
 Result<void> hold_all(Making& making) {
   if (making.body.contains("amount_minor")) return {};
   const std::string contract = text_at(making.body, "contract");
-  CIRCULA_TRY(const auto state, making.names.fields("contract/" + contract));
+  CIRCULA_TRY(const auto state,
+              read_subject<ledger::proto::ContractState>(making.names.client(), "contract/" + contract));
   const std::uint64_t milestone = number_at(making.body, "milestone");
-  const auto& milestones = array_at(state, "milestones");
-  if (milestone < 1 || milestone > milestones.size())
+  if (milestone < 1 || std::cmp_greater(milestone, state.milestones_size()))
     return error(Code::E_NOT_FOUND, UserMessage("{} has no milestone {}", contract, milestone));
-  making.body["amount_minor"] = number_at(object_in(milestones[milestone - 1]), "amount_minor");
+  making.body["amount_minor"] = state.milestones(static_cast<int>(milestone) - 1).amount_minor();
   return {};
 }
 
@@ -56,19 +58,18 @@ Result<void> correct_deposit(Making& making) {
   CIRCULA_TRY(at_most_one(arguments, {"--never-came", "--owner"}));
   CIRCULA_TRY(at_most_one(arguments, {"--never-came", "--amount"}));
   CIRCULA_TRY(const auto id, find_deposit(making.names, arguments.text("DEPOSIT")));
-  CIRCULA_TRY(const auto deposit, making.names.fields("deposit/" + id));
+  CIRCULA_TRY(const auto deposit,
+              read_subject<ledger::proto::DepositState>(making.names.client(), "deposit/" + id));
   making.body["deposit"] = id;
   if (arguments.has("never-came")) return {};
-  if (!arguments.has("owner")) making.body["oid"] = text_at(deposit, "oid");
-  making.body["amount_minor"] = signed_at(deposit, "amount_minor");
+  if (!arguments.has("owner")) making.body["oid"] = deposit.oid();
+  making.body["amount_minor"] = deposit.amount_minor();
   if (arguments.has("amount")) {
     CIRCULA_TRY(making.body["amount_minor"],
-                amount_in_currency(making.names, text_at(deposit, "currency"), arguments.text("amount")));
+                amount_in_currency(making.names, deposit.currency(), arguments.text("amount")));
   }
-  const auto* fund = deposit.if_contains("guarantee_fund");
-  const bool was_for_fund = fund != nullptr && *fund == boost::json::value(true);
   making.body["guarantee_fund"] =
-      arguments.has("guarantee-fund") || (was_for_fund && !arguments.has("owner"));
+      arguments.has("guarantee-fund") || (deposit.guarantee_fund() && !arguments.has("owner"));
   return {};
 }
 

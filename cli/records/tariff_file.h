@@ -13,7 +13,6 @@ namespace circula::cli {
 class Shell;
 
 inline constexpr std::size_t kTariffBytesMax = 1 << 20;
-inline constexpr std::uint32_t kDefaultTolerancePpm = 10'000;
 
 struct TariffFile {
   ledger::proto::Tariff tariff;

@@ -2,15 +2,18 @@
 #include <boost/json.hpp>
 
 #include "cli/records/asset_description.h"
+#include "cli/records/contract_defaults.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/end_option.h"
 #include "client/files/local_file.h"
+#include "client/nodes/subjects.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/market/order.pb.h"
 #include "ledger/values/calendar.h"
 #include "services/connector/deal.h"
 
@@ -88,10 +91,12 @@ Result<void> put_schedule(Making& making, const std::string& deal) {
 Result<void> put_terms(Making& making) {
   boost::json::object& licence = making.body["licence"].as_object();
   licence["exclusivity"] = "none";
-  if (making.typed.has("monthly") && !making.typed.has("modes")) licence["modes"] = boost::json::array{"api"};
+  if (making.typed.has("monthly") && !making.typed.has("modes"))
+    licence["modes"] = boost::json::array{contract_default<std::string>("/modes/tariff")};
   if (!licence.contains("purposes")) {
-    CIRCULA_TRY(const auto order, making.names.fields("order/" + text_at(making.body, "order")));
-    licence["purposes"] = boost::json::array{text_at(order, "purpose")};
+    CIRCULA_TRY(const auto order, read_subject<ledger::proto::OrderState>(
+                                      making.names.client(), "order/" + text_at(making.body, "order")));
+    licence["purposes"] = boost::json::array{order.purpose()};
   }
   return put_schedule(making, text_at(making.body, "order"));
 }

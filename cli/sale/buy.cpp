@@ -1,7 +1,8 @@
 // circula buy: purchase order, its acceptance, contract and holds.
-#include <fmt/core.h>
+#include <fmt/ranges.h>
 #include <algorithm>
 
+#include "cli/records/contract_defaults.h"
 #include "cli/records/deal_amount.h"
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
@@ -11,46 +12,47 @@
 #include "client/nodes/subject_path.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
+#include "client/text/document_text.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "client/text/terms.h"
 #include "client/text/typed_text.h"
 #include "crypto/try.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/market/listing_details.pb.h"
+#include "ledger/market/order.pb.h"
+#include "ledger/money/account.pb.h"
 
 namespace circula::cli {
 namespace {
 
-bool is_finished(const std::string& status) {
-  return status == "settled" || status == "closed" || status == "terminated";
+namespace proto = ledger::proto;
+
+bool is_finished(proto::ContractStatus status) {
+  return status == proto::CONTRACT_STATUS_SETTLED || status == proto::CONTRACT_STATUS_CLOSED ||
+         status == proto::CONTRACT_STATUS_TERMINATED;
 }
 
-std::vector<std::string> texts_at(const boost::json::object& object, std::string_view key) {
-  std::vector<std::string> texts;
-  for (const boost::json::value& item : array_at(object, key)) {
-    if (item.is_string()) texts.emplace_back(item.get_string());
-  }
-  return texts;
+std::vector<std::string> mode_names(const google::protobuf::RepeatedField<int>& modes) {
+  std::vector<std::string> names;
+  for (const int mode : modes) names.push_back(enum_name(mode, proto::DeliveryMode_descriptor()));
+  return names;
 }
 
-std::string comma_list(const std::vector<std::string>& texts) {
-  std::string list;
-  for (const std::string& text : texts) list += (list.empty() ? "" : ", ") + text;
-  return list;
-}
+std::string comma_list(const auto& texts) { return fmt::to_string(fmt::join(texts, ", ")); }
 
 // `months` is "2026-03" or "2026-03..2026-05".
-std::string budget_terms(const std::string& months) {
+std::string budget_terms(const std::string& months, std::uint32_t days) {
   const std::size_t dots = months.find("..");
   const std::string first = date_text(months.substr(0, dots));
   const std::string last = dots == std::string::npos ? first : date_text(months.substr(dots + 2));
   if (first == last)
-    return tr("The budget is for {}. A bill is accepted unless you contest it within {} days.", first,
-              kAcceptanceDays);
+    return tr("The budget is for {}. A bill is accepted unless you contest it within {} days.", first, days);
   return tr(
       "The budget is divided equally among the months from {} to {}. A bill is accepted unless you contest "
       "it within {} days.",
-      first, last, kAcceptanceDays);
+      first, last, days);
 }
 
 // For an option: without separators or the currency.
@@ -71,27 +73,24 @@ Result<std::vector<std::string>> products_titled(SaleRun& run, const std::string
   return ids;
 }
 
-Result<LedgerObject> listing_named(SaleRun& run, const std::string& typed) {
+Result<std::string> listing_named(SaleRun& run, const std::string& typed) {
   std::vector<std::string> products;
   if (const std::string id = pasted_id(typed); id.starts_with("ls-") || id.starts_with("pd-")) {
-    CIRCULA_TRY(const auto whole, run.names().object(id));
-    if (whole.starts_with("ls-")) return run.read(whole);
+    CIRCULA_TRY(auto whole, run.names().object(id));
+    if (whole.starts_with("ls-")) return whole;
     products = {whole};
   } else {
     CIRCULA_TRY(products, products_titled(run, typed_name(typed)));
   }
-  std::vector<LedgerObject> live;
   std::vector<std::string> ids;
   for (const std::string& product : products) {
-    CIRCULA_TRY(const auto listings, run.related("listing", "product/" + product));
-    for (const LedgerObject& listing : listings) {
-      if (!is_live_listing(listing, run.now())) continue;
-      live.push_back(listing);
-      ids.push_back(listing.id);
+    CIRCULA_TRY(const auto listings, run.related<proto::ListingState>("listing", "product/" + product));
+    for (const auto& listing : listings) {
+      if (is_live_listing(listing.state, run.now())) ids.push_back(listing.id);
     }
   }
-  if (live.size() == 1) return live.front();
-  if (live.empty())
+  if (ids.size() == 1) return ids.front();
+  if (ids.empty())
     return error(
         Code::E_NOT_FOUND,
         UserMessage(
@@ -107,25 +106,27 @@ class Buying {
 
   // Reads the options and the ledger, and reports conflicts between them before anything is signed.
   Result<void> prepare() {
-    CIRCULA_TRY(listing_, listing_named(run_, arguments_.text("LISTING")));
-    currency_ = listing_.text("currency");
-    CIRCULA_TRY(sellers_, run_.operators(listing_.text("product")));
+    CIRCULA_TRY(const auto id, listing_named(run_, arguments_.text("LISTING")));
+    CIRCULA_TRY(run_.load(listing_, id));
+    product_ = listing_.id_in(proto::ListingState::kProductFieldNumber);
+    currency_ = listing_->currency();
+    CIRCULA_TRY(sellers_, run_.operators(product_));
     CIRCULA_TRY(find_order());
     CIRCULA_TRY(order_.exists() ? check_order() : prepare_order());
     if (contract_.exists()) {
-      CIRCULA_TRY(const auto licence, run_.names().fields("licence/lc" + contract_.id.substr(2)));
-      modes_ = texts_at(object_at(licence, "terms"), "modes");
+      CIRCULA_TRY(const auto licence, run_.read<proto::LicenceState>("licence/lc" + contract_.id.substr(2)));
+      modes_ = mode_names(licence.terms().modes());
     } else {
       CIRCULA_TRY(prepare_contract());
     }
-    const std::int64_t needed = contract_.exists() ? unfunded_minor() : order_.number("total_minor");
+    const std::int64_t needed = contract_.exists() ? unfunded_minor() : order_->total_minor();
     if (needed == 0) return {};
     CIRCULA_TRY(const auto available, balance());
     run_.plan(
         tr("Reserve {} for {}. Your balance at {} is {}. Once delivery starts, you cannot release the money "
            "yourself.",
-           money(needed), run_.names().titled(listing_.text("product")),
-           run_.described({listing_.text("exchange")}), money(available)));
+           money(needed), run_.names().titled(product_), run_.described({listing_->exchange()}),
+           money(available)));
     return {};
   }
 
@@ -150,21 +151,26 @@ class Buying {
   [[nodiscard]] std::string money(std::int64_t minor) const { return amount_text(minor, currency_); }
   // A free order for a public purpose is not metered.
   [[nodiscard]] bool is_metered() const {
-    return listing_.text("model") == "tiered" && order_.number("total_minor") != 0;
+    return listing_->model() == proto::PRICING_MODEL_TIERED && order_->total_minor() != 0;
   }
 
   // Continues a purchase that is in progress. One that has ended is repeated only with --again.
   Result<void> find_order() {
-    CIRCULA_TRY(const auto orders, run_.related("order", "org/" + buyer_.oid()));
-    std::optional<std::pair<LedgerObject, LedgerObject>> ended;
-    for (const LedgerObject& order : orders) {
-      if (order.text("listing") != listing_.id || order.text("buyer") != buyer_.oid()) continue;
-      const std::string status = order.text("status");
-      CIRCULA_TRY(const auto contract,
-                  status == "contracted" ? run_.read(order.text("contract")) : LedgerObject());
-      const bool is_open = contract.exists() ? !is_finished(contract.text("status"))
-                                             : (status == "open" || status == "accepted") &&
-                                                   run_.now() < order.number("open_until_s");
+    CIRCULA_TRY(const auto orders, run_.related<proto::OrderState>("order", "org/" + buyer_.oid()));
+    std::optional<std::pair<decltype(order_), decltype(contract_)>> ended;
+    for (const auto& listed : orders) {
+      const LedgerObject<proto::OrderState> order{listed};
+      if (order.id_in(proto::OrderState::kListingFieldNumber) != listing_.id ||
+          order->buyer() != buyer_.oid())
+        continue;
+      const auto status = order->status();
+      bool is_open = (status == proto::ORDER_STATUS_OPEN || status == proto::ORDER_STATUS_ACCEPTED) &&
+                     run_.now() < order->open_until_s();
+      LedgerObject<proto::ContractState> contract;
+      if (status == proto::ORDER_STATUS_CONTRACTED) {
+        CIRCULA_TRY(run_.load(contract, order.id_in(proto::OrderState::kContractFieldNumber)));
+        is_open = !is_finished(contract->status());
+      }
       if (is_open) {
         order_ = order;
         contract_ = contract;
@@ -174,8 +180,8 @@ class Buying {
     }
     if (!ended || arguments_.has("again")) return {};
     std::tie(order_, contract_) = *ended;
-    if (contract_.exists() && contract_.text("status") != "terminated") return {};
-    if (order_.text("status") == "rejected") return rejection();
+    if (contract_.exists() && contract_->status() != proto::CONTRACT_STATUS_TERMINATED) return {};
+    if (order_->status() == proto::ORDER_STATUS_REJECTED) return rejection();
     return error(
         Code::E_STATE,
         UserMessage("your earlier purchase {} expired or was cancelled; use --again to place a new order",
@@ -186,31 +192,32 @@ class Buying {
     CIRCULA_TRY(const auto history,
                 buyer_.client.get("/v1/history/order/" + order_.id + "?order=desc&limit=1"));
     const boost::json::array& rows = array_at(history, "rows");
-    const std::string reason =
-        rows.empty() ? "" : text_at(object_at(object_in(rows.front()), "fields"), "reason");
+    CIRCULA_TRY(const auto rejected, rows.empty()
+                                         ? proto::OrderRejected()
+                                         : decode_subject<proto::OrderRejected>(object_in(rows.front())));
     return error(
         Code::E_STATE,
         UserMessage("the seller rejected your order {}, with the reason {}; use --again to place a new order",
-                    order_.id, quoted_text(reason)));
+                    order_.id, quoted_text(rejected.reason())));
   }
 
   [[nodiscard]] Result<void> check_order() const {
-    bool differs = arguments_.has("purpose") && arguments_.text("purpose") != order_.text("purpose");
+    bool differs = arguments_.has("purpose") && arguments_.text("purpose") != order_->purpose();
     if (arguments_.has("budget")) {
       CIRCULA_TRY(const auto budget, amount_of_deal(run_.names(), order_.id, arguments_.text("budget")));
-      differs = differs || !std::cmp_equal(budget, order_.number("total_minor"));
+      differs = differs || !std::cmp_equal(budget, order_->total_minor());
     }
-    if (!differs || is_finished(contract_.text("status"))) return {};
+    if (!differs || is_finished(contract_->status())) return {};
     return error(
         Code::E_DUPLICATE,
         UserMessage("your order {} is in progress, for {} and the purpose {}; continue with these terms, or "
                     "place another with `circula submit order place`",
-                    order_.id, money(order_.number("total_minor")), quoted_text(order_.text("purpose"))));
+                    order_.id, money(order_->total_minor()), quoted_text(order_->purpose())));
   }
 
   Result<void> prepare_order() {
-    const std::vector<std::string> purposes = texts_at(listing_.fields, "purposes");
-    const std::string purpose = arguments_.text("purpose", purposes.size() == 1 ? purposes.front() : "");
+    const auto& purposes = listing_->purposes();
+    const std::string purpose = arguments_.text("purpose", purposes.size() == 1 ? purposes[0] : "");
     if (!purposes.empty() && std::ranges::count(purposes, purpose) == 0)
       return error(Code::E_USAGE,
                    UserMessage("--purpose must be one of the listing's purposes: {}", comma_list(purposes)));
@@ -224,16 +231,17 @@ class Buying {
                                                                {"budget", arguments_.text("budget")},
                                                                {"through", ledger::format_time(end)}})));
     // The review describes the record that is signed, even if the price has changed since the listing was read.
-    order_.fields = object_at(placing_.body, "place");
-    order_.fields["open_until_s"] = end;
-    const std::string product = run_.names().titled(listing_.text("product")),
-                      total = money(order_.number("total_minor"));
+    proto::Order placed;
+    CIRCULA_TRY(ledger::message_from_json(placing_.body, placed));
+    order_.state.set_total_minor(placed.place().total_minor());
+    order_.state.set_open_until_s(end);
+    const std::string product = run_.names().titled(product_), total = money(order_->total_minor());
     if (!is_metered()) {
       run_.plan(tr("Order {} from {} for {}, for the purpose {}.", product, run_.described(sellers_), total,
                    labelled_code("purposes", purpose)));
       return {};
     }
-    CIRCULA_TRY(const auto tariff, run_.tariff(listing_.id, order_.number("price_version")));
+    CIRCULA_TRY(const auto tariff, run_.tariff(listing_.id, placed.place().price_version()));
     run_.plan(tr("Order {} from {} with a budget of {}, for the purpose {}. {}.", product,
                  run_.described(sellers_), total, labelled_code("purposes", purpose),
                  summary_phrase("tariff", ledger::json_view(tariff), {}, currency_)));
@@ -241,18 +249,20 @@ class Buying {
   }
 
   Result<std::vector<std::string>> offered_modes() const {
-    if (listing_.text("model") == "tiered") return std::vector<std::string>{"api"};
-    const auto details = run_.names().fields("listing_details/" + listing_.id);
+    if (listing_->model() == proto::PRICING_MODEL_TIERED)
+      return std::vector{contract_default<std::string>("/modes/tariff")};
+    const auto details = run_.read<proto::ListingDetails>("listing_details/" + listing_.id);
     if (!details && details.error().code != Code::E_NOT_FOUND) return details.error();
-    if (details && !array_at(*details, "modes").empty()) return texts_at(*details, "modes");
-    CIRCULA_TRY(const auto product, run_.read(listing_.text("product")));
-    return std::vector<std::string>{product.text("kind") == "api" ? "api" : "file"};
+    if (details && !details->modes().empty()) return mode_names(details->modes());
+    CIRCULA_TRY(const auto product, run_.read<proto::ProductState>("product/" + product_));
+    return std::vector{contract_default<std::string>(
+        product.kind() == proto::PRODUCT_KIND_API ? "/modes/api" : "/modes/file")};
   }
 
   Result<std::string> forum() const {
     if (arguments_.has("forum")) {
       CIRCULA_TRY(auto oid, run_.names().oid(arguments_.text("forum")));
-      CIRCULA_TRY(run_.check_kind(oid, "arbitrator", "--forum"));
+      CIRCULA_TRY(run_.check_kind(oid, proto::ORG_KIND_ARBITRATOR, "--forum"));
       return oid;
     }
     CIRCULA_TRY(const auto arbitrators, active_with_role(buyer_.client, "arbitrator"));
@@ -273,25 +283,25 @@ class Buying {
                                ledger::month_key(run_.now())));
     if (!is_metered() && arguments_.has("monthly"))
       return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");
-    CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_.number("open_until_s"), run_.now()));
+    CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_->open_until_s(), run_.now()));
     CIRCULA_TRY(const auto arbitrator, forum());
     CIRCULA_TRY(modes_, offered_modes());
-    const std::string total = money(order_.number("total_minor"));
+    const std::string total = money(order_->total_minor());
+    const auto days = contract_default("/acceptance_days");
     terms_ = record_arguments(
         {{"through", ledger::format_time(dates.licence_end)},
-         {"acceptance-days", std::to_string(kAcceptanceDays)},
+         {"acceptance-days", std::to_string(days)},
          {"forum", arbitrator},
          {"text", arguments_.text("text")},
          {"monthly", arguments_.text("monthly")},
          {"instalment", is_metered() ? "" : total + "@" + ledger::format_time(dates.delivery_due)}});
     terms_.set("modes", modes_);
-    terms_.set("acts", arguments_.has("acts")
-                           ? arguments_.list("acts")
-                           : std::vector<std::string>{"view", "query", "download", "process"});
+    terms_.set("acts", arguments_.has("acts") ? arguments_.list("acts")
+                                              : contract_default<std::vector<std::string>>("/acts"));
     // An order cannot be withdrawn once it is accepted, so the contract's options are checked first.
     CIRCULA_TRY(buyer_.check_options("contract sign", terms_, {"acts", "text"}));
 
-    if (order_.text("status") != "accepted") {
+    if (order_->status() != proto::ORDER_STATUS_ACCEPTED) {
       if (const Party* seller = seller_at_hand())
         run_.plan(tr("As {}, accept the order.", run_.described({seller->oid()})));
     }
@@ -300,9 +310,9 @@ class Buying {
         "to {}.",
         total, date_text(last_valid_text(dates.licence_end)),
         summary_phrase("term", boost::json::value_from(terms_.list("acts"))), run_.described({arbitrator})));
-    run_.plan(is_metered() ? budget_terms(arguments_.text("monthly"))
+    run_.plan(is_metered() ? budget_terms(arguments_.text("monthly"), days)
                            : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
-                                date_text(last_valid_text(dates.delivery_due)), kAcceptanceDays));
+                                date_text(last_valid_text(dates.delivery_due)), days));
     run_.plan(arguments_.has("text")
                   ? tr("The contract document is {}.", quoted_text(arguments_.text("text")))
                   : tr("The listing's offer document, if any, applies."));
@@ -320,18 +330,18 @@ class Buying {
     if (order_.exists()) return {};
     CIRCULA_TRY(order_.id,
                 run_.submit(buyer_, {"place_order", tr("Place the order"), placing_, {"/place/listing"}}));
-    order_.fields["status"] = "open";
+    order_.state.set_status(proto::ORDER_STATUS_OPEN);
     return {};
   }
 
   Result<void> accept_order() {
-    if (order_.text("status") != "open") return {};
+    if (order_->status() != proto::ORDER_STATUS_OPEN) return {};
     Party* seller = seller_at_hand();
     if (seller == nullptr) {
       run_.wait_for({"accept_order",
                      sellers_,
                      run_.advice(tr("{} must accept the order by {}:", run_.described(sellers_),
-                                    date_text(last_valid_text(order_.number("open_until_s"))))),
+                                    date_text(last_valid_text(order_->open_until_s())))),
                      {"submit", "order", "accept", order_.id}});
       return {};
     }
@@ -345,40 +355,38 @@ class Buying {
     if (contract_.exists()) return {};
     terms_.set("ORDER", {order_.id});
     CIRCULA_TRY(auto record, buyer_.record("contract sign", terms_));
-    record.body["sign"].as_object().emplace("text", object_at(listing_.fields, "offer"));
+    record.body["sign"].as_object().emplace("text", ledger::json_view(listing_->offer()));
     CIRCULA_TRY(
         const auto id,
         run_.submit(buyer_, {"sign_contract", tr("Sign the contract"), std::move(record), {"/sign/order"}}));
-    if (run_.is_waiting()) return {};
-    CIRCULA_TRY(contract_, run_.read(id));
-    return {};
+    return run_.is_waiting() ? Result<void>() : run_.load(contract_, id);
   }
 
   // A month that has passed unfunded had no calls.
-  [[nodiscard]] bool needs_hold(const boost::json::object& milestone) const {
-    return text_at(milestone, "status") == "signed" && signed_at(milestone, "amount_minor") != 0 &&
-           (!is_metered() || run_.now() <= signed_at(milestone, "due_s"));
+  [[nodiscard]] bool needs_hold(const proto::MilestoneState& milestone) const {
+    return milestone.status() == proto::CONTRACT_STATUS_SIGNED && milestone.amount_minor() != 0 &&
+           (!is_metered() || run_.now() <= milestone.due_s());
   }
 
   [[nodiscard]] std::int64_t unfunded_minor() const {
     std::int64_t total = 0;
-    for (const boost::json::value& milestone : array_at(contract_.fields, "milestones")) {
-      if (needs_hold(object_in(milestone))) total += signed_at(object_in(milestone), "amount_minor");
+    for (const proto::MilestoneState& milestone : contract_->milestones()) {
+      if (needs_hold(milestone)) total += milestone.amount_minor();
     }
     return total;
   }
 
   Result<std::int64_t> balance() const {
-    const auto account = run_.names().fields(
-        fmt::format("account/avail/{}@{}/{}", buyer_.oid(), listing_.text("exchange"), currency_));
+    const auto account = run_.read<proto::AccountState>(
+        fmt::format("account/avail/{}@{}/{}", buyer_.oid(), listing_->exchange(), currency_));
     if (!account && account.error().code != Code::E_NOT_FOUND) return account.error();
-    return account ? signed_at(*account, "balance_minor") : 0;
+    return account ? account->balance_minor() : 0;
   }
 
   Result<void> wait_for_deposit(std::int64_t missing_minor) {
-    const std::string exchange = listing_.text("exchange");
-    CIRCULA_TRY(const auto bank, run_.names().fields(fmt::format("bank/{}/{}", exchange, currency_)));
-    const std::string oid = text_at(bank, "bank");
+    const std::string& exchange = listing_->exchange();
+    CIRCULA_TRY(const auto bank, run_.read<proto::BankState>(fmt::format("bank/{}/{}", exchange, currency_)));
+    const std::string& oid = bank.bank();
     run_.wait_for(
         {"deposit",
          {oid},
@@ -395,16 +403,16 @@ class Buying {
 
   // Funds the milestones in order, as far as the balance allows.
   Result<void> fund() {
-    const boost::json::array& milestones = array_at(contract_.fields, "milestones");
+    const auto& milestones = contract_->milestones();
     ledger::Seconds latest_due = 0;
-    for (const boost::json::value& milestone : milestones)
-      latest_due = std::max(latest_due, signed_at(object_in(milestone), "due_s"));
+    for (const proto::MilestoneState& milestone : milestones)
+      latest_due = std::max(latest_due, milestone.due_s());
     const std::string end =
-        ledger::format_time(hold_end(latest_due, contract_.number("acceptance_days"), run_.now()));
+        ledger::format_time(hold_end(latest_due, contract_->acceptance_days(), run_.now()));
     std::int64_t unfunded = unfunded_minor();
-    for (std::size_t at = 0; at < milestones.size() && !run_.is_waiting(); ++at) {
-      if (!needs_hold(object_in(milestones[at]))) continue;
-      const std::int64_t amount = signed_at(object_in(milestones[at]), "amount_minor");
+    for (int at = 0; at < milestones.size() && !run_.is_waiting(); ++at) {
+      if (!needs_hold(milestones[at])) continue;
+      const std::int64_t amount = milestones[at].amount_minor();
       CIRCULA_TRY(const auto available, balance());
       if (available < amount) return wait_for_deposit(unfunded - available);
       CIRCULA_TRY(auto record,
@@ -423,12 +431,12 @@ class Buying {
 
   [[nodiscard]] std::string conclusion() const {
     Shell& shell = buyer_.shell;
-    const std::string status = contract_.text("status"), id = short_id(contract_.id);
-    if (is_finished(status))
+    const std::string id = short_id(contract_.id);
+    if (is_finished(contract_->status()))
       return run_.advice(tr("This deal is complete. To buy the product a second time, use --again."));
-    if (status == "accepted")
+    if (contract_->status() == proto::CONTRACT_STATUS_ACCEPTED)
       return run_.advice(tr("The delivery is accepted. {} must now settle it with `circula submit settle`.",
-                            run_.described({contract_.text("exchange")})));
+                            run_.described({contract_->exchange()})));
     std::string text;
     if (std::ranges::count(modes_, "api") != 0)
       text += run_.advice(tr("Create an API key:"), shell.next_command({"token", id}));
@@ -438,16 +446,17 @@ class Buying {
     if (is_metered()) return text;
     return text + run_.advice(tr("Check the delivery and accept it, so that the seller is paid. Unless you "
                                  "reject it, it is accepted after {} days:",
-                                 contract_.number("acceptance_days")),
+                                 contract_->acceptance_days()),
                               shell.next_command({"submit", "acceptance", "accept", id}));
   }
 
   SaleRun& run_;
   const Arguments& arguments_;
   Party& buyer_;
-  LedgerObject listing_, contract_;
-  LedgerObject order_;  // has the planned fields before it has an id
-  std::string currency_;
+  LedgerObject<proto::ListingState> listing_;
+  LedgerObject<proto::ContractState> contract_;
+  LedgerObject<proto::OrderState> order_;  // has the planned total and end before it has an id
+  std::string product_, currency_;
   std::vector<std::string> sellers_, modes_;
   RecordInput placing_;
   Arguments terms_;  // of `contract sign`

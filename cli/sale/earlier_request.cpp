@@ -2,12 +2,14 @@
 
 #include <boost/json.hpp>
 
-#include "crypto/encoding.h"
+#include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
 
 namespace circula::cli {
 namespace {
+
+using ledger::proto::ApprovalState;
 
 boost::json::array values_in_body(const ledger::proto::Record& record,
                                   const std::vector<std::string_view>& pointers) {
@@ -22,12 +24,14 @@ boost::json::array values_in_body(const ledger::proto::Record& record,
 }
 
 // All open requests, followed by the declined ones among the 100 newest.
-Result<boost::json::array> requests_of(Party& party) {
+Result<std::vector<ListedSubject<ApprovalState>>> requests_of(Party& party) {
   const std::string target = "/v1/related?kind=approval&to=org/" + party.oid();
-  CIRCULA_TRY(auto requests, party.client.get_all(target + "&open=1", "subjects"));
+  CIRCULA_TRY(auto requests, list_subjects<ApprovalState>(party.client, target + "&open=1"));
   CIRCULA_TRY(const auto newest, party.client.get(target));
   for (const boost::json::value& request : array_at(newest, "subjects")) {
-    if (text_at(object_at(object_in(request), "fields"), "status") == "declined") requests.push_back(request);
+    CIRCULA_TRY(auto state, decode_subject<ApprovalState>(object_in(request)));
+    if (state.status() == ledger::proto::APPROVAL_STATUS_DECLINED)
+      requests.push_back({text_at(object_in(request), "id"), std::move(state), {}});
   }
   return requests;
 }
@@ -45,13 +49,12 @@ Result<std::optional<EarlierRequest>> find_earlier_request(Party& party, const D
   const ledger::proto::Record& step = records.front();
   CIRCULA_TRY(const auto requests, requests_of(party));
   std::optional<EarlierRequest> other;
-  for (const boost::json::value& request : requests) {
-    const auto bytes = crypto::from_hex(text_at(object_at(object_in(request), "fields"), "draft"));
+  for (const auto& request : requests) {
     ledger::proto::Record record;
-    if (!bytes || !record.ParseFromString(std::string(crypto::as_text(*bytes))) ||
-        !is_same_step(record, step, pointers) || record.expires_at_ms() <= step.created_at_ms())
+    if (!record.ParseFromString(request.state.draft()) || !is_same_step(record, step, pointers) ||
+        record.expires_at_ms() <= step.created_at_ms())
       continue;
-    CIRCULA_TRY(auto inbox, fetch_approval(party.client, wanted.chain_id, text_at(object_in(request), "id")));
+    CIRCULA_TRY(auto inbox, fetch_approval(party.client, wanted.chain_id, request.id));
     // This compares the verified draft, because it is signed without a review of its own.
     CIRCULA_TRY(const auto verified, inbox.draft.decode());
     const ledger::proto::Record& draft = verified.front();

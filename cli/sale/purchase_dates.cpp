@@ -3,20 +3,18 @@
 #include <re2/re2.h>
 #include <algorithm>
 
+#include "cli/records/contract_defaults.h"
 #include "cli/shell/end_option.h"
 #include "client/text/end_text.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "ledger/trade/contract_terms.h"
+#include "ledger/trade/hold.h"
 
 namespace circula::cli {
 namespace {
 
 using ledger::Seconds;
-
-constexpr int kOrderDays = 30;
-constexpr int kDefaultLicenceDays = 365;
-constexpr int kHoldMarginDays = 5;
 
 Seconds end_of_day_after(Seconds time, std::int64_t days) {
   return ledger::start_of_day(ledger::day_of(time) + 1) + days * ledger::kSecondsPerDay;
@@ -44,11 +42,12 @@ Result<Seconds> end_of_months(const std::string& text, Seconds now) {
 
 }  // namespace
 
-Seconds order_end(Seconds now) { return end_of_day_after(now, kOrderDays); }
+Seconds order_end(Seconds now) { return end_of_day_after(now, contract_default<int>("/order_days")); }
 
 Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_end, Seconds now) {
   Seconds earliest_end = end_of_day_after(now, 1);
-  Seconds end = order_end + (kDefaultLicenceDays - kOrderDays) * ledger::kSecondsPerDay;
+  Seconds end = order_end + (contract_default<int>("/licence_days") - contract_default<int>("/order_days")) *
+                                ledger::kSecondsPerDay;
   if (arguments.has("monthly")) {
     CIRCULA_TRY(end, end_of_months(arguments.text("monthly"), now));
     earliest_end = end;
@@ -65,7 +64,7 @@ Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_e
 }
 
 Seconds hold_end(Seconds latest_due, std::int64_t acceptance_days, Seconds now) {
-  return end_of_day_after(std::max(latest_due - 1, now), acceptance_days + kHoldMarginDays);
+  return end_of_day_after(std::max(latest_due - 1, now), acceptance_days + ledger::kHoldSlackDays);
 }
 
 }  // namespace circula::cli

@@ -7,8 +7,6 @@
 
 namespace circula::cli {
 
-inline constexpr int kAcceptanceDays = 5;
-
 [[nodiscard]] ledger::Seconds order_end(ledger::Seconds now);
 
 struct ContractDates {

@@ -5,14 +5,15 @@
 #include <boost/json.hpp>
 #include <optional>
 
+#include "cli/records/contract_defaults.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
+#include "ledger/revenue/revenue_agreement.h"
 
 namespace circula::cli {
 namespace {
 
 constexpr std::uint32_t kAllPpm = 1'000'000;
-constexpr std::size_t kSplitPayeesMax = 16;
 
 // The sign is required, because other commands take shares in ppm.
 std::optional<std::uint32_t> percentage_ppm(const std::string& text) {
@@ -34,12 +35,13 @@ boost::json::object RevenueSplit::terms() const {
   for (const Payee& payee : payees)
     shares.push_back(boost::json::object{{"party", payee.oid}, {"share_ppm", payee.ppm}});
   steps.push_back(boost::json::object{{"split", boost::json::object{{"payees", std::move(shares)}}}});
-  return {{"rounding", "largest_remainder"}, {"steps", std::move(steps)}};
+  return {{"rounding", contract_default<std::string>("/rounding")}, {"steps", std::move(steps)}};
 }
 
 Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::string& seller,
                                         const std::string& exchange, const OidResolver& resolve) {
-  const auto fee = percentage_ppm(arguments.text("commission", "0%"));
+  const auto fee = arguments.has("commission") ? percentage_ppm(arguments.text("commission"))
+                                               : contract_default("/commission_ppm");
   if (!fee)
     return error(Code::E_USAGE, UserMessage("--commission must be a percentage such as 2% or 0.5%, not {}",
                                             quoted_text(arguments.text("commission"))));
@@ -69,9 +71,9 @@ Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::s
   }
   std::ranges::sort(split.payees, {}, &RevenueSplit::Payee::oid);
   if (remainder != 0) split.payees.insert(split.payees.begin(), {seller, remainder});
-  if (split.payees.size() > kSplitPayeesMax)
+  if (split.payees.size() > ledger::kAgreementSplitPayeesMax)
     return error(Code::E_USAGE, UserMessage("--share results in {} payees, but a split can have at most {}",
-                                            split.payees.size(), kSplitPayeesMax));
+                                            split.payees.size(), ledger::kAgreementSplitPayeesMax));
   return split;
 }
 

@@ -11,23 +11,27 @@
 #include "client/drafts/approver.h"
 #include "client/nodes/chain_feature.h"
 #include "client/text/columns.h"
+#include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
+#include "ledger/assets/rights.pb.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
 namespace {
+
+namespace proto = ledger::proto;
 
 // Each step has had its dry run.
 const SubmitOptions kWithoutDryRun{.anyway = true};
 
 }  // namespace
 
-bool is_live_listing(const LedgerObject& listing, ledger::Seconds now) {
-  const std::string status = listing.text("status");
-  const ledger::Seconds end = listing.number("to_s");
-  return (status == "listed" || status == "suspended") && (end == 0 || now < end);
+bool is_live_listing(const proto::ListingState& listing, ledger::Seconds now) {
+  return (listing.status() == proto::LISTING_STATUS_LISTED ||
+          listing.status() == proto::LISTING_STATUS_SUSPENDED) &&
+         (listing.to_s() == 0 || now < listing.to_s());
 }
 
 Result<SaleRun> SaleRun::open(Shell& shell, const Arguments& arguments) {
@@ -66,43 +70,25 @@ ledger::Seconds SaleRun::now() const {
   return static_cast<ledger::Seconds>((is_scripted ? names().time_ms() : node::wall_ms()) / 1000);
 }
 
-Result<LedgerObject> SaleRun::read(const std::string& id) const {
-  CIRCULA_TRY(const auto kind, subject_kind(id));
-  CIRCULA_TRY(auto fields, names().fields(kind + "/" + id));
-  return LedgerObject{id, std::move(fields)};
-}
-
-Result<std::vector<LedgerObject>> SaleRun::related(std::string_view kind, const std::string& subject) const {
-  CIRCULA_TRY(
-      const auto subjects,
-      self().client.get_all(fmt::format("/v1/related?to={}&kind={}&limit=1000", subject, kind), "subjects"));
-  std::vector<LedgerObject> objects;
-  for (const boost::json::value& one : subjects)
-    objects.push_back({text_at(object_in(one), "id"), object_at(object_in(one), "fields")});
-  return objects;
-}
-
-Result<void> SaleRun::check_kind(const std::string& oid, std::string_view kind,
-                                 std::string_view option) const {
-  CIRCULA_TRY(const auto organisation, names().fields("org/" + oid));
-  if (std::ranges::count(array_at(organisation, "kinds"), boost::json::value(kind)) != 0) return {};
-  return error(Code::E_ROLE, UserMessage("{} is not an organisation of the kind {}; name one with {}",
-                                         names().described(oid), kind, option));
+Result<void> SaleRun::check_kind(const std::string& oid, proto::OrgKind kind, std::string_view option) const {
+  CIRCULA_TRY(const auto organisation, read<proto::OrgState>("org/" + oid));
+  if (std::ranges::count(organisation.kinds(), kind) != 0) return {};
+  return error(Code::E_ROLE,
+               UserMessage("{} is not an organisation of the kind {}; name one with {}",
+                           names().described(oid), enum_name(kind, proto::OrgKind_descriptor()), option));
 }
 
 Result<std::vector<std::string>> SaleRun::operators(const std::string& product) const {
-  CIRCULA_TRY(const auto right, names().fields("right/" + product + "/O"));
+  CIRCULA_TRY(const auto right, read<proto::RightState>("right/" + product + "/O"));
   std::vector<std::string> oids;
-  for (const boost::json::value& holder : array_at(right, "holders"))
-    oids.push_back(text_at(object_in(holder), "oid"));
+  for (const proto::Holder& holder : right.holders()) oids.push_back(holder.oid());
   return oids;
 }
 
 Result<ledger::proto::Tariff> SaleRun::tariff(const std::string& listing, std::int64_t price_version) const {
-  CIRCULA_TRY(const auto state, names().fields(fmt::format("tariff/{}/{}", listing, price_version)));
-  ledger::proto::Tariff tariff;
-  CIRCULA_TRY(ledger::message_from_json(object_at(state, "tariff"), tariff));
-  return tariff;
+  CIRCULA_TRY(const auto state,
+              read<proto::TariffState>(fmt::format("tariff/{}/{}", listing, price_version)));
+  return state.tariff();
 }
 
 void SaleRun::plan(const std::string& sentence) {

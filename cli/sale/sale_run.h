@@ -11,7 +11,10 @@
 
 #include "cli/sale/party.h"
 #include "cli/shell/shell.h"
+#include "client/nodes/subjects.h"
+#include "ledger/market/listing.pb.h"
 #include "ledger/market/tariff.pb.h"
+#include "ledger/members/identity.pb.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -38,16 +41,16 @@ struct AwaitedAction {
 };
 
 // An asset, order or other object with the fields that the node reports. Without an id, it does not exist yet.
-struct LedgerObject {
-  std::string id;
-  boost::json::object fields;
-
-  [[nodiscard]] bool exists() const { return !id.empty(); }
-  [[nodiscard]] std::string text(std::string_view field) const { return text_at(fields, field); }
-  [[nodiscard]] std::int64_t number(std::string_view field) const { return signed_at(fields, field); }
+template <class State>
+struct LedgerObject : ListedSubject<State> {
+  [[nodiscard]] bool exists() const { return !this->id.empty(); }
+  [[nodiscard]] std::string id_in(int field_number) const {
+    return shown_id<State>(this->view, field_number);
+  }
+  const State* operator->() const { return &this->state; }
 };
 
-[[nodiscard]] bool is_live_listing(const LedgerObject& listing, ledger::Seconds now);
+[[nodiscard]] bool is_live_listing(const ledger::proto::ListingState& listing, ledger::Seconds now);
 
 class SaleRun {
  public:
@@ -62,12 +65,25 @@ class SaleRun {
   [[nodiscard]] std::string described(const std::vector<std::string>& oids) const;
   [[nodiscard]] ledger::Seconds now() const;
 
-  [[nodiscard]] Result<LedgerObject> read(const std::string& id) const;
+  template <class State>
+  [[nodiscard]] Result<void> load(LedgerObject<State>& object, const std::string& id) const {
+    CIRCULA_TRY(const auto kind, subject_kind(id));
+    CIRCULA_TRY(object.view, names().subject(kind + "/" + id));
+    CIRCULA_TRY(object.state, decode_subject<State>(object.view));
+    object.id = id;
+    return {};
+  }
+  template <class State>
+  [[nodiscard]] Result<State> read(const std::string& path) const {
+    return read_subject<State>(self().client, path);
+  }
   // The subjects of a kind that refer to a subject, the most recently changed first.
-  [[nodiscard]] Result<std::vector<LedgerObject>> related(std::string_view kind,
-                                                          const std::string& subject) const;
+  template <class State>
+  [[nodiscard]] auto related(const std::string& kind, const std::string& subject) const {
+    return list_subjects<State>(self().client, "/v1/related?to=" + subject + "&kind=" + kind + "&limit=1000");
+  }
   // E_ROLE unless the organisation that an option names is of this kind.
-  [[nodiscard]] Result<void> check_kind(const std::string& oid, std::string_view kind,
+  [[nodiscard]] Result<void> check_kind(const std::string& oid, ledger::proto::OrgKind kind,
                                         std::string_view option) const;
   // The holders of a product's right to operate.
   [[nodiscard]] Result<std::vector<std::string>> operators(const std::string& product) const;

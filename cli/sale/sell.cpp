@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/records/contract_defaults.h"
 #include "cli/records/tariff_file.h"
 #include "cli/sale/revenue_split.h"
 #include "cli/sale/sale_commands.h"
@@ -10,12 +11,14 @@
 #include "client/files/local_file.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
+#include "client/text/document_text.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/format/canonical.h"
 #include "services/connector/config.h"
 #include "services/connector/publish.h"
@@ -23,17 +26,11 @@
 namespace circula::cli {
 namespace {
 
-constexpr std::string_view kSaleCurrency = "CNY";
-constexpr int kCertifiedDays = 3 * 365;
+namespace proto = ledger::proto;
+
 constexpr std::uint32_t kAgreementRecord = 26;
 // The ledger requires the digests of a processing description and an offer.
 constexpr std::string_view kNoDocument = "none\n";
-
-bool is_same_terms(const boost::json::object& one, const boost::json::object& other) {
-  ledger::proto::AgreementTerms left, right;
-  return ledger::message_from_json(one, left) && ledger::message_from_json(other, right) &&
-         ledger::serialise_canonical(left) == ledger::serialise_canonical(right);
-}
 
 bool is_title_id(const std::string& text) {
   return (text.starts_with("as-") || text.starts_with("pd-")) &&
@@ -47,7 +44,7 @@ class Selling {
   // Reads the options and the ledger, and reports conflicts between them before anything is signed.
   Result<void> prepare() {
     CIRCULA_TRY(exchange_, run_.names().exchange_of(arguments_.text("exchange"), seller_.oid()));
-    CIRCULA_TRY(run_.check_kind(exchange_, "exchange", "--exchange"));
+    CIRCULA_TRY(run_.check_kind(exchange_, proto::ORG_KIND_EXCHANGE, "--exchange"));
     CIRCULA_TRY(split_,
                 read_revenue_split(arguments_, seller_.oid(), exchange_,
                                    [this](const std::string& typed) { return run_.names().oid(typed); }));
@@ -95,22 +92,32 @@ class Selling {
 
  private:
   [[nodiscard]] bool is_api() const {
-    return product_.exists() ? product_.text("kind") == "api" : is_url_ || arguments_.has("tariff");
+    return product_.exists() ? product_->kind() == proto::PRODUCT_KIND_API
+                             : is_url_ || arguments_.has("tariff");
   }
 
-  [[nodiscard]] bool has_ended(const LedgerObject& title) const {
-    const std::string status = title.text("status");
-    if (flag_at(title.fields, "retired")) return true;
-    return status == "certified" ? title.number("valid_to_s") <= run_.now()
-                                 : status != "applied" && status != "notice";
+  [[nodiscard]] std::string default_in(const std::string& table) const {
+    return contract_default<std::string>(table + (arguments_.has("tariff") ? "/tariff"
+                                                  : is_api()               ? "/api"
+                                                                           : "/file"));
+  }
+
+  template <class Title>
+  [[nodiscard]] bool has_ended(const Title& title) const {
+    if constexpr (std::is_same_v<Title, proto::ProductState>) {
+      if (title.retired()) return true;
+    }
+    if (title.status() == proto::ASSET_STATUS_CERTIFIED) return title.valid_to_s() <= run_.now();
+    return title.status() != proto::ASSET_STATUS_APPLIED && title.status() != proto::ASSET_STATUS_NOTICE;
   }
 
   // The candidate that is still in progress or in force, if any.
-  Result<LedgerObject> current_of(const std::vector<LedgerObject>& candidates) const {
-    for (const LedgerObject& title : candidates) {
-      if (!has_ended(title)) return title;
+  template <class Title>
+  Result<Title> current_of(const std::vector<Title>& candidates) const {
+    for (const Title& title : candidates) {
+      if (!has_ended(title.state)) return title;
     }
-    if (candidates.empty() || arguments_.has("again")) return LedgerObject();
+    if (candidates.empty() || arguments_.has("again")) return Title();
     return error(Code::E_STATE, UserMessage("the earlier registration {} was refused or has ended; read its "
                                             "history with `circula history`, or use --again to apply again",
                                             candidates.front().id));
@@ -127,23 +134,23 @@ class Selling {
     CIRCULA_TRY(application_,
                 seller_.record("asset", record_arguments(
                                             {{"title", title_}, {is_url_ ? "endpoint" : "content", data}})));
-    const boost::json::object& applied = object_at(application_.body, "description");
-    if (!is_url_ && number_at(applied, "size_bytes") == 0)
+    proto::AssetDescription applied;
+    CIRCULA_TRY(ledger::message_from_json(object_at(application_.body, "description"), applied));
+    if (!is_url_ && applied.size_bytes() == 0)
       return error(Code::E_FILE, UserMessage("{} is empty; choose the file that contains the data", data));
-    const std::string digest = text_at(object_at(applied, "content"), "digest");
-    CIRCULA_TRY(const auto assets, run_.related("asset", "org/" + seller_.oid()));
-    std::vector<LedgerObject> candidates;
-    for (const LedgerObject& asset : assets) {
-      if (asset.text("applicant") != seller_.oid()) continue;
-      const boost::json::object& description = object_at(asset.fields, "description");
-      const bool is_same_data = text_at(object_at(description, "content"), "digest") == digest;
-      const bool is_same_title = text_at(description, "title") == title_;
-      if (is_same_data && is_same_title) candidates.push_back(asset);
-      if (is_same_data == is_same_title || has_ended(asset)) continue;
+    CIRCULA_TRY(const auto assets, run_.related<proto::AssetState>("asset", "org/" + seller_.oid()));
+    std::vector<decltype(asset_)> candidates;
+    for (const auto& asset : assets) {
+      if (asset.state.applicant() != seller_.oid()) continue;
+      const proto::AssetDescription& description = asset.state.description();
+      const bool is_same_data = description.content().digest() == applied.content().digest();
+      const bool is_same_title = description.title() == title_;
+      if (is_same_data && is_same_title) candidates.push_back({asset});
+      if (is_same_data == is_same_title || has_ended(asset.state)) continue;
       return error(Code::E_DUPLICATE,
                    is_same_data ? UserMessage("you have already registered this data as {}; use that title, "
                                               "or pass the id {} to make another product from it",
-                                              quoted_text(text_at(description, "title")), asset.id)
+                                              quoted_text(description.title()), asset.id)
                                 : UserMessage("you have already registered other data as {}; choose another "
                                               "title, or pass the id {} to sell that data",
                                               quoted_text(title_), asset.id));
@@ -154,30 +161,26 @@ class Selling {
 
   Result<void> find_by_id(const std::string& typed) {
     CIRCULA_TRY(const auto id, run_.names().object(typed));
-    CIRCULA_TRY(const auto title, run_.read(id));
-    if (has_ended(title))
+    const bool is_asset = id.starts_with("as-");
+    CIRCULA_TRY(is_asset ? run_.load(asset_, id) : run_.load(product_, id));
+    if (is_asset ? has_ended(asset_.state) : has_ended(product_.state))
       return error(Code::E_STATE,
                    UserMessage("{} was refused or has ended; read its history with `circula history`", id));
-    if (id.starts_with("as-")) {
-      asset_ = title;
-      if (title_.empty()) title_ = text_at(object_at(title.fields, "description"), "title");
-      return {};
-    }
-    if (!title_.empty() && title_ != title.text("title"))
-      return error(Code::E_USAGE, UserMessage("{} already has the title {}; omit --title", id,
-                                              quoted_text(title.text("title"))));
-    product_ = title;
-    title_ = title.text("title");
-    return {};
+    if (title_.empty()) title_ = is_asset ? asset_->description().title() : product_->title();
+    if (is_asset || title_ == product_->title()) return {};
+    return error(Code::E_USAGE, UserMessage("{} already has the title {}; omit --title", id,
+                                            quoted_text(product_->title())));
   }
 
   Result<void> find_product() {
-    CIRCULA_TRY(const auto versions, run_.related("product", "asset/" + asset_.id));
-    std::vector<LedgerObject> candidates;
-    for (const LedgerObject& version : versions) {
-      if (text_at(object_at(version.fields, "description"), "title") != title_) continue;
-      CIRCULA_TRY(auto product, run_.read(version.id.substr(0, version.id.find('/'))));
-      if (product.text("maker") == seller_.oid()) candidates.push_back(std::move(product));
+    CIRCULA_TRY(const auto versions,
+                run_.related<proto::ProductVersionState>("product", "asset/" + asset_.id));
+    std::vector<decltype(product_)> candidates;
+    for (const auto& version : versions) {
+      if (version.state.description().title() != title_) continue;
+      LedgerObject<proto::ProductState> product;
+      CIRCULA_TRY(run_.load(product, version.id.substr(0, version.id.find('/'))));
+      if (product->maker() == seller_.oid()) candidates.push_back(std::move(product));
     }
     CIRCULA_TRY(product_, current_of(candidates));
     return {};
@@ -185,39 +188,43 @@ class Selling {
 
   Result<void> read_price() {
     if (arguments_.has("price")) {
-      CIRCULA_TRY(price_minor_, parse_amount(arguments_.text("price"), kSaleCurrency, /*allows_zero=*/true));
+      CIRCULA_TRY(price_minor_, parse_amount(arguments_.text("price"), currency_, /*allows_zero=*/true));
       return {};
     }
-    std::string unit = "call";
+    std::string unit = default_in("/units");
     if (product_.exists()) {
-      CIRCULA_TRY(const auto version, run_.names().fields(fmt::format("product/{}/{}", product_.id,
-                                                                      product_.number("versions"))));
-      unit = text_at(object_at(version, "description"), "unit");
+      CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
+                                          fmt::format("product/{}/{}", product_.id, product_->versions())));
+      unit = enum_name(version.description().unit(), proto::ProductUnit_descriptor());
     }
     const std::string path = arguments_.text("tariff");
     CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
-    const auto file = read_tariff(bytes, std::string(kSaleCurrency), unit);
+    const auto file = read_tariff(bytes, currency_, unit);
     if (!file) return error(Code::E_FORMAT, UserMessage("{}: {}", path, file.error().detail));
     tariff_report_ = report_tariff(seller_.shell, *file);
     tariff_ = file->tariff;
-    tariff_.set_tolerance_ppm(kDefaultTolerancePpm);
+    tariff_.set_tolerance_ppm(contract_default("/tolerance_ppm"));
     return {};
   }
 
   // A product has one agreement in its lifetime.
   Result<void> find_agreement() {
-    CIRCULA_TRY(const auto agreements, run_.related("agreement", "product/" + product_.id));
-    const auto found = std::ranges::find(agreements, product_.id,
-                                         [](const LedgerObject& one) { return one.text("product"); });
+    CIRCULA_TRY(const auto agreements,
+                run_.related<proto::AgreementState>("agreement", "product/" + product_.id));
+    const auto found = std::ranges::find(agreements, product_.id, [](const auto& one) {
+      return shown_id<proto::AgreementState>(one.view, proto::AgreementState::kProductFieldNumber);
+    });
     if (found == agreements.end()) return {};
     agreement_ = found->id;
     if (!arguments_.has("share") && !arguments_.has("commission")) return {};
-    const std::string version = fmt::format("{}/{}", agreement_, array_at(found->fields, "versions").size());
-    CIRCULA_TRY(auto state, run_.names().fields("agreement/" + version));
-    if (array_at(object_at(state, "terms"), "steps").empty()) {  // confidential
-      CIRCULA_TRY(state, run_.names().fields("terms/" + version));
+    const std::string version = fmt::format("{}/{}", agreement_, found->state.versions_size());
+    CIRCULA_TRY(auto state, run_.read<proto::AgreementVersionState>("agreement/" + version));
+    if (state.terms().steps().empty()) {  // confidential
+      CIRCULA_TRY(state, run_.read<proto::AgreementVersionState>("terms/" + version));
     }
-    if (is_same_terms(object_at(state, "terms"), split_.terms())) return {};
+    proto::AgreementTerms wanted;
+    CIRCULA_TRY(ledger::message_from_json(split_.terms(), wanted));
+    if (ledger::serialise_canonical(state.terms()) == ledger::serialise_canonical(wanted)) return {};
     return error(Code::E_DUPLICATE,
                  UserMessage("the product already has the revenue agreement {}, with other shares; omit "
                              "--share and --commission, or change it with `circula draft agreement`",
@@ -225,25 +232,23 @@ class Selling {
   }
 
   Result<void> find_listing() {
-    CIRCULA_TRY(const auto listings, run_.related("listing", "product/" + product_.id));
-    const auto found = std::ranges::find_if(listings, [this](const LedgerObject& one) {
-      return one.text("exchange") == exchange_ && is_live_listing(one, run_.now());
+    CIRCULA_TRY(const auto listings, run_.related<proto::ListingState>("listing", "product/" + product_.id));
+    const auto found = std::ranges::find_if(listings, [this](const auto& one) {
+      return one.state.exchange() == exchange_ && is_live_listing(one.state, run_.now());
     });
     if (found == listings.end()) return {};
     listing_ = found->id;
-    if (const auto& purposes = array_at(found->fields, "purposes");
-        !purposes.empty() && purposes.front().is_string())
-      example_purpose_ = purposes.front().get_string();
-    if (found->text("status") == "suspended")
+    if (!found->state.purposes().empty()) example_purpose_ = found->state.purposes(0);
+    if (found->state.status() == proto::LISTING_STATUS_SUSPENDED)
       return error(Code::E_STATE,
                    UserMessage("the listing {} is suspended; resume it with `circula draft listing resume`",
                                listing_));
     ledger::proto::Tariff listed;
-    if (found->text("model") == "tiered") {
-      CIRCULA_TRY(listed, run_.tariff(listing_, found->number("price_version")));
+    if (found->state.model() == proto::PRICING_MODEL_TIERED) {
+      CIRCULA_TRY(listed, run_.tariff(listing_, found->state.price_version()));
       listed.set_tolerance_ppm(tariff_.tolerance_ppm());
     }
-    if (found->number("price_minor") == price_minor_ &&
+    if (found->state.price_minor() == price_minor_ &&
         ledger::serialise_canonical(listed) == ledger::serialise_canonical(tariff_))
       return {};
     return error(Code::E_DUPLICATE,
@@ -254,7 +259,7 @@ class Selling {
 
   // A file that the seller has published since then is never replaced.
   Result<void> prepare_publication() {
-    if (application_.body.empty() || is_url_ || is_api() || product_.number("versions") > 1) return {};
+    if (application_.body.empty() || is_url_ || is_api() || product_->versions() > 1) return {};
     CIRCULA_TRY(const auto config, connector::read_config(seller_.home, ""));
     store_ = config.store;
     needs_publication_ = !product_.exists() || !connector::Store(store_).knows(product_.id);
@@ -263,7 +268,7 @@ class Selling {
   }
 
   [[nodiscard]] std::string certificate_end() const {
-    return ledger::day_key(run_.now() + kCertifiedDays * ledger::kSecondsPerDay);
+    return ledger::day_key(run_.now() + contract_default("/certificate_days") * ledger::kSecondsPerDay);
   }
 
   void plan() {
@@ -276,7 +281,8 @@ class Selling {
              quoted_text(arguments_.text("DATA")), title));
     if (!product_.exists())
       run_.plan(tr("Register the product {}, which is the asset without processing.", title));
-    if (Party* registrar = run_.registrar(); registrar != nullptr && product_.text("status") != "certified")
+    if (Party* registrar = run_.registrar();
+        registrar != nullptr && product_->status() != proto::ASSET_STATUS_CERTIFIED)
       run_.plan(
           tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
              run_.described({registrar->oid()}), date_text(certificate_end())));
@@ -297,10 +303,10 @@ class Selling {
     }
     const std::string exchange = run_.described({exchange_});
     if (tariff_.tiers().empty())
-      run_.plan(tr("List {} at {} for {}.", title, exchange, amount_text(price_minor_, kSaleCurrency)));
+      run_.plan(tr("List {} at {} for {}.", title, exchange, amount_text(price_minor_, currency_)));
     else
       run_.plan(tr("List {} at {} with a tariff. {}.", title, exchange,
-                   summary_phrase("tariff", ledger::json_view(tariff_), {}, std::string(kSaleCurrency))));
+                   summary_phrase("tariff", ledger::json_view(tariff_), {}, currency_)));
   }
 
   Result<std::string> no_document() const {
@@ -309,11 +315,9 @@ class Selling {
     return path;
   }
 
-  Result<void> register_title(LedgerObject& title, const SaleStep& step) {
+  Result<void> register_title(auto& title, const SaleStep& step) {
     CIRCULA_TRY(const auto id, run_.submit(seller_, step));
-    if (run_.is_waiting()) return {};
-    CIRCULA_TRY(title, run_.read(id));
-    return {};
+    return run_.is_waiting() ? Result<void>() : run_.load(title, id);
   }
 
   Result<void> register_asset() {
@@ -325,11 +329,10 @@ class Selling {
   Result<void> register_product() {
     if (product_.exists()) return {};
     CIRCULA_TRY(const auto process, no_document());
-    const char* unit = arguments_.has("tariff") ? "call" : is_api() ? "seat" : "file";
     CIRCULA_TRY(auto record,
                 seller_.record("product", record_arguments({{"title", title_},
                                                             {"kind", is_api() ? "api" : "dataset"},
-                                                            {"unit", unit},
+                                                            {"unit", default_in("/units")},
                                                             {"input", asset_.id},
                                                             {"process", process}})));
     return register_title(
@@ -340,14 +343,15 @@ class Selling {
   Result<void> certify_asset() { return product_.exists() ? Result<void>() : certify(asset_); }
   Result<void> certify_product() { return certify(product_); }
 
-  Result<void> certify(LedgerObject& title) {
-    if (title.text("status") == "applied") {
+  Result<void> certify(auto& title) {
+    if (title->status() == proto::ASSET_STATUS_APPLIED) {
       CIRCULA_TRY(give_notice(title));
     }
-    return run_.is_waiting() || title.text("status") != "notice" ? Result<void>() : issue_certificate(title);
+    return run_.is_waiting() || title->status() != proto::ASSET_STATUS_NOTICE ? Result<void>()
+                                                                              : issue_certificate(title);
   }
 
-  Result<void> give_notice(LedgerObject& title) {
+  Result<void> give_notice(auto& title) {
     Party* registrar = run_.registrar();
     if (registrar == nullptr) {
       run_.wait_for(
@@ -360,15 +364,15 @@ class Selling {
     CIRCULA_TRY(auto record, registrar->record("certify notice", record_arguments({{"ASSET", title.id}})));
     CIRCULA_TRY(run_.submit(
         *registrar, {"notice", tr("Publish the application"), std::move(record), {"/notice/subject"}}));
-    CIRCULA_TRY(title, run_.read(title.id));
-    return {};
+    return run_.load(title, title.id);
   }
 
-  Result<void> issue_certificate(const LedgerObject& title) {
-    const std::string oid = title.text("registrar");
-    const std::string holders = title.text(title.id.starts_with("as-") ? "applicant" : "maker") + "=1000000";
-    const ledger::Seconds notice_end = title.number("notice_ends_s");
-    const bool is_in_notice = !flag_at(title.fields, "notice_over") && run_.now() < notice_end;
+  Result<void> issue_certificate(const auto& title) {
+    const std::string oid = title->registrar();
+    const std::string holders =
+        (title.id == asset_.id ? asset_->applicant() : product_->maker()) + "=1000000";
+    const ledger::Seconds notice_end = title->notice_ends_s();
+    const bool is_in_notice = !title->notice_over() && run_.now() < notice_end;
     Party* registrar = run_.party(oid);
     if (is_in_notice || registrar == nullptr) {
       const std::string text =
@@ -433,7 +437,7 @@ class Selling {
               run_.described({holder})));
     }
     const boost::json::object first{
-        {"version", 1}, {"product", product_.id}, {"currency", kSaleCurrency}, {"terms", split_.terms()}};
+        {"version", 1}, {"product", product_.id}, {"currency", currency_}, {"terms", split_.terms()}};
     const RecordInput record{kAgreementRecord, 1, {{"register", first}}, {"cdo", "officer"}};
     CIRCULA_TRY(agreement_,
                 run_.submit(seller_,
@@ -451,7 +455,7 @@ class Selling {
                                           {"price", arguments_.text("price")},
                                           {"tariff", arguments_.text("tariff")},
                                           {"description", arguments_.text("description", title_)},
-                                          {"modes", is_api() || arguments_.has("tariff") ? "api" : "file"},
+                                          {"modes", default_in("/modes")},
                                           {"contact-url", arguments_.text("contact-url")}});
     if (const auto purposes = arguments_.list("purposes"); !purposes.empty()) {
       listing.set("purposes", purposes);
@@ -470,6 +474,7 @@ class Selling {
   const Arguments& arguments_;
   Party& seller_;
   std::string title_, exchange_;
+  std::string currency_ = contract_default<std::string>("/currency");
   bool is_url_ = false;
   std::string store_;  // empty unless the product is delivered as the given file
   bool needs_publication_ = false;
@@ -478,7 +483,8 @@ class Selling {
   std::int64_t price_minor_ = 0;
   ledger::proto::Tariff tariff_;
   boost::json::object tariff_report_;
-  LedgerObject asset_, product_;
+  LedgerObject<proto::AssetState> asset_;
+  LedgerObject<proto::ProductState> product_;
   std::string agreement_, listing_;
   std::string example_purpose_ = "research";
 };

@@ -1,17 +1,50 @@
 #!/usr/bin/env python3
 """`circula sell` and `circula buy` as in production: with waiting periods, and each organisation in its own home."""
+import contextlib
 import json
+import re
+import ssl
 import tempfile
+import threading
 import unittest
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-from one_node import circula, run
+from one_node import circula, connect, make_certificate, run
+
+
+class Relay(BaseHTTPRequestHandler):
+    """A reverse proxy that replaces a number in the node's responses to the targets that contain `route`."""
+
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+    node_port: int
+    route = field = replacement = ""
+
+    def do_GET(self) -> None:
+        with contextlib.closing(connect(self.node_port)) as node:
+            sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            node.request(self.command, self.path, sent or None, dict(self.headers))
+            response = node.getresponse()
+            body = response.read()
+        if self.route in self.path:
+            body = re.sub(rf'"{self.field}": ?"\d+"'.encode(), self.replacement.encode(), body)
+        self.send_response_only(response.status)
+        for name, value in response.getheaders():
+            if name.lower() not in ("content-length", "connection"):
+                self.send_header(name, value)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    do_POST = do_GET
 
 
 class SellAndBuy(unittest.TestCase):
     directory: Path
     oids: dict[str, str]
+    relay_url: str
 
     @classmethod
     def setUpClass(cls) -> None:
@@ -23,6 +56,19 @@ class SellAndBuy(unittest.TestCase):
         cls.addClassCleanup(run, "down", *net)
         run("up", *net, "--voters", 1, "--learners", 0, "--profile", "production", *clock, "--home", cls.directory)
         cls.oids = json.loads((cls.directory / "net/homes/provider/aliases.json").read_text())
+
+        relay = cls.enterClassContext(ThreadingHTTPServer(("127.0.0.1", 0), Relay))
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(*make_certificate(cls.directory, "relay", "localhost"))
+        relay.socket = tls.wrap_socket(relay.socket, server_side=True)
+        threading.Thread(target=relay.serve_forever).start()
+        cls.addClassCleanup(relay.shutdown)
+        cls.relay_url = f"https://localhost:{relay.server_port}"
+        run("down", *net)
+        with open(cls.directory / "net/1/node.toml", "a") as config:
+            config.write(f'\n[http]\norigin = "{cls.relay_url}"\n')
+        run("up", *net, "--home", cls.directory)
+        Relay.node_port = json.loads((cls.directory / "net/cluster.json").read_text())["nodes"][0]["http_port"]
 
     def text(self, who: str, *words: object, expected: int = 0, **variables: str) -> str:
         return run(*words, "--home", self.directory / "net/homes" / who, expected=expected, **variables)
@@ -57,6 +103,13 @@ class SellAndBuy(unittest.TestCase):
         self.assertEqual(self.call(who, *words)["submitted"], [])
         return result, awaited
 
+    def requires_amount(self, route: str, field: str, who: str, *words: object) -> None:
+        for replacement in f'"{field}":"1,000.00"', '"renamed":"100000"':
+            Relay.route, Relay.field, Relay.replacement = route, field, replacement
+            options = "--url", self.relay_url, "--yes", "--json"
+            refused = self.text(who, *words, *options, expected=6, SSL_CERT_FILE=str(self.directory / "relay.pem"))
+            self.assertRegex(json.loads(refused)["detail"], rf"malformed \S*{field}")
+
     def test_a_file_is_sold_and_its_income_shared(self) -> None:
         data = self.file("buses.csv", "route,stop\n12,Harbour\n")
         sell = "sell", data, "--title", "Buses", "--price", 1000, "--share", "@vendor-b=30%", "--commission", "2%"
@@ -74,7 +127,15 @@ class SellAndBuy(unittest.TestCase):
         self.assertIn("other data", self.refusal("provider", "sell", self.file("new.csv", "new"), *sell[2:]))
 
         buy = "buy", "Buses", "--purpose", "research"
+        self.requires_amount("kind=listing", "price_minor", "provider", *sell)
+        self.requires_amount("subjects/listing/", "price_minor", "buyer", *buy)
+        place = "submit", "order", "place", sale["listing"], "--through", "2030-01-01"
+        self.requires_amount("subjects/listing/", "price_minor", "buyer", *place)
         purchase, awaited = self.complete("buyer", *buy)
+        self.requires_amount("kind=order", "total_minor", "buyer", *buy)
+        self.requires_amount("subjects/contract/", "amount_minor", "buyer", *buy)
+        hold = "submit", "hold", "place", purchase["contract"], "--through", "2030-01-01"
+        self.requires_amount("subjects/contract/", "amount_minor", "buyer", *hold)
         self.assertEqual(awaited, ["accept_order provider", "sign_draft exchange-a provider", "deposit bank"])
         contract = purchase["contract"]
         terms = self.call("buyer", "show", "lc" + contract[2:])["fields"]["terms"]
@@ -93,6 +154,7 @@ class SellAndBuy(unittest.TestCase):
         self.assertIn("294.00 CNY", self.text("vendor-b", "statement", "--income", "--recompute"))
         self.assertIn("This deal is complete", self.text("buyer", *buy))
 
+        self.requires_amount("subjects/account/", "balance_minor", "buyer", *buy, "--again")
         order = self.call("buyer", *buy, "--again")["order"]
         self.assertNotEqual(order, purchase["order"])
         self.call("provider", "submit", "order", "reject", order, "--reason", "sold out")

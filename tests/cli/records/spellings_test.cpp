@@ -57,7 +57,8 @@ class Spellings : public ::testing::Test {
   Spellings() {
     ledger::test::write_text(home_ / "settings.json", R"({"oid": ")" + test_oid(1) + R"("})");
     const auto report = [this](const node::Request&, const node::Respond& respond) {
-      const std::string fields = R"({"currencies": [{"code": "XTS", "decimals": 2}], "currency": ")";
+      const std::string fields = R"({"currencies": [{"code": "XTS", "decimals": 2}],
+          "price_minor": "0", "total_minor": "0", "amount_minor": "0", "currency": ")";
       respond(node::Response::json(200, R"({"fields": )" + fields + currency_ + R"("}})"));
     };
     const node::Route subjects{node::Method::get, "/v1/subjects/{key*}", node::Visibility::public_, "",

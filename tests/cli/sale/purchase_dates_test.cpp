@@ -3,8 +3,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "cli/records/contract_defaults.h"
 #include "cli/sale/party.h"
 #include "client/text/end_text.h"
+#include "ledger/revenue/revenue_agreement.h"
+#include "ledger/trade/contract_terms.h"
+#include "ledger/trade/hold.h"
 
 namespace circula::cli {
 namespace {
@@ -50,6 +54,12 @@ TEST(PurchaseDates, a_hold_lasts_five_days_beyond_the_acceptance_period) {
   EXPECT_EQ(last_day("2026-04-02", "2026-03-02"), "2026-04-13");
   EXPECT_EQ(last_day("2026-03-31T23:59:59+08:00", "2026-03-02"), "2026-04-12");
   EXPECT_EQ(last_day("2026-04-02", "2026-06-01"), "2026-06-13");  // overdue
+}
+
+TEST(ContractDefaults, GiveTheWebUiTheLimitsOfTheLedger) {
+  EXPECT_EQ(contract_default<int>("/ledger/hold_margin_days"), ledger::kHoldSlackDays);
+  EXPECT_EQ(contract_default<int>("/ledger/milestones_max"), ledger::kMilestonesMax);
+  EXPECT_EQ(contract_default("/ledger/payees_max"), ledger::kAgreementSplitPayeesMax);
 }
 
 }  // namespace
