@@ -103,6 +103,8 @@ describePages("selling", (pages) => {
     await shows(page, "the shares total 100%");
     expect(await barriers(page)).toEqual([]);
     await addPayee(page, vendor, 30);
+    expect(await page.getByLabel("Exchange fee").inputValue()).toBe("0");
+    await page.getByLabel("Exchange fee").fill("2");
     await previewSixThousand(page);
   });
 

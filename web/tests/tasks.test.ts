@@ -87,7 +87,15 @@ test("a contract's defaults follow the order, the product and the listing", () =
   const next = task("sign_contract", []);
   const defaults = (day: string, quantity: number, extras: Pick<Item, "ordered" | "details">) => {
     const order = toTask(
-      { ...subject("order/or-1", { quantity, currency: "CNY", total_minor: "100" }), tasks: [next] },
+      {
+        ...subject("order/or-1", {
+          quantity,
+          currency: "CNY",
+          total_minor: "100",
+          open_until_s: seconds("2027-04-01T00:00:00"),
+        }),
+        tasks: [next],
+      },
       next,
       reader,
     );
@@ -97,7 +105,7 @@ test("a contract's defaults follow the order, the product and the listing", () =
   expect(defaults("2026-12-01", 2, { ordered })).toMatchObject({
     "sign.licence.to_s": "2027-01-31",
     "sign.licence.modes": ["api"],
-    "sign.licence.acts": ["view", "query", "process", "derive"],
+    "sign.licence.acts": ["view", "query", "download", "process"],
   });
   expect(defaults("2026-01-31", 1, { ordered })).toMatchObject({
     "sign.licence.to_s": "2026-02-28",
@@ -105,9 +113,9 @@ test("a contract's defaults follow the order, the product and the listing", () =
   });
   expect(defaults("2026-05-10", 2, { ordered: { kind: "api" }, details: { modes: ["file"] } })).toMatchObject(
     {
-      "sign.licence.to_s": "2027-05-09",
+      "sign.licence.to_s": "2027-05-10",
       "sign.licence.modes": ["file"],
-      "sign.licence.acts": ["view", "download", "process", "derive"],
+      "sign.licence.acts": ["view", "query", "download", "process"],
     },
   );
 });

@@ -99,6 +99,7 @@ export async function listProduct(
 /** The fields that a listing has under all rules versions. */
 export async function fillOffer(page: Page, price: string): Promise<void> {
   await page.getByLabel(/^(Price per .+|单价 .+)$/).fill(price);
+  for (const fee of await page.getByLabel(/^(Exchange fee|交易服务费率)$/).all()) await fee.fill("2");
   await page.getByLabel(/^(Permitted purposes|允许用途) 1$/).selectOption("traffic-planning");
   await page.getByLabel(/^(Terms of sale|销售条款文件)$/).setInputFiles(textFile("terms.txt", "Terms"));
 }

@@ -1,5 +1,7 @@
 // Tariffs, budgets and monthly milestones. The auxiliary flag `metered` selects their inputs.
+
 import type { JsonObject, Shape } from "circula";
+import standard from "../../../../definitions/contract_defaults.json";
 import { words } from "../../ledger/metering/words.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { isoDay, isoMoment } from "../../time.ts";
@@ -21,7 +23,7 @@ export const tariffInputs = (): Inputs => ({
   metered: { kind: "flag", caption: words().chargePerCall, ...prominent },
   "offer.price_minor": whenMetered("list", false),
   "tariff.tiers": whenMetered("list"),
-  "tariff.tolerance_ppm": { ...whenMetered("list"), default: "1" },
+  "tariff.tolerance_ppm": { ...whenMetered("list"), default: String(standard.tolerance_ppm / 10_000) },
 });
 
 export const budgetInputs = (): Inputs => ({
@@ -52,13 +54,14 @@ export const monthlyInputs = (): Inputs => ({
     caption: words().months,
     hint: words().monthsHint,
     required: true,
-    range: [1, 32],
+    range: [1, standard.ledger.milestones_max],
   },
 });
 
 export async function monthlyDefaults(): Promise<object> {
   const nowMs = await ledgerTime(new AbortController().signal);
-  return { metered: true, first_month: isoDay(nowMs).slice(0, 7), months: 1, licence: { modes: ["api"] } };
+  const licence = { modes: [standard.modes.tariff] };
+  return { metered: true, first_month: isoDay(nowMs).slice(0, 7), months: 1, licence };
 }
 
 /** The exclusive end of the `count` months from the one in which `iso` lies, at UTC+8. */

@@ -1,5 +1,6 @@
 import { ledgerTerms, objectText, type Shape } from "circula";
 import { useState } from "preact/hooks";
+import standard from "../../../../definitions/contract_defaults.json";
 import { readAddress, to } from "../../address.ts";
 import { count, money, titleWithUnit } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
@@ -14,6 +15,7 @@ import { useHasPortal } from "../../documents/with_portal.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { usePrincipal } from "../../forms/use_principal.tsx";
 import { unitName } from "../../ledger/deal/quantity.ts";
+import { endOfDayAfter } from "../../ledger/deal/schedule.ts";
 import { maxQuantity, priceOf } from "../../ledger/listing_price.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { callsWithin } from "../../ledger/metering/tariff.ts";
@@ -48,7 +50,10 @@ function pricingFor(page: ProductPage, purpose: string): Pick<ProductPage, "offe
 export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string }) {
   const { id, product } = page;
   const { query } = readAddress(location.hash);
-  const [typed, setTyped] = useState({ quantity: query.get("quantity") ?? "1", days: "30" });
+  const [typed, setTyped] = useState({
+    quantity: query.get("quantity") ?? "1",
+    days: String(standard.order_days),
+  });
   const [purpose, setPurpose] = useState(page.purposes[0] ?? "");
   const { offer, tariff } = pricingFor(page, purpose);
   const [budget, setBudget] = useState("");
@@ -68,7 +73,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
     setShowsErrors(true);
     const days = wholeNumber(typed.days, maxDays);
     if (!quantity || !days || lacksBudget) return;
-    const open_until_s = String(Math.floor(page.nowMs / 1000) + days * 86_400);
+    const open_until_s = String(endOfDayAfter(page.nowMs, days));
     setPlace({
       listing: id,
       price_version: offer.price_version,

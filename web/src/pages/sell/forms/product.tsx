@@ -1,5 +1,7 @@
 // The parts that register the product and choose its assessor.
+
 import type { Shape } from "circula";
+import standard from "../../../../../definitions/contract_defaults.json";
 import { Banner } from "../../../components/Banner.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { customInput } from "../../../forms/inputs.ts";
@@ -72,6 +74,7 @@ export function productPart(context: Context): Part {
     ...(!data && { chosen: sources.filter(({ id }) => id === progress?.title.id).map(({ id }) => id) }),
     [path("title")]: data?.["description.title"] ?? chosen[0]?.name,
     [path("kind")]: api_address ? "api" : "dataset",
+    [path("unit")]: standard.units[api_address ? "api" : "file"],
     [path("personal_information")]: level ?? chosen[0]?.fields.description?.personal_information,
     text: hasPortal && chosen.length < 2 ? say.unprocessed : "",
   };

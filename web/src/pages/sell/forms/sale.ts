@@ -1,6 +1,7 @@
 // The ledger state on which a revenue split and a listing depend.
 
 import type { Shape } from "circula";
+import standard from "../../../../../definitions/contract_defaults.json";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
 import { isProduct, loadTitles } from "../../../ledger/holdings.ts";
@@ -30,7 +31,7 @@ export async function loadSale(
       : undefined,
   ]);
   const holders = title ? (right?.holders ?? []) : [{ oid, ppm: 1_000_000 }];
-  const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? "CNY";
+  const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? standard.currency;
   const exchanges = await exchangesFor(currency, signal);
   const preferred = [...(current?.terms?.steps ?? []).map(({ percent }) => percent?.payee), home];
   const exchange = preferred.find((code) => exchanges.some(([id]) => id === code)) ?? exchanges[0]?.[0];

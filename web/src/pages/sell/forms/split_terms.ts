@@ -1,5 +1,7 @@
 // Converts between the values of the split form and the terms of a revenue agreement.
+
 import { isOrganisationCode, type Shape } from "circula";
+import standard from "../../../../../definitions/contract_defaults.json";
 import { share } from "../../../amount.ts";
 import type { Errors, Value, Values } from "../../../forms/model.ts";
 import { isGroup, textOf } from "../../../forms/values.ts";
@@ -8,8 +10,7 @@ import { readPercent, wholePpm } from "../../../numbers.ts";
 import type { Sale } from "./sale.ts";
 import { words } from "./words.ts";
 
-const payeesMax = 16;
-const defaultFeePpm = 20_000;
+const payeesMax = standard.ledger.payees_max;
 
 const percent = (ppm = 0) => String(ppm / 10_000);
 /** NaN for invalid text, which the form reports by itself. */
@@ -34,7 +35,7 @@ export function splitValues(
     ...Object.fromEntries(rates),
     ...(hasFee && {
       exchange: fee?.payee ?? sale.exchange,
-      fee: percent(earlier ? fee?.rate_ppm : defaultFeePpm),
+      fee: percent(earlier ? fee?.rate_ppm : standard.commission_ppm),
     }),
     payees: payees.map(({ party, share_ppm }) => ({ party, share: percent(share_ppm) })),
   };
@@ -71,5 +72,5 @@ export function readSplit(
     ...(items.length > 0 ? [{ royalty: { base: "gross" as const, items } }] : []),
     { split: { payees } },
   ];
-  return { terms: { rounding: "largest_remainder", steps }, errors: {} };
+  return { terms: { rounding: standard.rounding as Shape<"Rounding">, steps }, errors: {} };
 }

@@ -1,7 +1,7 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
 
-import { plainAmount, requiredAmount, type Shape } from "circula";
-import type { Values } from "../../../forms/model.ts";
+import { plainAmount, requiredAmount } from "circula";
+import standard from "../../../../../definitions/contract_defaults.json";
 import { holdExpiry } from "../../../ledger/deal/schedule.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
 import { clearingResponders } from "./clearing_responses.ts";
@@ -20,27 +20,9 @@ function lastDayAfter(months: number, nowMs: number): string {
   return isoDay(Math.min(Date.UTC(year, month, today.getUTCDate() - 1), Date.UTC(year, month + 1, 0)));
 }
 
-const modeByKind: Partial<Record<Shape<"ProductKind">, Shape<"DeliveryMode">>> = {
-  api: "api",
-  service: "api",
-  report: "report",
-  privacy_compute: "mpc",
-};
-
-const isDownload = (mode: Shape<"DeliveryMode">) => mode === "file" || mode === "report";
-
-/** Uses the listing's delivery methods, or else the usual one for the product, and the acts that they require. */
-function licenceDefaults({ details, ordered, isMetered }: Item): Values {
-  const offered = isMetered ? (["api"] as const) : details?.modes;
-  const modes = offered?.length ? offered : [modeByKind[ordered?.kind ?? "dataset"] ?? "file"];
-  const acts = [
-    modes.some((mode) => isDownload(mode) || mode === "api") && "view",
-    !modes.every(isDownload) && "query",
-    modes.some(isDownload) && "download",
-    "process",
-    "derive",
-  ];
-  return { "sign.licence.modes": modes, "sign.licence.acts": acts.filter(Boolean) };
+function offeredModes({ details, ordered, isMetered }: Item): readonly string[] {
+  if (isMetered) return [standard.modes.tariff];
+  return details?.modes?.length ? details.modes : [standard.modes[ordered?.kind === "api" ? "api" : "file"]];
 }
 
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
@@ -54,18 +36,26 @@ const releasePledge: Responder = ({ id }) => [
 function contractTerms(item: Item, name: "sign" | "acceptAndSign"): TaskResponse {
   const order = stateOf(item, "order");
   const months = item.ordered?.unit === "month" ? order?.quantity : undefined;
+  // The dates follow from the order's last day, but a buyer cannot extend them by keeping its order open for longer.
+  const lastMs = Math.min(
+    Number(order?.open_until_s ?? Infinity) * 1000 - 1,
+    item.nowMs + standard.order_days * dayMs,
+  );
   // Delivery must be due before the licence ends, even if that is after one month.
-  const deliveryDays = months ? 7 : 30;
+  const due_s = isoDay(months ? item.nowMs + 7 * dayMs : lastMs);
   const paths = (...names: string[]) => names.map((name) => `sign.${name}`);
   return {
     name,
     kind: "contract sign",
     fixed: { "sign.order": item.id },
     initial: {
-      "sign.milestones": [{ amount_minor: amount(item), due_s: isoDay(item.nowMs + deliveryDays * dayMs) }],
-      "sign.acceptance_days": "5",
-      ...licenceDefaults(item),
-      "sign.licence.to_s": lastDayAfter(months ?? 12, item.nowMs),
+      "sign.milestones": [{ amount_minor: amount(item), due_s }],
+      "sign.acceptance_days": String(standard.acceptance_days),
+      "sign.licence.acts": standard.acts,
+      "sign.licence.modes": offeredModes(item),
+      "sign.licence.to_s": months
+        ? lastDayAfter(months, item.nowMs)
+        : isoDay(lastMs + (standard.licence_days - standard.order_days) * dayMs),
     },
     each: paths(
       "text",
@@ -165,7 +155,7 @@ const issue: Responder = (item) => {
     name: "issue",
     kind: isVersion1 ? "certify issue" : "TitleDecision.issue",
     fixed: { [path("subject")]: item.id },
-    initial: { [path("valid_to_s")]: lastDayAfter(36, item.nowMs) },
+    initial: { [path("valid_to_s")]: isoDay(item.nowMs + standard.certificate_days * dayMs) },
     shared: [path("valid_to_s")],
     each: isJoint ? rights.map(path) : [],
     more: [
