@@ -57,8 +57,7 @@ export const words = inBothLanguages(
     assessorHint: "Receives your request when you apply for the product, and agrees its fee with you.",
 
     fee: "Exchange fee",
-    feeHint:
-      "Ask the exchange for its fee; it must also sign these terms. 2% is only a suggestion, and 0 means no fee.",
+    feeHint: "Ask the exchange for its fee; it must also sign these terms. Enter 0 for no fee.",
     royalty: (source: string) => `Royalty for ${source}`,
     royaltyHint: (rate: string) => `The licence requires at least ${rate} of the price.`,
     deductionsTooHigh: (total: string) =>
@@ -162,7 +161,7 @@ export const words = inBothLanguages(
     assessorHint: "申请登记产品时自动向其发送评估申请，费用由双方商定。",
 
     fee: "交易服务费率",
-    feeHint: "请向交易机构确认费率，条款须经其签署。2% 仅为参考值，不收费请填 0。",
+    feeHint: "请向交易机构确认费率，条款须经其签署。不收费请填 0。",
     royalty: (source) => `许可使用费：${source}`,
     royaltyHint: (rate) => `许可要求不低于价格的 ${rate}。`,
     deductionsTooHigh: (total) => `交易服务费与许可使用费合计 ${total}，请调整至 100% 以内。`,

@@ -22,7 +22,10 @@ function lastDayAfter(months: number, nowMs: number): string {
 
 function offeredModes({ details, ordered, isMetered }: Item): readonly string[] {
   if (isMetered) return [standard.modes.tariff];
-  return details?.modes?.length ? details.modes : [standard.modes[ordered?.kind === "api" ? "api" : "file"]];
+  if (details?.modes?.length) return details.modes;
+  // A file would hand over the data that such a product keeps hidden, so the seller must choose.
+  if (ordered?.kind === "privacy_compute") return [];
+  return [standard.modes[ordered?.kind === "api" ? "api" : "file"]];
 }
 
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });

@@ -36,7 +36,7 @@ export const words = inBothLanguages(
 
     hints: {
       orderedTerm: "The default covers the months ordered, counted from today.",
-      defaultTerm: "The order specifies no term. The default is 12 months from today.",
+      defaultTerm: "The order specifies no term. The default is about one year.",
       score: "Rate the delivery from 0 to 100%. The score is recorded, but does not affect the payment.",
       purposes: "The buyer named no purpose. Ask the buyer, and select at least one.",
       forum: "The organisation that the parties agree to turn to in a dispute.",
@@ -189,7 +189,7 @@ export const words = inBothLanguages(
 
     hints: {
       orderedTerm: "默认按订购月数自今日起算。",
-      defaultTerm: "订单未约定期限，默认自今日起 12 个月。",
+      defaultTerm: "订单未约定期限，默认约一年。",
       score: "请按 0 至 100% 为本次交付评分。评分仅作记录，不影响付款。",
       purposes: "买方未指定用途。请与买方确认后至少选择一项。",
       forum: "双方约定在发生争议时提请裁决的机构。",
