@@ -1,6 +1,7 @@
 import { defineConfig } from "vite";
 import { firstLoad } from "./first_load.ts";
 import { sdkAlias } from "./sdk_alias.ts";
+import { designPage } from "./tests/design_page.ts";
 
 // While you work on the pages, a node answers: CIRCULA_NODE=http://127.0.0.1:8401 npm run dev -w web
 const { CIRCULA_NODE: node = "http://127.0.0.1:8401" } = process.env;
@@ -38,7 +39,7 @@ export default defineConfig({
       },
     },
   },
-  plugins: [firstLoad({ mostBytes: 150_000, without: "sm-crypto-v2" })],
+  plugins: [firstLoad({ mostBytes: 150_000, without: "sm-crypto-v2" }), { ...designPage, apply: "serve" }],
   server: {
     host: "127.0.0.1",
     proxy: { "^/(v1|errors|tile|checkpoint|readyz|livez)": fromTheNode },

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "vite";
 import type { TestProject } from "vitest/node";
+import { designPage } from "./design_page.ts";
 
 declare module "vitest" {
   export interface ProvidedContext {
@@ -22,7 +23,7 @@ export default async function buildPages({ provide }: TestProject): Promise<() =
   const folder = await mkdtemp(join(tmpdir(), "circula-pages-"));
   const root = join(import.meta.dirname, "..");
   const pages = join(folder, "pages");
-  await build({ root, logLevel: "error", build: { outDir: pages } });
+  await build({ root, plugins: [designPage], logLevel: "error", build: { outDir: pages } });
   for (const config of ["app.config.ts", "verifier.config.ts"])
     await build({ configFile: join(root, config), logLevel: "error", build: { outDir: folder } });
   provide("pages", pages);

@@ -21,7 +21,6 @@ export const pages: Readonly<Record<string, Page>> = {
   cycle: () => import("../pages/clearing/Cycle.tsx"),
   deal: () => import("../pages/deal/Deal.tsx"),
   deposits: () => import("../pages/deposits/Deposits.tsx"),
-  design: () => import("../pages/design/Design.tsx"),
   disputes: () => import("../pages/disputes/Disputes.tsx"),
   draft: () => import("../pages/inbox/DraftFile.tsx"),
   entry: () => import("../pages/sharing/Entry.tsx"),

@@ -117,7 +117,7 @@ export function crawl(locale: keyof typeof variants): void {
         const loaded = watchLoading(page);
         // The menu expands only the current section, whose first page an earlier role may have visited.
         const menu = menuOf(who).flatMap(({ links }) => links.map((link) => `#/${link}`));
-        const queue = ["#/", ...menu, `#/find/${search}`, "#/design"];
+        const queue = ["#/", ...menu, `#/find/${search}`];
         for (const address of queue) {
           const type = pageType(member, address);
           if (visited.has(type)) continue;
