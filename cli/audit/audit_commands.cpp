@@ -12,7 +12,6 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/checkpoint.h"
-#include "crypto/encoding.h"
 #include "crypto/note.h"
 #include "crypto/try.h"
 #include "ledger/audit/audit_directory.h"

@@ -11,7 +11,6 @@
 #include "cli/shell/time_option.h"
 #include "cli/submit/quiet_submission.h"
 #include "client/files/local_file.h"
-#include "client/home/key_store.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"

@@ -13,7 +13,6 @@
 #include "crypto/key_file.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
-#include "ledger/storage/durable_file.h"
 #include "node/peers/host_port.h"
 
 namespace circula::cli {

@@ -13,7 +13,6 @@
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
 #include "client/files/local_file.h"
-#include "client/home/key_store.h"
 #include "client/nodes/node_client.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/object_id.h"
 
@@ -263,10 +264,9 @@ ledger::Result<std::optional<StatementSheet>> sheet_of(const ledger::Bundle& bun
   if (facts.before) rows.push_back({facts.before->seq, facts.before->log_index, 0, facts.before->effect});
   for (const ledger::HistoryRow& row : facts.answer)
     rows.push_back({row.seq, row.log_index, inside_ms, row.effect});
-  auto sheet = make_sheet(bundle.subject, rows, period);
-  if (!sheet) return sheet.error();
-  for (SheetLine& line : sheet->lines) line.posted_ms = 0;
-  return std::optional(std::move(*sheet));
+  CIRCULA_TRY(auto sheet, make_sheet(bundle.subject, rows, period));
+  for (SheetLine& line : sheet.lines) line.posted_ms = 0;
+  return std::optional(std::move(sheet));
 }
 
 ledger::Period quarter_of(const std::string& year, unsigned quarter) {

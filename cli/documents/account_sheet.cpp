@@ -4,6 +4,7 @@
 #include "cli/documents/sheet.h"
 #include "client/text/amount.h"
 #include "client/text/document_text.h"
+#include "crypto/try.h"
 #include "ledger/proof/statement.h"
 
 namespace circula::cli {
@@ -42,14 +43,13 @@ std::string cause_name(const AccountKey& account, proto::MoneyCause cause, const
 Result<json::object> account_values(const ledger::BundleVerdict& verdict, const Beside& beside) {
   const ledger::SubjectKey& subject = verdict.bundle->subject;
   const KnownNames& names = beside.details.names;
-  const auto statement =
-      ledger::make_account_statement(statement_rows(*verdict.facts), kInPeriod, kInPeriod + 1);
-  if (!statement) return statement.error();
+  CIRCULA_TRY(const auto statement,
+              ledger::make_account_statement(statement_rows(*verdict.facts), kInPeriod, kInPeriod + 1));
   const AccountKey account = account_in(subject).value();
   const std::string currency = currency_in(subject);
-  std::int64_t in_minor = 0, out_minor = 0, balance_minor = statement->opening_minor;
+  std::int64_t in_minor = 0, out_minor = 0, balance_minor = statement.opening_minor;
   json::array lines;
-  for (const auto& entry : statement->entries) {
+  for (const auto& entry : statement.entries) {
     for (const proto::PostingLine& line : entry.booked.lines()) {
       (line.amount_minor() < 0 ? out_minor : in_minor) += line.amount_minor();
       balance_minor += line.amount_minor();
@@ -73,10 +73,10 @@ Result<json::object> account_values(const ledger::BundleVerdict& verdict, const 
                       {"exchange", named(account.exchange, names)},
                       {"account", word(beside.language, "accounts", account.kind)},
                       {"currency", currency},
-                      {"opening", amount_text(statement->opening_minor, currency)},
+                      {"opening", amount_text(statement.opening_minor, currency)},
                       {"in", amount_text(in_minor, currency)},
                       {"out", amount_text(out_minor, currency)},
-                      {"closing", amount_text(statement->closing_minor, currency)},
+                      {"closing", amount_text(statement.closing_minor, currency)},
                       {"open", !verdict.facts->settled},
                       {"count", std::to_string(lines.size())},
                       {"has_lines", !lines.empty()},

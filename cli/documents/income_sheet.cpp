@@ -6,6 +6,7 @@
 #include "cli/documents/sheet.h"
 #include "client/text/amount.h"
 #include "client/text/document_text.h"
+#include "crypto/try.h"
 #include "ledger/format/json_field.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/calendar.h"
@@ -75,15 +76,14 @@ json::object line_values(const ledger::StatementEntry<proto::IncomeBooked>& entr
 Result<json::object> income_values(const ledger::BundleVerdict& verdict, const Beside& beside) {
   const ledger::Bundle& bundle = *verdict.bundle;
   const KnownNames& names = beside.details.names;
-  const auto statement =
-      ledger::make_income_statement(statement_rows(*verdict.facts), kInPeriod, kInPeriod + 1);
-  if (!statement) return statement.error();
+  CIRCULA_TRY(const auto statement,
+              ledger::make_income_statement(statement_rows(*verdict.facts), kInPeriod, kInPeriod + 1));
   const std::string currency = currency_in(bundle.subject);
   const std::string owner = bundle.subject.substr(7, bundle.subject.rfind('/') - 7);
-  const std::int64_t total_minor = statement->closing_minor - statement->opening_minor;
+  const std::int64_t total_minor = statement.closing_minor - statement.opening_minor;
   Places places;
   json::array lines;
-  for (const auto& entry : statement->entries) {
+  for (const auto& entry : statement.entries) {
     for (const proto::IncomeLine& line : entry.booked.lines()) {
       places.add(entry.booked, line);
       lines.push_back(line_values(entry, line, currency, names, beside.language));
@@ -93,8 +93,8 @@ Result<json::object> income_values(const ledger::BundleVerdict& verdict, const B
                       {"currency", currency},
                       {"total", amount_text(total_minor, currency)},
                       {"sum", figure(total_minor, currency)},
-                      {"opening", amount_text(statement->opening_minor, currency)},
-                      {"closing", amount_text(statement->closing_minor, currency)},
+                      {"opening", amount_text(statement.opening_minor, currency)},
+                      {"closing", amount_text(statement.closing_minor, currency)},
                       {"open", !verdict.facts->settled},
                       {"count", std::to_string(lines.size())},
                       {"places", places.values(beside.language, currency)},

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/text/end_text.h"
+#include "crypto/try.h"
 #include "ledger/assets/rights.pb.h"
 
 namespace circula::cli {
@@ -39,10 +40,9 @@ ledger::Result<ProvenHolders> proven_holders(const ledger::BundleVerdict& verdic
   const ledger::BundleFacts& facts = *verdict.facts;
   ProvenHolders proven;
   if (!bundle.leaves.empty() && bundle.leaves.front().seq == 0 && !facts.before) {
-    auto changes = ledger::chain_of_title(facts.answer);
-    if (!changes) return changes.error();
-    proven.holders = changes->empty() ? ledger::HolderShares() : changes->back().after;
-    proven.changes = std::move(*changes);
+    CIRCULA_TRY(auto changes, ledger::chain_of_title(facts.answer));
+    proven.holders = changes.empty() ? ledger::HolderShares() : changes.back().after;
+    proven.changes = std::move(changes);
   } else if (!facts.after) {
     // Nothing changed between the cutoff and the bundle's block.
     ledger::proto::RightState state;

@@ -8,7 +8,6 @@
 #include "client/proofs/proven_answer.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
-#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
 

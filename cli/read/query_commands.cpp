@@ -21,7 +21,6 @@
 #include "cli/shell/time_option.h"
 #include "cli/summaries/state_notes.h"
 #include "cli/summaries/telling.h"
-#include "client/files/local_file.h"
 #include "client/nodes/names.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_voters.h"

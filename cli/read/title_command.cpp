@@ -13,9 +13,7 @@
 #include "cli/read/title_restriction.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
-#include "cli/shell/time_option.h"
 #include "client/nodes/chain_feature.h"
-#include "client/nodes/subject_path.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
@@ -26,7 +24,6 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/assets/title.pb.h"
-#include "ledger/message_view.h"
 
 namespace circula::cli {
 namespace {

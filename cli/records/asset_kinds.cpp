@@ -4,7 +4,6 @@
 
 #include "cli/records/asset_description.h"
 #include "cli/records/record_kind.h"
-#include "cli/shell/shell.h"
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
 #include "client/nodes/subjects.h"

@@ -9,7 +9,6 @@
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
-#include "cli/shell/shell.h"
 #include "client/nodes/chain_feature.h"
 #include "client/nodes/subjects.h"
 #include "client/text/document_text.h"

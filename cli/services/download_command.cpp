@@ -21,7 +21,6 @@
 #include "ledger/format/canonical.h"
 #include "ledger/storage/durable_file.h"
 #include "ledger/trade/milestone.h"
-#include "services/connector/address.h"
 
 namespace circula::cli {
 namespace connector {

@@ -5,6 +5,7 @@
 
 #include "cli/shell/shell.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "node/peers/host_port.h"
 
 namespace circula::cli {
@@ -34,12 +35,13 @@ Result<std::string> typed_address(Shell& shell, const Arguments& arguments, std:
   boost::asio::io_context io;
   (void)boost::asio::ip::tcp::resolver(io).resolve(address->host, "", failed);
   if (!failed) return address->text();
-  auto agreed = shell.terminal().confirm_typed(
-      tr("{} The host name {} does not resolve on this machine. Other nodes must be able to resolve it.",
-         shell.terminal().attention(), address->host),
-      tr("Use it anyway?"));
-  if (!agreed) return agreed.error();
-  if (!*agreed) return error(Code::E_USAGE, "the host name does not resolve, so nothing was created", name);
+  CIRCULA_TRY(
+      auto agreed,
+      shell.terminal().confirm_typed(
+          tr("{} The host name {} does not resolve on this machine. Other nodes must be able to resolve it.",
+             shell.terminal().attention(), address->host),
+          tr("Use it anyway?")));
+  if (!agreed) return error(Code::E_USAGE, "the host name does not resolve, so nothing was created", name);
   return address->text();
 }
 

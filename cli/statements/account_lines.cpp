@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/json_field.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/object_id.h"
@@ -35,10 +36,9 @@ std::string counter_text(const std::string& key) {
 
 Result<boost::json::array> account_lines(std::span<const ledger::StatementRow> rows,
                                          const StatementSheet& sheet) {
-  auto made = ledger::make_account_statement(rows, 0, std::numeric_limits<std::uint64_t>::max());
-  if (!made) return made.error();
+  CIRCULA_TRY(auto made, ledger::make_account_statement(rows, 0, std::numeric_limits<std::uint64_t>::max()));
   boost::json::array lines;
-  for (const ledger::StatementEntry<proto::Posted>& entry : made->entries) {
+  for (const ledger::StatementEntry<proto::Posted>& entry : made.entries) {
     const auto* cause = proto::MoneyCause_descriptor()->FindValueByNumber(entry.booked.cause());
     for (const proto::PostingLine& line : entry.booked.lines()) {
       const SheetLine& told = sheet.lines[lines.size()];

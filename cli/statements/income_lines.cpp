@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "client/nodes/node_client.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/calendar.h"
@@ -44,10 +45,9 @@ void add_lines(const ledger::StatementEntry<ledger::proto::IncomeBooked>& entry,
 
 Result<boost::json::array> income_lines(std::span<const ledger::StatementRow> rows,
                                         const ledger::ObjectKindOf& kind_of) {
-  auto made = ledger::make_income_statement(rows, 0, std::numeric_limits<std::uint64_t>::max());
-  if (!made) return made.error();
+  CIRCULA_TRY(auto made, ledger::make_income_statement(rows, 0, std::numeric_limits<std::uint64_t>::max()));
   boost::json::array lines;
-  for (const auto& entry : made->entries) add_lines(entry, kind_of, lines);
+  for (const auto& entry : made.entries) add_lines(entry, kind_of, lines);
   return lines;
 }
 

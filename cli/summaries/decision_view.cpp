@@ -8,7 +8,6 @@
 #include "client/text/quoted_text.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/quorum.h"
-#include "ledger/values/organisation_code.h"
 
 namespace circula::cli {
 namespace {

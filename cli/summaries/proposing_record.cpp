@@ -95,10 +95,10 @@ Result<void> show_decisions(Shell& shell, NodeClient& client, const Home& home, 
     if (record.type() != kGovernType) continue;
     const bool is_proposal = proposes(record);
     const Answer answer = is_proposal ? Answer{{}, "Submit this proposal?"} : answer_of(record);
-    auto proposal = is_proposal ? Result<proto::Record>(record) : proposing_record(client, answer.decision);
-    if (!proposal) return proposal.error();
+    CIRCULA_TRY(auto proposal,
+                is_proposal ? Result<proto::Record>(record) : proposing_record(client, answer.decision));
     CIRCULA_TRY(auto agreed,
-                shell.terminal().confirm_typed(proposal_text(*proposal, home, shell.terminal().width()),
+                shell.terminal().confirm_typed(proposal_text(proposal, home, shell.terminal().width()),
                                                translated(answer.question)));
     if (!agreed) return declined("not signed");
   }

@@ -10,6 +10,7 @@
 #include "client/files/local_file.h"
 #include "crypto/note.h"
 #include "crypto/tlog_proof.h"
+#include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
 
 namespace circula::cli {
@@ -145,18 +146,17 @@ ledger::Result<GivenFile> read_given_file(const std::string& path) {
     auto why = read_text(path, kHeadBytes);
     return why ? error(Code::E_FILE, UserMessage("cannot read {}", path)) : why.error();
   }
-  auto row = recognise(path, text);
-  if (!row) return row.error();
+  CIRCULA_TRY(auto row, recognise(path, text));
   if (const std::string proof = path.substr(0, path.rfind('.')); path == details_path(proof))
     return other_file(path, UserMessage("the details file of {}", proof),
                       UserMessage("`circula verify {}` reads both", proof));
-  if (const auto bytes = file_bytes(path); bytes && *bytes > row->bytes_max) return too_large(path, *row);
+  if (const auto bytes = file_bytes(path); bytes && *bytes > row.bytes_max) return too_large(path, row);
   if (in) {
-    auto rest = read_stream(in, path, row->bytes_max);
-    if (!rest) return too_large(path, *row);
+    auto rest = read_stream(in, path, row.bytes_max);
+    if (!rest) return too_large(path, row);
     text += *rest;
   }
-  return GivenFile{row->kind, std::move(text)};
+  return GivenFile{row.kind, std::move(text)};
 }
 
 }  // namespace circula::cli

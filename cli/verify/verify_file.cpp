@@ -23,7 +23,6 @@
 #include "crypto/tlog_proof.h"
 #include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
-#include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
 #include "node/chain/evidence_file.h"
 #include "node/chain/voters_file.h"

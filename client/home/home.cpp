@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "client/files/local_file.h"
+#include "client/text/json_fields.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -14,11 +15,6 @@ using ledger::Result;
 
 constexpr std::string_view kContextsFile = "contexts.json";
 constexpr std::string_view kSettingsFile = "settings.json";
-
-std::string text_of(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* value = object.if_contains(key);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : std::string{};
-}
 
 std::string last_part(std::string_view path) {
   const auto slash = path.find_last_of('/');
@@ -65,7 +61,7 @@ Result<Contexts> read_contexts(const std::string& directory) {
     if (!item.is_object())
       return error(Code::E_FILE, UserMessage("{}: each context must be an object", path), "contexts");
     const auto& entry = item.get_object();
-    contexts.entries.push_back({text_of(entry, "cluster"), text_of(entry, "name"), text_of(entry, "home")});
+    contexts.entries.push_back({text_at(entry, "cluster"), text_at(entry, "name"), text_at(entry, "home")});
   }
   if (const auto* current = object->if_contains("current"); current != nullptr && current->is_int64()) {
     const auto at = static_cast<std::size_t>(current->get_int64());
@@ -124,7 +120,7 @@ Result<Home> open_home(const std::string& directory, std::string_view context) {
         std::pair("origin", &settings.origin), std::pair("clock", &settings.clock),
         std::pair("profile", &settings.profile), std::pair("policy", &settings.policy),
         std::pair("genesis", &settings.genesis)}) {
-    *field = text_of(*object, key);
+    *field = text_at(*object, key);
   }
   if (const auto* kinds = object->if_contains("kinds"); kinds != nullptr && kinds->is_array()) {
     for (const boost::json::value& kind : kinds->get_array()) {

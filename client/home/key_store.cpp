@@ -57,15 +57,14 @@ Result<void> make_keys_directory(const Home& home) {
 
 Result<StoredKey> read_public(const std::string& directory, const std::string& name) {
   const std::string path = directory + "/" + name;
-  auto text = read_text(path + ".pub", kPublicFileBytesMax);
-  if (!text) return text.error();
-  const auto space = text->find(' ');
-  auto key = crypto::fixed_from_hex<crypto::PublicKey>(text->substr(0, space), "public key");
+  CIRCULA_TRY(auto text, read_text(path + ".pub", kPublicFileBytesMax));
+  const auto space = text.find(' ');
+  auto key = crypto::fixed_from_hex<crypto::PublicKey>(text.substr(0, space), "public key");
   if (!key || space == std::string::npos) {
     return error(Code::E_KEY_FILE,
                  UserMessage("{}.pub must contain 64 hex digits, a space and the key's usage", path));
   }
-  std::string usage = text->substr(space + 1);
+  std::string usage = text.substr(space + 1);
   while (!usage.empty() && usage.back() == '\n') usage.pop_back();
   return StoredKey{name, usage, *key, key_path(path)};
 }
@@ -161,9 +160,8 @@ Result<ledger::proto::Member> make_node_keys(ClientContext& context, const std::
   place.directory = node_directory;
   ledger::proto::Member node;
   for (const std::string_view name : kNodeKeyNames) {
-    auto key = make_key_once(context, place, std::string(name), name, false);
-    if (!key) return key.error();
-    const std::string bytes(key->public_key().text());
+    CIRCULA_TRY(auto key, make_key_once(context, place, std::string(name), name, false));
+    const std::string bytes(key.public_key().text());
     if (name == "node") node.set_node_key(bytes);
     if (name == "cosign") node.set_cosign_key(bytes);
     if (name == "log") node.set_log_key(bytes);
@@ -173,18 +171,16 @@ Result<ledger::proto::Member> make_node_keys(ClientContext& context, const std::
 }
 
 Result<StoredKey> move_key(const Home& home, const std::string& name, const Home& other) {
-  auto keys = list_keys(home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto keys, list_keys(home));
   std::vector<std::string> names;
-  for (const StoredKey& key : *keys) names.push_back(key.name);
-  const auto key = std::ranges::find(*keys, name, &StoredKey::name);
-  if (key == keys->end() || !is_record_usage(key->usage))
+  for (const StoredKey& key : keys) names.push_back(key.name);
+  const auto key = std::ranges::find(keys, name, &StoredKey::name);
+  if (key == keys.end() || !is_record_usage(key->usage))
     return error(Code::E_KEY_FILE, UserMessage("no personal key \"{}\" in {}", name, home.path("keys"))
                                        .followed_by(ledger::nearest_name_hint(name, names)));
   auto content = crypto::read_private_file(key->path, kKeyFileBytesMax);
   if (!content) return key_error(content.error());
-  auto line = read_text(home.path("keys/" + name + ".pub"), kPublicFileBytesMax);
-  if (!line) return line.error();
+  CIRCULA_TRY(auto line, read_text(home.path("keys/" + name + ".pub"), kPublicFileBytesMax));
   CIRCULA_TRY(check_key_absent(other, name));
   CIRCULA_TRY(make_keys_directory(other));
   const char* key_suffix = is_external_key(key->path) ? kExternalKeySuffix : ".pem";
@@ -193,7 +189,7 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   // There before it is gone here.
   if (auto written = crypto::write_private_file(moved.path, *content); !written)
     return key_error(written.error());
-  if (auto written = write_text(other.path("keys/" + name + ".pub"), *line); !written) return written.error();
+  CIRCULA_TRY(write_text(other.path("keys/" + name + ".pub"), line));
   std::error_code failed;
   for (const char* suffix : {".pub", key_suffix}) {
     const std::string path = home.path("keys/" + name + suffix);
@@ -212,9 +208,8 @@ Result<std::vector<StoredKey>> list_keys(const Home& home) {
     for (const std::string& file : names) {
       constexpr std::string_view kSuffix = ".pub";
       if (!file.ends_with(kSuffix)) continue;
-      auto key = read_public(directory, file.substr(0, file.size() - kSuffix.size()));
-      if (!key) return key.error();
-      keys.push_back(std::move(*key));
+      CIRCULA_TRY(auto key, read_public(directory, file.substr(0, file.size() - kSuffix.size())));
+      keys.push_back(std::move(key));
     }
   }
   return keys;
@@ -239,10 +234,9 @@ Result<crypto::SigningKey> open_key_file(ClientContext& context, const std::stri
 }
 
 Result<ledger::KeyHandle> find_key(ClientContext& context, const Home& home, const std::string& wanted) {
-  auto keys = list_keys(home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto keys, list_keys(home));
   std::vector<std::string> names;
-  for (const StoredKey& key : *keys) {
+  for (const StoredKey& key : keys) {
     if (key.name == wanted || crypto::to_hex(key.key.view()) == wanted) return open_key(context, key.path);
     names.push_back(key.name);
   }
@@ -252,12 +246,11 @@ Result<ledger::KeyHandle> find_key(ClientContext& context, const Home& home, con
 }
 
 Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::string> usages) {
-  auto keys = list_keys(home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto keys, list_keys(home));
   std::vector<StoredKey> found;
   std::string wanted;
   for (const std::string& usage : usages) {
-    std::ranges::copy_if(*keys, std::back_inserter(found),
+    std::ranges::copy_if(keys, std::back_inserter(found),
                          [&](const StoredKey& key) { return key.usage == usage; });
     wanted += (wanted.empty() ? "" : "/") + usage;
   }
@@ -269,9 +262,8 @@ Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::s
 }
 
 Result<StoredKey> key_for(const Home& home, std::span<const std::string> usages) {
-  auto keys = keys_for(home, usages);
-  if (!keys) return keys.error();
-  return std::move(keys->front());
+  CIRCULA_TRY(auto keys, keys_for(home, usages));
+  return std::move(keys.front());
 }
 
 }  // namespace circula::cli

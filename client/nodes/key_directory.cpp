@@ -5,6 +5,7 @@
 #include "client/nodes/subjects.h"
 #include "client/text/document_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/members/identity.pb.h"
 
 namespace circula::cli {
@@ -13,7 +14,7 @@ using crypto::PublicKey;
 
 Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
                                                       const std::vector<std::string>& usages) {
-  if (auto loaded = load(); !loaded) return loaded.error();
+  CIRCULA_TRY(load());
   std::vector<PublicKey> keys;
   for (const std::string& usage : usages) {
     for (const Row& row : rows_) {
@@ -27,9 +28,8 @@ Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
 }
 
 Result<PublicKey> KeyDirectory::find(const std::string& oid, const std::vector<std::string>& usages) {
-  auto keys = find_all(oid, usages);
-  if (!keys) return keys.error();
-  return keys->front();
+  CIRCULA_TRY(auto keys, find_all(oid, usages));
+  return keys.front();
 }
 
 std::string KeyDirectory::owner(const PublicKey& key) {

@@ -7,6 +7,7 @@
 #include "client/nodes/subjects.h"
 #include "client/text/quoted_text.h"
 #include "client/text/typed_text.h"
+#include "crypto/try.h"
 #include "crypto/utf8.h"
 #include "ledger/format/subject.h"
 #include "ledger/members/successors.h"
@@ -20,9 +21,8 @@ Result<Aliases> read_aliases(const Home& home) {
   Aliases aliases;
   const std::string path = home.path("aliases.json");
   if (home.directory.empty() || !exists(path)) return aliases;
-  auto names = read_own_json(path);
-  if (!names) return names.error();
-  for (const auto& [name, oid] : *names) {
+  CIRCULA_TRY(auto names, read_own_json(path));
+  for (const auto& [name, oid] : names) {
     if (oid.is_string()) aliases[std::string(name)] = std::string(oid.get_string());
   }
   return aliases;
@@ -52,9 +52,8 @@ std::optional<std::string> only_spelling_in(const Map& known, const std::string&
 Result<void> Names::load_aliases() {
   if (aliases_loaded_) return {};
   aliases_loaded_ = true;
-  auto aliases = read_aliases(home_);
-  if (!aliases) return aliases.error();
-  aliases_ = std::move(*aliases);
+  CIRCULA_TRY(auto aliases, read_aliases(home_));
+  aliases_ = std::move(aliases);
   return {};
 }
 
@@ -75,13 +74,13 @@ Result<void> Names::load_organisations() {
 Result<std::string> Names::oid(const std::string& typed) {
   std::string text = pasted_id(typed);
   if (!text.starts_with('@')) {
-    if (auto good = ledger::check_oid(text); !good) return good.error();
+    CIRCULA_TRY(ledger::check_oid(text));
     return text;
   }
   std::string name = text.substr(1);
-  if (auto loaded = load_aliases(); !loaded) return loaded.error();
+  CIRCULA_TRY(load_aliases());
   if (const auto found = aliases_.find(name); found != aliases_.end()) return found->second;
-  if (auto loaded = load_organisations(); !loaded) return loaded.error();
+  CIRCULA_TRY(load_organisations());
   if (!organisations_.contains(name) && !crypto::first_invalid_utf8(name)) {
     if (const auto alias = only_spelling_in(aliases_, name)) return aliases_.at(*alias);
     name = only_spelling_in(organisations_, name).value_or(name);
@@ -172,12 +171,10 @@ Result<std::string> subject_kind(std::string_view object) {
 
 Result<std::string> Names::object(const std::string& typed) {
   std::string text = pasted_id(typed);
-  auto kind = subject_kind(text);
-  if (!kind) return kind.error();
+  CIRCULA_TRY(auto kind, subject_kind(text));
   if (ledger::parse_object_name(text)) return text;
-  auto subject = client_.get("/v1/subjects/" + *kind + "/" + text);
-  if (!subject) return subject.error();
-  std::string whole = text_at(*subject, "id");
+  CIRCULA_TRY(auto subject, client_.get("/v1/subjects/" + kind + "/" + text));
+  std::string whole = text_at(subject, "id");
   if (whole.starts_with(text) && ledger::parse_object_name(whole)) return whole;
   return error(Code::E_UNAVAILABLE,
                UserMessage("the node resolved \"{}\" to a different object, \"{}\"", text, whole));
@@ -212,9 +209,8 @@ Result<boost::json::object> Names::subject(const std::string& path) {
 }
 
 Result<boost::json::object> Names::fields(const std::string& path) {
-  auto subject = this->subject(path);
-  if (!subject) return subject.error();
-  return object_at(*subject, "fields");
+  CIRCULA_TRY(auto subject, this->subject(path));
+  return object_at(subject, "fields");
 }
 
 Result<std::optional<boost::json::object>> Names::find(const std::string& path) {
@@ -228,7 +224,7 @@ Result<std::string> Names::exchange_of(const std::string& text, const std::strin
   if (!text.empty()) return this->oid(text);
   CIRCULA_TRY(const auto organisation, read_subject<ledger::proto::OrgState>(client_, "org/" + oid));
   if (!organisation.admitted_by().empty()) return successor_of(*this, organisation.admitted_by());
-  if (auto loaded = load_organisations(); !loaded) return loaded.error();
+  CIRCULA_TRY(load_organisations());
   if (exchanges_.size() == 1) return exchanges_.front();
   std::string all;
   for (const std::string& exchange : exchanges_) all += (all.empty() ? "" : ", ") + described(exchange);
@@ -249,9 +245,8 @@ Result<void> Names::resolve_aliases(boost::json::value& document) {
       if (auto done = resolve_aliases(value); !done) return done;
     }
   } else if (document.is_string() && document.get_string().starts_with('@')) {
-    auto found = oid(std::string(document.get_string()));
-    if (!found) return found.error();
-    document = *found;
+    CIRCULA_TRY(auto found, oid(std::string(document.get_string())));
+    document = found;
   }
   return {};
 }

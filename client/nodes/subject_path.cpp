@@ -5,6 +5,7 @@
 #include <boost/url/rfc/unreserved_chars.hpp>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/subject.h"
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/object_id.h"
@@ -28,13 +29,13 @@ Result<std::string> with_oids(Names& names, const std::string& path) {
     const std::size_t end = std::min(path.find('/', begin), path.size());
     const std::string part = path.substr(begin, end - begin);
     const std::size_t second = part.starts_with('@') ? part.find('@', 1) : std::string::npos;
-    auto oid = part.starts_with('@') ? names.oid(part.substr(0, second)) : Result<std::string>(part);
-    if (!oid) return oid.error();
-    whole += *oid;
+    CIRCULA_TRY(auto oid,
+                part.starts_with('@') ? names.oid(part.substr(0, second)) : Result<std::string>(part));
+    whole += oid;
     if (second != std::string::npos) {
-      auto exchange = names.organisation(part.substr(part[second + 1] == '@' ? second + 1 : second));
-      if (!exchange) return exchange.error();
-      whole += "@" + *exchange;
+      CIRCULA_TRY(auto exchange,
+                  names.organisation(part.substr(part[second + 1] == '@' ? second + 1 : second)));
+      whole += "@" + exchange;
     }
     if (end < path.size()) whole += '/';
     begin = end + 1;
@@ -62,33 +63,28 @@ Result<std::string> subject_path(Names& names, const std::string& id, const std:
     if (!kind || (*kind != "asset" && *kind != "product"))
       return error(Code::E_USAGE,
                    UserMessage("--right requires an asset id (as-…) or a product id (pd-…), not {}", id));
-    auto letter = right_letter(right);
-    if (!letter) return letter.error();
-    return "right/" + id + "/" + *letter;
+    CIRCULA_TRY(auto letter, right_letter(right));
+    return "right/" + id + "/" + letter;
   }
   if (id.starts_with('@') || ledger::check_oid(id)) {
-    auto oid = names.oid(id);
-    if (!oid) return oid.error();
-    return "org/" + *oid;
+    CIRCULA_TRY(auto oid, names.oid(id));
+    return "org/" + oid;
   }
   const auto slash = id.find('/');
   if (slash != std::string::npos) return with_oids(names, id);  // kind/id, as the API has it
   if (ledger::parse_certificate_number(id)) return names.certificate_path(id);
-  auto kind = subject_kind(id);
-  if (!kind) return kind.error();
+  CIRCULA_TRY(auto kind, subject_kind(id));
   const auto at = id.find('@');  // "ag-…@2", as statements write a version
-  return *kind + "/" + id.substr(0, at) + (at == std::string::npos ? "" : "/" + id.substr(at + 1));
+  return kind + "/" + id.substr(0, at) + (at == std::string::npos ? "" : "/" + id.substr(at + 1));
 }
 
 Result<ledger::SubjectKey> subject_key(Names& names, const std::string& path) {
   const auto begin = path.find('/') + 1;
   const std::string first = path.substr(begin, path.find('/', begin) - begin);
   if (!ledger::object_of(path.substr(0, begin - 1)) || !subject_kind(first)) return path;
-  auto whole = names.object(first);
-  if (!whole) return whole.error();
-  auto object = ledger::parse_object_name(*whole);
-  if (!object) return object.error();
-  return path.substr(0, begin) + crypto::to_hex(object->id.view()) + path.substr(begin + first.size());
+  CIRCULA_TRY(auto whole, names.object(first));
+  CIRCULA_TRY(auto object, ledger::parse_object_name(whole));
+  return path.substr(0, begin) + crypto::to_hex(object.id.view()) + path.substr(begin + first.size());
 }
 
 Error explain_absence(Error problem, const std::string& path) {

@@ -4,6 +4,7 @@
 #include "client/proofs/current_voters.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -15,9 +16,8 @@ std::string time_value(std::uint64_t time_ms) { return percent_encoded(ledger::f
 
 Result<std::optional<crypto::Policy>> policy_if_named(ClientContext& context) {
   if (!context.policy_path()) return std::optional<crypto::Policy>{};
-  auto policy = context.trust_policy();
-  if (!policy) return policy.error();
-  return std::optional<crypto::Policy>(std::move(*policy));
+  CIRCULA_TRY(auto policy, context.trust_policy());
+  return std::optional<crypto::Policy>(std::move(policy));
 }
 
 std::string proof_query(const ledger::BundleQuestion& question) {
@@ -35,13 +35,12 @@ std::string proof_query(const ledger::BundleQuestion& question) {
 
 Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
                                    const ledger::BundleQuestion& question, const crypto::Policy& policy) {
-  auto bundle = client.get_text("/v1/proofs/" + subject + proof_query(question));
-  if (!bundle) return bundle.error();
-  auto verdict = verify_current(client, ledger::verify_answer, *bundle, policy, subject, question);
-  if (auto good = verdict.result(); !good) return good.error();
+  CIRCULA_TRY(auto bundle, client.get_text("/v1/proofs/" + subject + proof_query(question)));
+  auto verdict = verify_current(client, ledger::verify_answer, bundle, policy, subject, question);
+  CIRCULA_TRY(verdict.result());
   const ledger::BlockProof& block = verdict.bundle->block;
-  ProvenAnswer answer{std::move(*verdict.facts), std::move(*bundle), block.entry.time_ms,
-                      block.entry.height,        block.index() + 1,  {}};
+  ProvenAnswer answer{std::move(*verdict.facts), std::move(bundle), block.entry.time_ms,
+                      block.entry.height,        block.index() + 1, {}};
   const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
   answer.by = UserMessage("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
                           ledger::format_time_ms(answer.as_of_ms));

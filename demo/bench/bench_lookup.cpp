@@ -9,6 +9,7 @@
 
 #include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "node/http/http_client.h"
 
 namespace circula::cli {
@@ -169,16 +170,15 @@ Result<BenchLookup> look_up(const BenchTarget& target, const crypto::Digest& cha
   std::vector<Asked> asked;
   std::set<const BenchAcknowledged*> lost;
   for (const BenchNode& node : target.nodes) {
-    auto client = node::HttpClient::make({.url = node.url});
-    if (!client) return client.error();
+    CIRCULA_TRY(auto client, node::HttpClient::make({.url = node.url}));
     bool answers = false;
-    const auto point = wait_for_size(*client, chain_id, size, answers);
+    const auto point = wait_for_size(client, chain_id, size, answers);
     if (!answers) {
       lookup.not_asked.push_back(node.id);
       continue;
     }
     lookup.nodes.push_back(node.id);
-    const auto [entries, why_no_more] = entries_of(*client, first, size);
+    const auto [entries, why_no_more] = entries_of(client, first, size);
     for (const auto& [index, line] : acknowledgements) {
       const auto entry = entries.find(index);
       if (entry != entries.end() && entry->second.record == line.record &&
@@ -190,7 +190,7 @@ Result<BenchLookup> look_up(const BenchTarget& target, const crypto::Digest& cha
           "node {}: record {} at index {} with outcome {}: {}", node.id, line.record, index, line.outcome,
           (entry == entries.end() ? why_no_more : "a different entry has this index")));
     }
-    if (point) asked.push_back({&node, std::move(*client), point->height});
+    if (point) asked.push_back({&node, std::move(client), point->height});
   }
   if (lookup.nodes.empty()) return error(Code::E_CONNECT, "no node responds");
   lookup.lost_count = lost.size();

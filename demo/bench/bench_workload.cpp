@@ -9,12 +9,10 @@
 #include "client/nodes/node_client.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
-#include "crypto/merkle.h"
 #include "crypto/try.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
-#include "ledger/format/json_view.h"
 #include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 

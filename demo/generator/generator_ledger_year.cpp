@@ -5,6 +5,7 @@
 #include <limits>
 #include <set>
 
+#include "crypto/try.h"
 #include "demo/generator/generator_assessments.h"
 #include "demo/generator/generator_assets.h"
 #include "demo/generator/generator_clearing.h"
@@ -222,18 +223,17 @@ void GeneratorYearPlan::days_later(std::int64_t days, std::function<void()> acti
 }
 
 ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, GeneratedWorld& world) {
-  if (auto good = require_kinds(world); !good) return good.error();
+  CIRCULA_TRY(require_kinds(world));
   GeneratedYear result;
   result.truth.seed = plan.seed;
   GeneratorDiary diary(plan.chain_id, plan.seed, result.truth);
-  auto begins = ledger::parse_date(kGeneratedYearBegins);
-  if (!begins) return begins.error();
+  CIRCULA_TRY(auto begins, ledger::parse_date(kGeneratedYearBegins));
   GeneratorYearPlan year{.seed = plan.seed,
                          .scale_ppm = plan.scale_ppm,
                          .notice_working_days = plan.notice_working_days,
                          .rules = plan.rules,
                          .language = plan.language,
-                         .begin_s = ledger::start_of_day(*begins) + kOfficeHourS,
+                         .begin_s = ledger::start_of_day(begins) + kOfficeHourS,
                          .world = world,
                          .diary = diary,
                          .truth = result.truth,

@@ -12,9 +12,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "demo/generator/generator_diary.h"
-#include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
-#include "ledger/format/json_field.h"
 #include "ledger/members/clock.pb.h"
 #include "ledger/values/object_id.h"
 

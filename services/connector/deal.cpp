@@ -15,7 +15,6 @@
 #include "ledger/sharing/share.pb.h"
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/lending.pb.h"
-#include "ledger/values/text.h"
 #include "node/messages/message_json.h"
 #include "services/connector/address.h"
 

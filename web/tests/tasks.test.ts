@@ -101,6 +101,9 @@ test("a contract's defaults follow the order, the product and the listing", () =
     );
     return responsesTo({ ...order, ...extras, nowMs: Date.parse(day), rules: 3 })[0]?.initial;
   };
+  expect(defaults("2026-12-01", 1, { ordered: { kind: "privacy_compute" } })).toMatchObject({
+    "sign.licence.modes": [],
+  });
   const ordered = { kind: "api", unit: "month" } as const;
   expect(defaults("2026-12-01", 2, { ordered })).toMatchObject({
     "sign.licence.to_s": "2027-01-31",
