@@ -16,6 +16,22 @@ add_library(circula_listed_tests OBJECT listed_tests.cpp)
 target_link_libraries(circula_listed_tests PRIVATE circula_ledger GTest::gtest)
 circula_compile_fast(circula_listed_tests)
 
+add_library(circula_newest_rules OBJECT newest_rules.cpp)
+target_link_libraries(circula_newest_rules PRIVATE circula_ledger GTest::gtest)
+circula_compile_fast(circula_newest_rules)
+
+# Runs a program that links circula_newest_rules again under rules 1, in the part `older-rules`.
+function(circula_repeat_under_rules_1 program filter)
+  circula_part(older-rules ${program})
+  string(REPLACE _test _shard prefix ${program})
+  foreach(shard RANGE 3)
+    set(name ${prefix}.rules_1.${shard})
+    add_test(NAME ${name} CONFIGURATIONS Sharded COMMAND ${program} --gtest_filter=${filter} --gtest_color=no)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 900 COST 600 LABELS older-rules
+      ENVIRONMENT "CIRCULA_RULES=1;GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${shard}")
+  endforeach()
+endfunction()
+
 add_library(circula_fault_listener OBJECT fault_listener.cpp)
 target_link_libraries(circula_fault_listener PRIVATE circula_ledger GTest::gtest)
 circula_compile_fast(circula_fault_listener)

@@ -56,9 +56,12 @@ std::string test_oid(unsigned number) {
   return body + *gb32100_check_character(body);
 }
 
+// tests/newest_rules.cpp replaces this in the programs that link it.
+[[gnu::weak]] std::uint32_t default_rules() { return 1; }
+
 std::uint32_t TestChain::usual_rules() {
   const char* number = std::getenv("CIRCULA_RULES");
-  return number == nullptr ? 1 : static_cast<std::uint32_t>(std::stoul(number));
+  return number == nullptr ? default_rules() : static_cast<std::uint32_t>(std::stoul(number));
 }
 
 TestChain::TestChain(const Options& options)

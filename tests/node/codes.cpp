@@ -67,7 +67,9 @@ void Codes::expect_outcome(const Reply& reply, std::string_view field) {
   EXPECT_EQ(record.at("retryable").as_bool(), row().retryable);
   EXPECT_EQ(text(record, "field"), field) << reply.body;
   EXPECT_NE(text(record, "detail"), "");
-  if (refusals_ == 1) ledger::test::expect_provoked(record);
+  // The samples have the messages of the newest rules.
+  if (refusals_ == 1 && chain.ledger().rules().number() == ledger::kNewestRules)
+    ledger::test::expect_provoked(record);
 }
 
 void Codes::expect_problem(const Reply& reply, std::string_view field) {

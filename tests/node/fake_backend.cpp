@@ -68,7 +68,7 @@ NodeStatus FakeBackend::status() const {
   status.checkpoint = checkpoint_;
   status.why_not_leader = why_not_leader;
   status.why_not_final = why_not_final;
-  status.rules = 2;
+  status.rules = std::max(2U, executed_.rules);
   status.rules_in_force = executed_.rules;
   status.agreed_rules = agreed_rules_;
   status.peers = peers;

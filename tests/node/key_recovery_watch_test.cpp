@@ -25,7 +25,9 @@ class PendingRecoveries : public ::testing::TestWithParam<std::uint32_t> {
     backend_.finalise();
   }
   void recover(const std::string& victim) {
-    submit("exchange", ledger::testing::recovery(chain_, "new " + victim, chain_.oid(victim)), {"second"});
+    std::vector<std::string> signers{"second"};
+    if (has_feature(GetParam(), ledger::Feature::kApprovedKeyRecovery)) signers.emplace_back("exchange-2");
+    submit("exchange", ledger::testing::recovery(chain_, "new " + victim, chain_.oid(victim)), signers);
   }
   std::vector<Finding> poll() {
     watch_.poll(backend_, now_ms_ += KeyRecoveryWatch::kPollMs);
@@ -39,7 +41,7 @@ class PendingRecoveries : public ::testing::TestWithParam<std::uint32_t> {
   KeyRecoveryWatch watch_;
   std::uint64_t now_ms_ = 0;
 };
-INSTANTIATE_TEST_SUITE_P(Rules, PendingRecoveries, ::testing::Values(1, 2));
+INSTANTIATE_TEST_SUITE_P(Rules, PendingRecoveries, ::testing::Values(1U, ledger::kNewestRules));
 
 TEST_P(PendingRecoveries, are_reported_until_the_key_becomes_valid) {
   recover("bank");

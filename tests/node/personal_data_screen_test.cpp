@@ -32,7 +32,7 @@ class PersonalDataScreen : public ::testing::Test {
     return ledger::testing::spec("provider", ledger::kRecordApproval, body);
   }
 
-  ledger::testing::TradeChain chain{{.rules = 3}};
+  ledger::testing::TradeChain chain{{.rules = ledger::testing::TestChain::rules_from(3)}};
   const RecordSpec with_mobile = chain.asset_spec("provider", "Call 13812345678");
   const std::string mobile =
       " was not stored: the text appears to contain personal information (mobile number)";

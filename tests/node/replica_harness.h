@@ -31,7 +31,10 @@ constexpr NodeNumber kLearner = 5;
 
 class ReplicaHarness {
  public:
-  explicit ReplicaHarness(TestChain& chain) : chain_(chain) { start({}); }
+  explicit ReplicaHarness(TestChain& chain)
+      : rules_known(std::max(2U, chain.genesis().message().rules())), chain_(chain) {
+    start({});
+  }
 
   // A node that has `blocks` on disk and has executed none of them.
   void start(const std::vector<BlockPtr>& blocks, bool voter = true) {
@@ -289,7 +292,7 @@ class ReplicaHarness {
   std::unique_ptr<Replica> replica;
   static constexpr Incarnation kIncarnation{3, 77};
   std::optional<BlockCheckpoint> promise;  // that stands on the disk
-  std::uint32_t rules_known = 2;           // that its program has
+  std::uint32_t rules_known;               // that its program has
   bool whole = true;                       // no block before the newest is missing
   bool lacks_past = false;                 // nor what is in index/ of those
   bool confirmed = true;                   // the other voters confirm what it remembers, at each start

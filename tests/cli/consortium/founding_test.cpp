@@ -298,8 +298,8 @@ TEST_F(Founding, says_what_the_consortium_cannot_do_yet) {
                           "Every weekday of 2026", "Every weekday of 2027", "if two voters are down"}) {
     EXPECT_NE(bare.find(gap), std::string::npos) << gap << " in\n" << bare;
   }
-  const std::string more = gaps({"a", "b", "c", "d", "regulator", "registrar"}, "a,b,c,d",
-                                {"--rules", "2", "--holidays", "2026-10-01"});
+  const std::string more =
+      gaps({"a", "b", "c", "d", "regulator", "registrar"}, "a,b,c,d", {"--holidays", "2026-10-01"});
   for (const char* gap : {"\"Harbour\" cannot issue certificates", "Every weekday of 2027"}) {
     EXPECT_NE(more.find(gap), std::string::npos) << gap << " in\n" << more;
   }

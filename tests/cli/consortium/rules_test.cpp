@@ -16,8 +16,11 @@ namespace {
 using ledger::test::read_text;
 using ledger::test::write_text;
 
+// Only a chain on rules 1 is upgraded by a signed plan.
 class NewRules : public node::testing::ApiServer {
  protected:
+  NewRules() : ApiServer({.rules = 1}) {}
+
   CommandRun ask(std::vector<std::string> words) {
     words.insert(words.end(), {"--home", home_, "--url", server->origin()});
     return run(words);

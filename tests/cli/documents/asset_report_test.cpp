@@ -23,7 +23,7 @@ using ::testing::HasSubstr;
 // In December 2023, the provider holds an asset and a product of it, which it sells once.
 class AssetReports : public node::testing::ApiServer {
  protected:
-  AssetReports() : ApiServer({.rules = 3}) {
+  AssetReports() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {
     ledger::test::write_text(policy_, ledger::policy_file(chain.genesis()));
     const crypto::SigningKey& key = chain.key("provider");
     const std::string keys = scratch_ / "home/keys/";

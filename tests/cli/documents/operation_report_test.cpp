@@ -19,7 +19,7 @@ using ::testing::HasSubstr;
 
 class OperationReports : public node::testing::ApiServer {
  protected:
-  OperationReports() : ApiServer({.rules = 3}) {
+  OperationReports() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {
     ledger::test::write_text(policy_, ledger::policy_file(chain.genesis()));
   }
 

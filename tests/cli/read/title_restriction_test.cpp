@@ -17,7 +17,9 @@ class Restrictions : public node::testing::ApiServer {
   static constexpr std::uint16_t kRegOrderType = 33;
   static constexpr std::int64_t kPriceMinor = 10'000;
 
-  Restrictions() : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED, .rules = 2}) {
+  Restrictions()
+      : ApiServer(
+            {.clock = ledger::proto::CLOCK_SCRIPTED, .rules = ledger::testing::TestChain::rules_from(2)}) {
     sale_ =
         chain.put_on_sale("provider", "roads", kPriceMinor, ledger::testing::all_to(chain.oid("provider")));
     source_ = ledger::short_id(

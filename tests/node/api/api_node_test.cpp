@@ -39,7 +39,8 @@ TEST_F(ApiNode, status_names_the_chain_and_how_far_the_node_is) {
 TEST_F(ApiNode, status_names_the_program_of_each_node) {
   backend.change_status([&] { backend.peers[1].up = false; });
   const json::object status = get("/v1/status").json();
-  EXPECT_EQ(status.at("rules"), json::parse(R"({"in_force": 1, "known": 2})"));
+  EXPECT_EQ(status.at("rules"), (json::object{{"in_force", chain.genesis().message().rules()},
+                                              {"known", backend.status().rules}}));
   EXPECT_EQ(status.at("nodes"), json::parse(R"([
       {"node_id": 1, "role": "voter", "up": true, "program": "1.2.3", "rules": 2, "messages": 1},
       {"node_id": 2, "role": "learner", "up": false, "program": null, "rules": 1, "messages": 1}])"));

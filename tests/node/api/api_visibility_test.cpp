@@ -291,7 +291,7 @@ TEST_F(ApiVisibility, the_operators_listener_has_its_own_routes_and_the_public_o
 
 // Whoever had it could guess everybody's balances.
 TEST_F(ApiVisibility, no_route_shows_the_secret_of_the_nodes) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   (void)record(registration("late", 501));
   const Digest secret = chain.ledger().secret().value().value();
   for (const auto& [name, row] : rows()) {

@@ -94,7 +94,7 @@ TEST_P(BankAccess, to_payout_accounts_is_for_payee_exchange_and_bank) {
         << name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, BankAccess, ::testing::Values(2U, 3U));
+INSTANTIATE_TEST_SUITE_P(Rules, BankAccess, ::testing::Values(2U, ledger::kNewestRules));
 
 }  // namespace
 }  // namespace circula::node

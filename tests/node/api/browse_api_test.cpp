@@ -91,7 +91,9 @@ TEST_F(BrowseApi, finds_entries_by_their_published_content) {
 
 class BrowsedAssessments : public testing::ApiServer {
  protected:
-  BrowsedAssessments() : ApiServer({.rules = 3}) { records::accredit(chain, "broker"); }
+  BrowsedAssessments() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {
+    records::accredit(chain, "broker");
+  }
   boost::json::value browsed(const std::string& query) {
     backend.finalise();
     return get("/v1/browse?" + query).json();

@@ -76,7 +76,7 @@ TEST_F(Codes, E_CORE_DATA) {
 
 // Since rules 2.
 TEST_F(Codes, E_RIGHT_SOURCE) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   RecordSpec application =
       title_spec("provider.cdo", kAssetRegister, 2,
                  application_body(chain, "a", {"provider"}, bodies::TITLE_BASIS_ENTRUSTED));
@@ -140,7 +140,7 @@ TEST_F(Codes, E_REDEVELOP) {
 }
 
 TEST_F(Codes, E_STANDING) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   const ShortId asset = certified(chain, "provider", asset_body("a"));
   bodies::Objection body;
   body.mutable_open()->set_subject(id_text(asset));
@@ -150,7 +150,7 @@ TEST_F(Codes, E_STANDING) {
 }
 
 TEST_F(Codes, E_OBJECTION_OPEN) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   const ShortId asset = certified(chain, "provider", asset_body("a"));
   bodies::Objection body;
   body.mutable_open()->set_subject(id_text(asset));
@@ -163,7 +163,7 @@ TEST_F(Codes, E_OBJECTION_OPEN) {
 }
 
 TEST_F(Codes, E_FROZEN) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   bodies::RegOrder body;
   body.mutable_freeze()->set_organisation(chain.oid("buyer"));
   body.mutable_freeze()->set_reason("an inquiry");
@@ -183,16 +183,29 @@ TEST_F(Codes, E_SOURCE) {
   refuses(spec("provider.cdo", kAssetRegister, asset), "body.description.sources[0].asset");
 }
 
+// Publishes the notice of provider's application, and waits for its end.
+RecordSpec issue_after_notice(TestChain& chain, const ledger::ShortId& asset) {
+  require_ok(chain.submit(spec("registrar.cdo", kCertify, notice_body(asset), {"registrar"})));
+  chain.set_time_ms(static_cast<std::uint64_t>(asset_state(chain, asset).notice_ends_s()) * 1000);
+  const NamedShares all = {{"provider", 1'000'000}};
+  return spec("registrar.cdo", kCertify, issue_body(chain, asset, all, all, all), {"registrar"});
+}
+
 TEST_F(Codes, E_DUP_CONTENT) {
-  (void)registered(chain, "provider", asset_body("a"));
-  refuses(chain.asset_spec("vendor-b", "a"), "body.description.content");
+  (void)certified(chain, "vendor-b", asset_body("a"));
+  if (chain.ledger().rules().has(ledger::Feature::kTitles))
+    refuses(issue_after_notice(chain, registered(chain, "provider", asset_body("a"))), "body.issue.subject");
+  else
+    refuses(chain.asset_spec("provider", "a"), "body.description.content");
 }
 
 TEST_F(Codes, E_NO_BASIS) {
-  bodies::AssetRegister asset = asset_body("a");
-  asset.mutable_description()->set_personal_information(bodies::PERSONAL_INFORMATION_PERSONAL);
-  *asset.mutable_description()->mutable_content() = data_digest("a", true);
-  refuses(spec("provider.cdo", kAssetRegister, asset), "body.description.personal_information");
+  if (chain.ledger().rules().has(ledger::Feature::kSecurityGates))
+    refuses(issue_after_notice(chain, registered(chain, "provider", personal_asset_body("a"))),
+            "body.issue.subject");
+  else
+    refuses(spec("provider.cdo", kAssetRegister, personal_asset_body("a")),
+            "body.description.personal_information");
   bodies::ProductDescription product = description("b", {of_asset(chain.product("provider", "b"))});
   product.set_personal_information(bodies::PERSONAL_INFORMATION_SENSITIVE);
   refuses(spec("provider.cdo", kProduct, product_body(product)),

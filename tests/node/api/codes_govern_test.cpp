@@ -38,7 +38,7 @@ TEST_F(Codes, E_VETOED) {
 
 // Everybody who is needed signs one record.
 TEST_F(Codes, E_STOPPED) {
-  if (chain.ledger().rules().number() == 1) chain.step_to_rules_2();
+  chain.upgrade_to(2);
   bodies::Resolution body;
   bodies::StopChange& stop = *body.mutable_propose()->mutable_stop();
   stop.set_type(ledger::testing::kOrg);
@@ -46,9 +46,7 @@ TEST_F(Codes, E_STOPPED) {
   ledger::testing::RecordSpec stopped = spec("exchange", kGovern, body, {"regulator"});
   stopped.version = 2;
   chain.must(stopped);
-  bodies::Org suspend;
-  suspend.mutable_suspend()->set_oid(chain.oid("provider"));
-  refuses(spec("regulator", ledger::testing::kOrg, suspend), "type");
+  refuses(registration("member", 500), "type");
 }
 
 }  // namespace

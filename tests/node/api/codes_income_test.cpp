@@ -72,7 +72,7 @@ TEST_F(Codes, E_RATE) {
 
 // Since rules 2.
 TEST_F(Codes, E_ROYALTY_BELOW) {
-  chain.step_to_rules_2();
+  chain.upgrade_to(2);
   const ShortId asset = chain.product("provider", "a");
   bodies::Licence licence = licence_body(chain, asset, "vendor-b");
   licence.mutable_grant()->set_royalty_ppm(50'000);

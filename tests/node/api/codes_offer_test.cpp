@@ -167,9 +167,12 @@ TEST_F(Codes, E_INPUT_BASIS) {
 }
 
 TEST_F(Codes, E_GRADE_LOWERED) {
-  bodies::ProductDescription product = description("b", {of_asset(chain.product("provider", "a"))});
-  product.set_grade(1);
-  refuses(spec("provider.cdo", kProduct, product_body(product)), "body.register.description.grade");
+  bodies::AssetRegister asset = asset_body("b");
+  asset.mutable_description()->set_grade(1);
+  bodies::AssetSource& source = *asset.mutable_description()->mutable_sources(0);
+  source.set_how(bodies::SOURCE_KIND_DERIVED);
+  source.set_asset(id_text(chain.product("provider", "a")));
+  refuses(spec("provider.cdo", kAssetRegister, asset), "body.description.grade");
 }
 
 TEST_F(Codes, E_IN_USE) {

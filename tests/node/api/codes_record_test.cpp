@@ -41,8 +41,8 @@ TEST_F(Codes, E_FORMAT) {
 }
 
 TEST_F(Codes, E_TYPE) {
-  refuses(without_body(12), "type");
-  refuses(without_body(14, 2), "type");
+  refuses(without_body(999), "type");
+  refuses(without_body(14, 99), "type");
 }
 
 TEST_F(Codes, E_KEY_UNKNOWN) {

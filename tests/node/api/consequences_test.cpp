@@ -33,7 +33,7 @@ class Consequences : public testing::ApiServer {
     }
   };
 
-  Consequences() : ApiServer({.rules = 3}) {}
+  Consequences() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {}
 
   std::vector<Predicted> predict_all(crypto::ByteView envelope, const std::string& as) {
     static const auto phrases =

@@ -13,7 +13,7 @@ namespace made = ledger::testing;
 
 class ControlsApi : public testing::ApiServer {
  protected:
-  ControlsApi() : ApiServer({.rules = 3}) {}
+  ControlsApi() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {}
 
   // The outcome, followed by the requirements of policies.
   std::string forecast(const made::RecordSpec& spec, const std::string& caller) {

@@ -11,7 +11,9 @@ class CoverageApi : public testing::ApiServer {
  protected:
   static constexpr auto kConformity = ledger::proto::ATTESTATION_KIND_CONFORMITY;
 
-  CoverageApi() : ApiServer({.rules = 3, .scopes = {{"buyer", {"1201", ""}}, {"merchant", {"12", ""}}}}) {
+  CoverageApi()
+      : ApiServer({.rules = ledger::testing::TestChain::rules_from(3),
+                   .scopes = {{"buyer", {"1201", ""}}, {"merchant", {"12", ""}}}}) {
     records::accredit(chain, "broker");
   }
 

@@ -7,7 +7,7 @@ namespace {
 
 class DcatApi : public testing::ApiServer {
  protected:
-  DcatApi() : ApiServer({.rules = 3}) {}
+  DcatApi() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {}
 
   ledger::testing::OnSale list(const std::string& maker, const std::string& title) {
     return chain.put_on_sale(maker, title, 100, ledger::testing::all_to(chain.oid(maker)));

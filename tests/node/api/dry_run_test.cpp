@@ -127,10 +127,11 @@ TEST_F(DryRuns, of_a_spent_or_expired_record_need_no_session_and_reveal_nothing)
 // anybody a seller, whom the rule asks to sign.
 TEST_F(DryRuns, of_who_pretends_to_be_a_side_say_nothing) {
   const ShortId placed = chain.made_by(chain.order_spec("buyer", sale_.listing, 1'000, 1, 1, 86'400));
-  const RecordSpec transfer = ledger::testing::spec(
-      "provider.cdo", ledger::testing::kRights,
-      ledger::testing::transfer_body(chain, sale_.product, "provider", {{"merchant", 600'000}}, 600'000),
-      {"merchant.cdo"});
+  const RecordSpec transfer = ledger::testing::with_registrar(
+      chain, ledger::testing::spec("provider.cdo", ledger::testing::kRights,
+                                   ledger::testing::transfer_body(chain, sale_.product, "provider",
+                                                                  {{"merchant", 600'000}}, 600'000),
+                                   {"merchant.cdo"}));
   const RecordSpec accept = chain.order_accept_spec("merchant", placed);
   EXPECT_EQ(code({transfer}, "merchant"), "E_OK") << "it must sign this one";
   EXPECT_EQ(code({transfer, accept}, "merchant"), "E_NOT_PARTY");

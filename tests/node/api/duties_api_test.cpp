@@ -13,7 +13,7 @@ class DutiesApi : public testing::ApiServer {
   // The regulator supervises only the provider's region.
   DutiesApi()
       : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED,
-                   .rules = 3,
+                   .rules = ledger::testing::TestChain::rules_from(3),
                    .scopes = {{"regulator", {"35", ""}}, {"provider", {"350200", ""}}}}) {}
 
   ledger::SubjectKey grant(const ledger::ShortId& title, const std::string& licensor = "provider") {

@@ -12,7 +12,7 @@ class ExportsApi : public testing::ApiServer {
  protected:
   ExportsApi()
       : ApiServer(
-            {.rules = 3,
+            {.rules = ledger::testing::TestChain::rules_from(3),
              .scopes = {
                  {"regulator", {"35", ""}}, {"provider", {"350200", ""}}, {"buyer", {"810000", ""}}}}) {}
 

@@ -12,7 +12,7 @@ namespace {
 
 class SearchedListing : public testing::ApiServer {
  protected:
-  SearchedListing() : ApiServer({.rules = 3}) {}
+  SearchedListing() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {}
 
   void describe(const std::string& description) {
     ledger::proto::DetailedListing body;

@@ -8,7 +8,7 @@ namespace {
 
 class Readers : public testing::ApiServer {
  protected:
-  Readers() : ApiServer({.rules = 3}) {
+  Readers() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {
     namespace records = ledger::testing;
     for (const char* name : {"department", "tax"})
       chain.must(records::department_credential_spec(chain.oid(name)));

@@ -15,7 +15,7 @@ class RegistrarsWork : public testing::ApiServer {
  protected:
   RegistrarsWork()
       : ApiServer({.clock = proto::CLOCK_SCRIPTED,
-                   .rules = 2,
+                   .rules = ledger::testing::TestChain::rules_from(2),
                    .scopes = {{"provider", {"3502", ""}}, {"regulator", {"35", ""}}}}) {}
 
   ShortId applied(const std::string& by, const std::string& title, const std::string& region) {

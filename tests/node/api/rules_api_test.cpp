@@ -11,8 +11,10 @@ namespace json = boost::json;
 using ledger::serialise_canonical;
 using testing::text;
 
+// Only a chain on rules 1 is upgraded by a signed plan.
 class ApiRules : public testing::ApiServer {
  protected:
+  ApiRules() : ApiServer({.rules = 1}) {}
   std::string chain_id() { return crypto::to_hex(chain.genesis().chain_id().view()); }
 };
 
@@ -20,16 +22,20 @@ TEST_F(ApiRules, none_are_agreed_at_first) {
   EXPECT_EQ(get("/v1/rules").json(), json::parse(R"({"in_force": 1, "known": 2, "agreed": null})"));
 }
 
-TEST_F(ApiRules, show_a_decided_upgrade_that_the_replica_has_queued) {
-  chain.upgrade_to(3);
+class ApiDecidedRules : public testing::ApiServer {
+ protected:
+  ApiDecidedRules() : ApiServer({.rules = ledger::kNewestRules - 1}) {}
+};
+
+TEST_F(ApiDecidedRules, show_a_decided_upgrade_that_the_replica_has_queued) {
   ledger::proto::Resolution body;
-  *body.mutable_propose()->mutable_rules() = chain.signed_rules({}, 4);
+  *body.mutable_propose()->mutable_rules() = chain.signed_rules({}, ledger::kNewestRules);
   auto record = ledger::testing::spec("exchange", 37, body, {"regulator"});
   record.version = 2;
   ledger::testing::require_ok(chain.submit(record));
   backend.finalise();
   const json::value agreed = get("/v1/rules").json().at("agreed");
-  EXPECT_EQ(agreed.at("number"), 4);
+  EXPECT_EQ(agreed.at("number"), ledger::kNewestRules);
   EXPECT_EQ(text(agreed, "waits_for"), "a membership change in progress");
 }
 

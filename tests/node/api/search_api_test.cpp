@@ -5,6 +5,7 @@
 #include "crypto/encoding.h"
 #include "tests/ledger/asset_records.h"
 #include "tests/node/api_server.h"
+#include "tests/scoped_rules.h"
 
 namespace circula::node {
 namespace {
@@ -84,10 +85,15 @@ TEST_F(ApiSearch, numbers_ids_and_digests_are_found_however_they_are_written) {
   EXPECT_EQ(text(rows(record.substr(0, 12)).at(0), "id"), record);
 }
 
-TEST_F(ApiSearch, finds_trade_certificates_of_every_rules_version) {
+class ApiSearchFromRules1 : ledger::testing::ScopedRules, public ApiSearch {
+ protected:
+  ApiSearchFromRules1() : ScopedRules("1") {}
+};
+
+TEST_F(ApiSearchFromRules1, finds_trade_certificates_of_every_rules_version) {
   const auto sale =
       chain.put_on_sale("provider", "Index", 1'000, ledger::testing::all_to(chain.oid("provider")));
-  for (const std::uint32_t rules : {1U, 2U, 3U}) {
+  for (std::uint32_t rules = 1; rules <= ledger::kNewestRules; ++rules) {
     chain.upgrade_to(rules);
     chain.fund("buyer", 1'000);
     const ledger::ShortId contract = chain.signed_contract(sale, "provider", "buyer", {1'000});
@@ -160,10 +166,12 @@ TEST_F(ApiSearch, omits_refused_applications) {
   const ledger::ShortId asset = ledger::testing::registered(chain, "provider", asset_body("Patient list"));
   const ledger::ShortId product = chain.made_by(chain.product_spec("provider", source, "Patient index"));
   backend.finalise();
-  const Names queries{
-      "patient list", "patient index", text(rows("patient list").at(0), "id"),
-      text(rows("patient index").at(0), "id"),
-      crypto::to_hex(crypto::as_bytes(asset_body("Patient list").description().content().digest()))};
+  Names queries{"patient list", "patient index", text(rows("patient list").at(0), "id"),
+                text(rows("patient index").at(0), "id")};
+  // Later rules list an asset under its digest only when it is certified.
+  if (!chain.ledger().rules().has(ledger::Feature::kTitles))
+    queries.push_back(
+        crypto::to_hex(crypto::as_bytes(asset_body("Patient list").description().content().digest())));
   for (const std::string& query : queries) EXPECT_EQ(found(query).size(), 1U) << query;
 
   for (const ledger::ShortId& id : {asset, product})

@@ -9,7 +9,7 @@ namespace fixtures = ledger::testing;
 
 class ShareAccess : public testing::ApiServer {
  protected:
-  ShareAccess() : ApiServer({.rules = 3}) {
+  ShareAccess() : ApiServer({.rules = ledger::testing::TestChain::rules_from(3)}) {
     for (const char* name : {"department", "tax", "buyer"})
       chain.must(fixtures::department_credential_spec(chain.oid(name)));
     entry_ = fixtures::published_entry(chain, "department", fixtures::entry_content("A"));

@@ -10,7 +10,7 @@ class SharingServer : public ApiServer {
  protected:
   SharingServer()
       : ApiServer(
-            {.rules = 3,
+            {.rules = ledger::testing::TestChain::rules_from(3),
              .scopes = {{"department", {"1201", ""}}, {"regulator", {"12", ""}}, {"tax", {"12", ""}}}}) {
     for (const char* name : {"department", "tax"})
       chain.must(ledger::testing::department_credential_spec(chain.oid(name)));

@@ -12,7 +12,10 @@ namespace {
 
 class TasksApi : public testing::ApiServer {
  protected:
-  TasksApi() : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED, .rules = 2, .owners = {"exchange-2"}}) {
+  TasksApi()
+      : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED,
+                   .rules = ledger::testing::TestChain::rules_from(2),
+                   .owners = {"exchange-2"}}) {
     sale_ = chain.put_on_sale("provider", "roads", 1'000, ledger::testing::all_to(chain.oid("provider")));
     contract_ = ledger::contract_key(chain.signed_contract(sale_, "provider", "buyer", {1'000}));
     chain.must(chain.order_spec("buyer", sale_.listing, 1'000, 1, 1, 1000));

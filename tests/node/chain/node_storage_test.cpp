@@ -25,6 +25,8 @@ class SmallDisk : public ledger::test::UnsyncedDisk {
 
 class NodeStorageTest : public ::testing::Test {
  protected:
+  explicit NodeStorageTest(const ledger::testing::TestChain::Options& founded = {}) : chain_(founded) {}
+
   StartedStorage start(StorageOptions more = {{}, ledger::system_disk(), {}}) {
     return try_to_start(std::move(more)).value();
   }
@@ -78,7 +80,7 @@ class NodeStorageTest : public ::testing::Test {
   void flip_a_bit_of(const Bytes& key) const {
     int found = 0;
     for (const auto& entry : fs::directory_iterator(scratch_.path() / "state")) {
-      if (entry.path().extension() != ".ldb") continue;
+      if (entry.path().extension() != (is_leveldb("state") ? ".ldb" : ".run")) continue;
       std::string content = ledger::test::read_text(entry.path());
       const std::size_t at = content.find(crypto::as_text(ByteView(key).last(16)));
       if (at == std::string::npos) continue;
@@ -156,8 +158,13 @@ TEST_F(NodeStorageTest, goes_on_after_a_stop_with_the_blocks_that_are_not_execut
   EXPECT_EQ(stops, kBlocks);
 }
 
+class NodeStorageOnRules1 : public NodeStorageTest {
+ protected:
+  NodeStorageOnRules1() : NodeStorageTest({.rules = 1}) {}
+};
+
 // The released program opens LevelDB alone, and no directory that has later rules than 1.
-TEST_F(NodeStorageTest, moves_the_rows_to_runs_at_the_first_start_with_rules_2) {
+TEST_F(NodeStorageOnRules1, moves_the_rows_to_runs_at_the_first_start_with_rules_2) {
   const auto execute_newest = [&] {
     const StartedStorage started = start();
     const auto block = std::make_shared<ledger::Block>(chain_.blocks().back());

@@ -142,7 +142,7 @@ TEST_F(Beginning, of_a_short_chain_needs_no_snapshot) {
 
 // Without it the node would execute the next block to another state; with a false one, too.
 TEST_F(Beginning, with_a_snapshot_takes_the_secret_of_the_nodes) {
-  chain().step_to_rules_2();
+  chain().upgrade_to(2);
   trade(20);
   settle();
   SnapshotService donor = service();
@@ -166,7 +166,7 @@ TEST_F(Beginning, with_a_snapshot_takes_the_secret_of_the_nodes) {
   EXPECT_EQ((*living)->state_root(), chain().ledger().state_root());
   EXPECT_EQ((*living)->position().log.root(), chain().ledger().position().log.root());
 
-  // What came before is executed over the step.
+  // On a chain founded on rules 1, the backfill crosses the upgrade.
   settle();
   MemoryStorage scratch;
   auto past = PastFill::begin({chain().genesis(), joined_, own_index_, scratch});

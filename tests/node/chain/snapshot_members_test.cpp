@@ -4,6 +4,7 @@
 #include "node/finality/block_proof.h"
 #include "node/finality/member_proof.h"
 #include "tests/node/beginning.h"
+#include "tests/scoped_rules.h"
 
 namespace circula::node {
 namespace {
@@ -21,8 +22,8 @@ class BeginningAfterChanges : public Beginning {
     *members.add_members() = chain().member(2, ledger::proto::MEMBER_ROLE_LEARNER, "exchange-2");
     configure(members);
     trade(5);
-    ledger::proto::Configuration next;
-    *next.add_members() = members.members(1);
+    ledger::proto::Configuration next = members;
+    next.mutable_members()->DeleteSubrange(0, 1);
     next.mutable_members(0)->set_role(ledger::proto::MEMBER_ROLE_VOTER);
     configure(ledger::joint_members(members, next));
     chain().configure(next);
@@ -172,9 +173,14 @@ TEST_F(BeginningAfterChanges, is_not_held_up_by_changes_of_learners) {
   EXPECT_EQ(recovered->members.rbegin()->second.members(1).node_id(), 1'099U);
 }
 
+class BeginningOnRules1 : ledger::testing::ScopedRules, public Beginning {
+ protected:
+  BeginningOnRules1() : ScopedRules("1") {}
+};
+
 // New rules come with the members of before, which looks like one more change of learners. When their block
 // was left out, nobody had agreed to them: new nodes were kept out, and evidence convinced nobody.
-TEST_F(Beginning, is_shown_new_rules_that_stand_before_a_change_of_learners) {
+TEST_F(BeginningOnRules1, is_shown_new_rules_that_stand_before_a_change_of_learners) {
   chain().step_to_rules_2();
   ledger::proto::Configuration members = chain().ledger().members()->now;
   members.mutable_rules()->clear_approvals();

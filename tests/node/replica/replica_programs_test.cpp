@@ -18,6 +18,10 @@ proto::PeerMessage about(const std::string& program, std::uint32_t rules) {
 
 class ReplicaPrograms : public ::testing::Test {
  protected:
+  ReplicaPrograms() {
+    node.rules_known = ledger::kNewestRules;
+    node.start({});
+  }
   [[nodiscard]] NodeStatus::Peer shown(NodeNumber peer) const {
     return node.replica->status().peers.at(peer - 1U);
   }
@@ -28,7 +32,7 @@ class ReplicaPrograms : public ::testing::Test {
 
 TEST_F(ReplicaPrograms, are_told_when_a_channel_comes_up_and_again_in_case_that_was_lost) {
   const auto is_own = [](const proto::PeerMessage& message) {
-    return message.about().program() == "0.2.0" && message.about().rules() == 2 &&
+    return message.about().program() == "0.2.0" && message.about().rules() == ledger::kNewestRules &&
            message.about().messages() == 3;
   };
   node.replica->on_peer_up(3);
@@ -41,11 +45,11 @@ TEST_F(ReplicaPrograms, are_told_when_a_channel_comes_up_and_again_in_case_that_
 }
 
 TEST_F(ReplicaPrograms, who_says_nothing_knows_the_first_rules) {
-  EXPECT_EQ(node.replica->rules_known_by(1), 2U) << "its own";
+  EXPECT_EQ(node.replica->rules_known_by(1), ledger::kNewestRules) << "its own";
   EXPECT_EQ(node.replica->rules_known_by(3), 1U);
   EXPECT_EQ(node.replica->rules_known_by(99), 1U) << "never met";
   EXPECT_EQ(shown(1).program, "0.2.0");
-  EXPECT_EQ(shown(1).rules, 2U);
+  EXPECT_EQ(shown(1).rules, ledger::kNewestRules);
   EXPECT_EQ(shown(3).program, "");
   EXPECT_EQ(shown(3).rules, 1U);
 }

@@ -9,11 +9,12 @@ using ledger::Code;
 using ledger::testing::TestChain;
 using H = testing::ReplicaHarness;
 
+// Only a chain on rules 1 is upgraded by a signed plan.
 class ReplicaRules : public ::testing::Test {
  protected:
   explicit ReplicaRules(ledger::proto::Clock clock = ledger::proto::CLOCK_WALL,
                         ledger::proto::Profile profile = ledger::proto::PROFILE_REHEARSAL)
-      : chain({.clock = clock, .profile = profile, .learners = 1, .voters = 4}) {}
+      : chain({.clock = clock, .profile = profile, .rules = 1, .learners = 1, .voters = 4}) {}
   static proto::PeerMessage about(std::uint32_t rules) {
     proto::PeerMessage message;
     message.mutable_about()->set_program("0.2.0");
@@ -64,20 +65,21 @@ TEST_F(ReplicaRules, are_proposed_when_the_voters_can_execute_them) {
 
 // From rules 2 on a record decides, and the state says so.
 TEST_F(ReplicaRules, follow_a_decision_in_the_same_way) {
-  TestChain second({.rules = 2, .learners = 1, .voters = 4});
+  TestChain second({.rules = ledger::kNewestRules - 1, .learners = 1, .voters = 4});
   H leader(second);
-  leader.rules_known = 3;
+  leader.rules_known = ledger::kNewestRules;
   leader.start({});
   leader.lead();
   leader.acknowledge(1);
   (void)leader.take();
   const MemberLog::Configuration now = second.genesis().configuration();
-  const MemberLog::Configuration next = ledger::with_rules(now, second.signed_rules({}, 3));
+  const MemberLog::Configuration next =
+      ledger::with_rules(now, second.signed_rules({}, ledger::kNewestRules));
   leader.executed(leader.disk.at(1), ledger::Members{now, next});
   leader.sync(leader.take());
   EXPECT_EQ(leader.disk.size(), 1U) << "nobody else has said what its program knows";
   for (const NodeNumber peer : {NodeNumber{2}, NodeNumber{3}, NodeNumber{4}, testing::kLearner})
-    leader.receive(peer, about(3));
+    leader.receive(peer, about(ledger::kNewestRules));
   leader.tick();
   leader.sync(leader.take());
   ASSERT_EQ(leader.disk.size(), 2U);

@@ -20,7 +20,7 @@ class ReplicaSm2 : public ::testing::TestWithParam<std::uint32_t> {
   ledger::testing::TestChain chain{{.rules = GetParam(), .learners = 1, .voters = 4}};
   Harness node{chain};
 };
-INSTANTIATE_TEST_SUITE_P(Rules, ReplicaSm2, ::testing::Values(3U, 4U));
+INSTANTIATE_TEST_SUITE_P(Rules, ReplicaSm2, ::testing::Values(3U, ledger::kNewestRules));
 
 TEST_P(ReplicaSm2, clients_and_gossip_require_the_feature) {
   node.follow_node_2(1);

@@ -72,7 +72,7 @@ TEST_P(RelatedBanks, find_what_they_are_in_charge_of_now) {
   EXPECT_EQ(listed("bank", SubjectKind::kPayout, true), (Keys{payout}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, RelatedBanks, ::testing::Values(2U, 3U));
+INSTANTIATE_TEST_SUITE_P(Rules, RelatedBanks, ::testing::Values(2U, ledger::kNewestRules));
 
 }  // namespace
 }  // namespace circula::node

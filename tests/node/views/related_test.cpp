@@ -44,10 +44,11 @@ class ApiRelated : public testing::ApiServer {
   }
   Keys related(const std::string& of, const std::string& as = {}) { return keys_in(get(of, as)); }
   void transfer_product(const std::string& to) {
-    require_ok(chain.submit(chain.by_cdos(
-        ledger::testing::kRights,
-        ledger::testing::transfer_body(chain, sale.product, "provider", {{to, 400'000}}, 400'000),
-        {"provider", to})));
+    require_ok(chain.submit(ledger::testing::with_registrar(
+        chain, chain.by_cdos(
+                   ledger::testing::kRights,
+                   ledger::testing::transfer_body(chain, sale.product, "provider", {{to, 400'000}}, 400'000),
+                   {"provider", to}))));
     backend.finalise();
   }
 
