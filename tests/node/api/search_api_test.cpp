@@ -165,13 +165,14 @@ TEST_F(ApiSearch, omits_refused_applications) {
   const ledger::ShortId source = title("Patient counts by region");
   const ledger::ShortId asset = ledger::testing::registered(chain, "provider", asset_body("Patient list"));
   const ledger::ShortId product = chain.made_by(chain.product_spec("provider", source, "Patient index"));
+  // The notice lists the asset under its digest.
+  chain.must(ledger::testing::spec("registrar.cdo", ledger::testing::kCertify,
+                                   ledger::testing::notice_body(asset), {"registrar"}));
   backend.finalise();
-  Names queries{"patient list", "patient index", text(rows("patient list").at(0), "id"),
-                text(rows("patient index").at(0), "id")};
-  // Later rules list an asset under its digest only when it is certified.
-  if (!chain.ledger().rules().has(ledger::Feature::kTitles))
-    queries.push_back(
-        crypto::to_hex(crypto::as_bytes(asset_body("Patient list").description().content().digest())));
+  const Names queries{
+      "patient list", "patient index", text(rows("patient list").at(0), "id"),
+      text(rows("patient index").at(0), "id"),
+      crypto::to_hex(crypto::as_bytes(asset_body("Patient list").description().content().digest()))};
   for (const std::string& query : queries) EXPECT_EQ(found(query).size(), 1U) << query;
 
   for (const ledger::ShortId& id : {asset, product})
