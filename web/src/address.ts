@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import type { Who } from "./api_types.ts";
+import { orUndefined } from "./or_undefined.ts";
 
 export interface Address {
   readonly page: string;
@@ -46,9 +47,5 @@ export function useAddress(): Address {
 }
 
 function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
+  return orUndefined(() => decodeURIComponent(part)) ?? part;
 }

@@ -3,6 +3,7 @@
 
 import { changeNotifier } from "./changes.ts";
 import { isSigningApp, nodeUrl } from "./connection.ts";
+import { orUndefined } from "./or_undefined.ts";
 
 // The signing app has one storage area for all nodes, and no node may receive another's token.
 const item = isSigningApp ? `circula-session ${nodeUrl()}` : "circula-session";
@@ -31,11 +32,10 @@ export function portalSessionToken(origin: string): string | undefined {
 }
 
 function audienceOf(token: string): unknown {
-  try {
-    return JSON.parse(atob(token.split(".")[1]?.replaceAll("-", "+").replaceAll("_", "/") ?? "")).aud;
-  } catch {
-    return undefined; // a sign-in link can be truncated
-  }
+  // A sign-in link can be truncated.
+  return orUndefined(
+    () => JSON.parse(atob(token.split(".")[1]?.replaceAll("-", "+").replaceAll("_", "/") ?? "")).aud,
+  );
 }
 
 /** `signIns` distinguishes a new sign-in in this tab from a renewed token. */

@@ -8,6 +8,7 @@ import { Section } from "../components/Layout.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { Receipt } from "../ledger/Receipt.tsx";
 import { listed } from "../listed.ts";
+import { orUndefined } from "../or_undefined.ts";
 import { createdBy } from "./created.ts";
 import { IssuedCertificate } from "./IssuedCertificate.tsx";
 import type { Outcome } from "./outbox.ts";
@@ -33,12 +34,7 @@ const approvalIn = ({ name, body }: LedgerRecord): Partial<Approval> => (name ==
 
 function draftIn(record: LedgerRecord): LedgerRecord | undefined {
   const { ask } = approvalIn(record);
-  try {
-    return ask && readRecord(ask.draft);
-  } catch (fault) {
-    if (fault instanceof LedgerError) return undefined;
-    throw fault;
-  }
+  return orUndefined(() => ask && readRecord(ask.draft), LedgerError);
 }
 
 /** The request that an APPROVAL record opens or responds to. */

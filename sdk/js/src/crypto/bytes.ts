@@ -1,5 +1,6 @@
 // Byte strings: numbers are big endian, hex is lower case, base64 is padded, and readers are strict.
 import { base64, base64urlnopad } from "@scure/base";
+import { orUndefined } from "./fault.ts";
 
 export { bytesToHex as toHex, concatBytes } from "@noble/hashes/utils.js";
 
@@ -11,11 +12,7 @@ export function bytesOf(value: string): Uint8Array {
 
 /** Undefined for bytes that are not UTF-8. */
 export function textOf(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes));
 }
 
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
@@ -28,20 +25,12 @@ export function toBase64(bytes: Uint8Array): string {
 
 /** Undefined for anything but the one way of writing these bytes. */
 export function fromBase64(value: string): Uint8Array | undefined {
-  try {
-    return base64.decode(value);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => base64.decode(value));
 }
 
 /** As in the answers of nodes: without padding. */
 export function fromBase64Url(value: string): Uint8Array | undefined {
-  try {
-    return base64urlnopad.decode(value);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => base64urlnopad.decode(value));
 }
 
 /** Undefined for anything but lower-case hex, of `length` bytes when that is given. */

@@ -4,6 +4,7 @@
 import { getPublicKey, hashes, Point, sign as signWith } from "@noble/ed25519";
 import { sha512 } from "@noble/hashes/sha2.js";
 import { bytesToHex, concatBytes } from "@noble/hashes/utils.js";
+import { orUndefined } from "./fault.ts";
 
 hashes.sha512 = (message) => sha512(message);
 
@@ -24,13 +25,9 @@ function pointOf(key: Uint8Array): Point | undefined {
   const name = bytesToHex(key);
   const known = validKeys.get(name);
   if (known || key.length !== 32) return known;
-  let point: Point;
-  try {
-    point = Point.fromBytes(key);
-  } catch {
+  const point = orUndefined(() => Point.fromBytes(key));
+  if (!point || point.isSmallOrder() || !point.isTorsionFree() || !isSame(point.toBytes(), key))
     return undefined;
-  }
-  if (point.isSmallOrder() || !point.isTorsionFree() || !isSame(point.toBytes(), key)) return undefined;
   if (validKeys.size === validKeysMax) validKeys.clear();
   validKeys.set(name, point);
   return point;

@@ -3,6 +3,7 @@
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { sm2, sm3 as sm3Hex } from "sm-crypto-v2";
 import { concatBytes, toHex } from "./bytes.ts";
+import { orUndefined } from "./fault.ts";
 import { isSm2Signature } from "./scheme.ts";
 
 const order = 0xfffffffe_ffffffff_ffffffff_ffffffff_7203df6b_21c6052b_53bbf409_39d54123n;
@@ -18,11 +19,7 @@ export const sm3 = (data: Uint8Array): Uint8Array => hexToBytes(sm3Hex(data));
 /** Accepts a compressed or uncompressed point. Returns undefined if it is not on the curve. */
 export function compressed(point: Uint8Array): Uint8Array | undefined {
   const hex = toHex(point);
-  try {
-    if (!sm2.verifyPublicKey(hex)) return undefined;
-  } catch {
-    return undefined;
-  }
+  if (!orUndefined(() => sm2.verifyPublicKey(hex))) return undefined;
   return hexToBytes(point.length === 33 ? hex : sm2.compressPublicKeyHex(hex));
 }
 

@@ -1,5 +1,6 @@
 // The fields of a message, one below the other, as definitions/documents/README.md has it under "Rows".
 
+import { orUndefined } from "../crypto/fault.ts";
 import { words } from "../generated/documents.ts";
 import type { Content } from "../proof/subject.ts";
 import { amountText } from "../values/amount.ts";
@@ -71,15 +72,7 @@ function contentOf(name: string, text: string, currency: string, beside: Beside)
     return { text: amountText(number, currency), as: name.slice(0, -"_minor".length) };
   if (name.endsWith("ppm") && number !== undefined)
     return { text: shareText(number), as: name === "ppm" ? "share" : name.slice(0, -"_ppm".length) };
-  if (isOrganisationCode(text) || isObjectId(text)) return { named: beside.named(text) };
+  if (isOrganisationCode(text) || orUndefined(() => parseObjectId(text), LedgerError))
+    return { named: beside.named(text) };
   return /^[0-9A-Za-z._:/+=@-]*$/.test(text) ? { text } : { quoted: visibleText(text) };
-}
-
-function isObjectId(text: string): boolean {
-  try {
-    return parseObjectId(text) !== undefined;
-  } catch (fault) {
-    if (fault instanceof LedgerError) return false;
-    throw fault;
-  }
 }

@@ -1,5 +1,7 @@
 // Whose signatures make a checkpoint final: those who vote as its block is executed, and for the last block before
 // others do, in need, a majority of them with a quorum of those.
+
+import { orUndefined } from "../crypto/fault.ts";
 import { type Note, type VerifierKey, verifierKey, verifyNote } from "../crypto/note.ts";
 import type { Configuration, Member } from "../generated/messages.ts";
 import { finalityQuorum, voterCount, votes } from "./configuration.ts";
@@ -49,12 +51,7 @@ export function signersOf({ founding, members }: CosignerRules, note: Note, heig
   // Each key once: a note of many lines by one would cost as many verifications.
   const lines = new Set(note.signatures.map(({ name, keyId }) => `${name}+${keyId}`));
   if (lines.size !== note.signatures.length) return new Set();
-  let signers: ReturnType<typeof verifyNote>;
-  try {
-    signers = verifyNote(note, [...owners.keys()]);
-  } catch {
-    return new Set();
-  }
+  const signers = orUndefined(() => verifyNote(note, [...owners.keys()])) ?? [];
   if (!signers.some(({ key }) => key.type === "log")) return new Set();
   const cosigners = signers.filter(({ key }) => key.type === "cosignature");
   return new Set(cosigners.map(({ key }) => owners.get(key) ?? 0).sort((a, b) => a - b));

@@ -1,6 +1,6 @@
 // The text of a bundle (docs/reference/proofs.md).
 
-import { Fault } from "../crypto/fault.ts";
+import { Fault, orUndefined } from "../crypto/fault.ts";
 import { parseStateProof, type StateProof } from "../crypto/state_tree.ts";
 import { type BlockEntry, decodeEntry } from "./entry.ts";
 import { Members } from "./members.ts";
@@ -125,12 +125,8 @@ function readBlock(members: Members): BlockProof {
 }
 
 function blockEntryOf(bytes: Uint8Array): BlockEntry {
-  try {
-    const entry = decodeEntry(bytes);
-    if (entry.kind === "block") return entry;
-  } catch (fault) {
-    if (!(fault instanceof Fault)) throw fault;
-  }
+  const entry = orUndefined(() => decodeEntry(bytes), Fault);
+  if (entry?.kind === "block") return entry;
   throw new ProofFault("damaged", "not a block entry");
 }
 

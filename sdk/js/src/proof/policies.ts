@@ -1,6 +1,6 @@
 // Which trust policy judges a file. What earlier voters have signed is judged by the policy of their time, and by no
 // other: voters that have left may still have their keys.
-import { Fault } from "../crypto/fault.ts";
+import { Fault, orUndefined } from "../crypto/fault.ts";
 import { type Policy, parsePolicy } from "../crypto/policy.ts";
 import { withWitnessesOf } from "../crypto/witness_policy.ts";
 import { unlistedSignatures, verifyFinalNote } from "./final_note.ts";
@@ -27,7 +27,7 @@ export function policyOfThen(
   let fewest = newestAccepts ? unlistedSignatures(newest, signedNote) : Infinity;
   for (const { text, logSize } of earlier.toSorted((a, b) => (a.logSize < b.logSize ? -1 : 1))) {
     if (fewest === 0) break;
-    const parsed = policyIn(text);
+    const parsed = orUndefined(() => parsePolicy(text), Fault);
     // Otherwise a short fork could bypass the witnesses.
     const policy = parsed && withWitnessesOf(newest, parsed);
     if (!policy || !isFinal(policy, signedNote, logSize)) continue;
@@ -37,15 +37,6 @@ export function policyOfThen(
     fewest = unlisted;
   }
   return best;
-}
-
-function policyIn(text: string): Policy | undefined {
-  try {
-    return parsePolicy(text);
-  } catch (fault) {
-    if (fault instanceof Fault) return undefined;
-    throw fault;
-  }
 }
 
 function isFinal(policy: Policy, signedNote: string, logSize: bigint): boolean {

@@ -2,6 +2,7 @@
 // numbers as decimal strings, bytes in base64, digests and keys in lower-case hex. Whoever reads it compares it with
 // that text, so no byte of it can be changed without notice.
 import { bytesOf } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { jsonEndsAt, withoutBlanks } from "./json_tokens.ts";
 import { ProofFault } from "./verdict.ts";
 
@@ -43,12 +44,8 @@ export type Rewriting = "byte_order_mark" | "line_ends" | "blanks";
  */
 export function restoreProofText(text: string): { text: string; by: Rewriting } | undefined {
   const content = text.startsWith(byteOrderMark) ? text.slice(1) : text;
-  let restored: string;
-  try {
-    restored = proofText(JSON.parse(content));
-  } catch {
-    return undefined;
-  }
+  const restored = orUndefined(() => proofText(JSON.parse(content)));
+  if (restored === undefined) return undefined;
   // Of equal members the parser has kept one, and a character can be written in several ways.
   const tokens = withoutBlanks(content);
   if (restored === text || tokens === undefined || tokens !== withoutBlanks(restored)) return undefined;

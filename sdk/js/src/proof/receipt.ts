@@ -2,7 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesOf, equalBytes, toHex } from "../crypto/bytes.ts";
 import { parseCheckpoint } from "../crypto/checkpoint.ts";
-import { Fault } from "../crypto/fault.ts";
+import { Fault, orUndefined } from "../crypto/fault.ts";
 import { isIncluded, leafHash, leafHashWith, treeHead } from "../crypto/log_tree.ts";
 import { isMemberSignature } from "../crypto/member_signature.ts";
 import { parseNote } from "../crypto/note.ts";
@@ -143,12 +143,8 @@ function recordOf({ entry: bytes, record, outcome, outcomeName }: Receipt) {
 }
 
 function recordEntryOf(bytes: Uint8Array): RecordEntry {
-  try {
-    const entry = decodeEntry(bytes);
-    if (entry.kind === "record") return entry;
-  } catch (fault) {
-    if (!(fault instanceof Fault)) throw fault;
-  }
+  const entry = orUndefined(() => decodeEntry(bytes), Fault);
+  if (entry?.kind === "record") return entry;
   throw contradiction("the entry is not a record entry");
 }
 

@@ -1,6 +1,7 @@
 // Subjects (docs/reference/formats.md, sections 7 and 8): what the state holds of one, and the effects that make its history.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bigEndian, bytesOf, concatBytes } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { leafHash } from "../crypto/log_tree.ts";
 import { ByteReader } from "../crypto/reader.ts";
 import { effectTypes } from "../generated/messages.ts";
@@ -38,12 +39,8 @@ export interface Effect {
 
 export function contentOf(type: MessageType<object> | undefined, bytes: Uint8Array): Content {
   if (!type) return { bytes };
-  try {
-    return { type, fields: decode(type, bytes), bytes };
-  } catch (fault) {
-    if (fault instanceof FormError) return { bytes };
-    throw fault;
-  }
+  const fields = orUndefined(() => decode(type, bytes), FormError);
+  return fields ? { type, fields, bytes } : { bytes };
 }
 
 /** Undefined for what is no state value of version 1. */

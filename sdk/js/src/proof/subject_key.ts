@@ -4,6 +4,7 @@
 // asset/9F3C…" says nothing about asset/9f3c…, and a key with a line feed in it could say anything. So whoever shows that
 // something does not exist asks first whether it could.
 import { fromDecimal, fromHex } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { type SubjectKind, subjectKinds } from "../generated/messages.ts";
 import { parseCertificateNumber } from "../values/certificate_number.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
@@ -11,16 +12,6 @@ import { LedgerError } from "../values/problem.ts";
 import type { MessageType } from "../wire/message.ts";
 
 const keyBytesMax = 255;
-
-function isCertificateNumber(text: string): boolean {
-  try {
-    parseCertificateNumber(text);
-    return true;
-  } catch (fault) {
-    if (fault instanceof LedgerError) return false;
-    throw fault;
-  }
-}
 
 /** "2023-05-01", "2023-05" or "2023". */
 function isPeriod(text: string): boolean {
@@ -39,7 +30,7 @@ const parts: Readonly<Record<string, (text: string) => boolean>> = {
   n: (text) => fromDecimal(text) !== undefined,
   c: (text) => /^[A-Z]{3}$/.test(text),
   o: isOrganisationCode,
-  s: isCertificateNumber,
+  s: (text) => orUndefined(() => parseCertificateNumber(text), LedgerError) !== undefined,
   p: isPeriod,
   k: (text) => /^(bank|fund|avail|susp|claw|due)$/.test(text),
   x: (text) => {

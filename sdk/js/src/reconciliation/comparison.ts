@@ -1,5 +1,6 @@
 // Compares a statement with the ledger's postings over one period. docs/guides/reconciliation.md specifies the matching.
 import { toHex } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { contains, type Day, type DayRange, wholeMonths } from "../tables/days.ts";
 import { limits, normalized } from "../tables/vocabulary.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -199,10 +200,5 @@ export class Comparison {
 
 /** Empty for a text that cannot be a reference on the ledger. */
 function digestOf(text: string): string {
-  try {
-    return toHex(referenceDigest(text).digest);
-  } catch (fault) {
-    if (fault instanceof LedgerError) return "";
-    throw fault;
-  }
+  return orUndefined(() => toHex(referenceDigest(text).digest), LedgerError) ?? "";
 }

@@ -3,6 +3,7 @@
 // What such a file says for people is never trusted: `edited` names where it says something else than the records, and the
 // codes of organisations beside the keys are hearsay.
 import { fromBase64, fromHex, toBase64, toHex } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { hasSignatureLength, isSm2Signature } from "../crypto/scheme.ts";
 import { Record as RecordMessage } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -52,11 +53,7 @@ export function recordView(record: LedgerRecord): JsonObject {
 }
 
 export function isDraft(text: string): boolean {
-  try {
-    return hasFormat(parseJson(text));
-  } catch {
-    return false;
-  }
+  return orUndefined(() => hasFormat(parseJson(text))) ?? false;
 }
 
 export function readDraft(text: string): Draft {

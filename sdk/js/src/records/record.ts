@@ -1,6 +1,7 @@
 // One record: who asks for what, until when. Its body is a message of one (type, version), and its id the leaf hash of
 // its bytes (docs/reference/formats.md, section 4).
 import { bytesOf, equalBytes, toHex } from "../crypto/bytes.ts";
+import { orUndefined } from "../crypto/fault.ts";
 import { leafHash } from "../crypto/log_tree.ts";
 import { Record as RecordMessage, recordTypes } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -84,11 +85,8 @@ export function readRecord(bytes: Uint8Array, place = ""): LedgerRecord {
   if (!row) return record;
   record.name = row.name;
   record.bodyType = row.body;
-  try {
-    record.body = decode<object>(row.body, fields.body);
-  } catch (fault) {
-    if (!(fault instanceof FormError)) throw fault;
-  }
+  const body = orUndefined(() => decode<object>(row.body, fields.body), FormError);
+  if (body) record.body = body;
   return record;
 }
 

@@ -1,4 +1,6 @@
 // Decodes a text file.
+
+import { orUndefined } from "../crypto/fault.ts";
 import { excerpt, Refusal } from "./refusal.ts";
 import { findWord, matches } from "./vocabulary.ts";
 
@@ -34,11 +36,7 @@ function decode(bytes: Uint8Array, encoding: string, { fatal }: { fatal: boolean
     );
     return fatal && text.includes("\ufffd") ? undefined : text;
   }
-  try {
-    return new TextDecoder(encoding, { fatal }).decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => new TextDecoder(encoding, { fatal }).decode(bytes));
 }
 
 /** Each byte as the code point of the same number, so that patterns can examine bytes. */

@@ -1,4 +1,6 @@
 // Whether a document for people says what the proofs inside it show.
+
+import { orUndefined } from "../crypto/fault.ts";
 import { Beside } from "../documents/beside.ts";
 import { type ChangedPassage, changesIn } from "../documents/changes.ts";
 import { assetReportIn, type DocumentProof, documentPage, operationReportIn } from "../documents/page.ts";
@@ -37,7 +39,8 @@ export function verifyDocument(
       return refused(steps, "names", "a proof of the names and times in it does not hold", "damaged");
     beside.add(facts);
   }
-  const made = pageOf(() => documentPage(parts, proven, beside));
+  // Undefined for what no ledger can have written.
+  const made = orUndefined(() => documentPage(parts, proven, beside), LedgerError);
   if (made === undefined)
     return refused(steps, "document", "nobody can read what its proofs show", "undecided");
   if (made !== text) {
@@ -91,14 +94,4 @@ function refused(
 
 function isProof(found: Verification, ofAudit: boolean): found is Verification & { facts: DocumentProof } {
   return ofAudit ? found.kind === "checkpoint" : found.kind === "bundle" || found.kind === "receipt";
-}
-
-/** Undefined for what no ledger can have written. */
-function pageOf(make: () => string): string | undefined {
-  try {
-    return make();
-  } catch (fault) {
-    if (fault instanceof LedgerError) return undefined;
-    throw fault;
-  }
 }

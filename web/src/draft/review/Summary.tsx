@@ -8,6 +8,7 @@ import {
 } from "circula";
 import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
+import { orUndefined } from "../../or_undefined.ts";
 import { day, moment } from "../../time.ts";
 import { nameIn, type ProvenState } from "./proven.ts";
 import { words } from "./words.ts";
@@ -78,11 +79,8 @@ export function Value({ kind, value, state }: SummaryValue & { state: ProvenStat
 }
 
 function dateText(iso: string): string {
-  try {
-    return (iso.includes("T") ? moment : day)(parseTime(iso) * 1000n);
-  } catch {
-    return iso; // not a calendar date
-  }
+  // The text may not be a calendar date.
+  return orUndefined(() => (iso.includes("T") ? moment : day)(parseTime(iso) * 1000n)) ?? iso;
 }
 
 /** An organisation's proven name, or else its code. */

@@ -9,6 +9,7 @@ import {
   type Shape,
   toView,
 } from "circula";
+import { orUndefined } from "../../or_undefined.ts";
 import { isoDay } from "../../time.ts";
 import { inputOf } from "../inputs.ts";
 import { lookUp } from "../lookup.ts";
@@ -18,11 +19,9 @@ import { words } from "../words.ts";
 import { type Adapter, type Adapters, computed } from "./completion.ts";
 
 function guestIn(invitation: string): Member | undefined {
-  try {
-    return decode(Invite, fromBase64(JSON.parse(invitation).invite) ?? new Uint8Array()).guest;
-  } catch {
-    return undefined;
-  }
+  return orUndefined(
+    () => decode(Invite, fromBase64(JSON.parse(invitation).invite) ?? new Uint8Array()).guest,
+  );
 }
 
 /** A new node is a learner, unless it replaces a voter. */

@@ -3,6 +3,7 @@ import { ApiProblem, answerTimeoutMs, nodeAt, problemOf } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { type Connection, chainIdIn, connection, pinnedChainId } from "../../connection.ts";
 import { InputError, readText } from "../../identity/input.ts";
+import { orUndefined } from "../../or_undefined.ts";
 import type { Portal } from "../../portal/client.ts";
 import { provenPolicy } from "../../proof/check.ts";
 import { words } from "./words.ts";
@@ -26,21 +27,13 @@ export function readOrigin(typed: string): string {
 
 export async function readPolicy(file: File): Promise<string> {
   const policy = `${(await readText(file, maxPolicyBytes))?.trim() ?? ""}\n`.replaceAll(/[ \t]+$/gm, "");
-  try {
-    if (parsePolicy(policy).logs.length > 0 && chainIdIn(policy)) return policy;
-  } catch (fault) {
-    if (!(fault instanceof Fault)) throw fault;
-  }
+  if (orUndefined(() => parsePolicy(policy).logs.length > 0 && chainIdIn(policy), Fault)) return policy;
   throw new InputError("policy", words().badPolicy(file.name));
 }
 
 /** Whether the text is an origin that the app may connect to. */
 function isUsableOrigin(text: string): boolean {
-  try {
-    return readOrigin(text) === text;
-  } catch {
-    return false;
-  }
+  return orUndefined(() => readOrigin(text)) === text;
 }
 
 export const listedPortals = (status: Status | undefined) => status?.portals?.filter(isUsableOrigin) ?? [];

@@ -2,6 +2,7 @@
 
 import { type Checkpoint, Fault, headsFromTiles, parseCheckpoint, signedCheckpointIn, toHex } from "circula";
 import { askForBytes, askForText } from "../../api.ts";
+import { orUndefined } from "../../or_undefined.ts";
 import { checkProof } from "../check.ts";
 
 export type Comparison =
@@ -32,12 +33,7 @@ export async function compareWith(file: string): Promise<Comparison> {
 }
 
 function checkpointIn(note: string): Checkpoint | undefined {
-  try {
-    return parseCheckpoint(note.slice(0, note.indexOf("\n\n") + 1));
-  } catch (fault) {
-    if (fault instanceof Fault) return undefined;
-    throw fault;
-  }
+  return orUndefined(() => parseCheckpoint(note.slice(0, note.indexOf("\n\n") + 1)), Fault);
 }
 
 /** The root that the signed log had at that size; undefined when the node's tiles do not lead to the signed one. */

@@ -1,5 +1,6 @@
 // The template language of definitions/summaries/README.md. cli/summaries/summary.cpp must produce the same text.
 import { toHex } from "../../crypto/bytes.ts";
+import { orUndefined } from "../../crypto/fault.ts";
 import { recordTypes } from "../../generated/messages.ts";
 import { catalogue, type Entry } from "../../generated/summaries.ts";
 import { currencyDecimals } from "../../generated/values.ts";
@@ -55,11 +56,7 @@ export function valueAt(scope: Value, path: string): Value {
 }
 
 export function objectIn(text: string) {
-  try {
-    return parseObjectId(text);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => parseObjectId(text));
 }
 
 /** Splits at the first `wanted` outside nested braces. */

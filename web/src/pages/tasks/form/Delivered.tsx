@@ -9,6 +9,7 @@ import { FileCheck } from "../../../components/FileCheck.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { words as formWords } from "../../../forms/words.ts";
 import { readText } from "../../../identity/input.ts";
+import { orUndefined } from "../../../or_undefined.ts";
 import { words } from "./words.ts";
 
 const saltFileBytes = 1024;
@@ -73,12 +74,7 @@ function SaltField({ onSalt }: { onSalt: (hex: string) => void }) {
 }
 
 function hasDigest(address: string, digest: string): boolean {
-  try {
-    return toHex(addressDigest(address).digest) === digest;
-  } catch (fault) {
-    if (fault instanceof LedgerError) return false;
-    throw fault;
-  }
+  return orUndefined(() => toHex(addressDigest(address).digest), LedgerError) === digest;
 }
 
 function AddressCheck({ digest, onWarning }: { digest: string } & Pick<Props, "onWarning">) {
