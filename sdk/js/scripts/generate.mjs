@@ -2,13 +2,9 @@
 // wire/message.ts reads and writes it; and which message each record, effect and subject has, out of the tables of
 // definitions/ledger_types.json; and what the key of a subject may be.
 // @ts-check
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readdirSync } from "node:fs";
 import protobuf from "protobufjs";
-
-const root = join(dirname(fileURLToPath(import.meta.url)), "../../..");
-const output = join(root, "sdk/js/src/generated/messages.ts");
+import { read, root, writeModule } from "./files.mjs";
 
 const scalars = new Map(
   Object.entries({
@@ -29,10 +25,10 @@ const scalars = new Map(
  */
 function protoFiles() {
   return ["ledger", "node"].flatMap((layer) =>
-    readdirSync(join(root, layer), { recursive: true, encoding: "utf8" })
+    readdirSync(new URL(layer, root), { recursive: true, encoding: "utf8" })
       .filter((file) => file.endsWith(".proto") && !file.startsWith("views/"))
       .sort()
-      .map((file) => join(root, layer, file)),
+      .map((file) => `${layer}/${file}`),
   );
 }
 
@@ -52,7 +48,7 @@ function collect(space) {
 
 const everything = new protobuf.Root();
 for (const file of protoFiles()) {
-  protobuf.parse(readFileSync(file, "utf8"), everything, { keepCase: true, preferTrailingComment: true });
+  protobuf.parse(read(file), everything, { keepCase: true, preferTrailingComment: true });
 }
 collect(everything);
 
@@ -124,13 +120,13 @@ ${rows.join("\n")}
  *   subjects?: [keyPrefix: string, keyParts: number, message: string][],
  * }[]}
  */
-const families = JSON.parse(readFileSync(join(root, "definitions/ledger_types.json"), "utf8"));
+const families = JSON.parse(read("definitions/ledger_types.json"));
 const records = families.flatMap(({ records = [] }) => records).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
 const effects = families.flatMap(({ effects = [] }) => effects).sort((a, b) => a[0] - b[0]);
 const states = families.flatMap(({ subjects = [] }) => subjects).sort((a, b) => a[1] - b[1]);
 
 // CIRCULA_SUBJECT(kAgreement, 6, agreement, kEverybody, "i in", kAgreement)
-const kinds = readFileSync(join(root, "ledger/format/subject_kinds.inc"), "utf8").matchAll(
+const kinds = read("ledger/format/subject_kinds.inc").matchAll(
   /^CIRCULA_SUBJECT\(\w+, (\d+), (\w+), \w+, "([a-z ]+)", \S+\)$/gm,
 );
 const subjects = Array.from(kinds, ([, number, name, forms = ""]) => {
@@ -145,11 +141,9 @@ const enums = [...types.values()].flatMap((type) => (type instanceof protobuf.En
 const bodies = [...types.values()].flatMap((type) =>
   type instanceof protobuf.Type ? messageText(type) : [],
 );
-mkdirSync(dirname(output), { recursive: true });
-writeFileSync(
-  output,
-  `// Made by scripts/generate.mjs out of the .proto files and definitions/ledger_types.json.
-import type { EnumType, MessageType } from "../wire/message.ts";
+writeModule(
+  "messages",
+  `import type { EnumType, MessageType } from "../wire/message.ts";
 
 ${[...enums, ...bodies].join("\n")}
 /** The body of each type and version of a record. */
@@ -175,6 +169,5 @@ export interface SubjectKind {
 }
 export const subjectKinds: readonly SubjectKind[] = [
 ${subjects.join("\n")}
-];
-`,
+];`,
 );

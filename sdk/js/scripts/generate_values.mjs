@@ -1,12 +1,7 @@
 // Writes src/generated/values.ts: the prefixes of ids, the decimals of currencies and the outcome codes, out of the
 // program's own tables. Also writes src/generated/forms.ts, a typed copy of record_forms.json.
 // @ts-check
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
-
-const root = join(dirname(fileURLToPath(import.meta.url)), "../../..");
-const output = join(root, "sdk/js/src/generated/values.ts");
+import { read, writeModule } from "./files.mjs";
 
 /**
  * One line for each match in a table of ledger/values.
@@ -15,7 +10,7 @@ const output = join(root, "sdk/js/src/generated/values.ts");
  * @param {(parts: string[]) => string} line
  */
 function rows(file, row, line) {
-  const found = [...readFileSync(join(root, "ledger/values", file), "utf8").matchAll(row)];
+  const found = [...read(`ledger/values/${file}`).matchAll(row)];
   if (found.length === 0) throw new Error(`ledger/values/${file} has no table of this form any more`);
   return found.map((match) => `  ${line(match.slice(1))},`).join("\n");
 }
@@ -40,12 +35,9 @@ const outcomes = rows(
   },
 );
 
-mkdirSync(dirname(output), { recursive: true });
-writeFileSync(
-  output,
-  `// Made by scripts/generate_values.mjs out of the tables in ledger/values.
-
-/** Each kind of object that a record creates, with the prefix of its id. */
+writeModule(
+  "values",
+  `/** Each kind of object that a record creates, with the prefix of its id. */
 export const objectKinds = {
 ${kinds}
 } as const;
@@ -53,19 +45,17 @@ ${kinds}
 /** How many decimals the amounts of a currency have. */
 export const currencyDecimals: { readonly [currency: string]: number } = {
 ${decimals}
-};
-`,
+};`,
 );
 
 // A separate module, so that a bundle that only formats amounts does not contain every error text.
-writeFileSync(
-  join(dirname(output), "outcomes.ts"),
+writeModule(
+  "outcomes",
   `/** Why each outcome happens and what to do, and what people call it. */
 export const outcomes = {
 ${outcomes}
-} as const;
-`,
+} as const;`,
 );
 
-const forms = readFileSync(join(root, "sdk/js/record_forms.json"), "utf8").trim();
-writeFileSync(join(dirname(output), "forms.ts"), `export const formRows = ${forms} as const;\n`);
+const forms = read("sdk/js/record_forms.json").trim();
+writeModule("forms", `export const formRows = ${forms} as const;`);

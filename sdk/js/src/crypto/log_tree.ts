@@ -23,8 +23,8 @@ function nodeHash(left: Uint8Array, right: Uint8Array, hash: Hash = sha256): Uin
   return hash(concatBytes(nodeMark, left, right));
 }
 
-/** The largest power of two below `count`, which is at least 2. */
-function split(count: number): number {
+/** The largest power of two below `count`; 1 for 1. */
+export function split(count: number): number {
   let half = 1;
   while (half * 2 < count) half *= 2;
   return half;

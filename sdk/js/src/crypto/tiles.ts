@@ -1,7 +1,7 @@
 // The published hashes of a log's tree (c2sp.org/tlog-tiles): tile N of level L has the heads of 256 subtrees with 256^L
 // leaves each, from number 256·N on; the last one of a level has fewer.
 import { malformed } from "./fault.ts";
-import { treeHead } from "./log_tree.ts";
+import { split, treeHead } from "./log_tree.ts";
 
 const hashesMax = 256;
 const hashBytes = 32;
@@ -29,7 +29,7 @@ export async function headsFromTiles(
   };
 
   const head = async (from: number, to: number): Promise<Uint8Array> => {
-    const half = halfOf(to - from);
+    const half = split(to - from);
     const isFull = to - from === half * 2 || to - from === 1;
     if (isFull) return headInTile(from, to, newSize, readOnce);
     return treeHead(await Promise.all([head(from, from + half), head(from + half, to)]));
@@ -40,20 +40,13 @@ export async function headsFromTiles(
       const both = await head(from, to);
       return { old: both, new: both };
     }
-    const middle = from + halfOf(to - from);
+    const middle = from + split(to - from);
     const left = await heads(from, middle);
     if (oldSize <= middle) return { old: left.old, new: treeHead([left.new, await head(middle, to)]) };
     const right = await heads(middle, to);
     return { old: treeHead([left.old, right.old]), new: treeHead([left.new, right.new]) };
   };
   return heads(0, newSize);
-}
-
-/** The largest power of two below `count`; 1 for 1. */
-function halfOf(count: number): number {
-  let half = 1;
-  while (half * 2 < count) half *= 2;
-  return half;
 }
 
 async function headInTile(

@@ -1,6 +1,6 @@
 // Blocks (docs/reference/formats.md, section 6): what their proposers sign, and what follows from the bytes of one alone.
 import { sha256 } from "@noble/hashes/sha2.js";
-import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";
+import { bytesOf, equalBytes, toHex } from "../crypto/bytes.ts";
 import { isSignature } from "../crypto/ed25519.ts";
 import { leafHash, treeHead } from "../crypto/log_tree.ts";
 import { ByteReader } from "../crypto/reader.ts";
@@ -37,22 +37,6 @@ export interface Block {
   readonly bodyHashes: readonly Uint8Array[];
   /** Canonical, and empty in most blocks. */
   readonly configuration: Uint8Array;
-}
-
-export function encodeHeader(header: BlockHeader, chainId: Uint8Array): Uint8Array {
-  return concatBytes(
-    context,
-    chainId,
-    bigEndian(header.height, 8),
-    bigEndian(header.term, 8),
-    header.parent,
-    bigEndian(header.time_ms, 8),
-    bigEndian(header.proposer, 2),
-    Uint8Array.of(kinds.indexOf(header.kind)),
-    header.config_hash,
-    bigEndian(header.bodies, 4),
-    header.bodies_root,
-  );
 }
 
 export function decodeHeader(bytes: Uint8Array, chainId: Uint8Array): BlockHeader {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf, fromHex, toHex } from "../../src/crypto/bytes.ts";
 import { publicKey } from "../../src/crypto/ed25519.ts";
-import { decodeBlock, decodeFrame, encodeHeader, isSignedBy } from "../../src/finality/block.ts";
+import { decodeBlock, decodeFrame, isSignedBy } from "../../src/finality/block.ts";
 import { BlockFrame } from "../../src/generated/messages.ts";
 import { decode } from "../../src/wire/message.ts";
 import { golden } from "../vectors.ts";
@@ -16,7 +16,7 @@ const read = (frame: Uint8Array) => decodeFrame(decode(BlockFrame, frame), chain
 
 describe("a block", () => {
   it.each(blocks)("has the header that it is signed with: $hash", (vector) => {
-    const { header, hash } = read(bytes(vector.frame));
+    const { header, hash, bytes: signed } = read(bytes(vector.frame));
     const { height, term, time_ms, proposer, kind, bodies, parent, bodies_root } = vector.fields;
     expect(header).toMatchObject({
       height: BigInt(height),
@@ -27,7 +27,9 @@ describe("a block", () => {
     });
     expect(header.kind).toBe(kinds[kind]);
     expect([header.parent, header.bodies_root].map(toHex)).toEqual([parent, bodies_root]);
-    expect(toHex(encodeHeader(header, chainId))).toBe(vector.header);
+    expect(toHex(signed)).toBe(vector.header);
+    // The header ends with config_hash, bodies and bodies_root.
+    expect(header.config_hash).toEqual(bytes(vector.header).slice(-68, -36));
     expect(toHex(hash)).toBe(vector.hash);
   });
 
