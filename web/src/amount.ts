@@ -72,3 +72,5 @@ export function alignedShares(column: readonly (number | undefined)[]): (ppm: nu
 export function count(number: bigint | number | string): string {
   return new Intl.NumberFormat(locale()).format(BigInt(number));
 }
+
+export const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);

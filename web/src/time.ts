@@ -48,7 +48,7 @@ export function endInstant(endMs: number): string {
   return isMidnight(endMs) ? moment(endMs - 1).replace("23:59", "24:00") : moment(endMs);
 }
 
-const isMidnight = (ms: number) => (ms + offsetMs) % 86_400_000 === 0;
+const isMidnight = (ms: number) => (ms + offsetMs) % dayMs === 0;
 
 /** "November 2026", of "2026-11" */
 export function month(yearAndMonth: string): string {
@@ -65,7 +65,8 @@ export function period(fromMs: bigint, toMs: bigint): string {
   return day(fromMs) === day(last) ? day(last) : `${day(fromMs)} – ${day(last)}`;
 }
 
-const offsetMs = 8 * 3_600_000;
+export const offsetMs = 8 * 3_600_000;
+export const dayMs = 86_400_000;
 
 /** Creating a format takes far longer than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -3,7 +3,7 @@ import { Field } from "./Field.tsx";
 
 /** A row of fields and buttons that select the data below it. */
 export function FilterBar({ children }: { children: ComponentChildren }) {
-  return <div class="filter-bar">{children}</div>;
+  return <div class="row filter-bar">{children}</div>;
 }
 
 interface SelectProps<Value> {

@@ -6,7 +6,7 @@ import type { Errors, Values } from "./model.ts";
 import { readForm } from "./read_form.ts";
 import { digestOf } from "./reference.ts";
 import type { FormSpec } from "./spec.ts";
-import { textOf, typedReferences } from "./values.ts";
+import { remainingErrors, textOf, typedReferences } from "./values.ts";
 
 export interface BatchEntry {
   readonly key: string;
@@ -57,11 +57,8 @@ export function useBatch<Entry extends BatchEntry>(
     const own = errors[entry.key] ?? {};
     const change = (next: Values) => {
       const changed = Object.entries(next).filter(([path, value]) => value !== values[path]);
-      const remaining = Object.entries(own).filter(
-        ([position]) => !changed.some(([path]) => `${position}.`.startsWith(`${path}.`)),
-      );
       setEdits((before) => ({ ...before, [key]: { ...before[key], ...Object.fromEntries(changed) } }));
-      setErrors({ ...errors, [entry.key]: Object.fromEntries(remaining) });
+      setErrors({ ...errors, [entry.key]: remainingErrors(own, values, next) });
     };
     return (
       <FormFields

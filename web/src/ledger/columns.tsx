@@ -28,6 +28,13 @@ export const textColumn = <Row,>(title: string, get: (row: Row) => string): Colu
   csv: get,
 });
 
+/** Shows the label of a row's code. The CSV file contains the code. */
+export const codeColumn = <Key extends string, Row extends Record<Key, string>>(
+  title: string,
+  key: Key,
+  label: (code: string) => ComponentChildren,
+): Column<Row> => ({ title, show: (row) => label(row[key]), csv: (row) => row[key] });
+
 export const countColumn = <Row,>(title: string, get: (row: Row) => number): Column<Row> => ({
   title,
   figures: true,

@@ -44,7 +44,6 @@ export interface Proven {
   readonly version: string;
   readonly fields?: JsonObject | undefined;
   readonly events: readonly ProvenEvent[];
-  readonly height: string;
   /** As of which that is so. */
   readonly timeMs: string;
   readonly income?: ProvenIncome | undefined;
@@ -103,7 +102,6 @@ function provenBy(facts: BundleFacts): Proven {
       type,
       fields: viewOf(content, false),
     })),
-    height: String(block.height),
     timeMs: String(block.time_ms),
     ...(value && statementIn(facts)),
   };

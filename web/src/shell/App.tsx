@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
-import { language, locale } from "../language.ts";
+import { language } from "../language.ts";
 import { homeOf } from "../navigation.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
@@ -25,10 +25,6 @@ export function App() {
   const page = usePage(isKnown || route === address.page ? route : undefined);
   // For a visitor, "#/" and "#/catalogue" are one page, which must not reload when a filter is set.
   const place = [isKnown && !who ? route : address.page, ...address.path].join("/");
-
-  useEffect(() => {
-    document.documentElement.lang = locale();
-  }, [spoken]);
 
   // A new page begins at its top, for eyes and for screen readers; the first one does so by itself.
   const placeBefore = useRef(place);

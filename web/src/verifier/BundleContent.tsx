@@ -8,6 +8,7 @@ import {
   type Holder,
   hasEndedBy,
   type IncomeStatement,
+  ledgerTerms,
   OrgExchangeSuspension,
   provenHolders,
   SeizureState,
@@ -20,6 +21,7 @@ import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { csvHeadings } from "../csv/headings.ts";
+import { language } from "../language.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { IncomeTable } from "../ledger/income/IncomeTable.tsx";
 import { linesOf, totalsOf } from "../ledger/income/lines.ts";
@@ -114,13 +116,11 @@ function Account({ statement, facts, beside }: Props & { statement: AccountState
   );
 }
 
-const rightNames = { H: "holding", U: "use", O: "operation" } as const;
-
 function Right({ facts, beside }: Props) {
   const say = words();
   const [, id = "", letter = "H"] = facts.subject.split("/");
   const { holders, changes } = provenHolders(facts);
-  const right = ledgerWords().rights[rightNames[letter as keyof typeof rightNames]];
+  const right = wordFor(ledgerTerms[language()].rights, letter);
   const name = <Named id={id} names={beside.names} />;
   const at = provenMoment(facts);
   const certificate = beside.names.certificateOf(id);

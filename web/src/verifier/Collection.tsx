@@ -1,4 +1,4 @@
-import { type BundleFacts, bundlesIn, Names, toHex, verify } from "circula";
+import { type BundleFacts, bundlesIn, ledgerTerms, Names, toHex, verify } from "circula";
 import { useMemo, useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Badge } from "../components/Badge.tsx";
@@ -6,6 +6,7 @@ import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { csvLabels } from "../csv/labels.ts";
+import { language } from "../language.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import type { Given } from "./given.ts";
@@ -109,13 +110,10 @@ function namesIn(parts: readonly Part[]): Names {
 const isBeside = ({ subject, question }: BundleFacts) =>
   subject.startsWith("org/") || (question.ask === "period" && question.toMs === question.fromMs + 1n);
 
-const rights = { H: "holding", U: "use", O: "operation" } as const;
-
 function kindText(subject: string): string {
-  const { kinds, rights: names } = ledgerWords();
   const [kind, , part] = subject.split("/");
-  const right = kind === "right" ? rights[part as keyof typeof rights] : undefined;
-  return right ? names[right] : wordFor(kinds, kind);
+  const rights: Readonly<Record<string, string>> = ledgerTerms[language()].rights;
+  return (kind === "right" && rights[part ?? ""]) || wordFor(ledgerWords().kinds, kind);
 }
 
 /** The title or product that it is about, in hex; itself, where it is about nothing else. */

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
 import { EmptyState } from "../components/EmptyState.tsx";
@@ -9,7 +9,6 @@ import { Section } from "../components/Layout.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { useDrop } from "../drop.ts";
-import { locale } from "../language.ts";
 import { Collection } from "./Collection.tsx";
 import { DraftContent } from "./DraftContent.tsx";
 import { type Given, needsGenesis, nothing, withFile } from "./given.ts";
@@ -20,9 +19,6 @@ import { wrongFileKind } from "./wrong_file.ts";
 export function Verifier() {
   const [given, setGiven] = useState<Given>(nothing);
   const [, redraw] = useState(0);
-  useEffect(() => {
-    document.documentElement.lang = locale();
-  });
   const take = async (files: Iterable<File> = []) => {
     let next: Given = { ...given, faults: [] };
     for (const file of [...files]) {

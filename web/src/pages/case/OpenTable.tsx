@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { Late } from "../../components/Late.tsx";
 import type { Column } from "../../components/Table.tsx";
-import { Table } from "../../components/Table.tsx";
+import { Table, type TableProps } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
@@ -13,10 +13,8 @@ import { isoMoment, shortDay } from "../../time.ts";
 import type { OpenCase } from "./open.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly caption: string;
+interface Props extends Pick<TableProps<OpenCase>, "caption" | "pageSize"> {
   readonly cases: readonly OpenCase[];
-  readonly pageSize?: number;
 }
 
 export function OpenTable({ cases, ...rest }: Props) {

@@ -1,5 +1,5 @@
 import { to } from "../../address.ts";
-import { figure } from "../../amount.ts";
+import { figure, sum } from "../../amount.ts";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { Section } from "../../components/Layout.tsx";
@@ -33,7 +33,6 @@ export function Payments({ of: record }: { of: CaseRecord }) {
     ));
 }
 
-const sum = (amounts: bigint[]) => amounts.reduce((a, b) => a + b, 0n);
 const sumKinds = ["sale", "refund", "guarantee", "net"] as const;
 
 function InCurrency({

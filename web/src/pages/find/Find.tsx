@@ -10,7 +10,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { organisationColumn } from "../../ledger/columns.tsx";
+import { codeColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
 import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -73,11 +73,7 @@ export function foundColumns(): Column<Found>[] {
       show: (found) => <UserText text={nameOf(found)} href={addressOf(found)} />,
       csv: nameOf,
     },
-    {
-      title: say.kind,
-      show: ({ kind }) => (kind === "block" ? say.block : subjectKindLabel(kind)),
-      csv: ({ kind }) => kind,
-    },
+    codeColumn(say.kind, "kind", (kind) => (kind === "block" ? say.block : subjectKindLabel(kind))),
     {
       ...organisationColumn(say.holder, ({ title, oid }) => title && oid),
       csv: ({ title, name }) => (title && name) || "",

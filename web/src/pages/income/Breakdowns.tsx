@@ -2,10 +2,10 @@
 
 import { to } from "../../address.ts";
 import { count, figure } from "../../amount.ts";
-import { type Column, Table } from "../../components/Table.tsx";
+import { type Column, Table, type TableProps } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
+import { amountColumn, codeColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Line, sumOf } from "../../ledger/income/lines.ts";
 import { soldId } from "../../ledger/Named.tsx";
 import { intervalsOf } from "./intervals.ts";
@@ -20,14 +20,8 @@ interface Group {
   readonly lines: readonly Line[];
 }
 
-interface Props {
+interface Props extends Omit<TableProps<Group>, "total"> {
   readonly of: Statement;
-  readonly caption: string;
-  readonly rows: readonly Group[];
-  readonly columns: readonly Column<Group>[];
-  readonly headings?: readonly string[] | undefined;
-  readonly file?: string;
-  readonly pageSize?: number;
 }
 
 function Breakdown({ of: { lines, currency }, columns, ...table }: Props) {
@@ -48,11 +42,9 @@ export function ByType({ of }: { of: Statement }) {
 
 export function ByMonth({ of }: { of: Statement }) {
   const rows = intervalsOf(of).filter(({ key }) => key <= monthOf(of.nowMs));
-  const month: Column<Group> = {
-    title: words().month,
-    show: ({ key }) => <a href={to("income", key, of.query)}>{periodText(key)}</a>,
-    csv: ({ key }) => key,
-  };
+  const month: Column<Group> = codeColumn(words().month, "key", (key) => (
+    <a href={to("income", key, of.query)}>{periodText(key)}</a>
+  ));
   return (
     <Breakdown
       of={of}

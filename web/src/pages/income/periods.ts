@@ -1,9 +1,7 @@
 // Periods as addresses have them, "2026", "2026-Q4" or "2026-11", and as the ledger counts them: at UTC+8.
 
 import { inBothLanguages } from "../../language.ts";
-import { month as monthText } from "../../time.ts";
-
-const offsetMs = 8 * 3_600_000;
+import { month as monthText, offsetMs } from "../../time.ts";
 
 export function monthOf(ms: number | string): string {
   return new Date(Number(ms) + offsetMs).toISOString().slice(0, 7);

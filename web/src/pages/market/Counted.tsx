@@ -1,6 +1,6 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { countColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { codeColumn, countColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { regionName } from "../../ledger/places.ts";
 import type { YearView } from "./figures.ts";
 import { type Counts, countsOf, yearBefore } from "./figures.ts";
@@ -67,14 +67,7 @@ export function Institutions(props: YearView) {
   return (
     <Table
       caption={say.organisations}
-      columns={[
-        {
-          title: say.kind,
-          show: ({ name }) => roleName(name),
-          csv: ({ name }) => name,
-        },
-        ...countColumns(props.year, rows, "institutions"),
-      ]}
+      columns={[codeColumn(say.kind, "name", roleName), ...countColumns(props.year, rows, "institutions")]}
       rows={rows}
       headings={csvHeadings().institutions()}
       file={`market-${props.year}-institutions`}
@@ -97,11 +90,7 @@ export function Provinces({ market, year }: YearView) {
     <Table
       caption={say.provinces}
       columns={[
-        {
-          title: say.province,
-          show: ({ province }) => regionName(province) || say.nationwide,
-          csv: ({ province }) => province,
-        },
+        codeColumn(say.province, "province", (code) => regionName(code) || say.nationwide),
         column("certified"),
         column("dormant"),
         linkedColumn<Row>(

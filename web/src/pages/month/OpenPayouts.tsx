@@ -3,7 +3,13 @@ import { figure } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { amountColumn, dayColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
+import {
+  amountColumn,
+  codeColumn,
+  dayColumn,
+  linkedColumn,
+  organisationColumn,
+} from "../../ledger/columns.tsx";
 import { shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
 import type { Books, OpenPayout } from "./load.ts";
@@ -20,11 +26,7 @@ export function OpenPayouts({ books: { payouts, exchange, currency, month, parts
   };
   const columns: Column<OpenPayout>[] = [
     organisationColumn(say.payee, ({ fields }) => fields.payee),
-    {
-      title: say.payout,
-      show: ({ id }) => <a href={to("object", "payout", id)}>{say.details}</a>,
-      csv: ({ id }) => id,
-    },
+    codeColumn(say.payout, "id", (id) => <a href={to("object", "payout", id)}>{say.details}</a>),
     dayColumn(say.requested, requested),
     { title: say.status, show: status },
     linkedColumn(

@@ -4,6 +4,7 @@ import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import type { Contract, Milestone } from "../../ledger/deal/contract.ts";
 import { type HistoryRow, historyOf } from "../../ledger/history.ts";
+import { isoDay } from "../../time.ts";
 
 export interface Unsettled {
   readonly id: string;
@@ -17,9 +18,6 @@ export interface Unsettled {
 export type Account = RelatedSubject<Shape<"AccountState">>;
 export type Hold = RelatedSubject<Shape<"HoldState">>;
 
-/** The end of a month is a midnight at UTC+8. */
-const dayOf = (midnightMs: number) => new Date(midnightMs + 8 * 3_600_000).toISOString().slice(0, 10);
-
 /** Most have not changed since, so their histories need not be asked for. */
 export async function balanceBefore(
   { subject, fields, last }: Account,
@@ -27,7 +25,7 @@ export async function balanceBefore(
   signal: AbortSignal,
 ): Promise<bigint> {
   if (Number(last.time_ms) < endMs) return BigInt(fields.balance_minor);
-  const query = new URLSearchParams({ to: dayOf(endMs), order: "desc", limit: "1" });
+  const query = new URLSearchParams({ to: isoDay(endMs), order: "desc", limit: "1" });
   const { rows } = await ask<{ rows: HistoryRow<{ balance_minor?: string }>[] }>(
     `/v1/history/${subject}?${query}`,
     { signal },

@@ -1,6 +1,7 @@
 // The books of an exchange as they stood at the end of a month, and what was open then.
 
 import type { Shape } from "circula";
+import { sum } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allPages } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
@@ -179,5 +180,3 @@ async function openAndRecent<Fields>(
   ]);
   return [...new Map(lists.flat().map((one) => [one.subject, one])).values()];
 }
-
-const sum = (amounts: readonly bigint[]) => amounts.reduce((all, amount) => all + amount, 0n);

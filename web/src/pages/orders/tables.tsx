@@ -1,8 +1,7 @@
-import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import { type Column, Table, type TableProps } from "../../components/Table.tsx";
 import {
   amountColumn,
   dateColumn,
@@ -17,12 +16,8 @@ import { Purposes } from "../listing/offer.tsx";
 import type { LicenceRow, OrderRow } from "./load.ts";
 import { words } from "./words.ts";
 
-interface Props<Row> {
-  readonly caption: string;
-  readonly rows: readonly Row[];
+interface Props<Row> extends Pick<TableProps<Row>, "caption" | "rows" | "file" | "actions"> {
   readonly isSeller?: boolean;
-  readonly file?: string;
-  readonly actions?: ComponentChildren;
 }
 
 const productColumn = <Row extends { product: string }>(href: (row: Row) => string): Column<Row> => ({

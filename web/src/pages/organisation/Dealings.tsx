@@ -8,7 +8,7 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
-import { dayColumn, titleColumn } from "../../ledger/columns.tsx";
+import { codeColumn, dayColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedTo, subjectsById } from "../../ledger/queries.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -86,11 +86,7 @@ export function Agreements({ oid }: { oid: string }) {
         titleColumn(say.product, (row) => row.product),
         dayColumn(say.from, (row) => row.fromMs),
         dayColumn(say.until, ({ toMs }) => (toMs ? toMs - 1 : undefined)),
-        {
-          title: say.agreement,
-          show: ({ id }) => <a href={to("object", "agreement", id)}>{say.view}</a>,
-          csv: ({ id }) => id,
-        },
+        codeColumn(say.agreement, "id", (id) => <a href={to("object", "agreement", id)}>{say.view}</a>),
       ]}
     />
   );

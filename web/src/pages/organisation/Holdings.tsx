@@ -1,7 +1,9 @@
+import { ledgerTerms } from "circula";
 import { alignedShares } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
+import { capitalised, language } from "../../language.ts";
 import { nameColumn } from "../../ledger/columns.tsx";
 import { loadTitles, type Right, shareOf, type Title, titleIds } from "../../ledger/holdings.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -21,7 +23,7 @@ export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly
   const shares = new Map(rights.map((right) => [right.id, shareOf(right, oid)]));
   const aligned = alignedShares([...shares.values()]);
   const shareColumn = (letter: "H" | "U" | "O"): Column<Title> => ({
-    title: say.rights[letter],
+    title: capitalised(ledgerTerms[language()].rights[letter]),
     figures: true,
     show: ({ id }) => aligned(shares.get(`${id}/${letter}`)),
     csv: ({ id }) => String((shares.get(`${id}/${letter}`) ?? 0) / 10_000),

@@ -54,11 +54,6 @@ export const words = inBothLanguages(
     },
     notListed: "Not on sale",
     noTitles: "No titles",
-    rights: {
-      H: "Right to hold",
-      U: "Right to use",
-      O: "Right to operate",
-    },
     contractsPrivate: "Contracts are visible only to their parties and supervisors.",
     noAgreements: "No public revenue agreements",
     agreement: "Agreement",
@@ -109,11 +104,6 @@ export const words = inBothLanguages(
     },
     notListed: "未在售",
     noTitles: "暂无产权登记",
-    rights: {
-      H: "数据持有权",
-      U: "数据使用权",
-      O: "数据经营权",
-    },
     contractsPrivate: "合同仅向当事方及其监管机构开放。",
     noAgreements: "暂无公开的收益分配协议",
     agreement: "协议",

@@ -4,7 +4,7 @@ import type { RelatedSubject, Who } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { amountColumn, dateColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { amountColumn, dateColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
@@ -42,10 +42,7 @@ export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) 
     );
   };
   const columns: Column<Payout>[] = [
-    {
-      ...requested,
-      show: (payout) => <a href={to("object", "payout", payout.id)}>{requested.show(payout)}</a>,
-    },
+    linkedColumn(requested, ({ id }) => to("object", "payout", id)),
     ...party("payee"),
     ...party("exchange"),
     amountColumn(say.amount, ({ fields }) => fields.amount_minor),

@@ -5,7 +5,7 @@ import { Badge } from "../../components/Badge.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import type { Column } from "../../components/Table.tsx";
-import { Table } from "../../components/Table.tsx";
+import { Table, type TableProps } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
@@ -16,13 +16,10 @@ import type { Order } from "./orders.ts";
 import { isActive } from "./orders.ts";
 import { words } from "./words.ts";
 
-interface Props {
+interface Props extends Pick<TableProps<Order>, "pageSize" | "file" | "csv"> {
   readonly orders: readonly Order[];
   readonly who: Who | undefined;
   readonly activeOnly?: boolean;
-  readonly pageSize?: number;
-  readonly file?: string;
-  readonly csv?: () => string;
 }
 
 export function OrderTable({

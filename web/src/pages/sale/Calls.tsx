@@ -1,6 +1,5 @@
 import { objectId, type Shape, toHex } from "circula";
 import { count, money } from "../../amount.ts";
-import { askForText } from "../../api.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { FileCheck } from "../../components/FileCheck.tsx";
@@ -11,15 +10,9 @@ import { costMicros } from "../../ledger/metering/tariff.ts";
 import { words } from "../../ledger/metering/words.ts";
 import { ifFound, ifReadable } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { checkProof } from "../../proof/check.ts";
 import type { ProvenSale } from "../../proof/sale.ts";
 import { month } from "../../time.ts";
-
-/** Undefined if the node's proof is invalid. */
-async function prove(key: string, signal: AbortSignal) {
-  const { proven } = await checkProof(await askForText(`/v1/proofs/${key}`, { signal }));
-  return proven?.subject === key ? proven : undefined;
-}
+import { prove } from "./load.ts";
 
 async function loadCalls(billKey: string, grossMinor: bigint, signal: AbortSignal) {
   const bill = await prove(billKey, signal);

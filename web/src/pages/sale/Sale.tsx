@@ -1,6 +1,6 @@
 import { objectText, type Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
-import { count, figure, money } from "../../amount.ts";
+import { count, figure, money, sum } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
@@ -157,8 +157,6 @@ function Summary({ settled, refunds, product }: SummaryProps) {
     </>
   );
 }
-
-const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);
 
 function shareOf(oid: string, { parts }: ProvenSale, returned: LoadedSale["returned"]) {
   const own = parts

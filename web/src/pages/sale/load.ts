@@ -79,13 +79,7 @@ async function refundsOf(
   rows: History["rows"],
   signal: AbortSignal,
 ): Promise<Refunds | undefined> {
-  const nodes = await Promise.all(
-    parts.map(async ({ path }) => {
-      const key = `${subject}/${path}`;
-      const { proven } = await checkProof(await askForText(`/v1/proofs/${key}`, { signal }));
-      return proven?.subject === key ? proven : undefined;
-    }),
-  );
+  const nodes = await Promise.all(parts.map(({ path }) => prove(`${subject}/${path}`, signal)));
   if (nodes.includes(undefined) || events.some(({ fields }) => !fields)) return undefined;
   const refunds = events.slice(1).map(({ index, fields: { amount_minor = 0 } = {} }) => ({
     ms: rows.find((row) => row.index === index)?.time_ms ?? "",
@@ -108,4 +102,10 @@ function namesIn(sale: ProvenSale | undefined): Promise<KnownNames> {
     [buyer, seller, exchange, ...lines.flatMap(({ payee, for_party }) => [payee, for_party])],
     [...parts.map(({ product }) => product), ...lines.map(({ royaltyProduct }) => royaltyProduct)],
   );
+}
+
+/** Undefined if the node's proof is invalid. */
+export async function prove(key: string, signal: AbortSignal) {
+  const { proven } = await checkProof(await askForText(`/v1/proofs/${key}`, { signal }));
+  return proven?.subject === key ? proven : undefined;
 }

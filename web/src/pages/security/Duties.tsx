@@ -1,9 +1,8 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import { type Column, LoadedTable, Table } from "../../components/Table.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { type Duty, loadDuties } from "../../ledger/security/duties.ts";
@@ -40,16 +39,12 @@ export function CompletedDuties({ who }: { who: Who }) {
   const say = words();
   const loaded = useLoaded(async (signal) => (await loadDuties(["done", "late"], signal)).reverse(), []);
   return (
-    <Answer of={loaded} isPart>
-      {(duties) => (
-        <Table
-          caption={say.tabs.completed}
-          columns={columns(who)}
-          rows={duties}
-          file="completed-duties"
-          empty={say.noCompleted}
-        />
-      )}
-    </Answer>
+    <LoadedTable
+      of={loaded}
+      caption={say.tabs.completed}
+      columns={columns(who)}
+      file="completed-duties"
+      empty={say.noCompleted}
+    />
   );
 }

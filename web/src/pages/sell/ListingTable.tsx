@@ -1,7 +1,6 @@
-import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
-import { Table } from "../../components/Table.tsx";
+import { Table, type TableProps } from "../../components/Table.tsx";
 import { amountColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { listingPrice } from "../../ledger/listing_price.ts";
 import { isLive, type Offer } from "../../ledger/offers.ts";
@@ -9,10 +8,7 @@ import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly caption: string;
-  readonly rows: readonly Offer[];
-  readonly empty?: ComponentChildren;
+interface Props extends Pick<TableProps<Offer>, "caption" | "rows" | "empty"> {
   /** Shows each product's maker instead of the exchange. */
   readonly isExchange?: boolean;
 }

@@ -1,19 +1,16 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { LanguageSwitch } from "../../components/LanguageSwitch.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { language, locale } from "../../language.ts";
+import { language } from "../../language.ts";
 import { ConnectionForm } from "./ConnectionForm.tsx";
 import { words } from "./words.ts";
 
 /** Replaces the shell until the signing app has a node. */
 export function Setup({ isFromDisk }: { isFromDisk: boolean }) {
-  const [current, setCurrent] = useState(language());
+  const [, setCurrent] = useState(language());
 
   const say = words();
-  useEffect(() => {
-    document.documentElement.lang = locale();
-  }, [current]);
 
   return (
     <div class="shell visitor">

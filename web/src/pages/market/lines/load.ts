@@ -2,6 +2,7 @@ import type { Answer } from "circula";
 import { allPages } from "../../../ledger/all_pages.ts";
 import { ledgerTime } from "../../../ledger/queries.ts";
 import { wasCutShort } from "../../../loaded.ts";
+import { offsetMs } from "../../../time.ts";
 import type { Figure } from "./address.ts";
 
 export type Line<Fields> = Omit<Answer<"listMarketLines">["subjects"][number], "fields"> & {
@@ -55,6 +56,5 @@ export async function readLines(asked: Asked, signal: AbortSignal): Promise<Line
 
 function endOfMonth(month: string): number {
   const [year = 0, number = 0] = month.split("-").map(Number);
-  const offsetMs = 8 * 3_600_000;
   return Date.UTC(year, number) - offsetMs - 1;
 }

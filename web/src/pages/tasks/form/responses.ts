@@ -3,15 +3,13 @@
 import { plainAmount, requiredAmount } from "circula";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { holdExpiry } from "../../../ledger/deal/schedule.ts";
-import { isoDay, isoMoment } from "../../../time.ts";
+import { dayMs, isoDay, isoMoment } from "../../../time.ts";
 import { clearingResponders } from "./clearing_responses.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
 import { operationResponders } from "./operation_responses.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 import { securityResponders } from "./security_responses.ts";
 import { sharingResponders } from "./sharing_responses.ts";
-
-const dayMs = 86_400_000;
 
 /** The last day of a term that starts today. A term from 31 January ends with February. */
 function lastDayAfter(months: number, nowMs: number): string {
