@@ -5,5 +5,7 @@ export const designPage: Plugin = {
   name: "design-page",
   enforce: "pre",
   transform: (code, id) =>
-    id.endsWith("/src/shell/pages.ts") ? `${code}pages.design = () => import("../../tests/Design.tsx");` : undefined,
+    id.endsWith("/src/shell/pages.ts")
+      ? `${code}pages.design = () => import("../../tests/Design.tsx");`
+      : undefined,
 };
