@@ -33,7 +33,7 @@ Result<std::optional<unsigned>> decimals_of_added_currency(Names& names, const s
 Result<std::string> currency_field(std::string_view kind, const boost::json::object& fields, bool is_proven) {
   const auto of = [&](auto deal) -> Result<std::string> {
     CIRCULA_TRY(is_proven ? ledger::message_from_json(fields, deal)
-                          : decode_subject_into({{"fields", fields}}, deal));
+                          : decode_subject_into({{"fields", fields}}, deal, Amounts::kRequired));
     return deal.currency();
   };
   if (kind == "listing") return of(ledger::proto::ListingState());

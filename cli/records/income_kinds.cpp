@@ -27,14 +27,14 @@ void warn_of_reduced_settlement(Making& making) {
   const std::uint64_t number = number_at(making.body, "milestone");
   if (!contract || number == 0 || std::cmp_greater(number, contract->milestones_size())) return;
   const std::int64_t agreed = contract->milestones(static_cast<int>(number) - 1).amount_minor();
-  const std::int64_t amount = signed_at(making.body, "amount_minor");
-  if (amount >= agreed || making.names.fields(bill_subject_of(making.body))) return;
+  const auto amount = amount_at(making.body, "amount_minor");
+  if (!amount || *amount >= agreed || making.names.fields(bill_subject_of(making.body))) return;
   const std::string& currency = contract->currency();
   Terminal& terminal = making.shell.terminal();
   terminal.note(
       tr("{} The amount {} is less than the milestone's {}. Check --amount: a reduction requires the "
          "seller's signature, and the rest cannot be settled later.",
-         terminal.attention(), amount_text(amount, currency), amount_text(agreed, currency)));
+         terminal.attention(), amount_text(*amount, currency), amount_text(agreed, currency)));
 }
 
 Result<void> complete_settlement(Making& making) {

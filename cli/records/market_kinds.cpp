@@ -197,7 +197,9 @@ Result<void> complete_offer(Making& making) {
   CIRCULA_TRY(const auto product, read_subject<proto::ProductState>(
                                       making.names.client(), "product/" + text_at(making.body, "product")));
   if (!making.body.contains("product_version")) making.body["product_version"] = product.versions();
-  making.body["model"] = number_at(making.body, "price_minor") == 0 ? "free" : "fixed";
+  CIRCULA_TRY(const auto price,
+              making.body.contains("price_minor") ? amount_at(making.body, "price_minor") : 0);
+  making.body["model"] = price == 0 ? "free" : "fixed";
   return add_listing_details(making);
 }
 
@@ -230,8 +232,9 @@ Result<void> put_price(Making& making) {
   CIRCULA_TRY(const bool is_free, is_free_public_order(making, subject));
   if (is_free) making.body.emplace("total_minor", 0);
   CIRCULA_TRY(put_budget(making, listing.model() == proto::PRICING_MODEL_TIERED));
+  CIRCULA_TRY(const auto quantity, count_at(making.body, "quantity"));
   std::uint64_t total = 0;
-  if (__builtin_mul_overflow(listing.price_minor(), number_at(making.body, "quantity"), &total) ||
+  if (__builtin_mul_overflow(listing.price_minor(), quantity, &total) ||
       total > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()))
     return error(Code::E_USAGE, "--quantity is too large: the total overflows 64 bits");
   if (!making.body.contains("price_version")) making.body["price_version"] = listing.price_version();

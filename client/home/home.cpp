@@ -4,6 +4,7 @@
 
 #include "client/files/local_file.h"
 #include "client/text/json_fields.h"
+#include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -52,9 +53,8 @@ Result<Contexts> read_contexts(const std::string& directory) {
   Contexts contexts;
   const std::string path = directory + "/" + std::string(kContextsFile);
   if (!exists(path)) return contexts;
-  auto object = read_own_json(path);
-  if (!object) return object.error();
-  const boost::json::value* list = object->if_contains("contexts");
+  CIRCULA_TRY(auto object, read_own_json(path));
+  const boost::json::value* list = object.if_contains("contexts");
   if (list == nullptr || !list->is_array())
     return error(Code::E_FILE, UserMessage("{}: \"contexts\" must be an array", path), "contexts");
   for (const boost::json::value& item : list->get_array()) {
@@ -63,7 +63,7 @@ Result<Contexts> read_contexts(const std::string& directory) {
     const auto& entry = item.get_object();
     contexts.entries.push_back({text_at(entry, "cluster"), text_at(entry, "name"), text_at(entry, "home")});
   }
-  if (const auto* current = object->if_contains("current"); current != nullptr && current->is_int64()) {
+  if (const auto* current = object.if_contains("current"); current != nullptr && current->is_int64()) {
     const auto at = static_cast<std::size_t>(current->get_int64());
     if (at < contexts.entries.size()) contexts.current = at;
   }
@@ -90,28 +90,25 @@ std::string Home::resolve(const std::string& path_in_settings) const {
 Result<Home> open_home(const std::string& directory, std::string_view context) {
   Home home;
   home.directory = directory;
-  auto contexts = read_contexts(directory);
-  if (!contexts) return contexts.error();
-  std::optional<std::size_t> chosen = contexts->current;
-  if (!context.empty() && contexts->entries.empty())
+  CIRCULA_TRY(auto contexts, read_contexts(directory));
+  std::optional<std::size_t> chosen = contexts.current;
+  if (!context.empty() && contexts.entries.empty())
     return error(Code::E_NOT_FOUND,
                  UserMessage("unknown context \"{}\": {} has no contexts; change to the directory where you "
                              "ran `circula up` or `circula context add`, or use --home DIR",
                              context, directory),
                  "context");
   if (!context.empty()) {
-    auto found = contexts->find(context);
-    if (!found) return found.error();
-    chosen = *found;
+    CIRCULA_TRY(auto found, contexts.find(context));
+    chosen = found;
   }
   if (chosen) {
-    home.directory = contexts->entries[*chosen].home;
-    home.context = contexts->entries[*chosen].display();
+    home.directory = contexts.entries[*chosen].home;
+    home.context = contexts.entries[*chosen].display();
   }
   const std::string path = home.path(kSettingsFile);
   if (!exists(path)) return home;
-  auto object = read_own_json(path);
-  if (!object) return object.error();
+  CIRCULA_TRY(auto object, read_own_json(path));
   home.has_settings = true;
   Settings& settings = home.settings;
   for (const auto& [key, field] :
@@ -120,9 +117,9 @@ Result<Home> open_home(const std::string& directory, std::string_view context) {
         std::pair("origin", &settings.origin), std::pair("clock", &settings.clock),
         std::pair("profile", &settings.profile), std::pair("policy", &settings.policy),
         std::pair("genesis", &settings.genesis)}) {
-    *field = text_at(*object, key);
+    *field = text_at(object, key);
   }
-  if (const auto* kinds = object->if_contains("kinds"); kinds != nullptr && kinds->is_array()) {
+  if (const auto* kinds = object.if_contains("kinds"); kinds != nullptr && kinds->is_array()) {
     for (const boost::json::value& kind : kinds->get_array()) {
       if (kind.is_string()) settings.kinds.emplace_back(kind.get_string());
     }
