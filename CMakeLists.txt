@@ -33,12 +33,11 @@ include(Web)           # circula_web: the pages, as a part of the program
 
 # docs/internals/architecture.md lists what each layer may use.
 add_subdirectory(crypto)
-add_subdirectory(ledger)
 add_subdirectory(consensus)
 block()
-  # Without optimisation, most of the time goes into templates that each group instantiates again.
+  # Each group parses and instantiates much of the same code again.
   set(circula_group_range 22 34)
-  foreach(layer node client readers services cli demo)
+  foreach(layer ledger node client readers services cli demo)
     add_subdirectory(${layer})
   endforeach()
 endblock()

@@ -16,7 +16,7 @@ struct Consequence {
   enum class Kind : std::uint8_t { kUnusual, kMoney, kChange, kIrreversible, kDeadline, kNext };
 
   Kind kind{};
-  std::string_view code;             // selects the phrase "consequence.CODE" of sdk/summaries/catalogue.json
+  std::string_view code;  // selects the phrase "consequence.CODE" of definitions/summaries/catalogue.json
   std::vector<SubjectKey> subjects;  // it discloses these, so only a reader of all of them may see it
   boost::json::object values = {};   // in the JSON form of the API
 };

@@ -17,7 +17,7 @@
 namespace circula::ledger {
 
 struct Task {
-  std::string_view action;  // labelled in sdk/documents/words.json, as is `otherwise`
+  std::string_view action;  // labelled in definitions/documents/words.json, as is `otherwise`
   std::vector<std::string> actors = {};
   std::string_view role = {};  // set if any eligible organisation of this kind can act
   std::uint64_t due_ms = 0;    // exclusive; 0: no deadline
