@@ -5,6 +5,7 @@
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/storage/durable_file.h"
 
 namespace circula::cli {
@@ -29,28 +30,25 @@ void remove_unfinished(const std::string& path) {
 }
 
 Result<ledger::EnvelopePtr> read_envelope(const std::string& path, const Digest& chain_id) {
-  auto text = read_text(path, ledger::kEnvelopeBytesMax);
-  if (!text) return text.error();
-  const auto bytes = crypto::as_bytes(*text);
+  CIRCULA_TRY(auto text, read_text(path, ledger::kEnvelopeBytesMax));
+  const auto bytes = crypto::as_bytes(text);
   return ledger::Envelope::decode(Bytes(bytes.begin(), bytes.end()), chain_id);
 }
 
 }  // namespace
 
 Result<OutboxEntry> put_in_outbox(const Home& home, const Bytes& envelope, const Digest& chain_id) {
-  auto decoded = ledger::Envelope::decode(envelope, chain_id);
-  if (!decoded) return decoded.error();
-  const std::string stem = home.path("outbox/" + crypto::to_hex((*decoded)->id().view()));
+  CIRCULA_TRY(auto decoded, ledger::Envelope::decode(envelope, chain_id));
+  const std::string stem = home.path("outbox/" + crypto::to_hex(decoded->id().view()));
   const std::string told = stem + std::string(kToldSuffix);
   const std::string path = exists(told) ? told : stem + std::string(kEnvelopeSuffix);
   // The first bytes that went out are the ones to send again: another signature would be another body.
   if (exists(path)) {
-    auto known = read_envelope(path, chain_id);
-    if (!known) return known.error();
-    return OutboxEntry{path, std::move(*known)};
+    CIRCULA_TRY(auto known, read_envelope(path, chain_id));
+    return OutboxEntry{path, std::move(known)};
   }
-  if (auto written = write_text(path, crypto::as_text(envelope)); !written) return written.error();
-  return OutboxEntry{path, std::move(*decoded)};
+  CIRCULA_TRY(write_text(path, crypto::as_text(envelope)));
+  return OutboxEntry{path, std::move(decoded)};
 }
 
 OutboxContent read_outbox(const Home& home, const Digest& chain_id) {

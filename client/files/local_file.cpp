@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "crypto/try.h"
 #include "ledger/format/json_text.h"
 #include "ledger/storage/durable_file.h"
 
@@ -131,9 +132,8 @@ ledger::Result<void> check_writable(const std::string& path) {
 
 ledger::Result<void> write_text_once(const std::string& path, std::string_view text) {
   if (!exists(path)) return write_text(path, text);
-  auto there = read_text(path);
-  if (!there) return there.error();
-  if (*there == text) return {};
+  CIRCULA_TRY(auto there, read_text(path));
+  if (there == text) return {};
   return error(Code::E_FILE, UserMessage("{} already exists with different content", path));
 }
 
@@ -154,9 +154,8 @@ ledger::Result<std::string> place_for_draft(const std::string& given, std::strin
 }
 
 ledger::Result<boost::json::value> read_json(const std::string& path) {
-  auto text = read_text(path);
-  if (!text) return text.error();
-  auto value = ledger::parse_json(*text);
+  CIRCULA_TRY(auto text, read_text(path));
+  auto value = ledger::parse_json(text);
   if (!value)
     return error(Code::E_FORMAT, UserMessage("{}: {}", path, value.error().detail), value.error().field);
   return value;
@@ -170,9 +169,8 @@ ledger::Result<boost::json::object> read_own_json(const std::string& path) {
 }
 
 ledger::Result<void> check_unchanged(const std::string& path, std::string_view text) {
-  auto now = read_text(path);
-  if (!now) return now.error();
-  if (*now == text) return {};
+  CIRCULA_TRY(auto now, read_text(path));
+  if (now == text) return {};
   return error(
       Code::E_DRAFT,
       UserMessage(

@@ -9,6 +9,7 @@
 #include "client/files/local_file.h"
 #include "client/text/typed_text.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "crypto/utf8.h"
 
 namespace circula::cli {
@@ -59,7 +60,7 @@ using Form = std::string (*)(std::string_view);  // of UTF-8
 Result<std::string> form_of(std::string_view text, Form form) {
   if (crypto::first_invalid_utf8(text))
     return error(Code::E_USAGE, "the text is not valid UTF-8; retype it, or save the file as UTF-8");
-  if (auto stable = check_stable_characters(text); !stable) return stable.error();
+  CIRCULA_TRY(check_stable_characters(text));
   std::string formed = form(text);
   if (formed.empty()) return error(Code::E_USAGE, "the text is empty");
   return formed;
@@ -77,11 +78,9 @@ Result<std::optional<std::string>> form_in_file(const std::string& path, std::st
 Result<crypto::Digest> digest_of_file(const std::string& path, Form form) {
   if (auto size_bytes = file_bytes(path); size_bytes && *size_bytes > kTextBytesMax)
     return plain_digest(path);
-  auto bytes = read_text(path);
-  if (!bytes) return bytes.error();
-  auto formed = form_in_file(path, *bytes, form);
-  if (!formed) return formed.error();
-  return crypto::sha256(*formed ? **formed : *bytes);
+  CIRCULA_TRY(auto bytes, read_text(path));
+  CIRCULA_TRY(auto formed, form_in_file(path, bytes, form));
+  return crypto::sha256(formed ? *formed : bytes);
 }
 
 Result<crypto::Digest> digest_of(const std::string& text_or_file, Form form) {
@@ -90,9 +89,8 @@ Result<crypto::Digest> digest_of(const std::string& text_or_file, Form form) {
     return error(Code::E_USAGE, UserMessage("\"{}\" is a file; write file:{} to use its contents",
                                             text_or_file, text_or_file));
   }
-  auto formed = form_of(text_or_file, form);
-  if (!formed) return formed.error();
-  return crypto::sha256(*formed);
+  CIRCULA_TRY(auto formed, form_of(text_or_file, form));
+  return crypto::sha256(formed);
 }
 
 }  // namespace
@@ -102,11 +100,9 @@ Result<crypto::Digest> reference_digest(const std::string& text_or_file) {
 }
 
 Result<std::string> reference_in_file(const std::string& path) {
-  auto bytes = read_text(path);
-  if (!bytes) return bytes.error();
-  auto formed = form_in_file(path, *bytes, &one_form);
-  if (!formed) return formed.error();
-  if (*formed) return std::move(**formed);
+  CIRCULA_TRY(auto bytes, read_text(path));
+  CIRCULA_TRY(auto formed, form_in_file(path, bytes, &one_form));
+  if (formed) return std::move(*formed);
   return error(Code::E_USAGE, UserMessage("{} must be a text file of at most {} bytes", path, kTextBytesMax));
 }
 

@@ -42,12 +42,6 @@ bool all_objects(const boost::json::array& rows) {
 
 }  // namespace
 
-bool GeneratorTruth::adds_up() const {
-  std::int64_t sum = 0;
-  for (const auto& [oid, amount_minor] : income) sum += amount_minor;
-  return sum == settled_minor - refunded_minor;
-}
-
 std::vector<std::string> GeneratorTruth::hidden(const std::string& pattern) const {
   const auto found = labels.find(pattern);
   return found == labels.end() ? std::vector<std::string>() : found->second;

@@ -48,8 +48,6 @@ struct GeneratorTruth {
   std::int64_t refunded_minor = 0;
   std::map<std::string, std::uint64_t> counts;  // of the profile in use
 
-  // What was settled and not given back is exactly what has been shared.
-  [[nodiscard]] bool adds_up() const;
   // Where a pattern is hidden; empty: nowhere.
   [[nodiscard]] std::vector<std::string> hidden(const std::string& pattern) const;
   // How many records must fail with each code.

@@ -7,21 +7,13 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "demo/generator/generator_vocabulary.h"
-#include "ledger/format/signing.h"
 
 namespace circula::cli {
 namespace {
 
 namespace proto = ledger::proto;
 
-constexpr std::size_t kVoters = 4;
 constexpr std::size_t kFirstTraderNumber = 1000;  // after the organisations of genesis
-
-std::vector<crypto::SigningKey> seeded_keys(std::uint64_t seed, std::string_view oid) {
-  std::vector<crypto::SigningKey> keys;
-  for (const std::string_view name : kGeneratedKeyNames) keys.push_back(seeded_key(seed, oid, name));
-  return keys;
-}
 
 }  // namespace
 
@@ -43,23 +35,6 @@ bool GeneratedOrganisation::is(proto::OrgKind kind) const {
   return std::ranges::find(kinds, kind) != kinds.end();
 }
 
-GeneratedWorld seeded_world(std::uint64_t seed) {
-  GeneratedWorld world;
-  std::vector<Institution> institutions = founding_institutions(kVoters);
-  for (Institution& more : market_institutions()) institutions.push_back(std::move(more));
-  for (const Institution& institution : institutions) {
-    GeneratedOrganisation organisation;
-    organisation.name = institution.name;
-    organisation.oid = made_up_oid(world.size() + 1);
-    organisation.kinds = {institution.kind};
-    organisation.region = institution.region;
-    if (organisation.is(proto::ORG_KIND_REGISTRAR)) organisation.registrar_code = "R1";
-    organisation.keys = seeded_keys(seed, organisation.oid);
-    world.push_back(std::move(organisation));
-  }
-  return world;
-}
-
 GeneratedOrganisation seeded_trader(std::uint64_t seed, Language language, std::size_t number,
                                     proto::OrgKind kind) {
   GeneratedOrganisation trader;
@@ -69,7 +44,8 @@ GeneratedOrganisation seeded_trader(std::uint64_t seed, Language language, std::
   trader.name = fictional_name(language, kFirstTraderNumber + number, business);
   trader.oid = made_up_oid(kFirstTraderNumber + number);
   trader.kinds = {kind};
-  trader.keys = seeded_keys(seed, trader.oid);
+  for (const std::string_view name : kGeneratedKeyNames)
+    trader.keys.push_back(seeded_key(seed, trader.oid, name));
   return trader;
 }
 
@@ -77,26 +53,6 @@ const GeneratedOrganisation& portfolio_owner(const GeneratedWorld& world, std::s
   if (portfolio == kVendorPortfolio) return *find_named(world, "vendor-b");
   if (portfolio == kProviderPortfolio) return *find_named(world, "provider");
   return *find_oid(world, made_up_oid(kFirstTraderNumber + portfolio - kFirstTraderPortfolio + 1));
-}
-
-proto::GenesisOrganisation genesis_entry(const GeneratedOrganisation& organisation) {
-  proto::GenesisOrganisation entry;
-  entry.set_oid(organisation.oid);
-  for (const proto::OrgKind kind : organisation.kinds) entry.add_kinds(kind);
-  entry.mutable_profile()->set_name(organisation.name);
-  entry.mutable_profile()->set_region(organisation.region);
-  entry.set_registrar_code(organisation.registrar_code);
-  std::map<std::string, proto::GenesisKey> ordered;
-  for (std::size_t at = 0; at < organisation.keys.size(); ++at) {
-    const crypto::SigningKey& key = organisation.keys[at];
-    proto::GenesisKey item;
-    item.set_public_key(std::string(key.public_key().text()));
-    item.set_usage(kGeneratedUsages[at]);
-    item.set_possession(std::string(key.sign(ledger::possession_statement({}, organisation.oid)).text()));
-    ordered[item.public_key()] = item;
-  }
-  for (const auto& [bytes, item] : ordered) *entry.add_keys() = item;
-  return entry;
 }
 
 const GeneratedOrganisation& settlement_bank(const GeneratedWorld& world,

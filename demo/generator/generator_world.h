@@ -49,8 +49,6 @@ struct GeneratedOrganisation {
 // In a deque, so that pointers to them stay good while traders are added.
 using GeneratedWorld = std::deque<GeneratedOrganisation>;
 
-// The institutions of a national market (cli/consortium/institutions.h), among them "vendor-b".
-[[nodiscard]] GeneratedWorld seeded_world(std::uint64_t seed);
 // A provider, merchant or buyer that asks to be admitted; `number` counts from 1.
 [[nodiscard]] GeneratedOrganisation seeded_trader(std::uint64_t seed, Language language, std::size_t number,
                                                   ledger::proto::OrgKind kind);
@@ -58,7 +56,6 @@ using GeneratedWorld = std::deque<GeneratedOrganisation>;
 [[nodiscard]] const GeneratedOrganisation& portfolio_owner(const GeneratedWorld& world,
                                                            std::size_t portfolio);
 [[nodiscard]] crypto::SigningKey seeded_key(std::uint64_t seed, std::string_view oid, std::string_view name);
-[[nodiscard]] ledger::proto::GenesisOrganisation genesis_entry(const GeneratedOrganisation& organisation);
 // Who keeps the yuan of the exchange's customers. REQUIRES: there is a bank.
 [[nodiscard]] const GeneratedOrganisation& settlement_bank(const GeneratedWorld& world,
                                                            const GeneratedOrganisation& exchange);

@@ -8,6 +8,7 @@
 #include <memory>
 #include <set>
 
+#include "cli/consortium/institutions.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "demo/generator/generator_ledger_year.h"
@@ -23,6 +24,7 @@
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
+#include "ledger/format/signing.h"
 #include "ledger/ledger.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/money/account.h"
@@ -38,6 +40,44 @@ namespace proto = ledger::proto;
 using crypto::SigningKey;
 
 constexpr std::uint64_t kSeed = 7;
+
+GeneratedWorld seeded_world(std::uint64_t seed) {
+  GeneratedWorld world;
+  std::vector<Institution> institutions = founding_institutions(4);
+  for (Institution& more : market_institutions()) institutions.push_back(std::move(more));
+  for (const Institution& institution : institutions) {
+    GeneratedOrganisation organisation;
+    organisation.name = institution.name;
+    organisation.oid = made_up_oid(world.size() + 1);
+    organisation.kinds = {institution.kind};
+    organisation.region = institution.region;
+    if (organisation.is(proto::ORG_KIND_REGISTRAR)) organisation.registrar_code = "R1";
+    for (const std::string_view name : kGeneratedKeyNames)
+      organisation.keys.push_back(seeded_key(seed, organisation.oid, name));
+    world.push_back(std::move(organisation));
+  }
+  return world;
+}
+
+proto::GenesisOrganisation genesis_entry(const GeneratedOrganisation& organisation) {
+  proto::GenesisOrganisation entry;
+  entry.set_oid(organisation.oid);
+  for (const proto::OrgKind kind : organisation.kinds) entry.add_kinds(kind);
+  entry.mutable_profile()->set_name(organisation.name);
+  entry.mutable_profile()->set_region(organisation.region);
+  entry.set_registrar_code(organisation.registrar_code);
+  std::map<std::string, proto::GenesisKey> ordered;
+  for (std::size_t at = 0; at < organisation.keys.size(); ++at) {
+    const crypto::SigningKey& key = organisation.keys[at];
+    proto::GenesisKey item;
+    item.set_public_key(std::string(key.public_key().text()));
+    item.set_usage(kGeneratedUsages[at]);
+    item.set_possession(std::string(key.sign(ledger::possession_statement({}, organisation.oid)).text()));
+    ordered[item.public_key()] = item;
+  }
+  for (const auto& [bytes, item] : ordered) *entry.add_keys() = item;
+  return entry;
+}
 
 // A chain of one node with a scripted clock and the waiting periods of production.
 class ScriptedChain {
@@ -168,7 +208,9 @@ TEST_P(GeneratedYearTest, comes_out_as_its_truth_says) {
   auto year = generate_year(plan_for(chain, GetParam().seed), chain.world);
   ASSERT_TRUE(year) << year.error().detail;
   const GeneratorTruth& truth = year->truth;
-  EXPECT_TRUE(truth.adds_up());
+  std::int64_t shared_minor = 0;
+  for (const auto& payee : truth.income) shared_minor += payee.second;
+  EXPECT_EQ(shared_minor, truth.settled_minor - truth.refunded_minor);
   const auto stories_minor = static_cast<std::int64_t>(year->truth.counts["story_sales_minor"]);
   EXPECT_EQ(truth.settled_minor - stories_minor, 8'400'000'000);  // 4.2 bn yuan x 0.02
 
