@@ -372,9 +372,16 @@ TEST_F(RegulatorCommands, explain_their_refusals) {
 
 TEST_F(RegulatorCommands, market_names_provinces_and_omits_exchanges_without_funds) {
   lie_ = [](const std::string& path, node::Response& response) {
-    if (path == "/v1/reports/market")
-      response.body = R"({"provinces": {"46": {"certified": 1, "dormant": 1}},
-                          "venues": {"A/CNY": {"bank_minor": "0"}, "B/CNY": {"clearing_minor": "-5"}}})";
+    if (path != "/v1/reports/market") return;
+    boost::json::object empty, report = boost::json::parse(response.body).as_object();
+    for (const std::string sum :
+         {"available", "held", "transit", "clearing", "fund", "suspense", "claimed", "bank"})
+      empty[sum + "_minor"] = "0";
+    boost::json::object owing = empty;
+    owing["clearing_minor"] = "-5";
+    report["venues"] = {{"A/CNY", empty}, {"B/CNY", owing}};
+    report["provinces"] = boost::json::parse(R"({"46": {"certified": 1, "dormant": 1}})");
+    response.body = boost::json::serialize(report);
   };
   const std::string text = told("regulator", "market");
   EXPECT_EQ(text.find("Funds at A"), std::string::npos) << text;
