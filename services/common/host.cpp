@@ -7,6 +7,7 @@
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/members/identity.pb.h"
 #include "node/http/certificate_end.h"
 #include "node/runtime/descriptor_limit.h"
 #include "node/runtime/event_log.h"
@@ -47,6 +48,8 @@ node::Route also_requiring(node::Route readiness, std::function<Result<void>()> 
 }
 
 Host::Host(const Config& config) : config_(config) {
+  // Before any thread starts, because the thread sanitizer cannot see how libprotobuf guards its first use.
+  ledger::proto::OrgState::descriptor();
   watch_for_interrupts();
   std::signal(SIGPIPE, SIG_IGN);
   node::set_up_event_log(config.log_format, config.log_level, 0);
