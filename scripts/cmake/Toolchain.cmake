@@ -33,11 +33,6 @@ target_compile_options(circula_flags INTERFACE
   -Wimplicit-fallthrough -Wunused-result $<$<BOOL:${CIRCULA_WERROR}>:-Werror>)
 target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})
 
-# A compiler that collects its garbage later: a tenth faster, with 600 MiB instead of 500 for the largest file.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  add_compile_options(--param=ggc-min-heapsize=2097152)
-endif()
-
 # In position-independent code GCC otherwise inlines no function that another library could replace.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 
