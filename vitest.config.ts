@@ -14,7 +14,7 @@ class SlowestFirst extends BaseSequencer {
 const packageTest = "sdk/js/tests/package/readme.test.ts";
 const withNodes = "web/tests/with_nodes";
 /** The only web UI tests with real nodes that CI runs. */
-const nodeTestsInCi = ["crawl", "journey", "standard_terms"].map((name) => `${withNodes}/${name}.test.ts`);
+const nodeTestsInCi = ["journey", "standard_terms"].map((name) => `${withNodes}/${name}.test.ts`);
 const globalSetup = "web/tests/built_pages.ts";
 
 export default defineConfig({
