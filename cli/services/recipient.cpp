@@ -23,7 +23,8 @@ Result<std::string> only_contract_of(NodeClient& client, const std::string& own,
   using ledger::proto::ContractState;
   CIRCULA_TRY(client.open_session());
   CIRCULA_TRY(const auto contracts,
-              list_subjects<ContractState>(client, "/v1/related?kind=contract&limit=1000&to=org/" + own));
+              list_subjects<ContractState>(client, "/v1/related?kind=contract&limit=1000&to=org/" + own,
+                                           Amounts::kUnused));
   std::vector<std::string> found;
   for (const auto& [contract, state, view] : contracts) {
     const bool matches =

@@ -47,11 +47,12 @@ struct ListedSubject {
 // All pages of a list of subjects of one kind.
 template <class State>
 [[nodiscard]] Result<std::vector<ListedSubject<State>>> list_subjects(NodeClient& client,
-                                                                      const std::string& target) {
+                                                                      const std::string& target,
+                                                                      Amounts amounts = Amounts::kRequired) {
   CIRCULA_TRY(auto items, client.get_all(target, "subjects"));
   std::vector<ListedSubject<State>> listed;
   for (boost::json::value& item : items) {
-    CIRCULA_TRY(auto state, decode_subject<State>(item.get_object()));
+    CIRCULA_TRY(auto state, decode_subject<State>(item.get_object(), amounts));
     listed.push_back({text_at(item.get_object(), "id"), std::move(state), std::move(item.get_object())});
   }
   return listed;

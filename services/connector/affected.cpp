@@ -11,7 +11,8 @@ Result<std::vector<ListedSubject<ledger::proto::ContractState>>> own_sales(NodeC
                                                                            const std::string& query) {
   CIRCULA_TRY(const auto home, client.context().home());
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(auto sales, list_subjects<ledger::proto::ContractState>(client, query + home.settings.oid));
+  CIRCULA_TRY(auto sales, list_subjects<ledger::proto::ContractState>(client, query + home.settings.oid,
+                                                                      Amounts::kUnused));
   std::erase_if(sales, [&](const auto& sale) { return sale.state.seller() != home.settings.oid; });
   return sales;
 }
