@@ -152,10 +152,10 @@ describe.skipIf(!chromiumPath || !program)(
       await page.getByLabel("Search by name, or enter the ID").fill("bus");
       await press(/^Bus GPS/);
       expect(await page.getByLabel("Asset or product").inputValue()).toBe(asset);
-      await press("Add: Recipient");
+      await press("Add: Transferee");
       await page.getByLabel("Share").nth(1).fill("25");
       expect(await barriers(page)).toEqual([]);
-      await press("Remove: Recipient 1");
+      await press("Remove: Transferee 1");
       expect(await page.getByLabel("Share").inputValue()).toBe("25");
     });
 

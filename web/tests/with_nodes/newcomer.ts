@@ -77,7 +77,7 @@ const chooseDocument = (page: Page, name: string, text: string) =>
 
 async function subscribe(page: Page, address: string): Promise<void> {
   await openPage(page, "#/settings/notices");
-  await press(page, /^(Add Email|添加邮箱)$/);
+  await press(page, /^(Add Email|添加电子邮箱)$/);
   await page.getByLabel(/^(Email address|邮箱地址)$/).fill(address);
   await press(page, /^(Save|保存)$/);
   await shows(page, /^(Saved|已保存)/);
