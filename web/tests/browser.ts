@@ -187,8 +187,6 @@ export async function startBrowser(): Promise<Browser> {
       "--disable-component-update",
       "--disable-sync",
       "--disable-quic",
-      // A name for the test server that pages do not recognise as this computer.
-      "--host-resolver-rules=MAP ledger.example 127.0.0.1",
       "--no-proxy-server",
     ],
   });

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import {
   buildRecord,
   Contract,
@@ -16,16 +17,20 @@ import {
   writeDraft,
 } from "circula";
 import type { Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
+import { chainIdIn } from "../src/connection.ts";
+import { bytesOf } from "../src/draft/context.ts";
 import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
 import { nodes, status, subject } from "./answers.ts";
 import { type Answers, barriers, describePages, problem } from "./browser.ts";
+import { connectApp } from "./with_nodes/people.ts";
 
 const buyer = "919900000000000106";
 const listing = "ls-j05srzwaq43mqd67qgtf2fdhz0";
-const chainId = new Uint8Array(32).fill(7);
+const policyFile = join(import.meta.dirname, "recorded/policy.txt");
+const chainId = bytesOf(chainIdIn(readFileSync(policyFile, "utf8")) ?? "");
 const seed = new Uint8Array(randomBytes(32));
 const otherSeed = new Uint8Array(randomBytes(32));
 
@@ -150,8 +155,8 @@ describePages("a draft on a chain without an inbox", (pages) => {
     return readFileSync(await saved.path(), "utf8");
   }
 
-  test("accepts no key on a production chain, and only copies of itself", async () => {
-    const page = await review(answers);
+  test("accepts no key on a node's page, even in a rehearsal, and only copies of itself", async () => {
+    const page = await review({ ...answers, "/v1/status": { ...chain, rehearsal: true } });
     await page.getByText("Use the signing app to sign").waitFor();
     expect(await keyInput(page).count()).toBe(0);
     await add(page, "key.pem", pemOf(seed));
@@ -164,15 +169,19 @@ describePages("a draft on a chain without an inbox", (pages) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("accepts a key in a rehearsal only on this computer", async () => {
-    const page = await review({ ...answers, "/v1/status": { ...chain, rehearsal: true } });
+  test("asks for a key in the signing app", async () => {
+    const page = await pages.open("#/nodes", answers);
+    const { origin } = new URL(page.url());
+    // Playwright adds the CORS headers that the mock node lacks.
+    await page.route(`${origin}/v1/**`, async (route) => route.fulfill({ response: await route.fetch() }));
+    await page.goto(inject("app"));
+    await connectApp(page, origin, policyFile);
+    await page.getByText(`Node: ${origin}`).waitFor();
+    await page.goto(inject("app") + form);
+    await press(page, "Review");
     await keyInput(page).waitFor();
     await page.getByText("Choose your key again in this tab").waitFor();
     expect(await page.getByText("Signing deadline").count()).toBe(0);
-    await page.goto(`http://ledger.example:${new URL(page.url()).port}/${form}`);
-    await press(page, "Review");
-    await page.getByText("Use the signing app to sign").waitFor();
-    expect(await keyInput(page).count()).toBe(0);
   });
 
   test.each([

@@ -72,12 +72,9 @@ describePages("sign-in on served pages", (pages) => {
   };
   const answers = { "/v1/status": status, "/v1/nodes": nodes, "/v1/whoami": who };
 
-  test.each([
-    ["127.0.0.1", false],
-    ["ledger.example", true],
-  ])("accepts no key at %s when rehearsal is %s", async (host, rehearsal) => {
-    const page = await pages.open("#/sign-in", { ...answers, "/v1/status": { ...status, rehearsal } });
-    const origin = `http://${host}:${new URL(page.url()).port}`;
+  test("accepts no key, even for a rehearsal chain on this computer", async () => {
+    const page = await pages.open("#/sign-in", { ...answers, "/v1/status": { ...status, rehearsal: true } });
+    const { origin } = new URL(page.url());
     await page.goto(`${origin}/#/sign-in?next=%23/market`);
     await page.locator("main").getByText(`${origin}/#/market`).waitFor();
     expect(await page.locator("input[type=file]").count()).toBe(0);

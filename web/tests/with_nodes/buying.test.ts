@@ -81,7 +81,7 @@ describe.skipIf(!program || !chromiumPath)(
         "bank",
         "submit funds-in @buyer --exchange @exchange-a --amount 250.00 --reference T-1 --value-date 2020-01-01",
       );
-      const { page, press, go } = await open("buyer", { link: market.url });
+      const { page, press, go } = await open("buyer", { link: "#/" });
       await findProduct(page, "Congestion");
       await page.getByText("Ledger data matches its proof").waitFor();
       await page.getByLabel("Check a terms file").setInputFiles(path("data.txt"));

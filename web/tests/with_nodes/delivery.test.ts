@@ -16,7 +16,7 @@ import {
   startConnector,
 } from "../../../sdk/js/tests/connector/provider.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
-import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { newPerson, type PersonOptions, signInLink, submitKeys } from "./people.ts";
 import { fillOffer, reviewAndSign, textFile } from "./selling.ts";
 import { confirm } from "./signing.ts";
 import { completeTask, openPage, openTask, review } from "./tasks.ts";
@@ -61,7 +61,7 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
   let apiProduct: string;
   const errors: string[] = [];
 
-  const signIn = async (member: string, options: PersonOptions = { app: true }) =>
+  const signIn = async (member: string, options?: PersonOptions) =>
     (await newPerson(browser, market, member, (error) => errors.push(error), options)).page;
   const fieldsOf = (key: string) => JSON.parse(market.cli("provider", `show ${key} --json`)).fields;
   const publish = (member: string, id: string) =>
@@ -207,7 +207,7 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
   });
 
   test("a served page shows commands that work, and the seller has no panel", async () => {
-    const served = await signIn("buyer", {});
+    const served = await signIn("buyer", { link: signInLink(market, "buyer") });
     onTestFinished(() => served.close());
     await openPage(served, `#/deal/${contract}`);
     await shows(served, connector.url);
@@ -224,7 +224,7 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
   });
 
   test("a freeze shows its cause in Chinese, and the buttons return when it is lifted", async () => {
-    const page = await signIn("buyer", { app: true, locale: "zh-CN" });
+    const page = await signIn("buyer", { locale: "zh-CN" });
     onTestFinished(() => page.close());
     await openPage(page, `#/deal/${contract}`);
     await createKey(page, "创建 API 密钥");

@@ -121,7 +121,7 @@ describe.skipIf(!program || !chromiumPath)(
       portal = await startPortal(market);
       browser = await startBrowser();
       seller = await signIn("seller");
-      buyer = await signIn("buyer", { app: true });
+      buyer = await signIn("buyer");
       exchange = await signIn("exchange-a", { locale: "zh-CN" });
       visitor = await (await browser.newContext({ locale: "en-GB" })).newPage();
       await visitor.goto(market.url);

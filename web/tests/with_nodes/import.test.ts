@@ -137,7 +137,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
   });
 
   test("assets and products pass from the provider to the registrar and the exchange", async () => {
-    const provider = await importer("provider", "assets", { app: true });
+    const provider = await importer("provider", "assets");
     const registrar = await importer("registrar", "assets");
     const certify = async (rows: string) => {
       await provider.sign("Apply for registration");

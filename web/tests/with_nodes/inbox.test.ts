@@ -30,7 +30,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { englishIn } from "../english.ts";
-import { newPerson, type Person, type PersonOptions, submitKeys } from "./people.ts";
+import { newPerson, type Person, type PersonOptions, signInLink, submitKeys } from "./people.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
 
 let market: Rehearsal;
@@ -204,7 +204,7 @@ describe.skipIf(!program || !chromiumPath)(
       };
       const listing = buildRecord(Listing, { list }, head);
 
-      const provider = await person("provider", { app: true });
+      const provider = await person("provider");
       await openDraft(provider, [agreement, listing]);
       const summary = provider.page.locator(".record-summary > p").nth(1);
       expect(await summary.innerText()).toMatch(/for 10,000\.00 CNY per unit, through 31\sDecember\s2029$/);
@@ -304,9 +304,7 @@ describe.skipIf(!program || !chromiumPath)(
     });
 
     test("an offline key signs a downloaded draft in verify.html", async () => {
-      const clerk = await person("buyer", {
-        link: market.run("page", "--home", home("buyer")).match(/^http.*/m)?.[0],
-      });
+      const clerk = await person("buyer", { link: new URL(signInLink(market, "buyer")).hash });
       await reviewPayout(clerk, "7");
       const selected = await clerk.page.getByLabel("Signing key of buyer").inputValue();
       const name =
@@ -387,7 +385,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     test("the signing app rejects a substituted name, draft or chain id", async () => {
       const [first, second] = [await requestFromBank("S-1"), await requestFromBank("S-2")];
-      const exchange = await person("exchange-a", { app: true });
+      const exchange = await person("exchange-a");
       const { page, go } = exchange;
       const substitute = (from: string, to: string) =>
         page.route(`**/${from}`, async (route) =>

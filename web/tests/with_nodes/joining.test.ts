@@ -84,7 +84,7 @@ describe.skipIf(!chromiumPath || !program)(
         .fields;
     const codeOn = async (page: Page) => (await page.getByText(/^\w{4}( \w{4}){3} ?$/).innerText()).trim();
     const member = async (name: string, options = {}) =>
-      (await newPerson(browser, market, name, (error) => errors.push(error), { app: true, ...options })).page;
+      (await newPerson(browser, market, name, (error) => errors.push(error), options)).page;
 
     async function newPage(locale = "en-GB"): Promise<Page> {
       const context = await browser.newContext({ locale });
@@ -132,9 +132,6 @@ describe.skipIf(!chromiumPath || !program)(
 
     test("a node's page offers the app, and has no form", async () => {
       const page = await newPage();
-      await page.route("**/v1/status", async (route) =>
-        route.fulfill({ json: { ...(await (await route.fetch()).json()), rehearsal: false } }),
-      );
       await page.goto(`${market.url}/#/join/${market.oid("exchange-a")}`);
       await see(page, "Membership is free <b>this year</b>.");
       await see(page, portal.url);

@@ -45,10 +45,7 @@ async function journey({ locale, data, name, settled }: Words): Promise<void> {
   const run = (member: string, command: string) =>
     market.run(...command.split(" "), "--home", join(market.directory, "homes", member));
   const signIn = async (member: string) => {
-    const { page } = await newPerson(browser, market, member, (text) => complaints.push(text), {
-      locale,
-      app: true,
-    });
+    const { page } = await newPerson(browser, market, member, (text) => complaints.push(text), { locale });
     page.on("framenavigated", (frame) => frame.url().startsWith("file:") || complaints.push(frame.url()));
     return page;
   };

@@ -108,10 +108,7 @@ async function story({ locale, company: name, product, contract }: Words): Promi
   const complaints: string[] = [];
   const mailboxes = new Map<Page, string>();
   const signIn = async (member: string) => {
-    const { page } = await newPerson(browser, market, member, (text) => complaints.push(text), {
-      locale,
-      app: true,
-    });
+    const { page } = await newPerson(browser, market, member, (text) => complaints.push(text), { locale });
     mailboxes.set(page, `${member}@members.example`);
     await subscribe(page, `${member}@members.example`);
     return page;

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
-import { inject } from "vitest";
+import { expect, inject } from "vitest";
 import type { Rehearsal } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { waitMs } from "../browser.ts";
 
@@ -17,12 +17,10 @@ export interface Person {
 
 export interface PersonOptions {
   readonly locale?: "en-GB" | "zh-CN";
-  /** Uses circula.html from disk instead of the node's pages. */
-  readonly app?: boolean;
   /** The key files to sign in with. By default: cdo, finance and officer. */
   readonly keys?: readonly string[];
-  /** Signs in with this link instead, so that no key is unlocked. */
-  readonly link?: string | undefined;
+  /** Opens this URL, or this address in the signing app, and unlocks no key. */
+  readonly link?: string;
   /** Runs before the first page opens. */
   readonly prepare?: (context: BrowserContext) => Promise<unknown>;
 }
@@ -33,6 +31,24 @@ export async function connectApp(page: Page, url: string, policyFile: string): P
   await page.getByRole("button", { name: /^(Connect|连接)$/ }).click();
 }
 
+/** Stores the result of `connectApp`, which would load the app twice. */
+async function presetConnection(context: BrowserContext, url: string, policyFile: string): Promise<void> {
+  const status = await fetch(`${url}/v1/status`, { headers: { Connection: "close" } });
+  const { portals } = await status.json();
+  await context.addInitScript(
+    (connection) => {
+      if (location.protocol === "file:") localStorage["circula-connection"] ??= connection;
+    },
+    JSON.stringify({ url, policy: readFileSync(policyFile, "utf8"), portals }),
+  );
+}
+
+/** Opens a read-only session, and returns its link to the node's pages. */
+export function signInLink(market: Pick<Rehearsal, "run">, member: string): string {
+  const output = market.run("page", "--home", `homes/${member}`);
+  return /^http\S+/m.exec(output)?.[0] ?? expect.fail(output);
+}
+
 /** Chooses unencrypted key files in the sign-in or unlock form, and submits it. */
 export async function submitKeys(page: Page, files: readonly string[]): Promise<void> {
   const input = page.locator("input[accept*='.pem']");
@@ -40,12 +56,13 @@ export async function submitKeys(page: Page, files: readonly string[]): Promise<
   await page.locator("form", { has: input }).locator("[type=submit]").click();
 }
 
+/** By default, signs in to the signing app. */
 export async function newPerson(
   browser: Browser,
   market: Pick<Rehearsal, "directory" | "run">,
   member: string,
   complain: (about: string) => void,
-  { locale = "en-GB", app, keys = ["cdo", "finance", "officer"], link, prepare }: PersonOptions = {},
+  { locale = "en-GB", keys = ["cdo", "finance", "officer"], link, prepare }: PersonOptions = {},
 ): Promise<Person> {
   const home = join(market.directory, "homes", member);
   const run = (...words: string[]) => market.run(...words, "--home", home);
@@ -59,12 +76,13 @@ export async function newPerson(
     const isAnswer = message.text().startsWith("Failed to load resource");
     if (message.type() === "error" && !isAnswer) complain(`${member}: ${message.text()}`);
   });
-  if (link) {
-    await page.goto(link);
-  } else {
+  const start = new URL(link ?? "#/sign-in", inject("app"));
+  if (start.protocol === "file:") {
     const [url] = JSON.parse(readFileSync(join(home, "settings.json"), "utf8")).url.split(",");
-    await page.goto(app ? inject("app") : `${url}/#/sign-in`);
-    if (app) await connectApp(page, url, join(market.directory, "policy.txt"));
+    await presetConnection(context, url, join(market.directory, "policy.txt"));
+  }
+  await page.goto(start.href);
+  if (!link) {
     await submitKeys(
       page,
       keys.map((key) => join(home, "keys", `${key}.pem`)),

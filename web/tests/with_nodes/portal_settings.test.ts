@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { type MailServer, startMailServer } from "./mail.ts";
-import { connectApp, newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { connectApp, newPerson, type PersonOptions, signInLink, submitKeys } from "./people.ts";
 import { startPortal, type TestPortal } from "./portal.ts";
 import { openPage } from "./tasks.ts";
 
@@ -69,7 +69,7 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
     market?.end();
   }, slowMachineMs);
 
-  const signIn = async (member: string, options: PersonOptions = { app: true }) =>
+  const signIn = async (member: string, options?: PersonOptions) =>
     (await newPerson(browser, market, member, (error) => errors.push(error), options)).page;
   const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
   const brand = (page: Page, name: string) => page.locator(".mark", { hasText: name }).waitFor();
@@ -174,7 +174,7 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
   });
 
   test("a sign-in link carries a token, and the address bar does not keep it", async () => {
-    const [session] = /http[^\s?]+/.exec(market.run("page", "--home", "homes/provider")) ?? [];
+    const [session] = signInLink(market, "provider").split("?");
     const link = `${session}?next=%23/settings/notices`;
     const { seed } = await market.signer("provider", "audit");
     const tokens = [await portalToken("https://other.example", seed), await portalToken(portal.url, seed)];

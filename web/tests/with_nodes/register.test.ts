@@ -26,8 +26,7 @@ describe.skipIf(!program || !chromiumPath)(
       writeFileSync(path, text);
       return path;
     };
-    const signIn = (member: string) =>
-      newPerson(browser, market, member, (text) => complaints.push(text), { app: true });
+    const signIn = (member: string) => newPerson(browser, market, member, (text) => complaints.push(text));
     const follow = (page: Page, name: string) =>
       page.getByRole("main").getByRole("link", { name, exact: true }).click();
     const submitForm = async (page: Page) => {

@@ -4,7 +4,7 @@ import { confidentialSale } from "../../../sdk/js/tests/client/confidential_sale
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { keyFigure } from "../figures.ts";
-import { newPerson } from "./people.ts";
+import { newPerson, signInLink } from "./people.ts";
 
 describe.skipIf(!program || !chromiumPath)(
   "a sale under confidential terms",
@@ -31,7 +31,8 @@ describe.skipIf(!program || !chromiumPath)(
       ["merchant", "99.00", "all amounts match"],
     ])("shows %s its share of %s, recalculated", async (member, share, result) => {
       const errors: string[] = [];
-      const { page, go } = await newPerson(browser, market, member, (error) => errors.push(error));
+      const link = signInLink(market, member);
+      const { page, go } = await newPerson(browser, market, member, (error) => errors.push(error), { link });
       await go(`#/sale/${event}`);
       await keyFigure(page, "Your share", share);
       await page.locator(".proof-matches").waitFor();

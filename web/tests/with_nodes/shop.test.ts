@@ -60,7 +60,7 @@ describe.skipIf(!program || !chromiumPath)(
       portal = await startPortal(market);
       browser = await startBrowser();
       const complain = (fault: string) => complaints.push(fault);
-      seller = (await newPerson(browser, market, "provider", complain, { app: true, locale: "zh-CN" })).page;
+      seller = (await newPerson(browser, market, "provider", complain, { locale: "zh-CN" })).page;
       visitor = (await newPerson(browser, market, "buyer", complain, { link: market.url, locale: "zh-CN" }))
         .page;
     }, slowMachineMs);

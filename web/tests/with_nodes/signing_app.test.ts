@@ -228,9 +228,7 @@ describe.skipIf(!chromiumPath || !program)(
         path("homes", "provider"),
       );
       const address = `#/title/${/as-\w+/.exec(output)?.[0]}`;
-      const { page, go } = await newPerson(browser, market, "provider", (error) => errors.push(error), {
-        app: true,
-      });
+      const { page, go } = await newPerson(browser, market, "provider", (error) => errors.push(error));
       await page.setViewportSize({ width: 1440, height: 900 });
       const search = page.getByRole("banner").getByRole("searchbox");
       await search.fill(`${market.url}/${address}`);

@@ -117,7 +117,10 @@ test.skipIf(!program || !chromiumPath)(
     onTestFinished(() => browser.close());
     const page = await browser.newPage({ locale: "en-GB" });
     page.setDefaultTimeout(waitMs);
-    await page.goto(`${market.url}/#/join`, { waitUntil: "networkidle" });
+    await page.goto(inject("app"));
+    await connectApp(page, market.url, join(market.directory, "policy.txt"));
+    await follow(page, /^Apply to join$/);
+    await page.reload({ waitUntil: "networkidle" });
     await fillApplication(page, applicant);
     expect(await page.locator("main form").innerText()).not.toContain("SM2");
   },

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { program, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
-import { newPerson } from "./people.ts";
+import { newPerson, type PersonOptions, signInLink } from "./people.ts";
 import { submitOrder } from "./shopping.ts";
 
 test.skipIf(!program || !chromiumPath)(
@@ -32,9 +32,10 @@ test.skipIf(!program || !chromiumPath)(
     run("up --dir .");
 
     const complaints: string[] = [];
-    const open = (member: string) =>
-      newPerson(browser, market, member, (fault) => complaints.push(fault), { locale: "zh-CN" });
-    const [seller, buyer, regulator] = [await open("provider"), await open("buyer"), await open("regulator")];
+    const open = (member: string, options?: PersonOptions) =>
+      newPerson(browser, market, member, (fault) => complaints.push(fault), { locale: "zh-CN", ...options });
+    const read = (member: string) => open(member, { link: signInLink(market, member) });
+    const [seller, buyer, regulator] = [await read("provider"), await read("buyer"), await read("regulator")];
     for (const [{ page, go }, address] of [
       [seller, `title/${asset}`],
       [seller, `title/${product}`],

@@ -10,11 +10,13 @@ import { acceptOnly, defaultFills, openTask, review } from "../tasks.ts";
 import { browser, complaints, demo, output } from "./fixture.ts";
 
 async function followPrintedLink(member: string): Promise<{ page: Page; keys: string[] }> {
-  const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
+  const [, key, link = ""] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
   expect(link).toMatch(/^http:/);
   const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
   const market = { directory: demo.directory, run };
-  const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
+  const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), {
+    link: new URL(link).hash,
+  });
   return { page, keys: [join(demo.directory, "homes", member, "keys", `${key}.pem`)] };
 }
 
