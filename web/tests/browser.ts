@@ -117,6 +117,10 @@ function listedByIds(url: string, answers: Answers) {
 async function servePages(folder: string): Promise<ServedPages> {
   let answers: Answers = {};
   const server = createServer(async (request, response) => {
+    // The signing app's origin is "null".
+    response.setHeader("Access-Control-Allow-Origin", "null");
+    if (request.method === "OPTIONS")
+      return response.writeHead(204, { "Access-Control-Allow-Headers": "Authorization, *" }).end();
     const { url = "/" } = request;
     const path = url.split("?")[0] as string;
     const known =

@@ -92,7 +92,7 @@ describe("the inbox", () => {
         signers,
       );
       const times = { createdAtMs: 1n, expiresAtMs: 2n };
-      const context = { chainId, oid: buyer, canSign: true, hasInbox: true, times };
+      const context = { chainId, oid: buyer, hasInbox: true, times };
       return submitOrGive([contract, amendment], keys, context).flatMap(({ records }) =>
         records.map(({ name }) => name),
       );
@@ -105,7 +105,6 @@ describe("the inbox", () => {
     const context = {
       chainId,
       oid: buyer,
-      canSign: true,
       hasInbox: true,
       times: { createdAtMs: 1n, expiresAtMs: 2n },
     };
@@ -172,8 +171,6 @@ describePages("a draft on a chain without an inbox", (pages) => {
   test("asks for a key in the signing app", async () => {
     const page = await pages.open("#/nodes", answers);
     const { origin } = new URL(page.url());
-    // Playwright adds the CORS headers that the mock node lacks.
-    await page.route(`${origin}/v1/**`, async (route) => route.fulfill({ response: await route.fetch() }));
     await page.goto(inject("app"));
     await connectApp(page, origin, policyFile);
     await page.getByText(`Node: ${origin}`).waitFor();
