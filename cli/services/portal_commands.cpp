@@ -91,6 +91,7 @@ struct Erasable {
 constexpr Erasable kErasables[] = {{"document", &erase_document},
                                    {"thread", &erase_thread, &uploads_of_thread},
                                    {"application", &erase_application},
+                                   {"account", &erase_account},
                                    {"organisation", &erase_organisation, &uploads_of_organisation}};
 
 struct Erasure {
@@ -149,7 +150,7 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
   const auto is_given = [&](const Erasable& one) { return arguments.has(one.option); };
   if (std::ranges::count_if(kErasables, is_given) != 1)
     return error(Code::E_USAGE,
-                 "specify exactly one of --document, --thread, --application and --organisation");
+                 "specify exactly one of --document, --thread, --application, --account and --organisation");
   const Erasable& target = *std::ranges::find_if(kErasables, is_given);
   const std::string id = arguments.text(target.option);
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
@@ -181,8 +182,9 @@ constexpr Option kEraseOptions[] = {
     {"--document", "DIGEST", "Erase every copy of this file, and refuse it in future"},
     {"--thread", "ID", "Erase the messages of this thread"},
     {"--application", "KEY", "Erase this application, with its licence, contact and thread"},
+    {"--account", "MAIL", "Erase this address's site account, with its devices and applications"},
     {"--organisation", "CODE",
-     "Erase this organisation's uploads, messages, applications, key names and preferences"},
+     "Erase this organisation's uploads, messages, applications, site accounts, key names and preferences"},
     kPortalConfigOption};
 
 const Command kPortalCommands[] = {
@@ -195,8 +197,8 @@ const Command kPortalCommands[] = {
     {"portal restore", "Restore a backup into an empty store", kRestoreOptions,
      [](Shell& shell, const Arguments& arguments) { return copy_portal(shell, arguments, true); },
      "/backups/portal-2026-03-01"},
-    {"portal erase", "Erase a document, thread, application or organisation from the portal", kEraseOptions,
-     &erase_from_portal, "--organisation 91350100M000100Y43",
+    {"portal erase", "Erase a document, thread, application, account or organisation from the portal",
+     kEraseOptions, &erase_from_portal, "--organisation 91350100M000100Y43",
      "The portal can keep running. The ledger does not change. Only --document erases a file that a record "
      "discloses."},
 };

@@ -370,7 +370,7 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
                                                         bool keep_alive) {
   connection->late = false;
   count_status(response.status);
-  if (request.from_app) expose_to_app(response, options.admits_any_page);
+  if (!request.allowed_origin.empty()) expose_to_app(response, request.allowed_origin);
   const bool head_only = request.method == "HEAD";
   const bool chunked = response.stream && !response.stream_bytes && !request.http_1_0;
   std::string head = header_of(response, keep_alive, chunked, options);

@@ -122,7 +122,7 @@ std::string HttpServer::State::origin_called(std::string_view host, bool on_oper
   return (options.tls && !on_operator_listener ? "https://" : "http://") + lower_case(host);
 }
 
-// The request must name this node, and a browser must send it from a page of this node or the signing app.
+// The request must name this node, and a browser must send it from a page of this node, or name the chain.
 ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connection, bool from_app,
                                                    Request& request) const {
   const std::string_view host = request.header("host");
@@ -199,7 +199,7 @@ ledger::Result<const Route*> HttpServer::State::resolve(const HttpConnection& co
   const std::string_view target = *origin_form;
   const std::size_t mark = std::min(target.find('?'), target.size());
   request.path = target.substr(0, mark);
-  const auto checked_host = check_host(connection, arrived.from_app, request);
+  const auto checked_host = check_host(connection, !arrived.allowed_origin.empty(), request);
   auto route = find_route(connection, arrived.method, request, allow);
   const bool is_probe = route.has_value() && (*route)->is_probe;
   if (checked_host.has_error() && !is_probe) return checked_host.error();
@@ -233,7 +233,9 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
       connection.on_operator_listener
           ? AppRequest::kNone
           : classify_app_request(arrived.method, out.request, options.chain_id, options.admits_any_page);
-  arrived.from_app = app != AppRequest::kNone;
+  if (app != AppRequest::kNone)
+    arrived.allowed_origin =
+        !options.admits_any_page && out.request.header("origin") == "null" ? "null" : "*";
   if (app == AppRequest::kPreflight) {
     out.answer = app_preflight_response();
     return out;

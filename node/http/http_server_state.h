@@ -114,7 +114,7 @@ struct ArrivedRequest {
   crypto::Bytes body;
   bool keep_alive = false;
   bool http_1_0 = false;
-  bool from_app = false;  // set by dispatch(): the response needs CORS headers
+  std::string_view allowed_origin = {};  // set by dispatch() if the response needs CORS headers
 };
 
 struct HttpServer::State {

@@ -5,7 +5,7 @@ namespace circula::node {
 AppRequest classify_app_request(std::string_view method, const Request& request, std::string_view chain_id,
                                 bool admits_any_page) {
   const std::string_view page = request.header("origin");
-  if (chain_id.empty() || (admits_any_page ? page.empty() : page != "null")) return AppRequest::kNone;
+  if (chain_id.empty() || page.empty()) return AppRequest::kNone;
   if (method == "OPTIONS" && request.headers.contains("access-control-request-method"))
     return AppRequest::kPreflight;
   const std::string_view named = request.header("circula-chain");
@@ -25,8 +25,8 @@ Response app_preflight_response() {
 }
 
 // Cross-Origin-Resource-Policy stays same-origin: browsers apply it only to requests without CORS.
-void expose_to_app(Response& response, bool admits_any_page) {
-  response.headers.emplace_back("Access-Control-Allow-Origin", admits_any_page ? "*" : "null");
+void expose_to_app(Response& response, std::string_view allowed_origin) {
+  response.headers.emplace_back("Access-Control-Allow-Origin", allowed_origin);
   response.headers.emplace_back("Access-Control-Expose-Headers",
                                 "ETag,Ledger-Seq,Location,Retry-After,Trace-Id");
   response.headers.emplace_back("Vary", "Origin,Circula-Chain");

@@ -1,7 +1,7 @@
-// CORS for the signing app, circula.html (docs/reference/api.md, "Requests from the signing app").
+// CORS for the signing app, circula.html, and for portals' sites (docs/reference/api.md, "Requests from the signing app").
 //
-// A file opened from disk sends `Origin: null`, but so does a sandboxed frame of any website. The app therefore also
-// names the chain, which a website that merely probes its visitors' networks does not know.
+// A file opened from disk sends `Origin: null`, but so does a sandboxed frame of any website. The origin therefore
+// proves nothing. A page must name the chain, which a website that merely probes its visitors' networks does not know.
 #pragma once
 
 #include "node/http/http_message.h"
@@ -18,6 +18,6 @@ enum class AppRequest : std::uint8_t { kNone, kPreflight, kOtherChain, kAdmitted
 [[nodiscard]] Response app_preflight_response();
 
 // Lets the app read the response, unless it sent the request with cookies.
-void expose_to_app(Response& response, bool admits_any_page);
+void expose_to_app(Response& response, std::string_view allowed_origin);
 
 }  // namespace circula::node

@@ -77,7 +77,8 @@ PageFiles pages_in(std::filesystem::path directory) {
   return [directory = std::move(directory)](const std::string& path) -> std::optional<std::string> {
     const std::filesystem::path file = directory / path;
     std::error_code failed;
-    if (path.find("..") != std::string::npos || !is_regular_file(file, failed)) return std::nullopt;
+    if (path.starts_with('/') || path.find("..") != std::string::npos || !is_regular_file(file, failed))
+      return std::nullopt;
     return read_whole(file);
   };
 }

@@ -32,8 +32,10 @@ Result<boost::json::object> parse_key(const boost::json::value& item, const cryp
 Result<boost::json::array> parse_keys(const boost::json::object& body, const ApplicationForm& form,
                                       const std::string& token_key, const crypto::Digest& chain_id) {
   const boost::json::array& items = array_at(body, "keys");
-  if (items.empty() || items.size() > (form.kind == "join" ? 8U : 1U))
-    return error(Code::E_REQUEST, "an application to join has 1 to 8 keys, and any other has one", "keys");
+  if (items.empty() || items.size() > (form.kind == "join" ? 8U : form.kind == "key" ? 3U : 1U))
+    return error(Code::E_REQUEST,
+                 "an application to join has 1 to 8 keys, a request for keys 1 to 3, and a recovery one",
+                 "keys");
   boost::json::array keys;
   std::set<std::string> seen;
   for (const boost::json::value& item : items) {
@@ -116,7 +118,8 @@ Result<ApplicationForm> parse_application(const boost::json::object& body, const
   CIRCULA_TRY(ledger::check_oid(form.oid));
   for (const auto& [member, belongs] : {std::pair{"profile", form.kind == "join"},
                                         {"licence", form.kind != "key"},
-                                        {"replaces", form.kind == "key"}}) {
+                                        {"replaces", form.kind == "key"},
+                                        {"account", form.kind != "recovery"}}) {
     if (!belongs && member_of(body, member) != nullptr)
       return error(Code::E_REQUEST, UserMessage("an application of the kind {} has no {}", form.kind, member),
                    member);

@@ -6,7 +6,7 @@
 
 #include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
-#include "services/portal/application_form.h"
+#include "services/portal/account_form.h"
 #include "services/portal/erasure.h"
 #include "services/portal/notices.h"
 #include "services/portal/uploads.h"
@@ -45,7 +45,7 @@ boost::json::object application_view(Sql& sql, const Application& application) {
   return view;
 }
 
-void approve(Sql& sql, const Application& application) {
+void approve(const Config& config, Sql& sql, const Application& application) {
   const std::string &id = application.id, &oid = application.oid;
   sql.run("UPDATE applications SET status = 'approved', reason = '' WHERE id = ?", id);
   for (const boost::json::value& item : array_at(application.form, "keys")) {
@@ -53,7 +53,7 @@ void approve(Sql& sql, const Application& application) {
     if (const std::string name = text_at(key, "name"); !name.empty())
       sql.run("INSERT OR IGNORE INTO key_names VALUES (?, ?, ?)", oid, text_at(key, "public_key"), name);
   }
-  notify(sql, id, decision_notice(true));
+  notify(sql, id, decision_notice(true, has_account(config, sql, id)));
   if (application.kind != "join") return;
   sql.run(
       "INSERT OR IGNORE INTO uploads SELECT digest, ?, sha256, size_bytes, name, salt, 1 FROM uploads WHERE "
@@ -104,10 +104,13 @@ Result<void> check_queue(const Site& site, Sql& sql, const ApplicationForm& form
   return check_space(site, site.config.reserve_bytes + form.licence.size());
 }
 
+Error already_approved() { return error(Code::E_STATE, "the application has been approved"); }
+
 Result<Application> save_application(Site& site, Sql& sql, const std::string& id,
                                      const ApplicationForm& form) {
   const std::string& reviewer = form.kind == "key" ? form.oid : site.oid;
   const auto earlier = find_application(sql, id);
+  if (earlier && earlier->status == "approved" && form.details.contains("site")) return already_approved();
   // Its thread must not pass to another reviewer.
   if (earlier && earlier->reviewer != reviewer)
     return error(Code::E_STATE, "this key has an application to another reviewer; withdraw that one first");
@@ -132,14 +135,17 @@ Result<Application> save_application(Site& site, Sql& sql, const std::string& id
 }
 
 Answer post_application(const Call& call) {
-  CIRCULA_TRY(const auto body,
-              call.body({"kind", "oid", "keys", "replaces", "profile", "licence", "contact", "language"},
-                        kLicenceBytesMax / 2 * 3));
-  CIRCULA_TRY(const auto form, parse_application(body, call.caller.key, call.site.chain_id));
+  CIRCULA_TRY(const auto body, call.body({"kind", "oid", "keys", "replaces", "profile", "licence", "contact",
+                                          "language", "account"},
+                                         kLicenceBytesMax / 2 * 3));
+  CIRCULA_TRY(auto form, parse_application(body, call.caller.key, call.site.chain_id));
   CIRCULA_TRY(check_applicant(call, form));
+  CIRCULA_TRY(const auto account, check_account_form(call, body, form));
   CIRCULA_TRY(call.site.application_quota.take(call.request.remote, node::mono_ms()));
-  return call.site.store.write([&](Sql& sql) -> Answer {
-    CIRCULA_TRY(const auto application, save_application(call.site, sql, call.caller.key, form));
+  return write_attempt(call.site, [&](Sql& sql) -> Answer {
+    const std::string& id = call.caller.key;
+    CIRCULA_TRY(account ? create_account(call.site, sql, id, form, *account) : keep_account(sql, id, form));
+    CIRCULA_TRY(const auto application, save_application(call.site, sql, id, form));
     return json_response(application_view(sql, application), 201);
   });
 }
@@ -162,12 +168,11 @@ Answer get_application(const Call& call) {
       [&](Sql& sql) -> Answer { return json_response(application_view(sql, application)); });
 }
 
-Error already_approved() { return error(Code::E_STATE, "the application has been approved"); }
-
 Answer refuse_application(const Call& call) {
   CIRCULA_TRY(auto application, readable_application(call, call.request.params.at("id")));
   if (call.caller.oid != application.reviewer)
     return error(Code::E_ROLE, "only the reviewer can refuse an application");
+  CIRCULA_TRY(refuse_device_key(call));
   CIRCULA_TRY(const auto body, call.body({"reason"}));
   CIRCULA_TRY(application.reason, text_of(body, "reason", 500, Text::kLines));
   if (application.reason.empty())
@@ -179,7 +184,7 @@ Answer refuse_application(const Call& call) {
       return already_approved();
     prolong_application(sql, application.id);
     if (std::exchange(application.status, "refused") == "pending")
-      notify(sql, application.id, decision_notice(false));
+      notify(sql, application.id, decision_notice(false, has_account(call.site.config, sql, application.id)));
     return json_response(application_view(sql, application));
   });
 }
@@ -227,7 +232,7 @@ Result<void> settle_application(Site& site, const std::string& id, const std::st
   return site.store.write([&](Sql& sql) -> Result<void> {
     const auto application = find_application(sql, id);
     if (application && application->status != "approved" && application->oid == registered_for)
-      approve(sql, *application);
+      approve(site.config, sql, *application);
     return {};
   });
 }

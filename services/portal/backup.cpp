@@ -5,6 +5,7 @@
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
+#include "services/portal/mailed_codes.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -64,6 +65,10 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
     // The original may send more notices before this copy takes its place.
     sql.run("UPDATE notices SET maybe_sent = 1");
     sql.run("UPDATE portal SET is_restored = 1");
+    // A device may be removed, or a code used, after this copy.
+    for (const char* statement : {"DELETE FROM devices", "DELETE FROM codes", "DELETE FROM guesses"})
+      sql.run(statement);
+    forget_expired_codes(sql);
     return copied;
   });
 }

@@ -17,6 +17,11 @@ constexpr node::ConfigKey kPortalKeys[] = {
     {"public_node", "string", "",
      "URL of the node that members use, for the signing app and the links in notices. The default is the "
      "first node."},
+    {"site", "boolean", "false",
+     "Serve the web UI, and store customers' keys encrypted under their passwords. Those customers trust the "
+     "operator with their signatures. Requires mail.url."},
+    {"site_scheme", "string", "ed25519",
+     "Signature scheme of the keys that the site creates: `ed25519` or `sm2`."},
     {"store", "string", "portal", "Directory for the database and the documents."},
     {"listen.http", "string", "127.0.0.1:8480",
      "Address for members. A non-loopback address requires http.certificate. Alternatively, listen on "
@@ -84,6 +89,10 @@ class PortalConfigReader : service::ConfigReader {
     read_identity(config);
     read_bank_accounts(config);
     read_mail(config.mail);
+    config.has_site = value_of("site", false);
+    config.site_scheme = one_of("site_scheme", {"ed25519", "sm2"});
+    if (config.has_site && config.mail.url.empty())
+      fault("the site sends codes by mail; set mail.url and mail.from", "site");
     for (const std::string_view kind : kRobots) {
       if (auto origins = origins_of(fmt::format("robots.{}", kind)); !origins.empty())
         config.robot_origins.emplace(kind, std::move(origins));

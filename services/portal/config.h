@@ -24,6 +24,8 @@ struct MailConfig {
 
 struct Config : service::Config {
   std::string public_node;  // an origin; empty for the first node
+  bool has_site = false;
+  std::string site_scheme;
   std::string name, name_en, logo_file, invitation, invitation_en;
   boost::json::object contact;
   boost::json::array bank_accounts;

@@ -185,16 +185,18 @@ Answer send_upload(Site& site, const Upload& upload) {
                  "the portal's copy of the file is missing or damaged; uploading it again repairs it");
   }
   const auto file = std::make_shared<ledger::Descriptor>(std::move(*opened));
-  return download_response(upload.name, upload.file.size_bytes,
-                           [&site, file](std::uint64_t at, std::size_t size, const node::Deliver& deliver) {
-                             site.file_reader.post([file, at, size, deliver] {
-                               std::string piece(size, '\0');
-                               const bool is_whole =
-                                   ledger::pread_all(ledger::system_disk(), file->number(), piece.data(),
-                                                     size, at) == std::ssize(piece);
-                               deliver(is_whole ? std::optional(std::move(piece)) : std::nullopt);
-                             });
-                           });
+  node::Response response = download_response(
+      upload.name, upload.file.size_bytes,
+      [&site, file](std::uint64_t at, std::size_t size, const node::Deliver& deliver) {
+        site.file_reader.post([file, at, size, deliver] {
+          std::string piece(size, '\0');
+          const bool is_whole = ledger::pread_all(ledger::system_disk(), file->number(), piece.data(), size,
+                                                  at) == std::ssize(piece);
+          deliver(is_whole ? std::optional(std::move(piece)) : std::nullopt);
+        });
+      });
+  response.headers.emplace_back("Content-Security-Policy", "sandbox");
+  return response;
 }
 
 Answer download_document(const Call& call) {

@@ -1,8 +1,19 @@
 #include "services/portal/erasure.h"
 
+#include "node/http/http_message.h"
 #include "services/portal/notice_queue.h"
+#include "services/portal/notices.h"
 
 namespace circula::cli::portal {
+namespace {
+
+int erase_site_mail(Sql& sql, const std::string& mail) {
+  sql.run("DELETE FROM guesses WHERE mail = ?", mail);
+  sql.run("DELETE FROM recipients WHERE party IN (?, ?)", kCodeRecipient + mail, kOwnerRecipient + mail);
+  return sql.run("DELETE FROM codes WHERE mail = ?", mail);
+}
+
+}  // namespace
 
 int erase_document(Sql& sql, const std::string& digest) {
   int rows = 0;
@@ -32,11 +43,39 @@ int erase_application(Sql& sql, const std::string& id) {
          sql.run("DELETE FROM uploads WHERE owner = ?", id);
 }
 
+int erase_account(Sql& sql, const std::string& address) {
+  const std::string mail = node::lower_case(address);
+  int rows = 0;
+  // These include the applications of accounts that have ended.
+  for (const std::string& id : sql.texts(
+           "SELECT id FROM applications WHERE form ->> 'site' AND lower(form ->> '$.contact.email') = ?1 "
+           "UNION SELECT id FROM accounts WHERE mail = ?1",
+           mail)) {
+    if (auto row = sql.query(
+            "SELECT oid, form -> 'keys' AS keys FROM applications WHERE id = ?1 AND status = 'approved' "
+            "UNION ALL SELECT oid, keys FROM accounts WHERE id = ?1 AND is_approved",
+            id);
+        row.executeStep()) {
+      const std::string oid = text_in(row, "oid");
+      rows += sql.run(
+          "DELETE FROM key_names WHERE oid = ? AND public_key IN (SELECT value ->> 'public_key' FROM "
+          "json_each(?))",
+          oid, text_in(row, "keys"));
+      rows += sql.run("DELETE FROM channels WHERE party = ? AND lower(address) = ?", oid, mail);
+    }
+    rows += sql.run("DELETE FROM accounts WHERE id = ?", id);
+    rows += erase_application(sql, id);
+  }
+  return rows + erase_site_mail(sql, mail);
+}
+
 int erase_organisation(Sql& sql, const std::string& oid) {
   int rows = sql.run(
       "UPDATE messages SET text = NULL, document = NULL, offer_minor = NULL, accepts = NULL WHERE sender = ? "
       "AND text NOT NULL",
       oid);
+  for (const std::string& mail : sql.texts("DELETE FROM accounts WHERE oid = ? RETURNING mail", oid))
+    rows += 1 + erase_site_mail(sql, mail);
   for (const std::string& id : sql.texts("SELECT id FROM applications WHERE oid = ?", oid))
     rows += erase_application(sql, id);
   for (const char* statement :

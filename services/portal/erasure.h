@@ -10,9 +10,11 @@ namespace circula::cli::portal {
 int erase_document(Sql& sql, const std::string& digest);
 // The messages' contents, without their uploads. Their senders and times stay, so that readers see the gap.
 int erase_thread(Sql& sql, const std::string& id);
-// With its thread, licence and contact.
+// With its thread, licence and contact, and its site account unless that is approved.
 int erase_application(Sql& sql, const std::string& id);
-// Its messages, applications, key names and preferences, without its uploads.
+// The site accounts of a mail address, with their devices, applications, key names and mail channels.
+int erase_account(Sql& sql, const std::string& address);
+// Its messages, applications, site accounts, key names and preferences, without its uploads.
 int erase_organisation(Sql& sql, const std::string& oid);
 
 struct UploadUse {

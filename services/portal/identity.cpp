@@ -45,35 +45,34 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
   CIRCULA_TRY(const auto policy, read_text(policy_path));
   const std::string_view app = web_file(kAppFile).value_or("");
   const std::vector<std::string> channels = config.channel_kinds();
-  const boost::json::object identity{
-      {"operator", site.oid},
-      {"chain_id", crypto::to_hex(site.chain_id.view())},
-      {"node", config.public_node},
-      {"policy", policy},
-      {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
-      {"name", {{"zh", config.name}, {"en", config.name_en}}},
-      {"invitation", {{"zh", config.invitation}, {"en", config.invitation_en}}},
-      {"logo", logo},
-      {"contact", config.contact},
-      {"bank_accounts", config.bank_accounts},
+  boost::json::object identity{{"operator", site.oid},
+                               {"chain_id", crypto::to_hex(site.chain_id.view())},
+                               {"node", config.public_node},
+                               {"policy", policy},
+                               {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
+                               {"name", {{"zh", config.name}, {"en", config.name_en}}},
+                               {"invitation", {{"zh", config.invitation}, {"en", config.invitation_en}}},
+                               {"logo", logo},
+                               {"contact", config.contact},
+                               {"bank_accounts", config.bank_accounts},
 
-      {"channels", boost::json::array(channels.begin(), channels.end())},
-      {"upload_headers", true},
-      {"document_bytes", kDocumentBytesMax},
-      {"licence_bytes", kLicenceBytesMax}};
+                               {"channels", boost::json::array(channels.begin(), channels.end())},
+                               {"upload_headers", true},
+                               {"document_bytes", kDocumentBytesMax},
+                               {"licence_bytes", kLicenceBytesMax}};
+  if (config.has_site) identity["site"].emplace_object()["scheme"] = config.site_scheme;
   const std::string front_page = fmt::format("{}/#/join/{}", config.public_node, percent_encoded(site.oid));
-  std::vector routes{public_route(site, "/v1/portal",
-                                  [&site, identity, policy_path] {
-                                    boost::json::object view = identity;
-                                    view["admits"] = site.is_exchange.load();
-                                    // It changes with the voters.
-                                    if (const auto current = read_text(policy_path))
-                                      view["policy"] = *current;
-                                    return json_response(view);
-                                  }),
-                     public_route(site, "/", [front_page] {
-                       return node::Response{302, {}, {}, {{"Location", front_page}}, nullptr};
-                     })};
+  std::vector routes{public_route(site, "/v1/portal", [&site, identity, policy_path] {
+    boost::json::object view = identity;
+    view["admits"] = site.is_exchange.load();
+    // It changes with the voters.
+    if (const auto current = read_text(policy_path)) view["policy"] = *current;
+    return json_response(view);
+  })};
+  if (!config.has_site)
+    routes.push_back(public_route(site, "/", [front_page] {
+      return node::Response{302, {}, {}, {{"Location", front_page}}, nullptr};
+    }));
   if (!app.empty())
     routes.push_back(public_route(site, fmt::format("/{}", kAppFile), [app] {
       return download_response(kAppFile, app.size(),

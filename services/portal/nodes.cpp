@@ -12,6 +12,8 @@ Error not_party() {
                "this portal has no such object, or your organisation is not a party to it");
 }
 
+Error ledger_unreachable() { return error(Code::E_UNAVAILABLE, "the portal cannot reach the ledger"); }
+
 Result<boost::json::object> Nodes::get(const std::string& target) {
   std::list<NodeClient> taken;
   {
@@ -60,7 +62,7 @@ Result<boost::json::object> Nodes::get_or_recent(const std::string& target) {
   }
   if (auto last = recent(target)) return std::move(*last);
   node::log_event(node::LogLevel::kWarn, "ledger_unavailable", {{"reason", answer.error().detail.text()}});
-  return error(Code::E_UNAVAILABLE, "the portal cannot reach the ledger");
+  return ledger_unreachable();
 }
 
 bool Nodes::is_ready() const {

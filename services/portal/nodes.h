@@ -12,6 +12,7 @@ namespace circula::cli::portal {
 
 // The same whether or not the object exists.
 [[nodiscard]] Error not_party();
+[[nodiscard]] Error ledger_unreachable();
 
 class Nodes {
  public:

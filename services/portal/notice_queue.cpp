@@ -4,6 +4,7 @@
 
 #include "node/runtime/event_log.h"
 #include "services/portal/call.h"
+#include "services/portal/notices.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -104,6 +105,10 @@ void drop_undeliverable(Sql& sql, const Config& config) {
     reschedule(sql, channel);
   }
   sql.run("DELETE FROM channels WHERE party GLOB ? AND due_ms IS NULL", owner_of_removed_channels("*"));
+  sql.run(
+      "DELETE FROM recipients WHERE party IN (SELECT party FROM channels WHERE party GLOB ? AND due_ms IS "
+      "NULL)",
+      kPersonRecipients);
 }
 
 }  // namespace circula::cli::portal

@@ -13,7 +13,7 @@ void record_attempt(Sql& sql, std::int64_t channel, const std::vector<std::int64
                     const std::optional<SendFailure>& failure);
 // Ends the delays that failures have caused, for one party or for all.
 void retry_now(Sql& sql, const std::optional<std::string>& party);
-// Drops the notices that have waited too long, and the removed channels that have none left.
+// Drops the notices that have waited too long, and the removed and personal channels that have none left.
 void drop_undeliverable(Sql& sql, const Config& config);
 
 // The recipient that holds an organisation's removed channels until they have been told.

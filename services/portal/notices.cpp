@@ -73,10 +73,10 @@ Notice application_notice(const std::string& id, std::string_view kind) {
           "#/applications/" + id, true};
 }
 
-Notice decision_notice(bool is_approved) {
+Notice decision_notice(bool is_approved, bool is_on_site) {
   return {[=] {
             return (is_approved ? tr("Your application was approved") : tr("Your application was refused")) +
-                   "\n" + tr("Open the signing app, and sign in with your backup file.");
+                   (is_on_site ? "" : "\n" + tr("Open the signing app, and sign in with your backup file."));
           },
           "#/join"};
 }
@@ -94,6 +94,18 @@ void notify(Sql& sql, const std::string& party, const Notice& notice, std::int64
       "UPDATE channels SET due_ms = max(?1, not_before_ms) WHERE party = ?2 AND ?3 IN (0, id) "
       "AND (due_ms IS NULL OR due_ms > ?1)",
       time_ms, party, channel);
+}
+
+void notify_person(Sql& sql, const char* prefix, const std::string& mail, const std::string& language,
+                   const Notice& notice) {
+  constexpr int kWaitingMax = 20;
+  const std::string party = prefix + mail;
+  if (sql.run("INSERT OR IGNORE INTO recipients (party, name, language) VALUES (?, '', ?)", party,
+              language) != 0)
+    add_channel(sql, party, kMail, mail, "");
+  if (sql.number("SELECT count(*) FROM notices JOIN channels ON channels.id = channel WHERE party = ?",
+                 party) < kWaitingMax)
+    notify(sql, party, notice);
 }
 
 std::int64_t add_channel(Sql& sql, const std::string& party, std::string_view kind,

@@ -10,9 +10,13 @@
 
 namespace circula::cli::portal {
 
+// Prefixes of the recipients of mailed codes and of warnings about a site account, and a pattern for both.
+inline constexpr const char *kCodeRecipient = "site:code:", *kOwnerRecipient = "site:owner:",
+                            *kPersonRecipients = "site:*";
+
 struct Notice {
   std::function<std::string()> text;  // in the output language
-  std::string link;                   // an address in the web UI, such as "#/tasks"
+  std::string link;                   // an address in the web UI, such as "#/tasks", or empty
   bool is_deferrable = false;         // left to the daily summary, if the party prefers that
 };
 
@@ -20,10 +24,13 @@ struct Notice {
 [[nodiscard]] Notice task_notice(const std::string& id, const boost::json::object& task, bool is_reminder);
 [[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
 [[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
-[[nodiscard]] Notice decision_notice(bool is_approved);
+[[nodiscard]] Notice decision_notice(bool is_approved, bool is_on_site = false);
 
 // To all of the party's channels, or only to `channel`.
 void notify(Sql& sql, const std::string& party, const Notice& notice, std::int64_t channel = 0);
+// Mails one of the site's users, whose recipient is `prefix` and the address.
+void notify_person(Sql& sql, const char* prefix, const std::string& mail, const std::string& language,
+                   const Notice& notice);
 // Adds a channel to an existing recipient, and returns its id.
 std::int64_t add_channel(Sql& sql, const std::string& party, std::string_view kind,
                          const std::string& address, const std::string& secret);

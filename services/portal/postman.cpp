@@ -6,7 +6,7 @@
 #include "crypto/hash.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
-#include "services/portal/call.h"
+#include "services/portal/accounts.h"
 #include "services/portal/mail.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
@@ -38,8 +38,11 @@ Postman::Lane::Lane(Postman& postman, std::string its_kind, int its_number)
           "notices", [this, &postman] { postman.drain(*this); }, std::chrono::milliseconds(500)) {}
 
 Postman::Postman(Site& site, std::string mail_password)
-    : site_(site), mail_account_(site.config.mail, std::move(mail_password)) {
-  for (const std::string& kind : site.config.channel_kinds()) {
+    : site_(site), mail_account_(site.config.mail, std::move(mail_password)) {}
+
+void Postman::start(std::string origin) {
+  origin_ = std::move(origin);
+  for (const std::string& kind : site_.config.channel_kinds()) {
     for (int number = 0; number < kLanesPerKind; ++number) lanes_.emplace_back(*this, kind, number);
   }
 }
@@ -58,12 +61,17 @@ Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
     const std::string mark = tr("[Possible repeat]") + " ";
     bool is_repeat = false;
     letter.sender = output_language() == Language::kEnglish ? site_.config.name_en : site_.config.name;
-    letter.text = shown(letter.sender);
+    const std::string party = text_in(row, "party");
+    // Phones offer the number in a mail as its code, and a name can contain digits.
+    if (!party.starts_with(kCodeRecipient)) letter.text = shown(letter.sender);
+    const bool is_on_site = has_account(site_.config, sql, party.substr(party.find(':') + 1));
+    const std::string& pages_origin = is_on_site ? origin_ : site_.config.public_node;
 
-    // An applicant has no name. The links open a node's pages, which cannot sign.
+    // An applicant has no name. A node's pages cannot sign.
     if (const std::string name = text_in(row, "name"); !name.empty())
-      letter.text += "\n" + tr("Recipient: {}", shown(name)) + "\n" +
-                     tr("To sign, paste a link into the search box of the signing app.");
+      letter.text +=
+          "\n" + tr("Recipient: {}", shown(name)) +
+          (is_on_site ? "" : "\n" + tr("To sign, paste a link into the search box of the signing app."));
     // New notices go first, and together. Without any, the channel is due for its earliest retry.
     for (auto notice =
              sql.query("SELECT * FROM notices LEFT JOIN refused_notices USING (id) WHERE channel = ? "
@@ -72,9 +80,9 @@ Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
          notice.executeStep();) {
       const bool is_first = letter.notices.empty();
       if (!is_first && !notice.isColumnNull("retry_ms")) break;
-      const std::string text = text_in(notice, "text");
-      const std::string part =
-          fmt::format("\n\n{}\n{}/{}", text, site_.config.public_node, text_in(notice, "link"));
+      const std::string text = text_in(notice, "text"), link = text_in(notice, "link");
+      const std::string part = (letter.text.empty() ? "" : "\n\n") + text +
+                               (link.empty() ? "" : fmt::format("\n{}/{}", pages_origin, link));
       if (!is_first &&
           mark.size() + letter.text.size() + part.size() > (is_mail ? kMailTextBytesMax : kRobotTextBytesMax))
         break;

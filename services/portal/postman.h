@@ -23,6 +23,8 @@ class Postman {
   Postman& operator=(const Postman&) = delete;
   ~Postman() { is_stopping_ = true; }
 
+  // `origin` is the portal's own.
+  void start(std::string origin);
   [[nodiscard]] std::uint64_t sent() const { return sent_; }
 
  private:
@@ -43,6 +45,7 @@ class Postman {
   [[nodiscard]] Result<void> record(const Letter& letter, const std::optional<SendFailure>& failure);
 
   Site& site_;
+  std::string origin_;
   MailAccount mail_account_;
   std::atomic<bool> is_stopping_ = false;
   std::atomic<std::uint64_t> sent_ = 0;

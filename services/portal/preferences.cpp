@@ -8,6 +8,7 @@
 #include "node/messages/message_json.h"
 #include "node/messages/stored_text.h"
 #include "node/runtime/clock.h"
+#include "services/portal/accounts.h"
 #include "services/portal/application_form.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
@@ -135,6 +136,7 @@ Answer get_preferences(const Call& call) {
 
 Answer post_preferences(const Call& call) {
   const std::string& oid = call.caller.oid;
+  CIRCULA_TRY(refuse_device_key(call));
   CIRCULA_TRY(auto body, call.body({"language", "immediate", "summary_hour", "channels"}));
   body.insert({{"language", "zh"}, {"immediate", true}});
   CIRCULA_TRY(const auto language, choice_of(body, "language", {"zh", "en"}));

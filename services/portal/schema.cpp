@@ -90,7 +90,53 @@ CREATE TABLE IF NOT EXISTS refused_notices (
   retry_ms INTEGER NOT NULL) STRICT;
 
 -- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
-CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due
+CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due;
+
+-- The site. Addresses are in lower case, and `device` and `proof` are digests.
+CREATE TABLE IF NOT EXISTS accounts (
+  id TEXT PRIMARY KEY,  -- its application's
+  mail TEXT NOT NULL, is_approved INTEGER NOT NULL, oid TEXT NOT NULL, name TEXT NOT NULL, language TEXT NOT NULL,
+  keys TEXT NOT NULL,  -- JSON
+  salt TEXT NOT NULL, proof TEXT NOT NULL, vault TEXT NOT NULL, checked_ms INTEGER NOT NULL,
+  UNIQUE (mail, is_approved)) STRICT;
+CREATE INDEX IF NOT EXISTS accounts_of_organisation ON accounts (oid);
+CREATE INDEX IF NOT EXISTS accounts_by_check ON accounts (checked_ms);
+CREATE TABLE IF NOT EXISTS devices (
+  device TEXT PRIMARY KEY, account TEXT NOT NULL REFERENCES accounts ON DELETE CASCADE,
+  keys TEXT NOT NULL, name TEXT NOT NULL, used_ms INTEGER NOT NULL, attempts INTEGER NOT NULL) STRICT;
+CREATE INDEX IF NOT EXISTS devices_of_account ON devices (account);
+CREATE INDEX IF NOT EXISTS devices_by_use ON devices (used_ms);
+-- They outlive their accounts, because a stolen copy works until the ledger revokes it.
+CREATE TABLE IF NOT EXISTS device_system_keys (public_key TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
+
+-- As triggers, these also apply while release 0.4.0 runs.
+CREATE TRIGGER IF NOT EXISTS application_approved AFTER UPDATE OF status ON applications WHEN new.status = 'approved' BEGIN
+  DELETE FROM accounts WHERE id = new.id AND oid != new.oid;
+  DELETE FROM accounts WHERE id != new.id AND mail = (SELECT mail FROM accounts WHERE id = new.id);
+  UPDATE accounts SET is_approved = 1 WHERE id = new.id;
+  INSERT OR IGNORE INTO device_system_keys SELECT value ->> 'public_key' FROM accounts, json_each(keys)
+    WHERE accounts.id = new.id AND value ->> 'usage' = 'system';
+END;
+CREATE TRIGGER IF NOT EXISTS application_deleted AFTER DELETE ON applications BEGIN
+  DELETE FROM accounts WHERE id = old.id AND NOT is_approved;
+END;
+CREATE TRIGGER IF NOT EXISTS account_deleted AFTER DELETE ON accounts BEGIN UPDATE rebuild SET is_due = 1; END;
+
+-- An address's latest code, and its wrong codes and passwords in periods that end at the given times.
+CREATE TABLE IF NOT EXISTS codes (
+  id INTEGER PRIMARY KEY, mail TEXT NOT NULL UNIQUE,
+  code TEXT NOT NULL,  -- empty once used or void
+  expires_ms INTEGER NOT NULL, mailings INTEGER NOT NULL DEFAULT 0,
+  wrong_codes INTEGER NOT NULL DEFAULT 0, codes_end_ms INTEGER NOT NULL DEFAULT 0,
+  wrong_proofs INTEGER NOT NULL DEFAULT 0, proofs_end_ms INTEGER NOT NULL DEFAULT 0) STRICT;
+CREATE TABLE IF NOT EXISTS guesses (
+  id INTEGER PRIMARY KEY, mail TEXT NOT NULL, device TEXT NOT NULL, attempts INTEGER NOT NULL,
+  expires_ms INTEGER NOT NULL, UNIQUE (mail, device)) STRICT;
+CREATE TABLE IF NOT EXISTS confirmations (
+  id INTEGER PRIMARY KEY, device TEXT NOT NULL UNIQUE, mail TEXT NOT NULL REFERENCES codes (mail) ON DELETE CASCADE,
+  salt TEXT NOT NULL, attempts INTEGER NOT NULL, expires_ms INTEGER NOT NULL) STRICT;
+CREATE INDEX IF NOT EXISTS confirmations_of_address ON confirmations (mail);
+CREATE TABLE IF NOT EXISTS salt_key AS SELECT hex(randomblob(32)) AS secret
 )sql";
 
 }  // namespace

@@ -10,16 +10,19 @@
 #include "node/runtime/metrics.h"
 #include "services/common/host.h"
 #include "services/common/jwt.h"
+#include "services/portal/account_routes.h"
 #include "services/portal/applications.h"
 #include "services/portal/body_pool.h"
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
 #include "services/portal/notice_queue.h"
+#include "services/portal/notices.h"
 #include "services/portal/postman.h"
 #include "services/portal/preferences.h"
 #include "services/portal/threads.h"
 #include "services/portal/uploads.h"
 #include "services/portal/watcher.h"
+#include "services/portal/web_pages.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -72,8 +75,14 @@ class Server {
   Server& operator=(const Server&) = delete;
   ~Server() { host_.stop(); }
 
-  Result<void> listen(std::vector<node::Route> table) {
-    for (const auto routes : {&document_routes, &thread_routes, &application_routes, &preference_routes}) {
+  Result<void> listen(std::vector<node::Route> table, const std::string& policy_path) {
+    node::HttpOptions options = portal_http_options(site_, bodies_);
+    std::vector groups{&document_routes, &thread_routes, &application_routes, &preference_routes};
+    if (site_.config.has_site) {
+      groups.push_back(&account_routes);
+      CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));
+    }
+    for (const auto routes : groups) {
       for (const PortalRoute& route : routes())
         table.push_back(
             {route.method, route.pattern, node::Visibility::public_, "", handler_of(route), route.query});
@@ -88,7 +97,9 @@ class Server {
                          respond(answer ? std::move(*answer) : portal_refusal(answer.error(), trace));
                        });
                      }});
-    return host_.listen(portal_http_options(site_, bodies_), site_.chain_id, std::move(table));
+    CIRCULA_TRY(host_.listen(std::move(options), site_.chain_id, std::move(table)));
+    postman_.start(host_.origin());
+    return {};
   }
 
  private:
@@ -135,10 +146,12 @@ class Server {
     gauge(now, "circula_portal_refused_notices", "Notices that are set aside after a refusal", refused);
     gauge(now, "circula_portal_waiting_notices", "Other notices that a channel has not accepted yet",
           sql.number("SELECT count(*) FROM notices") - refused);
+    // Strangers can request codes for addresses that do not exist.
     for (const std::string& kind : site_.config.channel_kinds())
       gauge(now, "circula_portal_failing_channels", "Channels whose last attempt failed, by kind",
-            sql.number("SELECT count(*) FROM channels WHERE kind = ? AND due_ms NOT NULL AND failures > 0",
-                       kind),
+            sql.number("SELECT count(*) FROM channels WHERE kind = ? AND due_ms NOT NULL AND failures > 0 "
+                       "AND party NOT GLOB ?",
+                       kind, kCodeRecipient + std::string("*")),
             {{"kind", kind}});
     gauge(now, "circula_portal_pending_applications", "Applications that await review",
           sql.number("SELECT count(*) FROM applications WHERE status = 'pending'"));
@@ -189,7 +202,7 @@ Result<void> serve(const Config& config, const service::Launch& launch) {
   });
   service::Host host(config);
   Server server(site, host, model, std::move(password));
-  CIRCULA_TRY(server.listen(std::move(routes)));
+  CIRCULA_TRY(server.listen(std::move(routes), launch.policy_path));
   return host.run(launch);
 }
 

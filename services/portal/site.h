@@ -35,6 +35,8 @@ struct Site {
                      "too many requests from visitors; sign in, or retry later"};
   Quota application_quota{config.applications_per_day, std::chrono::hours(24),
                           "too many applications from this address"};
+  Quota code_quota{(config.requests_per_minute + 9) / 10, std::chrono::hours(1),
+                   "too many codes were requested from your network; retry later, or use another network"};
   Quota preference_quota{20, std::chrono::hours(24), "the preferences can change at most 20 times a day"};
 };
 

@@ -8,6 +8,8 @@
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/applications.h"
+#include "services/portal/devices.h"
+#include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
 
@@ -48,7 +50,8 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(const auto organisation, decode_subject<ledger::proto::OrgState>(own));
   site_.is_exchange = std::ranges::count(organisation.kinds(), ledger::proto::ORG_KIND_EXCHANGE) != 0;
   poll_voters(policy_source_);  // the portal hands its policy to new members
-  return settle_applications(site_, nodes_);
+  CIRCULA_TRY(settle_applications(site_, nodes_));
+  return settle_some_accounts(site_, nodes_);
 }
 
 void Watcher::maintain_store() {
@@ -57,6 +60,8 @@ void Watcher::maintain_store() {
     // Every member's request starts with this table.
     (void)sql.number("SELECT count(*) FROM applications WHERE id = ''");
     drop_undeliverable(sql, site_.config);
+    forget_expired_codes(sql);
+    forget_unused_devices(sql);
     return {};
   });
   // Members can still read from a full disk.

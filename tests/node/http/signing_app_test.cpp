@@ -89,10 +89,17 @@ TEST_F(SigningAppTest, reports_a_wrong_chain_without_revealing_its_own) {
   EXPECT_EQ(got.body.find(kChain), std::string::npos);
 }
 
-TEST_F(SigningAppTest, refuses_a_missing_chain_other_origins_and_the_operator_listener) {
+TEST_F(SigningAppTest, admits_a_site_that_names_the_chain) {
+  for (const HttpReply& got : {get(client(), "/echo/x", "https://other.example"),
+                               preflight(client(), "/echo", "https://other.example")}) {
+    EXPECT_LT(got.status, 300);
+    EXPECT_EQ(got.headers.at(kAllowOrigin), "*");
+  }
+}
+
+TEST_F(SigningAppTest, refuses_a_missing_chain_and_the_operator_listener) {
   for (const HttpReply& got : {client().get("/echo/x", {{"Origin", "null"}}).value(),
-                               get(client(), "/echo/x", "https://other.example"),
-                               preflight(client(), "/echo", "https://other.example"),
+                               client().get("/echo/x", {{"Origin", "https://other.example"}}).value(),
                                get(operator_client(), "/echo/x"), preflight(operator_client(), "/echo")}) {
     EXPECT_EQ(got.status, 421);
     EXPECT_FALSE(got.headers.contains(kAllowOrigin));

@@ -125,6 +125,7 @@ TEST(PagesInDirectory, reads_its_files_and_no_others) {
   EXPECT_EQ(files("index.html"), "new");
   EXPECT_EQ(files("assets"), std::nullopt);
   EXPECT_EQ(files("../secret"), std::nullopt);
+  EXPECT_EQ(files(directory / "secret"), std::nullopt);
   EXPECT_EQ(files("gone.js"), std::nullopt);
   std::filesystem::remove_all(directory);
 }

@@ -1,0 +1,34 @@
+// The browsers that site accounts remember, and their attempts at passwords.
+//
+// A `device` or `proof` is the SHA-256 of the client's value, in hex, so a copy of the store signs nobody in.
+#pragma once
+
+#include "services/portal/accounts.h"
+
+namespace circula::cli::portal {
+
+struct NewDevice {
+  std::string device, keys, name;
+};
+
+// These read members of a body.
+[[nodiscard]] Result<std::string> hashed_secret(const boost::json::object& body, std::string_view name);
+[[nodiscard]] Result<std::string> sealed_keys(const boost::json::object& body, std::string_view name,
+                                              Text kind = Text::kRequired);
+[[nodiscard]] Result<NewDevice> parse_successor(const boost::json::object& body);
+
+// Counts as a use of the device. E_SESSION.
+[[nodiscard]] Result<SiteAccount> remembering_account(Sql& sql, const std::string& device);
+// The account that the password opens for a remembered, or else a confirmed, device. Call it in write_attempt().
+[[nodiscard]] Result<SiteAccount> unlock_account(Sql& sql, const std::string& device,
+                                                 const std::string& proof);
+// A transaction that also commits after a wrong code or password, so that the attempt is counted.
+[[nodiscard]] Answer write_attempt(Site& site, const std::function<Answer(Sql&)>& work);
+
+[[nodiscard]] Result<void> replace_device(const Site& site, Sql& sql, const SiteAccount& account,
+                                          const std::string& device, const NewDevice& successor);
+// With its confirmation.
+void forget_device(Sql& sql, const std::string& device);
+void forget_unused_devices(Sql& sql);
+
+}  // namespace circula::cli::portal
