@@ -38,10 +38,10 @@ def new_oid() -> str:
 
 
 class Key:
-    """The key in a file of a home, or else a new one that no ledger knows."""
+    """The key in a file of a home, or `private`, or else a new one that no ledger knows."""
 
-    def __init__(self, file: Path | None = None) -> None:
-        self.private: Any = (
+    def __init__(self, file: Path | None = None, private: Any = None) -> None:
+        self.private: Any = private or (
             serialization.load_pem_private_key(file.read_bytes(), None) if file else Ed25519PrivateKey.generate()
         )
         raw = self.private.public_key().public_bytes(serialization.Encoding.Raw, serialization.PublicFormat.Raw)
@@ -188,6 +188,7 @@ class Caller:
         sent |= {name.replace("_", "-"): value for name, value in headers.items()}
         link = http.client.HTTPConnection("127.0.0.1", self.portal.port, PATIENCE, (self.address, 0))
         with contextlib.closing(link):
+            link.connect()
             with contextlib.suppress(BrokenPipeError, ConnectionResetError):  # a refusal can precede a large body's end
                 link.request(method, target, body, sent)
             return Response(link.getresponse())
