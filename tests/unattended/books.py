@@ -49,13 +49,14 @@ class Books:
         self.expect("unmarked repeats", [notice for notice, count in self.notices.copy().items() if count > 1], [])
 
     def check_money(self, chain: Consortium, feed: Feed, seller: str, vendor: str, open_milestone: int) -> None:
-        """The open month has no bill yet, and each buyer's budget for it is still held."""
+        """The open month has no bill yet, and each subscriber's budget for it is still held."""
         self.expect("paid orders without a download", self.paid - self.received, set())
         owed = {(contract, 1): FILE_PRICE_MINOR for contract in self.received}
         owed |= {month: calls * CALL_PRICE_MINOR for month, calls in self.calls.items() if month[1] < open_milestone}
         sales = feed.database.rows("SELECT contract, milestone, sum(net_minor) FROM sales GROUP BY 1, 2")
         self.expect("settlements", {(sale["contract"], sale["milestone"]): sale["sum"] for sale in sales}, owed)
-        balances = Counter({buyer: paid - MONTHLY_BUDGET_MINOR for buyer, paid in self.deposits_minor.items()})
+        balances = self.deposits_minor.copy()
+        balances.subtract({self.buyers[contract]: MONTHLY_BUDGET_MINOR for contract, _ in self.calls})
         for (contract, _), amount in owed.items():
             share = amount * VENDOR_PERCENT // 100
             balances.update({self.buyers[contract]: -amount, vendor: share, seller: amount - share})

@@ -121,11 +121,13 @@ class Market:
             self.fund(buyer, contract, milestone)
         return Subscription(buyer, contract, buyer.run(f"token {contract} --lifetime 180d")["token"])
 
-    def purchase(self, buyer: Party) -> Iterator[None]:
+    def purchase(self, buyer: Party, contract_options: str = "") -> Iterator[None]:
         """Each step takes a round, so that its task stays open until the portal has announced it."""
         order = self.order(buyer, self.file_listing)
         yield
-        request = self.offer_contract(order, f"--instalment {yuan(FILE_PRICE_MINOR)}@{clock.day(30)}")
+        request = self.offer_contract(
+            order, f"--instalment {yuan(FILE_PRICE_MINOR)}@{clock.day(30)} {contract_options}"
+        )
         yield
         contract = self.sign_contract(buyer, request)
         yield

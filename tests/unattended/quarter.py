@@ -12,11 +12,13 @@ from incidents import Event
 from market import Market
 from network import Authority
 from processes import Machine
+from site_customer import SiteCustomer
 
 BEGAN = time.monotonic()
 
 
 def play(market: Market, calendar: dict[str, Event]) -> None:
+    customer = SiteCustomer(market)
     for day, event in calendar.items():
         print(f"{time.monotonic() - BEGAN:4.0f} s  {day}  {event.__name__.replace('_', ' ')}")
         market.gateway.rotate()
@@ -24,6 +26,7 @@ def play(market: Market, calendar: dict[str, Event]) -> None:
         event(market)
         market.await_health()
     market.finish_purchases()
+    customer.come_back()
     market.pass_hour()
     market.await_health()
 

@@ -52,7 +52,9 @@ class Portal(Service):
             ("127.0.0.1:", f"{HOST}:"),
         )
         self.proxy = Nginx(chain.machine, "portal-proxy", site)
-        settings = f'http.origin = "{self.url}"\n{self.mail.settings(ca_file=self.authority.certificate)}\n'
+        settings = (
+            f'site = true\nhttp.origin = "{self.url}"\n{self.mail.settings(ca_file=self.authority.certificate)}\n'
+        )
         super().__init__(chain, "portal", chain.exchange, 8480, settings)
 
     def renew_mail_certificate(self) -> None:
