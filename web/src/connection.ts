@@ -3,7 +3,7 @@
 import type { Status } from "./api_types.ts";
 import { changeNotifier } from "./changes.ts";
 
-/** True in circula.html, false in the pages that a node serves. */
+/** True in circula.html, false in the pages that a node or portal serves. */
 export const isSigningApp = import.meta.env.MODE === "app";
 
 export interface Connection {
@@ -21,19 +21,27 @@ const { notify, useChanges } = changeNotifier();
 export const chainIdIn = (policy: string) => /^# chain ([0-9a-f]{64})$/m.exec(policy)?.[1];
 
 // Read once: other local files can write to this storage, and must not redirect a tab whose keys are unlocked.
-let pinned = isSigningApp ? storedConnection() : undefined;
+let pinned = isSigningApp ? storedConnection() : siteConnection();
 
-/** The signing app's settings. Undefined before setup, and in served pages. */
+/** True in the pages that a portal serves. */
+export const isSite = !isSigningApp && pinned !== undefined;
+
+/** A node's pages never get a key. */
+export const canSignHere = isSigningApp || isSite;
+
+/** Undefined before the signing app's setup, and in a node's pages. */
 export const connection = () => pinned;
 
 export const pinnedChainId = () => pinned && chainIdIn(pinned.policy);
 
 export const nodeUrl = () => pinned?.url ?? location.origin;
 
-export const portalUrls = (status: Status | undefined) => pinned?.portals ?? status?.portals ?? [];
+export const portalUrls = (status: Status | undefined) => [
+  ...new Set([...(pinned?.portals ?? []), ...(isSigningApp ? [] : (status?.portals ?? []))]),
+];
 
 /** The URL at which other people can open an address such as "#/title/…". */
-export const publicLink = (address: string) => `${nodeUrl()}/${address}`;
+export const publicLink = (address: string) => `${isSigningApp ? nodeUrl() : location.origin}/${address}`;
 
 /** Takes effect at the next page load. */
 export function saveConnection(next: Connection): void {
@@ -41,7 +49,7 @@ export function saveConnection(next: Connection): void {
 }
 
 export function pinnedPolicy(): string | undefined {
-  return isSigningApp ? pinned?.policy : (localStorage.getItem(policyItem) ?? undefined);
+  return canSignHere ? pinned?.policy : (localStorage.getItem(policyItem) ?? undefined);
 }
 
 export function pinPolicy(policy: string): void {
@@ -54,7 +62,7 @@ export function pinPortals(portals: readonly string[]): void {
   notify();
 }
 
-/** Undefined in served pages. */
+/** Undefined in a node's pages. */
 export function usePinnedPortals(): readonly string[] | undefined {
   useChanges();
   return pinned?.portals;
@@ -66,6 +74,12 @@ function changePinned(change: Partial<Connection>): void {
   const stored = storedConnection();
   if (stored?.url === pinned.url && stored.policy === pinned.policy) saveConnection({ ...stored, ...change });
   pinned = { ...pinned, ...change };
+}
+
+/** The portal supplies this code too, so proving its policy from the genesis would add nothing. */
+function siteConnection(): Connection | undefined {
+  const meta = globalThis.document?.querySelector<HTMLMetaElement>("meta[name=circula-site]");
+  return meta ? JSON.parse(meta.content) : undefined;
 }
 
 function storedConnection(): Connection | undefined {

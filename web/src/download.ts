@@ -1,6 +1,8 @@
 // Files that the browser makes out of what the page has.
 
 import { isOrganisationCode } from "circula";
+import { words } from "./components/words.ts";
+import { isEmbedded } from "./site/browser.ts";
 
 /** RFC 4180 in UTF-8, with a byte-order mark, without which some spreadsheets take the text for another encoding. */
 export function csvText(rows: readonly (readonly string[])[]): string {
@@ -30,6 +32,7 @@ export function downloadFile(name: string, content: BlobPart, type = "applicatio
   link.href = address;
   link.download = name;
   link.click();
+  if (isEmbedded()) alert(words().openInBrowser);
   // The browser reads the file after the click has returned.
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

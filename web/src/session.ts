@@ -18,6 +18,7 @@ export interface Tokens {
 
 let signIns = 0;
 let reopen: (() => Promise<Tokens>) | undefined;
+let reopenByDevice: (() => Promise<Tokens | undefined>) | undefined;
 let renewal: Promise<void> | undefined;
 
 export function sessionToken(): string | undefined {
@@ -64,7 +65,12 @@ export function renewSessionWith(source: typeof reopen): void {
   reopen = source;
 }
 
-/** Replaces the token if a key is unlocked. On failure, the current token stays in use. */
+/** A site's remembered device takes precedence, so that no token of a signing key is stored. */
+export function renewSessionByDevice(source: typeof reopenByDevice): void {
+  reopenByDevice = source;
+}
+
+/** Replaces the token if there is a source. On failure, the current token stays in use. */
 export function renewSession(): Promise<void> {
   renewal ??= replaceToken().finally(() => {
     renewal = undefined;
@@ -75,7 +81,7 @@ export function renewSession(): Promise<void> {
 async function replaceToken(): Promise<void> {
   const before = localStorage.getItem(item);
   if (before === null) return;
-  const tokens = await reopen?.().catch(() => undefined);
+  const tokens = await (reopenByDevice ?? reopen)?.().catch(() => undefined);
   const now = localStorage.getItem(item);
   // A sign-in or sign-out in the meantime takes precedence.
   if (tokens && (now === before || now === "")) store(tokens);

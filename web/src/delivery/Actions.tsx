@@ -13,6 +13,7 @@ import { useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
+import { isEmbedded } from "../site/browser.ts";
 import { curlExample } from "./curl.ts";
 import { copy, LinkCreated, NewKey, type NewKeyFacts, Started, startDownload } from "./results.tsx";
 import { accessRows } from "./rows.tsx";
@@ -42,7 +43,7 @@ export function Actions({ of: entitlement, url, address }: Props) {
       ) : (
         <Banner tone="warning" title={say.noFile} />
       );
-    });
+    }, true);
   const download = async (file: DataFile, link: string) => {
     startDownload(link);
     return <Started file={file} link={link} />;
@@ -127,6 +128,7 @@ export function Actions({ of: entitlement, url, address }: Props) {
       <Facts
         rows={[[say.connector, address], ...accessRows(entitlement), ...fileRows, [say.apiKeys, keyButtons]]}
       />
+      {fileRows.length > 0 && isEmbedded() && <p class="quiet">{say.embedded}</p>}
       {notice}
       {newKey && <NewKey key={newKey.key} of={newKey} onDone={dismissKey} />}
     </>

@@ -4,7 +4,7 @@ import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { accessRows, type PanelProps } from "./rows.tsx";
 import { words } from "./words.ts";
 
-/** For served pages, which never receive a key and can connect only to their node. */
+/** For a node's pages, which never receive a key and can connect only to their node. */
 export function Commands({ of: entitlement, proven }: PanelProps) {
   const { id, files } = entitlement;
   const say = words();

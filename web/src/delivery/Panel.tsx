@@ -6,7 +6,7 @@ import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
-import { isSigningApp } from "../connection.ts";
+import { canSignHere } from "../connection.ts";
 import { unless } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
@@ -41,7 +41,7 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
   if (modes.length === 0 && !problem) return null;
   const refused = modes.find(({ allowed }) => !allowed);
   // A leaked key must be revocable before a freeze is lifted.
-  const hasActions = modes.some(({ allowed }) => allowed) || (isSigningApp && refused?.code === "E_FROZEN");
+  const hasActions = modes.some(({ allowed }) => allowed) || (canSignHere && refused?.code === "E_FROZEN");
   return (
     <Section title={words().title}>
       {problem && <Problem problem={problem} again={again} />}
@@ -54,7 +54,7 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
           compute={async (node, policy) => ({ url: await findConnector(node, policy, subject) })}
         >
           {({ url }) =>
-            isSigningApp ? <Connector of={value} proven={url} /> : <Commands of={value} proven={url} />
+            canSignHere ? <Connector of={value} proven={url} /> : <Commands of={value} proven={url} />
           }
         </FromProofs>
       )}

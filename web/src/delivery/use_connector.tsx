@@ -1,14 +1,18 @@
 import { type ConnectorClient, fromHex, LedgerError } from "circula";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { answerTimeoutMs } from "../api.ts";
+import { ApiProblem, answerTimeoutMs } from "../api.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { reportOf } from "../components/errors/explain.ts";
 import { Loading } from "../components/Loading.tsx";
-import { pinnedChainId } from "../connection.ts";
+import { imported } from "../components/lazy.tsx";
+import { Problem } from "../components/Problem.tsx";
+import { isSite, pinnedChainId } from "../connection.ts";
+import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { unlockedKeys } from "../identity/keys.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
+import { account } from "../site/device.ts";
 import { Denied } from "./Denied.tsx";
 import { words } from "./words.ts";
 
@@ -21,12 +25,13 @@ export function useConnector(url: string, subject: string) {
   const [notice, setNotice] = useState<ComponentChildren>();
   const [isBusy, setBusy] = useState(false);
 
-  async function run(action: Action): Promise<void> {
+  /** A download may use the key of a site's device. An API key may not, because it must outlive a lost phone. */
+  async function run(action: Action, isDownload = false): Promise<void> {
     const signer = unlockedKeys().find(({ usage }) => usage !== "audit");
-    if (!signer) {
+    if (!signer && !(isDownload && account()?.active.some(({ usage }) => usage === "system"))) {
       const cancel = <Button onClick={() => setNotice(undefined)}>{say.cancel}</Button>;
       return setNotice([
-        <p>{say.needsKey}</p>,
+        !isSite && <p>{say.needsKey}</p>,
         <UnlockKeys actions={cancel} onUnlocked={() => run(action)} />,
       ]);
     }
@@ -35,15 +40,20 @@ export function useConnector(url: string, subject: string) {
     setNotice(<Loading />);
     setBusy(true);
     try {
-      const client = { url, subject, chainId, signal, key: signer.seedFor(chainId) };
-      setNotice(await action(client, signer.fileName));
+      const key =
+        signer?.seedFor(chainId) ??
+        (await (await imported(import("../site/account.ts"))).readDevice()).system;
+      setNotice(key && (await action({ url, subject, chainId, signal, key }, signer?.fileName ?? "")));
     } catch (fault) {
-      if (fault instanceof LedgerError && fault.code !== "E_CONNECT") {
+      if (fault instanceof ApiProblem) {
+        setNotice(<Problem problem={fault.problem} />);
+      } else if (fault instanceof LedgerError && fault.code !== "E_CONNECT") {
         setNotice(<Denied {...reportOf(fault)} isFinal />);
       } else if (fault instanceof LedgerError || signal.aborted) {
         setNotice(
           <Banner tone="down" title={say.unreachable}>
             {say.unreachableWhy(new URL(url).host)}
+            {isSite && [<p>{say.olderConnector}</p>, <AppSteps next={location.hash} />]}
           </Banner>,
         );
       } else {

@@ -68,6 +68,9 @@ export const words = inBothLanguages(
       E_NOT_FUNDED: "Waiting for your funding",
       E_NOT_DELIVERED: "Waiting for the provider",
     },
+    olderConnector:
+      "A connector of release 0.4.0 refuses this site. Ask the provider to upgrade it, or download in the signing app, which accepts your recovery code:",
+    embedded: "If this app blocks the download, copy the link and open it in a browser.",
     unreachable: "Cannot reach the connector",
     unreachableWhy: (host: string) =>
       `No connector responds at ${host}. Check the address and your connection, or ask the provider.`,
@@ -147,6 +150,8 @@ export const words = inBothLanguages(
       E_NOT_FUNDED: "等待您预留款项",
       E_NOT_DELIVERED: "等待提供方交付",
     },
+    olderConnector: "0.4.0 版的连接器不接受本网站的请求。请提供方升级，或凭恢复码在签署应用中下载：",
+    embedded: "如当前应用不允许下载，请复制链接，在浏览器中打开。",
     unreachable: "无法连接到连接器",
     unreachableWhy: (host) => `${host} 上没有连接器响应。请检查地址和网络，或联系提供方。`,
     refusals: { E_SESSION: "连接器拒绝了访问令牌", E_UNAVAILABLE: "连接器暂时不可用" },

@@ -11,17 +11,17 @@ import { Section } from "../components/Layout.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { useDrop } from "../drop.ts";
 import type { KeyNames } from "../identity/key_names.ts";
-import type { UnlockedKey } from "../identity/keys.ts";
 import { useLoaded } from "../loaded.ts";
 import { day } from "../time.ts";
 import { signingContext } from "./context.ts";
 import { completedBy, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
 import { downloadDraft, mergeFiles } from "./files.ts";
 import type { DraftInput, DraftProps } from "./new_record.ts";
+import { type OwnKey, useOwnKeys } from "./own_keys.ts";
 import { check, type KeyPreference, prepare } from "./prepare.ts";
 import { asAnswer } from "./problems.ts";
 import { proveNames } from "./prove_names.ts";
-import { Review, type Reviewed, useSigningKeys } from "./Review.tsx";
+import { Review, type Reviewed } from "./Review.tsx";
 import { keyLabel } from "./review/Signers.tsx";
 import { Party } from "./review/Summary.tsx";
 import { type Job, Submitter } from "./Submitter.tsx";
@@ -45,7 +45,7 @@ interface Props extends Pick<DraftProps, "onBack" | "onDrop" | "entered" | "tota
 
 function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
   const say = words();
-  const unlocked = useSigningKeys();
+  const unlocked = useOwnKeys();
   const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
   // Once a draft exists as a file it is never rebuilt, because both versions could then be submitted.
   const [file, setFile] = useState<Draft>();
@@ -174,7 +174,7 @@ async function load(
   return { ...prepared, ...names, context, requests };
 }
 
-function actionFor(of: Loaded, keys: readonly UnlockedKey[], awaited: readonly string[]) {
+function actionFor(of: Loaded, keys: readonly OwnKey[], awaited: readonly string[]) {
   const { draft, requests, context } = of;
   if (requests.flatMap(missingSigners).some((key) => awaited.includes(key))) return undefined;
   const signs = missingSigners(draft).length > awaited.length;
@@ -193,7 +193,7 @@ function KeyChoices({
   names: KeyNames;
   swap: (from: string, to: string) => void;
 }) {
-  const unlocked = useSigningKeys();
+  const unlocked = useOwnKeys();
   const describe = ({ key, usage, sinceMs }: SigningKey) => {
     const fileName = unlocked.find((own) => own.key === key)?.fileName;
     const note = fileName ?? (sinceMs ? words().keySince(day(sinceMs)) : undefined);

@@ -7,17 +7,20 @@ import { Facts } from "../components/Facts.tsx";
 import { Option } from "../components/Form.tsx";
 import { Columns, Disclosure, Section } from "../components/Layout.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { canSignHere, isSite } from "../connection.ts";
 import type { ChosenDocument } from "../documents/transfer.ts";
 import { useHasPortal } from "../documents/with_portal.tsx";
 import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { type KeyNames, useKeyNames } from "../identity/key_names.ts";
-import { useUnlockedKeys } from "../identity/keys.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
 import { listed } from "../listed.ts";
+import { useAccount } from "../site/device.ts";
+import { PasswordForm } from "../site/PasswordForm.tsx";
 import { AgreedPrice } from "./AgreedPrice.tsx";
 import { Consequences, deadlineMs, hasUnusualValue } from "./Consequences.tsx";
 import type { SigningContext } from "./context.ts";
 import type { FormNotes } from "./new_record.ts";
+import { useOwnKeys, useSigningKeys } from "./own_keys.ts";
 import { PriceUnit } from "./PriceUnit.tsx";
 import { isAccepted, type Prepared } from "./prepare.ts";
 import type { ProvenNames } from "./prove_names.ts";
@@ -57,15 +60,13 @@ interface Props extends FormNotes {
   readonly keyChoices?: (names: KeyNames) => ComponentChildren;
 }
 
-export const useSigningKeys = () => useUnlockedKeys().filter(({ usage }) => usage !== "audit");
-
 /** The records, their signers, and the confirmation. A draft that the ledger would refuse cannot be signed. */
 export function Review(props: Props) {
   const { of, missing, onDrop, buttons, recheck, isReceived } = props;
   const { draft, forecast, state } = of;
   const { records } = draft;
   const say = words();
-  const unlocked = useSigningKeys().map(({ key }) => key);
+  const unlocked = useOwnKeys().map(({ key }) => key);
   const names = useKeyNames(of.context.oid);
   // Only the named key can sign, so the requester should choose among people who have the same role.
   const hasChoice = of.choices.some(
@@ -154,18 +155,31 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
   const { of, missing, unlocked, names, action, buttons, fileButtons } = props;
   const { draft, forecast, state, context } = of;
   const say = words();
-  const [unlockingAt, setUnlockingAt] = useState<number>();
+  const account = useAccount();
+  const inMemory = useSigningKeys();
+  const [unlockingAt, setUnlockingAt] = useState(isSite ? unlocked.length : undefined);
   const [isChecked, setChecked] = useState(false);
   const isUnusual = action !== undefined && hasUnusualValue(forecast);
   const locked = missing.filter(
     (key) => !unlocked.includes(key) && ownerOf(draft, state, key) === context.oid,
   );
   const usages = [...new Set<string>(locked.flatMap((key) => keyIn(state, key).usage ?? []))];
-  const sameUsage = useSigningKeys().find(({ usage }) => usages.includes(usage));
+  const sameUsage = inMemory.find(({ usage }) => usages.includes(usage));
   const needsKey = locked.length > 0 || (draft.signatures.size === 0 && unlocked.length === 0);
+  // On the site, the only further key is the recovery code.
+  const canUnlock = isSite ? usages.includes("officer") && !account?.isClerk : canSignHere;
+  const isPayout = draft.records.some(({ name }) => name === "PAYOUT");
+  const needsPassword =
+    action !== "submit" &&
+    account?.active.some(
+      ({ public_key }) =>
+        signersOf(draft).includes(public_key) &&
+        (isPayout || !inMemory.some(({ key }) => key === public_key)),
+    );
+  const isDisabled = props.isBusy || (isUnusual && !isChecked);
   // The form closes as soon as the number of keys changes.
-  const isUnlocking = context.canSign && needsKey && (!action || unlockingAt === unlocked.length);
-  const cannotSign = !context.canSign && needsKey;
+  const isUnlocking = canUnlock && needsKey && (!action || unlockingAt === unlocked.length);
+  const cannotSign = !canSignHere && needsKey;
   const cancel = <Button onClick={() => setUnlockingAt(undefined)}>{say.cancel}</Button>;
   if (props.uploads?.status)
     return (
@@ -186,19 +200,20 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
           <AppSteps />
         </Banner>
       )}
-      {context.canSign && locked.length > 0 && (
+      {canSignHere && locked.length > 0 && (
         <Banner
           tone="info"
           title={say.keyNeeded(
             listed(locked.map((key) => keyLabel(keyIn(state, key).usage, key, names.get(key)))),
           )}
           actions={
+            canUnlock &&
             !isUnlocking && <Button onClick={() => setUnlockingAt(unlocked.length)}>{say.unlock}</Button>
           }
         >
-          {unlocked.length === 0 && <p>{say.noKeysHere}</p>}
-          <p>{action ? say.unlockOrSend : say.unlockToSign}</p>
-          {usages.length > 0 && (
+          {!isSite && unlocked.length === 0 && <p>{say.noKeysHere}</p>}
+          <p>{action && canUnlock ? say.unlockOrSend : say.unlockToSign}</p>
+          {!isSite && usages.length > 0 && (
             <p>
               {sameUsage
                 ? say.otherKeyFile(sameUsage.fileName)
@@ -208,7 +223,7 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
         </Banner>
       )}
       {isUnlocking ? (
-        <UnlockKeys actions={action ? cancel : buttons} />
+        <UnlockKeys needsOfficer actions={action ? cancel : buttons} />
       ) : (
         <>
           {!cannotSign && <p class="quiet">{action ? say.actions[action].effect : say.othersSign}</p>}
@@ -217,18 +232,26 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
               {say.unusualChecked}
             </Option>
           )}
-          <div class="actions confirmation">
-            {action && (
-              <Button
-                kind="primary"
-                disabled={props.isBusy || (isUnusual && !isChecked)}
-                onClick={props.onConfirm}
-              >
-                {say.actions[action].label}
-              </Button>
-            )}
-            {buttons}
-          </div>
+          {action && needsPassword ? (
+            <div class="confirmation">
+              <PasswordForm
+                submit={say.actions[action].label}
+                isDisabled={isDisabled}
+                actions={buttons}
+                unlocks
+                onOpened={props.onConfirm}
+              />
+            </div>
+          ) : (
+            <div class="actions confirmation">
+              {action && (
+                <Button kind="primary" disabled={isDisabled} onClick={props.onConfirm}>
+                  {say.actions[action].label}
+                </Button>
+              )}
+              {buttons}
+            </div>
+          )}
         </>
       )}
       {missing.length > 0 && (

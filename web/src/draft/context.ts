@@ -2,14 +2,12 @@ import { type Answer, fromHex, type Shape } from "circula";
 import { ask } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId } from "../connection.ts";
-import { canSignHere } from "../identity/keys.ts";
 import { readSubject } from "../ledger/queries.ts";
 
 export interface SigningContext {
   readonly chainId: Uint8Array;
   /** The signed-in organisation. */
   readonly oid: string;
-  readonly canSign: boolean;
   readonly hasInbox: boolean;
   /** For new records. */
   readonly times: { readonly createdAtMs: bigint; readonly expiresAtMs: bigint };
@@ -21,21 +19,19 @@ const lifetimeMs = 30 * 86_400_000;
 export const bytesOf = (hex: string) => fromHex(hex) ?? new Uint8Array();
 
 export async function signingContext(signal: AbortSignal): Promise<SigningContext> {
-  const [status, clock, { oid }, canSign, parameters] = await Promise.all([
+  const [status, clock, { oid }, parameters] = await Promise.all([
     ask<Status>("/v1/status", { signal }),
     ask<Answer<"getClock">>("/v1/clock", { signal }),
     ask<Who>("/v1/whoami", { signal }),
-    canSignHere(signal),
     // Without the chain's limit, the dry run still detects a lifetime that is too long.
     readSubject<Shape<"Parameters">>("config/parameters", signal).catch(() => undefined),
   ]);
   const createdAtMs = BigInt(clock.clock === "scripted" ? clock.ledger_time_ms : Date.now());
   const limitMs = Number(parameters?.fields.record_lifetime_max_ms ?? lifetimeMs);
   return {
-    // A served page comes from the node, so only the signing app has an independent chain id.
+    // A node's own pages have no independent chain id.
     chainId: bytesOf(pinnedChainId() ?? status.chain_id),
     oid,
-    canSign,
     hasInbox: status.rules?.in_force >= 3,
     times: { createdAtMs, expiresAtMs: createdAtMs + BigInt(Math.min(lifetimeMs, limitMs)) },
   };

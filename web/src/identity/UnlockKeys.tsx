@@ -1,15 +1,19 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { FileButton } from "../components/Button.tsx";
+import { Button, FileButton } from "../components/Button.tsx";
 import { Field } from "../components/Field.tsx";
 import { Form } from "../components/Form.tsx";
 import { imported } from "../components/lazy.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { UserText } from "../components/UserText.tsx";
-import { isSigningApp, nodeUrl } from "../connection.ts";
+import { isSite, nodeUrl } from "../connection.ts";
+import { account } from "../site/device.ts";
+import { PasswordForm } from "../site/PasswordForm.tsx";
+import { RecoveryForm } from "../site/RecoveryForm.tsx";
+import { words as siteWords } from "../site/words.ts";
 import { InputError } from "./input.ts";
 import type { KeyFile } from "./key_files.ts";
-import { idleMinutes } from "./keys.ts";
+import { idleMinutes, type NewKey } from "./keys.ts";
 import { useAttempt } from "./use_attempt.ts";
 import { words } from "./words.ts";
 
@@ -19,14 +23,41 @@ interface Props {
   /** Further buttons, such as Back. */
   readonly actions?: ComponentChildren;
   /** Starts a new session instead of adding keys to the current one. */
-  readonly signsIn?: boolean;
-  readonly onUnlocked?: () => void;
+  readonly signsIn?: boolean | undefined;
+  /** On the site, asks for the recovery code instead of the password. */
+  readonly needsOfficer?: boolean;
+  readonly onUnlocked?: (() => void) | undefined;
 }
 
 const maxPassphrase = 1024;
 
-/** Render only where `canSignHere()`. The signature libraries load once the user has chosen a file. */
-export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlocked }: Props) {
+/** Render only where `canSignHere`. The site never asks for a key file. */
+export function UnlockKeys({ submit = words().unlock, actions, signsIn, needsOfficer, onUnlocked }: Props) {
+  const [hasCode, setHasCode] = useState(false);
+  if (hasCode || (isSite && needsOfficer)) {
+    const open = async (officer: NewKey) => {
+      const { signInWith, unlockRegistered } = await imported(import("./unlock.ts"));
+      await (signsIn ? signInWith : unlockRegistered)([officer]).finally(() => officer.seed.fill(0));
+      setHasCode(false);
+      onUnlocked?.();
+    };
+    const back = <Button onClick={() => setHasCode(false)}>{words().back}</Button>;
+    return <RecoveryForm submit={submit} actions={hasCode ? back : actions} onKey={open} />;
+  }
+  const choices = [
+    actions,
+    !account()?.isClerk && (
+      <Button kind="link" onClick={() => setHasCode(true)}>
+        {siteWords().useRecoveryCode}
+      </Button>
+    ),
+  ];
+  if (isSite) return <PasswordForm submit={submit} actions={choices} unlocks onOpened={onUnlocked} />;
+  return <KeyFiles {...{ submit, signsIn, onUnlocked }} actions={choices} />;
+}
+
+/** The signature libraries load once the user has chosen a file. */
+function KeyFiles({ submit, actions, signsIn, onUnlocked }: Props & { submit: string }) {
   const say = words();
   const [files, setFiles] = useState<readonly KeyFile[]>([]);
   const passphrase = useRef<HTMLInputElement>(null);
@@ -67,7 +98,7 @@ export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlock
           <input type="password" autocomplete="off" maxLength={maxPassphrase} ref={passphrase} />
         </Field>
       )}
-      {isSigningApp && <p>{say.connectedTo(nodeUrl())}</p>}
+      <p>{say.connectedTo(nodeUrl())}</p>
       {problem && <Problem problem={problem} />}
     </Form>
   );

@@ -1,10 +1,8 @@
 // Unlocked keys. They exist only in this tab's memory, because a browser may share its storage among all local files.
 
 import { to } from "../address.ts";
-import { ask } from "../api.ts";
-import type { Status } from "../api_types.ts";
 import { changeNotifier } from "../changes.ts";
-import { isSigningApp } from "../connection.ts";
+import { isSite } from "../connection.ts";
 import type { NewApplication } from "../portal/types.ts";
 import { renewSession, renewSessionWith, type Tokens } from "../session.ts";
 
@@ -36,7 +34,7 @@ export interface NewKey {
   readonly oid?: string;
 }
 
-export const idleMinutes = 30;
+export const idleMinutes = isSite ? 10 : 30;
 const minuteMs = 60_000;
 const renewalMs = 15 * minuteMs;
 const activityEvents = ["pointerdown", "keydown", "wheel"];
@@ -47,13 +45,6 @@ let unregistered: readonly NewKey[] = [];
 let timer: ReturnType<typeof setInterval> | undefined;
 let activeAtMs = 0;
 let renewedAtMs = 0;
-
-/** Whether this page may ask for key files. A served page may only in a rehearsal on this computer. */
-export async function canSignHere(signal?: AbortSignal): Promise<boolean> {
-  if (isSigningApp) return true;
-  if (!/^(localhost|127(\.\d{1,3}){3}|\[::1\])$/.test(location.hostname)) return false;
-  return (await ask<Status>("/v1/status", { signal })).rehearsal;
-}
 
 /** A portal lets an audit key only read. */
 export const sessionKey = (among: readonly UnlockedKey[]) =>

@@ -1,6 +1,7 @@
 import { closeSession } from "circula";
 import { thisNode } from "../api.ts";
 import { forgetSession, restart, sessionToken } from "../session.ts";
+import { deviceSecret } from "../site/device.ts";
 import { lockKeys } from "./keys.ts";
 
 const timeoutMs = 5000;
@@ -8,6 +9,7 @@ const timeoutMs = 5000;
 /** Ends the session, and reloads every tab that used it. */
 export async function signOut(nextAddress?: string): Promise<void> {
   lockKeys();
+  if (deviceSecret()) await (await import("../site/account.ts")).removeOwnDevice();
   // If the node is unreachable, the session expires there within an hour.
   const closed =
     sessionToken() && closeSession(thisNode(AbortSignal.timeout(timeoutMs))).catch(() => undefined);

@@ -7,7 +7,7 @@ import type { Status, Who } from "../api_types.ts";
 import { pageError } from "../components/errors/explain.ts";
 import { pinnedChainId, portalUrls } from "../connection.ts";
 import { subjectFields } from "../ledger/queries.ts";
-import { renewSession, sessionToken, startSession, storePortalTokens } from "../session.ts";
+import { renewSession, sessionToken, startSession, storePortalTokens, type Tokens } from "../session.ts";
 import { moment } from "../time.ts";
 import { InputError } from "./input.ts";
 import { decryptKeys, type KeyFile } from "./key_files.ts";
@@ -130,7 +130,6 @@ function faultOf(fileName: string, state: KeyState, nowMs: number): string | und
 
 function unlockedKey({ key, seed, fileName }: NewKey, { oid, usage }: KeyState, status: Status): UnlockedKey {
   const chain = pinnedChainId() ?? status.chain_id;
-  const portalTokens = () => Promise.all(portalUrls(status).map((url) => portalToken(url, seed)));
   let isErased = false;
   return {
     key,
@@ -142,16 +141,21 @@ function unlockedKey({ key, seed, fileName }: NewKey, { oid, usage }: KeyState, 
       if (isErased) throw pageError("E_KEY_FILE", words().locked(fileName));
       return seed;
     },
-    portalTokens,
-    async openSession() {
-      const portals = await portalTokens();
-      return { node: await replaceSession(seed, chain), portals };
-    },
+    portalTokens: () => portalTokens(seed, status),
+    openSession: () => openTokens(seed, status),
     erase() {
       isErased = true;
       seed.fill(0);
     },
   };
+}
+
+const portalTokens = (seed: Uint8Array, status: Status) =>
+  Promise.all(portalUrls(status).map((url) => portalToken(url, seed)));
+
+export async function openTokens(seed: Uint8Array, status: Status): Promise<Tokens> {
+  const portals = await portalTokens(seed, status);
+  return { node: await replaceSession(seed, pinnedChainId() ?? status.chain_id), portals };
 }
 
 async function replaceSession(seed: Uint8Array, chain: string): Promise<string> {

@@ -4,7 +4,7 @@ import { checkAmounts, request, type Shape } from "circula";
 import { ApiProblem, answerTimeoutMs, ask, hasCode, nodeAt, problemOf } from "../api.ts";
 import type { Status, Subject, Who } from "../api_types.ts";
 import { imported } from "../components/lazy.tsx";
-import { connection, pinnedChainId, portalUrls, usePinnedPortals } from "../connection.ts";
+import { isSigningApp, pinnedChainId, portalUrls, usePinnedPortals } from "../connection.ts";
 import { useLoaded } from "../loaded.ts";
 import { portalSessionToken, renewSession, sessionToken, useSession } from "../session.ts";
 import type { Portal, PortalIdentity } from "./types.ts";
@@ -28,6 +28,9 @@ function cached<Value>(load: (key: string) => Promise<Value>): (key?: string) =>
 const nodeStatus = cached(() => ask<Status>("/v1/status"));
 const identityAt = cached(fetchIdentity);
 
+/** The portal that serves this page. */
+export const sitePortal = () => identityAt(location.origin);
+
 /** Rejects with NO_PORTAL unless a portal responds at this origin. The caller must check its chain. */
 export async function fetchIdentity(url: string): Promise<Portal> {
   const signal = AbortSignal.timeout(identityTimeoutMs);
@@ -40,7 +43,7 @@ export async function fetchIdentity(url: string): Promise<Portal> {
 
 /** An entry for each configured portal, which is undefined if it does not respond or serves another chain. */
 async function configuredPortals(): Promise<(Portal | undefined)[]> {
-  const status = connection() ? undefined : await nodeStatus().catch(() => undefined);
+  const status = isSigningApp ? undefined : await nodeStatus().catch(() => undefined);
   const chainId = pinnedChainId() ?? status?.chain_id;
   const found = await Promise.all(portalUrls(status).map((url) => identityAt(url).catch(() => undefined)));
   return found.map((portal) => (portal?.chain_id === chainId ? portal : undefined));
@@ -160,16 +163,20 @@ async function send(portal: Portal, path: string, token: string | undefined, opt
     return await request(server, path, { ...(method && { method }), ...(body && { body }) });
   } catch (fault) {
     if (signal?.aborted) throw fault;
-    const problem = problemOf(fault as Error);
-    if (!problem.code.startsWith("E_")) throw noPortal();
+    const { problem } = portalFault(fault as Error);
     // E_SESSION would offer the sign-in page, which helps only a visitor.
     const isRefused = problem.code === "E_SESSION" && (token || sessionToken());
-    if (isRefused) throw new ApiProblem({ ...problem, code: "PORTAL_SESSION" });
-    // The detail contains the fix. A code's general remedy is written for a node.
-    throw new ApiProblem(problem.detail ? { ...problem, remedy: "" } : problem);
+    throw new ApiProblem(isRefused ? { ...problem, code: "PORTAL_SESSION" } : problem);
   } finally {
     clearTimeout(timer);
   }
+}
+
+export function portalFault(fault: Error): ApiProblem {
+  const problem = problemOf(fault);
+  if (!problem.code.startsWith("E_")) return noPortal();
+  // The detail contains the fix. A code's general remedy is written for a node.
+  return new ApiProblem(problem.detail ? { ...problem, remedy: "" } : problem);
 }
 
 function noPortal(): ApiProblem {

@@ -1,6 +1,6 @@
 // Requests and responses of the portal's API, as docs/reference/portal.md specifies them.
 
-import type { UserMessage } from "circula";
+import type { SignatureScheme, UserMessage } from "circula";
 import type { Language } from "../language.ts";
 
 export type ChannelKind = "mail" | "wecom" | "dingtalk" | "feishu";
@@ -17,6 +17,8 @@ export interface PortalIdentity {
   readonly logo: string;
   readonly contact: Readonly<Record<"phone" | "email" | "address", string>>;
   readonly bank_accounts: readonly Readonly<Record<"currency" | "bank" | "holder" | "number", string>>[];
+  /** Present if the portal serves the web UI and keeps accounts. */
+  readonly site?: { readonly scheme: SignatureScheme };
   readonly admits: boolean;
   readonly channels: readonly ChannelKind[];
   /** Absent in release 0.4.0, which reads an upload's name and salt only from the query. */
@@ -95,9 +97,14 @@ export interface NewApplication {
   readonly licence?: { readonly name: string; readonly data: string };
   readonly contact: { readonly name: string; readonly email: string; readonly phone?: string };
   readonly language: Language;
+  readonly account?: NewDevice & Readonly<Record<"device" | "proof" | "vault", string>>;
 }
 
-export interface Application extends Omit<NewApplication, "licence"> {
+export interface Application extends Omit<NewApplication, "licence" | "account"> {
+  /** Whether it came with a site account. */
+  readonly site?: boolean;
+  /** The keys of the account that this one replaces. */
+  readonly revokes?: readonly string[];
   readonly id: string;
   readonly licence?: PortalDocument;
   readonly reviewer: string;
@@ -105,6 +112,18 @@ export interface Application extends Omit<NewApplication, "licence"> {
   readonly created_ms: string;
   readonly status: "pending" | "approved" | "refused";
   readonly reason?: string;
+}
+
+export type NewDevice = Readonly<Record<"successor" | "device_keys" | "name", string>>;
+
+/** `POST /v1/site/session`. */
+export interface SiteSession
+  extends Readonly<Record<"mail" | "name" | "oid" | "salt" | "device_keys", string>> {
+  readonly keys: readonly Readonly<Record<"public_key" | "usage", string>>[];
+  readonly application?: Pick<Application, "id" | "kind" | "status" | "reason">;
+  readonly devices: readonly (Readonly<Record<"id" | "name" | "used_ms", string>> & {
+    readonly current: boolean;
+  })[];
 }
 
 /** `GET /v1/preferences`. */

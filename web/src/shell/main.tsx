@@ -1,13 +1,27 @@
 import { render } from "preact";
+import { isSite } from "../connection.ts";
 import { acceptSignInLinks } from "../identity/sign_in_link.ts";
 import { prepareProofs } from "../proof/check.ts";
 import { followOtherTabs } from "../session.ts";
+import { supportOlderBrowsers } from "../site/browser.ts";
+import { Resumed } from "../site/Resumed.tsx";
 import { App } from "./App.tsx";
 import "../style.css";
 
+supportOlderBrowsers();
 acceptSignInLinks();
 followOtherTabs();
 prepareProofs();
 
 const place = document.getElementById("pages");
-if (place) render(<App />, place);
+if (place)
+  render(
+    isSite ? (
+      <Resumed>
+        <App />
+      </Resumed>
+    ) : (
+      <App />
+    ),
+    place,
+  );

@@ -2,6 +2,7 @@ import { isEncryptedKey, isExternalKey, provePossession, publicKey, readAllKeys,
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import { Field, TextInput } from "../../components/Field.tsx";
+import { isSigningApp } from "../../connection.ts";
 import { signingContext } from "../../draft/context.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { AssistantProps } from "../model.ts";
@@ -10,12 +11,12 @@ import { FileControl } from "./FileControl.tsx";
 
 const maxKeyFileBytes = 16_384;
 
-/** Derives a public key and its proof of possession from a key file, but only where the page may handle keys. */
+/** Derives a public key and its proof of possession from a key file, but only in the signing app. */
 export function NewKey({ by, path, onFill }: AssistantProps) {
   const context = useLoaded(signingContext, []).value;
   const [state, setState] = useState<{ file?: File | undefined; isLocked?: boolean; error?: string }>({});
   const [passphrase, setPassphrase] = useState("");
-  if (!context?.canSign) return null;
+  if (!context || !isSigningApp) return null;
   const say = words();
   const fill = (key: string, proof: string) =>
     onFill({ [path]: key, [path.replace("public_key", "possession")]: proof });

@@ -2,6 +2,8 @@ import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
+    toSite: "Continue on the exchange's site",
+    orApp: "If you keep your own keys",
     obtain: "Get circula.html and policy.txt from your IT department or your exchange.",
     download: "Download circula.html",
     open: "Open circula.html on your computer. It needs no installation.",
@@ -11,6 +13,8 @@ export const words = inBothLanguages(
     paste: "To continue where you were, paste this link into the app's search box:",
   },
   {
+    toSite: "前往门户网站办理",
+    orApp: "自行保管密钥的成员",
     obtain: "向本机构信息部门或数据交易机构获取 circula.html 和 policy.txt。",
     download: "下载 circula.html",
     open: "在电脑上打开 circula.html，无需安装。",

@@ -65,7 +65,7 @@ export function KeyApproval({ application: { kind, oid, keys, replaces }, by, on
       >
         <fieldset aria-invalid={Boolean(error)} tabIndex={-1}>
           <Option checked={isCompared} onChange={setCompared}>
-            {say.compared(confirmationCode(keys[0].public_key))}
+            {say.compared(confirmationCode({ kind, keys }))}
           </Option>
           <FieldError>{error}</FieldError>
         </fieldset>

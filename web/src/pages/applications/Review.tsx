@@ -39,7 +39,7 @@ export default function Review({ id, oid }: { id: string; oid: string }) {
 function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => void }) {
   const say = words();
   const { portal, application, isProven, isTaken, request } = of;
-  const { id, kind, reason, profile, contact, reviewer, keys } = application;
+  const { id, kind, reason, profile, contact, reviewer } = application;
   const [step, setStep] = useState<"approve" | "refuse">();
   const [draft, setDraft] = useState<DraftInput>();
   const [isAccepted, setAccepted] = useState(false);
@@ -49,7 +49,7 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
     setStep(undefined);
     setDraft(undefined);
   };
-  const sign = (choice = "") => setDraft(approvalOf(application, by, choice));
+  const sign = (choice = "") => setDraft(approvalOf(of, by, choice));
   const approve = () => (kind === "join" ? sign() : setStep("approve"));
   const actions = isOpen &&
     !step &&
@@ -98,7 +98,7 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
             <KeyApproval application={application} by={by} onReview={sign} onCancel={cancel} />
           )}
           {step === "refuse" && <Refusal portal={portal} id={id} onRefused={refused} onCancel={cancel} />}
-          {isOpen && <Code publicKey={keys[0].public_key}>{say.codeHint}</Code>}
+          {isOpen && <Code of={application}>{say.codeHint}</Code>}
           <Details application={application} portal={portal} />
           <Thread id={id} portal={portal} />
         </>
@@ -107,19 +107,20 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
   );
 }
 
-function Warnings({ isProven, isTaken, duplicates, request }: Loaded) {
+function Warnings({ application: { kind, site }, isProven, isTaken, duplicates, request }: Loaded) {
   const say = words();
   return (
     <>
       {!isProven && <Banner tone="down">{say.unproven}</Banner>}
+      {site && kind === "key" && <Banner tone="info">{say.onSite}</Banner>}
       {isTaken && <Banner tone="down">{say.taken}</Banner>}
       {duplicates.length > 0 && (
         <Banner tone="warning" title={say.duplicates}>
           <p>{say.duplicatesWhy}</p>
-          {duplicates.slice(0, 10).map(({ id, profile, contact }) => (
+          {duplicates.slice(0, 10).map(({ id, profile, contact, ...other }) => (
             <p key={id}>
               <a href={to("applications", id)}>
-                <UserText text={profile?.name ?? contact.name} /> · {confirmationCode(id)}
+                <UserText text={profile?.name ?? contact.name} /> · {confirmationCode(other)}
               </a>
             </p>
           ))}

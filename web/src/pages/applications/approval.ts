@@ -5,12 +5,14 @@ import { bytesOf, signingContext } from "../../draft/context.ts";
 import type { DraftInput, NewRecord } from "../../draft/new_record.ts";
 import { pendingRequests } from "../../draft/requests.ts";
 import type { Demand } from "../../draft/signing_keys.ts";
+import { organisationKeys, type RegisteredKey } from "../../identity/registered.ts";
 import { askPortal } from "../../portal/client.ts";
 import {
   type Application,
   applicationPath,
   confirmationCode,
   findOrganisation,
+  keyChanges,
 } from "../join/application.ts";
 import { loadQueue } from "./queue.ts";
 
@@ -22,16 +24,18 @@ export async function loadApplication(id: string, oid: string, signal: AbortSign
   if (!portal) return null;
   const application = await askPortal<Application>(portal, applicationPath(id), { signal });
   const key = application.keys[0].public_key;
-  const [member, requests] = await Promise.all([
+  const [member, requests, registered] = await Promise.all([
     findOrganisation(application.oid, signal),
     hasInbox ? pendingRequests(oid, signal) : [],
+    application.kind === "key" ? organisationKeys(application.oid, signal) : [],
   ]);
   const isDuplicate = (other: Application) =>
-    confirmationCode(other.id) === confirmationCode(key) ||
+    confirmationCode(other) === confirmationCode(application) ||
     (other.oid === application.oid && other.kind === application.kind && other.kind !== "key");
   return {
     portal,
     application,
+    registered,
     isProven:
       key === id &&
       application.keys.every(({ public_key, possession }) =>
@@ -45,9 +49,13 @@ export async function loadApplication(id: string, oid: string, signal: AbortSign
 }
 
 /** `choice` is the key that a new one replaces, or the institution that also signs a recovery. It can be empty. */
-export function approvalOf(application: Application, by: string, choice: string): DraftInput {
+export function approvalOf(
+  { application, registered }: { application: Application; registered: readonly RegisteredKey[] },
+  by: string,
+  choice: string,
+): DraftInput {
   const { kind, oid, profile, licence, keys } = application;
-  const { public_key, usage, possession } = keys[0];
+  const { public_key, possession } = keys[0];
   if (kind === "join") {
     const { kinds, name, region, industry } = profile ?? {};
     const digest = licence && { licence: { suite: 1, digest: licence.digest } };
@@ -62,8 +70,8 @@ export function approvalOf(application: Application, by: string, choice: string)
   }
   const record = (fields: object): NewRecord => ({ body: "Key", fields });
   if (kind === "key") {
-    const revocation = choice ? [record({ revoke: { public_key: choice } })] : [];
-    return { by, records: [record({ add: { public_key, usage, possession } }), ...revocation] };
+    const revokes = [choice, ...(application.revokes ?? [])];
+    return { by, records: keyChanges({ ...application, revokes }, registered).map(record) };
   }
   // A dry run names neither requirement.
   const officers = (of: string, count: number): Demand => ({ oid: of, usages: ["officer"], count });

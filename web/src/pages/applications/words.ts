@@ -13,6 +13,8 @@ export const words = inBothLanguages(
     refuse: "Refuse",
     codeHint:
       "Anybody can apply in any name. Call a number that you know independently, and ask for this code.",
+    onSite:
+      "These keys belong to a site account, and can order and pay. The exchange stores them encrypted, and could capture their password. An approval policy can limit what they sign alone.",
     unproven: "The applicant has not proved possession of its keys. Refuse this application.",
     taken:
       "A member already has this credit code. Refuse this application; that member can request a key or a key recovery.",
@@ -37,6 +39,8 @@ export const words = inBothLanguages(
     approve: "批准",
     refuse: "驳回",
     codeHint: "任何人都可能冒名申请。请拨打通过其他渠道核实的电话，请对方报出此核对码。",
+    onSite:
+      "这些密钥属于网站账号，可以下单和付款。密钥加密存放在数据交易机构，该机构有可能截获其密码。可通过审批策略限制其单独签署的范围。",
     unproven: "申请人未能证明其持有密钥，请驳回此申请。",
     taken: "已有成员使用该统一社会信用代码，请驳回此申请。该成员可申请密钥或密钥恢复。",
     duplicates: "其他申请使用了相同的统一社会信用代码或核对码",

@@ -7,11 +7,12 @@ import { useState } from "preact/hooks";
 import { money } from "../../amount.ts";
 import { Option } from "../../components/Form.tsx";
 import { bytesOf } from "../../draft/context.ts";
+import { useOwnKeys } from "../../draft/own_keys.ts";
 import { check, isAccepted } from "../../draft/prepare.ts";
 import { contractIn } from "../../draft/price_change.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { proveNames } from "../../draft/prove_names.ts";
-import { type Reviewed, useSigningKeys } from "../../draft/Review.tsx";
+import type { Reviewed } from "../../draft/Review.tsx";
 import { type Demand, keyRing, keysFor } from "../../draft/signing_keys.ts";
 import { holdExpiry } from "../../ledger/deal/schedule.ts";
 import { subjectFields } from "../../ledger/queries.ts";
@@ -21,7 +22,7 @@ import { words } from "./words.ts";
 
 /** `missing` contains the keys that have yet to sign the records of `of`. */
 export function useFunding(of: Reviewed, missing: readonly string[]) {
-  const unlocked = useSigningKeys().map(({ key }) => key);
+  const unlocked = useOwnKeys().map(({ key }) => key);
   const [isWanted, setWanted] = useState(true);
   const { value, problem } = useLoaded(
     (signal) => asAnswer(loadFunding(of, missing, unlocked, signal)),

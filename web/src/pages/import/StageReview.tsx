@@ -6,9 +6,10 @@ import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { Loading } from "../../components/Loading.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
+import { canSignHere } from "../../connection.ts";
 import type { SigningContext } from "../../draft/context.ts";
+import { useSigningKeys } from "../../draft/own_keys.ts";
 import { useProvenState } from "../../draft/prove_names.ts";
-import { useSigningKeys } from "../../draft/Review.tsx";
 import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
 import { words as draftWords } from "../../draft/words.ts";
@@ -42,7 +43,7 @@ export function StageReview({ stage: { name, drafts }, rows, context, onConfirm 
   const awaited = missing.filter((key) => !unlocked.includes(key));
   const action =
     awaited.length === 0 ? actions.signAndSubmit : awaited.length < missing.length && actions.sign;
-  const canUnlock = context.canSign && awaited.some((key) => oids.get(key) === context.oid);
+  const canUnlock = canSignHere && awaited.some((key) => oids.get(key) === context.oid);
   const totals = useLoaded((signal) => signedAmounts(records, signal), []);
   const [first] = drafts;
   if (totals.problem) return <Problem problem={totals.problem} />;
@@ -88,9 +89,9 @@ export function StageReview({ stage: { name, drafts }, rows, context, onConfirm 
             </div>
           </>
         ) : (
-          <Banner tone="info" title={context.canSign ? say.noKey : cannotSign}>
-            {context.canSign ? unlockToSign : say.useApp}
-            {!context.canSign && <AppSteps />}
+          <Banner tone="info" title={canSignHere ? say.noKey : cannotSign}>
+            {canSignHere ? unlockToSign : say.useApp}
+            {!canSignHere && <AppSteps />}
           </Banner>
         )}
         {canUnlock && (

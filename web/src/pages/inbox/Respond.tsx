@@ -6,12 +6,14 @@ import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
+import { canSignHere } from "../../connection.ts";
 import { decline, type SingleDraft, submitOrAsk, submitOrGive, submittable } from "../../draft/envelopes.ts";
 import { downloadDraft } from "../../draft/files.ts";
+import { useOwnKeys, useSigningKeys } from "../../draft/own_keys.ts";
 import { check, isAccepted, type Prepared } from "../../draft/prepare.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { Refusal } from "../../draft/Refusal.tsx";
-import { Review, useSigningKeys } from "../../draft/Review.tsx";
+import { Review } from "../../draft/Review.tsx";
 import { Records } from "../../draft/review/Records.tsx";
 import type { Job } from "../../draft/Submitter.tsx";
 import { words as draftWords } from "../../draft/words.ts";
@@ -65,7 +67,7 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
   const of = { ...loaded, group, missing: missingIn(group) };
   const { context, proofs } = of;
   const { reviewed, holds, notice, isLoading } = useFunding(of, of.missing);
-  const keys = useSigningKeys();
+  const keys = useOwnKeys();
   const [isDeclining, setDeclining] = useState(false);
   const { attempt, isBusy, problem } = useAttempt();
   if (isDeclining) return <Decline of={of} submit={submit} cancel={() => setDeclining(false)} />;
@@ -89,7 +91,7 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
     });
   };
   const say = draftWords();
-  const canDecline = context.canSign && awaitingUs(of).length > 0;
+  const canDecline = canSignHere && awaitingUs(of).length > 0;
   return (
     <>
       {problem && <Problem problem={problem} />}

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { hasCode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -7,6 +8,7 @@ import { Columns } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { isSite } from "../../connection.ts";
 import { holdNewKeys, type NewKey, startAddress } from "../../identity/keys.ts";
 import { type KeyState, keyStatus } from "../../identity/registered.ts";
 import { signInWith } from "../../identity/unlock.ts";
@@ -24,14 +26,14 @@ import { RecoveryDelay } from "./RecoveryDelay.tsx";
 import { forgetSent } from "./sent.ts";
 import { words } from "./words.ts";
 
-interface Found {
+export interface Found {
   readonly portal: Portal;
   readonly application: Application;
   /** The start of the key's validity, if the key is registered but not valid yet. */
   readonly waitsUntilMs: number | undefined;
 }
 
-async function findApplication({ key, seed }: NewKey, all: readonly Portal[], signal: AbortSignal) {
+export async function findApplication({ key, seed }: NewKey, all: readonly Portal[], signal: AbortSignal) {
   for (const portal of all) {
     const application = await askPortal<Application>(portal, applicationPath(key), { seed, signal }).catch(
       (fault) => {
@@ -67,7 +69,7 @@ export default function Applicant({ keys }: { keys: readonly NewKey[] }) {
     setSent(sent + 1);
   };
   const page = ({ all, found }: Awaited<ReturnType<typeof load>>) => {
-    if (found && !isEditing) return <Status {...found} keys={keys} edit={() => setEditing(true)} />;
+    if (found && !isEditing) return <AppStatus {...found} keys={keys} edit={() => setEditing(true)} />;
     const kind = found?.application.kind ?? first.application;
     const purpose = kind === "recovery" || found?.application.replaces ? "lost" : (kind ?? "join");
     const portal = found?.portal ?? all.find(({ admits }) => admits || purpose !== "join");
@@ -95,50 +97,83 @@ export default function Applicant({ keys }: { keys: readonly NewKey[] }) {
   return <Answer of={loaded}>{page}</Answer>;
 }
 
-function Status({
-  portal,
-  application,
-  waitsUntilMs,
-  keys,
-  edit,
-}: Found & { keys: readonly NewKey[]; edit: () => void }) {
+type StatusProps = Found & { readonly keys: readonly NewKey[]; readonly edit: () => void };
+
+function AppStatus(props: StatusProps) {
+  const {
+    application: { kind, oid, status },
+    waitsUntilMs,
+    keys,
+  } = props;
   const say = words();
-  const { key, seed } = keys[0] as NewKey;
-  const { kind, oid, status, reason } = application;
-  const [isWithdrawing, setWithdrawing] = useState(false);
   const { attempt, isBusy, problem, errorAt } = useAttempt();
   const enter = async () => {
     await signInWith(keys);
     forgetSent();
     location.replace(startAddress(oid));
   };
+  const actions = [
+    status === "approved" && !waitsUntilMs && (
+      <Button kind="primary" disabled={isBusy} onClick={() => attempt(enter)}>
+        {say.enter}
+      </Button>
+    ),
+    <Button onClick={close}>{say.close}</Button>,
+  ];
+  return (
+    <Status {...props} actions={actions} comeBack={say.comeBack} onWithdrawn={close}>
+      {problem && <Problem problem={problem} />}
+      {errorAt("keys") && <Banner tone="down">{errorAt("keys")}</Banner>}
+      {status === "approved" && (
+        <Banner tone="valid" title={waitsUntilMs ? say.validFrom(moment(waitsUntilMs)) : say.canSignIn}>
+          {kind === "recovery" && say.revokeLost}
+        </Banner>
+      )}
+    </Status>
+  );
+}
+
+interface Surroundings extends Record<"actions" | "comeBack" | "children", ComponentChildren> {
+  readonly onWithdrawn: () => void;
+}
+
+export function Status({
+  portal,
+  application,
+  keys,
+  edit,
+  actions,
+  comeBack,
+  onWithdrawn,
+  children,
+}: StatusProps & Surroundings) {
+  const say = words();
+  const { key, seed } = keys[0] as NewKey;
+  const { kind, status, reason } = application;
+  const [isWithdrawing, setWithdrawing] = useState(false);
+  const { attempt, isBusy, problem } = useAttempt();
   const withdraw = async () => {
     await askPortal(portal, applicationPath(key), { method: "DELETE", seed });
     forgetSent();
-    close();
+    onWithdrawn();
   };
-  const actions =
-    status === "approved"
-      ? !waitsUntilMs && (
-          <Button kind="primary" disabled={isBusy} onClick={() => attempt(enter)}>
-            {say.enter}
-          </Button>
-        )
-      : [
-          <Button kind={status === "refused" ? "primary" : undefined} onClick={edit}>
-            {say.correct}
-          </Button>,
-          <Button kind="danger" onClick={() => setWithdrawing(true)}>
-            {say.withdraw}
-          </Button>,
-        ];
+  const changes = status !== "approved" && [
+    <Button kind={status === "refused" ? "primary" : undefined} onClick={edit}>
+      {say.correct}
+    </Button>,
+    <Button kind="danger" onClick={() => setWithdrawing(true)}>
+      {say.withdraw}
+    </Button>,
+  ];
+  // The app trusts only its own key, whereas the site's pages come from the portal anyway.
+  const own: Application["keys"] = isSite ? application.keys : [{ ...application.keys[0], public_key: key }];
   return (
     <>
       <PageHeader
         title={say.yourApplication}
         context={say.kinds[kind]}
         status={<ApplicationStatus status={status} />}
-        actions={[actions, <Button onClick={close}>{say.close}</Button>]}
+        actions={[changes, actions]}
       />
       {isWithdrawing && (
         <Banner
@@ -154,10 +189,9 @@ function Status({
         </Banner>
       )}
       {problem && <Problem problem={problem} />}
-      {errorAt("keys") && <Banner tone="down">{errorAt("keys")}</Banner>}
       {status === "pending" && (
         <Banner tone="pending" title={kind === "key" ? say.awaitsOfficer : say.awaitsExchange}>
-          {say.comeBack}
+          {comeBack}
         </Banner>
       )}
       {status === "pending" && kind === "recovery" && <RecoveryDelay />}
@@ -166,14 +200,10 @@ function Status({
           <UserText text={reason ?? ""} most={500} />
         </Banner>
       )}
-      {status === "approved" && (
-        <Banner tone="valid" title={waitsUntilMs ? say.validFrom(moment(waitsUntilMs)) : say.canSignIn}>
-          {kind === "recovery" && say.revokeLost}
-        </Banner>
-      )}
+      {children}
       <Columns side={kind !== "key" && <Operator portal={portal} />}>
         {status === "pending" && (
-          <Code publicKey={key}>{kind === "key" ? say.codeHintOfficer : say.codeHint}</Code>
+          <Code of={{ kind, keys: own }}>{kind === "key" ? say.codeHintOfficer : say.codeHint}</Code>
         )}
         <Details application={application} portal={portal} seed={seed} />
         <Thread id={key} portal={portal} seed={seed} />

@@ -6,20 +6,20 @@ import { Button } from "../../components/Button.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
-import { containsPrivateKey } from "../../documents/private_key.ts";
-import { words as documentWords } from "../../documents/words.ts";
+import { isSite } from "../../connection.ts";
 import { downloadText } from "../../download.ts";
 import { type Backup, createBackup } from "../../identity/backup.ts";
 import { holdNewKeys, type NewKey } from "../../identity/keys.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";
 import { type Portal, portalFor } from "../../portal/client.ts";
-import { type Application, findOrganisation } from "./application.ts";
-import { check, type Entries, type Errors, initialEntries, type Purpose, tidied } from "./entries.ts";
+import type { Application } from "./application.ts";
+import { type Entries, initialEntries, type Purpose, tidied } from "./entries.ts";
 import { FormFields } from "./FormFields.tsx";
 import { Operator } from "./Operator.tsx";
 import { RecoveryDelay } from "./RecoveryDelay.tsx";
 import { sendApplication } from "./send.ts";
 import { rememberSent, sentBackup } from "./sent.ts";
+import { useEntries } from "./use_entries.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -34,51 +34,32 @@ interface Props {
 
 const firstUsages = ["officer", "cdo", "finance"];
 
-async function contentError(file: File | undefined): Promise<string | undefined> {
-  const say = documentWords();
-  return file?.text().then(
-    (text) => (containsPrivateKey(text) ? say.privateKey(file.name) : undefined),
-    () => say.unreadable,
-  );
-}
-
 export default function ApplicationForm({ purpose, portal, keys, previous, onSent, onCancel }: Props) {
   const say = words();
-  const [entries, setEntries] = useState(() => {
+  const { entries, errors, change, validate } = useEntries(() => {
     const kind = previous?.kind ?? keys?.[0]?.application ?? (purpose === "join" ? "join" : "key");
     return initialEntries(kind, previous?.keys[0].usage ?? keys?.[0]?.usage, previous);
   });
-  const [errors, setErrors] = useState<Errors>({});
   const [unsaved, setUnsaved] = useState<Backup>();
   const [saved, setSaved] = useState(keys);
   const [recipient, setRecipient] = useState(portal);
   const { attempt, isBusy, problem } = useAttempt();
   const storedLicence = previous?.licence?.name;
 
-  const change = (changed: Partial<Entries>) => {
-    setEntries((before) => ({ ...before, ...("oid" in changed && { replaces: "" }), ...changed }));
-    setErrors((before) => Object.fromEntries(Object.entries(before).filter(([name]) => !(name in changed))));
-  };
   const send = async (through: Portal, ready: Entries, own: readonly NewKey[]) => {
-    await sendApplication(through, ready, own, previous);
-    rememberSent((own[0] as NewKey).fileName);
-    holdNewKeys(own);
+    await sendApplication(through, ready, own, { previous });
+    if (!isSite) {
+      rememberSent((own[0] as NewKey).fileName);
+      holdNewKeys(own);
+    }
     onSent?.();
   };
   const submit = async () => {
-    const ready = tidied(entries);
     const needs = { purpose, needsPassphrase: !saved, hasLicence: Boolean(storedLicence) };
-    const found = check(ready, { ...needs, licenceBytes: portal.licence_bytes });
-    const member = found.oid ? undefined : await findOrganisation(ready.oid);
-    const mismatch = purpose === "join" ? member && say.errors.isMember : !member && say.errors.isNoMember;
-    const all = {
-      ...found,
-      oid: found.oid ?? (mismatch || undefined),
-      licence: found.licence ?? (await contentError(ready.licence)),
-    };
-    setErrors(all);
-    if (Object.values(all).some(Boolean)) return;
-    const through = (member && (await portalFor(member.admitted_by || ready.oid))) ?? portal;
+    const valid = await validate({ ...needs, licenceBytes: portal.licence_bytes });
+    if (!valid) return;
+    const { ready, member } = valid;
+    const through = (!isSite && member && (await portalFor(member.admitted_by || ready.oid))) || portal;
     if (saved) return send(through, ready, saved);
     setRecipient(through);
     const usages = ready.kind === "key" ? [ready.usage] : firstUsages;
@@ -88,7 +69,7 @@ export default function ApplicationForm({ purpose, portal, keys, previous, onSen
   if (unsaved) {
     const proceed = () => {
       setSaved(unsaved.keys);
-      setEntries({ ...entries, passphrase: "", repeated: "" });
+      change({ passphrase: "", repeated: "" });
       // After a failure the form returns, and keeps these keys.
       void attempt(() => send(recipient, tidied(entries), unsaved.keys).finally(() => setUnsaved(undefined)));
     };

@@ -23,10 +23,10 @@ export function ApplicationStatus({ status }: Pick<Application, "status">) {
   return <Badge tone={tones[status]}>{words().statuses[status]}</Badge>;
 }
 
-export function Code({ publicKey, children }: { publicKey: string; children: string }) {
+export function Code({ of, children }: { of: Pick<Application, "kind" | "keys">; children: string }) {
   return (
     <Figures>
-      <Figure label={words().code} value={confirmationCode(publicKey)}>
+      <Figure label={words().code} value={confirmationCode(of)}>
         {children}
       </Figure>
     </Figures>
@@ -57,7 +57,14 @@ export function Details({ application, ...access }: Props) {
           [say.contact, shown(contact.name)],
           [say.email, shown(contact.email)],
           [say.phone, shown(contact.phone)],
-          [say.key, [usageName(keys[0].usage), " ", <Id value={keys[0].public_key} />]],
+          [
+            say.key,
+            (kind === "key" ? keys : [keys[0]]).map(({ usage, public_key }) => (
+              <div>
+                {usageName(usage)} <Id value={public_key} />
+              </div>
+            )),
+          ],
           [say.sent, moment(created_ms)],
         ]}
       />

@@ -4,6 +4,7 @@ import { FileButton } from "../../components/Button.tsx";
 import { Field, FieldError, TextInput } from "../../components/Field.tsx";
 import { Option } from "../../components/Form.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { isSite } from "../../connection.ts";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
 import { keyText, usageName, usages } from "../../identity/words.ts";
 import { capitalised } from "../../language.ts";
@@ -112,6 +113,7 @@ export function FormFields({
       ]}
       {kind === "key" &&
         purpose === "key" &&
+        !isSite &&
         choice(
           "usage",
           usages.filter((usage) => usage !== "system").map((usage) => [usage, usageName(usage)]),
@@ -134,7 +136,7 @@ export function FormFields({
         </Field>
       )}
       {text("person", undefined, { autocomplete: "name" })}
-      {text("email", say.emailHint, { type: "email", autocomplete: "email" })}
+      {!isSite && text("email", say.emailHint, { type: "email", autocomplete: "email" })}
       {text("phone", undefined, { inputMode: "tel", autocomplete: "tel" })}
       {!hasKeys && [
         <Schemes key="schemes" entries={entries} change={change} />,

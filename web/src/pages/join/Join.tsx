@@ -5,7 +5,9 @@ import { Section } from "../../components/Layout.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
-import { canSignHere, useNewKeys } from "../../identity/keys.ts";
+import { isSigningApp, isSite } from "../../connection.ts";
+import { SiteFirst } from "../../identity/app_steps/AppSteps.tsx";
+import { useNewKeys } from "../../identity/keys.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Portal, portals } from "../../portal/client.ts";
 import type { Purpose } from "./entries.ts";
@@ -16,12 +18,14 @@ import { words } from "./words.ts";
 // A visitor of a node's pages needs none of these.
 const Applicant = lazy(() => import("./Applicant.tsx"));
 const ApplicationForm = lazy(() => import("./ApplicationForm.tsx"));
+const Joining = lazy(() => import("./site/Joining.tsx"));
 const RegisterKeys = lazy(() => import("./RegisterKeys.tsx"));
 
 /** "#/join/OPERATOR" applies for membership, "?for=key" and "?for=lost" for a key. "?for=setup" follows the first sign-in. */
 export default function Join({ who, path: [operator], query }: PageProps) {
   const wanted = query.get("for");
   const next = query.get("next");
+  if (isSite) return <Joining key={wanted} wanted={wanted} />;
   if (wanted === "setup")
     return who ? (
       <RegisterKeys oid={who.oid} next={next?.startsWith("#/") ? next : to("")} />
@@ -35,8 +39,8 @@ export default function Join({ who, path: [operator], query }: PageProps) {
 function Apply({ purpose, operator }: { purpose: Purpose; operator: string | undefined }) {
   const say = words();
   const held = useNewKeys();
-  const loaded = useLoaded((signal) => Promise.all([portals(), canSignHere(signal)]), []);
-  const page = ([all, canSign]: [readonly Portal[], boolean]) => {
+  const loaded = useLoaded(portals, []);
+  const page = (all: readonly Portal[]) => {
     if (held.length > 0) return <Applicant key={held[0]?.key} keys={held} />;
     const offered = all.filter(
       (one) => (purpose !== "join" || one.admits) && (!operator || one.operator === operator),
@@ -47,10 +51,12 @@ function Apply({ purpose, operator }: { purpose: Purpose; operator: string | und
     if (purpose === "join" && offered.length > 1) return [header, offered.map(exchangeChoice)];
     return [
       header,
-      canSign ? (
+      isSigningApp ? (
         <ApplicationForm purpose={purpose} portal={portal} />
       ) : (
-        <GetApp purpose={purpose} portal={portal} />
+        <SiteFirst portal={portal}>
+          <GetApp purpose={purpose} portal={portal} />
+        </SiteFirst>
       ),
     ];
   };

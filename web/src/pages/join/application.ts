@@ -1,6 +1,8 @@
 // An application for a key, as the portal stores it (docs/reference/portal.md).
 
-import type { Shape } from "circula";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { type Shape, toHex } from "circula";
+import { isCurrent, type RegisteredKey } from "../../identity/registered.ts";
 import { subjectFields } from "../../ledger/queries.ts";
 import type { Application as Stored } from "../../portal/types.ts";
 
@@ -13,12 +15,29 @@ export const roles = ["provider", "buyer", "merchant", "assessor", "broker", "de
 
 export const applicationPath = (id: string) => `/v1/applications/${encodeURIComponent(id)}`;
 
-/** Both sides compute the code from the key. If the portal supplied it, the portal could substitute a key of its own. */
-export const confirmationCode = (key: string) =>
-  key
+/**
+ * Both sides compute the code from all keys that an approval registers. If the portal supplied it, the portal could
+ * substitute or add a key of its own.
+ */
+export function confirmationCode({ kind, keys }: Pick<Application, "kind" | "keys">): string {
+  const all = keys.map(({ public_key, usage }) => `${usage} ${public_key}`).join("\n");
+  const hex =
+    kind === "key" && keys.length > 1 ? toHex(sha256(new TextEncoder().encode(all))) : keys[0].public_key;
+  return hex
     .slice(0, 16)
     .toUpperCase()
     .replaceAll(/.{4}(?!$)/g, "$& ");
+}
+
+/** The additions and revocations of keys that the application still needs. */
+export function keyChanges({ keys, revokes = [] }: Application, registered: readonly RegisteredKey[]) {
+  const added = keys.filter(({ public_key }) => !registered.some(({ key }) => key === public_key));
+  const revoked = registered.filter((one) => revokes.includes(one.key) && isCurrent(one));
+  return [
+    ...added.map(({ public_key, usage, possession }) => ({ add: { public_key, usage, possession } })),
+    ...revoked.map(({ key }) => ({ revoke: { public_key: key } })),
+  ];
+}
 
 export const findOrganisation = (oid: string, signal?: AbortSignal) =>
   subjectFields<Shape<"OrgState">>(`org/${encodeURIComponent(oid)}`, signal);

@@ -1,7 +1,9 @@
 // The values of the application form, and their checks.
 
 import { isOrganisationCode, type SignatureScheme } from "circula";
+import { isSite } from "../../connection.ts";
 import type { ApplicationKind } from "../../identity/backup.ts";
+import { isMailAddress } from "../../identity/input.ts";
 import { maxNameBytes } from "../../identity/key_names.ts";
 import { halfWidth } from "../../numbers.ts";
 import { type Application, byteLength } from "./application.ts";
@@ -75,7 +77,7 @@ export const tidied = (entries: Entries): Entries => ({
   phone: halfWidth(entries.phone),
 });
 
-interface Needs {
+export interface Needs {
   readonly purpose: Purpose;
   readonly needsPassphrase: boolean;
   readonly hasLicence: boolean;
@@ -101,7 +103,7 @@ export function check(
   return {
     oid: unless(isOrganisationCode(oid), oid.length === 18 ? say.mistypedCode(oid) : say.code),
     person: name(entries.person, say.person, maxNameBytes),
-    email: unless(/^[!-?A-~]+@[\w-]+(\.[\w-]+)+$/.test(entries.email), say.email),
+    email: unless(isMailAddress(entries.email), say.email),
     phone: unless(/^(\+?[\d ()-]{5,30})?$/.test(entries.phone), say.phone),
     ...(kind === "join" && {
       name: name(entries.name, say.name, maxProfileNameBytes),
@@ -110,7 +112,7 @@ export function check(
       kinds: unless(entries.kinds.length > 0, say.roles),
     }),
     ...(kind !== "key" && { licence: licenceError }),
-    ...(kind === "key" && purpose === "key" && { usage: unless(entries.usage, say.choose) }),
+    ...(kind === "key" && purpose === "key" && !isSite && { usage: unless(entries.usage, say.choose) }),
     ...(kind === "key" && purpose === "lost" && { replaces: unless(entries.replaces, say.choose) }),
     ...(needsPassphrase && {
       passphrase: unless(Array.from(passphrase).length >= minPassphrase, say.passphrase(minPassphrase)),

@@ -2,7 +2,7 @@ import { base64urlnopad } from "@scure/base";
 import { provePossession, toHex } from "circula";
 import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
-import { pinnedChainId } from "../../connection.ts";
+import { isSite, pinnedChainId } from "../../connection.ts";
 import { bytesOf } from "../../draft/context.ts";
 import type { NewKey } from "../../identity/keys.ts";
 import { language } from "../../language.ts";
@@ -16,7 +16,7 @@ export async function sendApplication(
   portal: Portal,
   entries: Entries,
   keys: readonly NewKey[],
-  previous?: Application,
+  { previous, account }: { previous?: Application | undefined } & Pick<NewApplication, "account"> = {},
 ): Promise<void> {
   const { kind, oid, name, region, industry, kinds, replaces, person, email, phone } = entries;
   const { seed } = keys[0] as NewKey;
@@ -26,9 +26,9 @@ export async function sendApplication(
     kind,
     oid,
     // A recovery registers only the officer key, which then registers the others.
-    keys: keys.slice(0, kind === "join" ? keys.length : 1).map((one) => ({
+    keys: keys.slice(0, kind === "join" || isSite ? keys.length : 1).map((one) => ({
       public_key: one.key,
-      usage: kind === "key" ? entries.usage : (one.usage ?? ""),
+      usage: kind === "key" && !isSite ? entries.usage : (one.usage ?? ""),
       name: person,
       possession: toHex(provePossession(chainId, oid, one.seed)),
     })),
@@ -42,6 +42,7 @@ export async function sendApplication(
     }),
     contact: { name: person, email, ...(phone && { phone }) },
     language: language(),
+    ...(account && { account }),
   };
   await askPortal(portal, "/v1/applications", { method: "POST", json, seed });
 }

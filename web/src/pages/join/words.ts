@@ -72,6 +72,8 @@ export const words = inBothLanguages(
         `${code} has a mistyped character. Compare it with the business licence.`,
       isMember:
         "This organisation is already a member. On the sign-in page, select “Ask for a key” or “Lost your key?”.",
+      hasJoined:
+        "This organisation is already a member. Sign in, or select “Create a site account” on the sign-in page.",
       isNoMember: "No member has this code. Check it, or apply to join.",
       name: "Enter the organisation's name.",
       person: "Enter your name.",
@@ -199,6 +201,7 @@ export const words = inBothLanguages(
       code: "请输入 18 位代码。境外机构请输入 lei: 及其 LEI 编码。",
       mistypedCode: (code) => `${code} 校验未通过，请对照营业执照核对。`,
       isMember: "该机构已是成员。请在登录页面点击“申请密钥”或“密钥丢失？”。",
+      hasJoined: "该机构已是成员。请直接登录，或在登录页面点击“开通网站账号”。",
       isNoMember: "没有使用该代码的成员。请核对代码，或先申请加入。",
       name: "请输入机构名称。",
       person: "请输入您的姓名。",

@@ -1,21 +1,23 @@
 import { Lock } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { canSignHere, isSigningApp } from "../../connection.ts";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
-import { canSignHere, lockKey, lockKeys, useNewKeys, useUnlockedKeys } from "../../identity/keys.ts";
+import { lockKey, lockKeys, useNewKeys, useUnlockedKeys } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { usageName } from "../../identity/words.ts";
-import { useLoaded } from "../../loaded.ts";
 import { OrganisationKeys } from "./keys/OrganisationKeys.tsx";
 import { words as keyWords } from "./keys/words.ts";
 import { words } from "./words.ts";
+
+const ExportKey = lazy(() => import("./keys/ExportKey.tsx"));
 
 export function Keys({ oid }: { oid: string }) {
   const say = keyWords();
@@ -42,23 +44,18 @@ export function Keys({ oid }: { oid: string }) {
         </Banner>
       )}
       <OrganisationKeys oid={oid} onRevoke={setRevoked} />
-      <InThisTab />
+      {canSignHere ? <UnlockedKeys /> : <NeedsApp />}
+      {isSigningApp && <ExportKey />}
     </>
   );
 }
 
-function InThisTab() {
-  const acceptsKeys = useLoaded(canSignHere, []);
-  const needsApp = (
+function NeedsApp() {
+  return (
     <Banner tone="info">
       <p>{words().needsApp}</p>
       <AppSteps />
     </Banner>
-  );
-  return (
-    <Answer of={acceptsKeys} isPart>
-      {(accepts) => (accepts ? <UnlockedKeys /> : needsApp)}
-    </Answer>
   );
 }
 
@@ -71,7 +68,10 @@ function UnlockedKeys() {
         caption={say.unlocked}
         rows={keys}
         columns={[
-          { title: say.file, show: ({ fileName }) => <UserText text={fileName} /> },
+          {
+            title: isSigningApp ? say.file : say.source,
+            show: ({ fileName }) => <UserText text={fileName} />,
+          },
           { title: say.keyUsage, show: ({ usage }) => usageName(usage) },
         ]}
         empty={say.noKeys}

@@ -5,21 +5,22 @@ import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
-import { connection } from "../../connection.ts";
+import { connection, isSigningApp, isSite } from "../../connection.ts";
 import { ConnectionForm } from "./ConnectionForm.tsx";
 import { Keys } from "./Keys.tsx";
 import { Portals } from "./Portals.tsx";
 import { words } from "./words.ts";
 
+const SiteAccount = lazy(() => import("./account/SiteAccount.tsx"));
 const Notices = lazy(() => import("./notices/Notices.tsx"));
 
 export default function Settings({ who, path: [wanted, operator] }: PageProps) {
   const say = words();
   const pinned = connection();
-  const names = (["keys", "notices", "connection"] as const).filter(
-    (name) => pinned || name !== "connection",
+  const names = (["account", "keys", "notices", "connection"] as const).filter(
+    (name) => (isSite || name !== "account") && (isSigningApp || name !== "connection"),
   );
-  const tab = names.find((name) => name === wanted) ?? "keys";
+  const tab = names.find((name) => name === wanted) ?? names[0];
 
   return (
     <>
@@ -31,6 +32,7 @@ export default function Settings({ who, path: [wanted, operator] }: PageProps) {
         titles={say}
         href={(name) => to("settings", name)}
       />
+      {tab === "account" && <SiteAccount />}
       {tab === "keys" && (who ? <Keys oid={who.oid} /> : <SignInRequired isPart />)}
       {tab === "notices" && (who ? <Notices who={who} operator={operator} /> : <SignInRequired isPart />)}
       {tab === "connection" && (

@@ -22,6 +22,7 @@ export const words = inBothLanguages(
       `The portal's node, ${node}, does not confirm the portal's ledger and trust policy. Contact the exchange.`,
     portalNodeUnusable: (node: string) =>
       `The portal names the node ${node}, which is not an https:// address. Contact the exchange.`,
+    account: "Site account",
     notices: "Notices",
     noPortals: "No portal is in use. Documents, messages and notices require one.",
     portalAddress: "Portal address",
@@ -68,6 +69,7 @@ export const words = inBothLanguages(
       `${url} 上没有门户响应。请核对地址。如为节点地址，请用浏览器打开，其登录页面会显示应在此输入的门户地址；没有门户的，还需在下方选择 policy.txt。`,
     portalMismatch: (node) => `门户的账本和信任策略未得到其节点 ${node} 的确认。请联系数据交易机构。`,
     portalNodeUnusable: (node) => `门户指定的节点 ${node} 不是 https:// 地址。请联系数据交易机构。`,
+    account: "网站账号",
     notices: "通知",
     noPortals: "尚未使用门户。文件、消息和通知功能需要门户。",
     portalAddress: "门户地址",

@@ -1,21 +1,22 @@
 import { useEffect } from "preact/hooks";
 import { type PageProps, readAddress, to } from "../../address.ts";
 import { ask, hasCode } from "../../api.ts";
-import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { isSigningApp } from "../../connection.ts";
+import { isSigningApp, isSite } from "../../connection.ts";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
-import { canSignHere, startAddress } from "../../identity/keys.ts";
+import { startAddress } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
-import { useLoaded } from "../../loaded.ts";
 import { Invitation } from "../../portal/Operator.tsx";
 import { sessionToken } from "../../session.ts";
 import { KeyRequests } from "../join/KeyRequests.tsx";
 import { words } from "./words.ts";
+
+const WithAccount = lazy(() => import("./WithAccount.tsx"));
 
 export default function SignIn({ who, query }: PageProps) {
   const wanted = query.get("next");
@@ -39,7 +40,6 @@ async function leaveIfSignedIn(next: string): Promise<void> {
 
 function Methods({ next, isFromLink }: { next: string | undefined; isFromLink: boolean }) {
   const say = words();
-  const acceptsKeys = useLoaded(canSignHere, []);
   const retry = <Button onClick={() => location.reload()}>{say.tryAgain}</Button>;
   return (
     <>
@@ -54,26 +54,19 @@ function Methods({ next, isFromLink }: { next: string | undefined; isFromLink: b
         )
       )}
       <Invitation />
-      <Answer of={acceptsKeys} isPart>
-        {(accepts) => (accepts ? <WithKey /> : <WithApp next={next} />)}
-      </Answer>
+      {isSite ? <WithAccount next={next} /> : isSigningApp ? <WithKey /> : <WithApp next={next} />}
     </>
   );
 }
 
 function WithKey() {
   const say = words();
-  const side = isSigningApp ? (
+  const side = (
     <Section title={say.checkNode}>
       <p>{say.checkNodeWhy}</p>
       <div class="actions">
         <Button href={to("settings", "connection")}>{say.settings}</Button>
       </div>
-    </Section>
-  ) : (
-    <Section title={say.rehearsal}>
-      <p>{say.rehearsalWhy}</p>
-      <AppSteps />
     </Section>
   );
   return (

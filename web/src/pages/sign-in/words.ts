@@ -15,9 +15,6 @@ export const words = inBothLanguages(
     },
     checkNode: "Check the node address",
     checkNodeWhy: "Sign in only if the address shown is the one that you saw during setup.",
-    rehearsal: "Rehearsal",
-    rehearsalWhy:
-      "This page accepts keys only because it is a rehearsal on your computer. For real keys, use the signing app, circula.html.",
     useApp: "Use the signing app",
     why: "Protect your key",
     whyApp:
@@ -37,8 +34,6 @@ export const words = inBothLanguages(
     },
     checkNode: "核对节点地址",
     checkNodeWhy: "请确认所示地址与首次连接时的一致，再登录。",
-    rehearsal: "演练链",
-    rehearsalWhy: "本页面仅在本机演练时接受密钥。正式密钥请在签署应用 circula.html 中使用。",
     useApp: "使用签署应用",
     why: "保护您的密钥",
     whyApp:

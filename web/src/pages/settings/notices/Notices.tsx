@@ -3,18 +3,23 @@ import { to } from "../../../address.ts";
 import type { Who } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
+import { Button } from "../../../components/Button.tsx";
 import { EmptyState } from "../../../components/EmptyState.tsx";
 import { Field } from "../../../components/Field.tsx";
 import { Form, Option } from "../../../components/Form.tsx";
 import { Columns, Section } from "../../../components/Layout.tsx";
 import { Problem } from "../../../components/Problem.tsx";
 import { Tabs } from "../../../components/Tabs.tsx";
+import { isSite } from "../../../connection.ts";
+import { bytesOf } from "../../../draft/context.ts";
+import { unlockedKeys } from "../../../identity/keys.ts";
 import { useAttempt } from "../../../identity/use_attempt.ts";
 import { type Language, language } from "../../../language.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, isPortalDown, type Portal, portalFor, portals } from "../../../portal/client.ts";
 import { OperatorName } from "../../../portal/Operator.tsx";
 import type { Preferences } from "../../../portal/types.ts";
+import { PasswordForm } from "../../../site/PasswordForm.tsx";
 import { AddChannel, addressError, type NewChannel, NewChannelFields, SavedChannel } from "./Channels.tsx";
 import { words } from "./words.ts";
 
@@ -110,7 +115,7 @@ function PreferencesForm({
   });
   const [removed, setRemoved] = useState<readonly string[]>([]);
   const [added, setAdded] = useState<readonly NewChannel[]>([]);
-  const [stage, setStage] = useState<"editing" | "invalid" | "saved">("editing");
+  const [stage, setStage] = useState<"editing" | "invalid" | "confirming" | "saved">("editing");
   const { attempt, isBusy, problem } = useAttempt();
   const kept = saved.channels.filter(({ id }) => !removed.includes(id));
   const lacksSummary = !choices.immediate && choices.summary_hour === null;
@@ -125,19 +130,30 @@ function PreferencesForm({
   const changeAdded = edit(setAdded);
   const remove = edit((id: string) => setRemoved([...removed, id]));
 
-  const save = async () => {
+  const save = async (seed?: Uint8Array) => {
     if (lacksSummary || added.some(addressError)) return setStage("invalid");
+    // A stolen phone must not be able to silence the notices.
+    if (isSite && !seed) return setStage("confirming");
     setStage("editing");
     const channels = [
       ...kept.map(({ id }) => ({ id })),
       ...added.map(({ kind, address, secret }) => ({ kind, address, ...(secret && { secret }) })),
     ];
-    onSaved(await askPortal<Preferences>(portal, path, { json: { ...choices, channels } }));
+    onSaved(await askPortal<Preferences>(portal, path, { json: { ...choices, channels }, seed }));
     setRemoved([]);
     setAdded([]);
     setStage("saved");
   };
 
+  if (stage === "confirming")
+    return (
+      <PasswordForm
+        submit={say.save}
+        actions={<Button onClick={() => setStage("editing")}>{say.back}</Button>}
+        unlocks
+        onOpened={() => attempt(() => save(unlockedKeys()[0]?.seedFor(bytesOf(portal.chain_id))))}
+      />
+    );
   return (
     <Form submit={say.save} isBusy={isBusy} onSubmit={() => attempt(save)}>
       <h2>{say.channels}</h2>

@@ -1,0 +1,118 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../components/Button.tsx";
+import { Form } from "../../../components/Form.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import { Problem } from "../../../components/Problem.tsx";
+import type { NewKey } from "../../../identity/keys.ts";
+import { useAttempt } from "../../../identity/use_attempt.ts";
+import type { Portal } from "../../../portal/client.ts";
+import { needsNewCode, recoveryKey, type Visitor } from "../../../site/account.ts";
+import { ConfirmMail } from "../../../site/ConfirmMail.tsx";
+import { account } from "../../../site/device.ts";
+import { Username } from "../../../site/PasswordForm.tsx";
+import { newRecoveryCode } from "../../../site/recovery_code.ts";
+import { passwordCredential } from "../../../site/sealing.ts";
+import { useNewPassword } from "../../../site/use_new_password.tsx";
+import { type Entries, initialEntries, tidied } from "../entries.ts";
+import { FormFields } from "../FormFields.tsx";
+import { RecoveryDelay } from "../RecoveryDelay.tsx";
+import { sendApplication } from "../send.ts";
+import { useEntries } from "../use_entries.ts";
+import { words } from "../words.ts";
+import { applyWithAccount, newAccountKey } from "./apply.ts";
+import { WriteDown } from "./WriteDown.tsx";
+
+interface Props {
+  readonly portal: Portal;
+  readonly kind: Entries["kind"];
+  /** Receives the key that has applied. */
+  readonly onSent: (first: NewKey) => void;
+  /** Shown with the first step. */
+  readonly children: ComponentChildren;
+}
+
+/** The mailed code comes first, because a phone may discard the page while its user reads the mail. */
+export function AccountForm({ portal, kind, onSent, children }: Props) {
+  const say = words();
+  const purpose = kind === "join" ? "join" : "key";
+  const [step, setStep] = useState<"mail" | "details" | "code">("mail");
+  const [visitor, setVisitor] = useState<Visitor>();
+  const { entries, errors, change, validate } = useEntries(() => ({
+    ...initialEntries(kind),
+    oid: account()?.oid ?? "",
+    person: account()?.name ?? "",
+  }));
+  const password = useNewPassword(entries.email);
+  const [code] = useState(() => newRecoveryCode(portal.site?.scheme ?? "ed25519"));
+  const [isWrittenDown, setWrittenDown] = useState(kind === "key");
+  const [created] = useState(() => ["system", "cdo", "finance"].map((usage) => newAccountKey(portal, usage)));
+  const { attempt, isBusy, problem } = useAttempt();
+  useEffect(() => void scrollTo(0, 0), [step]);
+
+  if (step === "mail" || !visitor) {
+    const onConfirmed = (confirmed: Visitor) => {
+      setVisitor(confirmed);
+      change({ email: confirmed.mail });
+      setStep("details");
+    };
+    return (
+      <>
+        {children}
+        <Section>
+          <ConfirmMail expired={visitor?.mail} onConfirmed={onConfirmed} />
+        </Section>
+      </>
+    );
+  }
+  const send = async () => {
+    const ready = tidied(entries);
+    const officer = kind === "key" ? [] : [recoveryKey(code.join(""))];
+    const keys = [
+      ...officer,
+      ...created.filter(({ usage }) => usage !== "system" || ready.oid !== portal.operator),
+    ];
+    setWrittenDown(true);
+    try {
+      if (kind === "recovery") {
+        await sendApplication(portal, ready, officer);
+      } else {
+        const credential = await passwordCredential(password.value, visitor.salt);
+        const access = { device: visitor.device, proof: credential.token };
+        await applyWithAccount(portal, ready, { access, password: credential, keys });
+      }
+      onSent(keys[0] as NewKey);
+    } catch (fault) {
+      if (!needsNewCode(fault)) throw fault;
+      setStep("mail");
+    }
+  };
+  if (step === "code") {
+    const back = <Button onClick={() => setStep("details")}>{say.back}</Button>;
+    return (
+      <WriteDown code={code} isBusy={isBusy} back={back} onChecked={() => attempt(send)}>
+        {problem && <Problem problem={problem} />}
+      </WriteDown>
+    );
+  }
+  const licenceBytes = portal.licence_bytes;
+  const submit = async () => {
+    const hasPassword = kind === "recovery" || password.check();
+    const isValid = await validate({ purpose, licenceBytes, needsPassphrase: false, hasLicence: false });
+    if (isValid && hasPassword) await (isWrittenDown ? send() : setStep("code"));
+  };
+  return (
+    <Section>
+      <Form submit={isWrittenDown ? say.send : say.continue} isBusy={isBusy} onSubmit={() => attempt(submit)}>
+        <FormFields
+          {...{ purpose, entries, errors, change, licenceBytes }}
+          hasKeys
+          storedLicence={undefined}
+        />
+        <Username mail={visitor.mail} />
+        {kind === "recovery" ? <RecoveryDelay /> : password.fields}
+        {problem && <Problem problem={problem} />}
+      </Form>
+    </Section>
+  );
+}

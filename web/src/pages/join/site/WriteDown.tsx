@@ -1,0 +1,57 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Banner } from "../../../components/Banner.tsx";
+import { Button } from "../../../components/Button.tsx";
+import { Field, TextInput } from "../../../components/Field.tsx";
+import { Form } from "../../../components/Form.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import { codeInput } from "../../../site/RecoveryForm.tsx";
+import { tidyCode } from "../../../site/recovery_code.ts";
+import { words } from "../../../site/words.ts";
+import { words as joinWords } from "../words.ts";
+
+interface Props {
+  /** Its groups. */
+  readonly code: readonly string[];
+  readonly isBusy: boolean;
+  readonly back: ComponentChildren;
+  readonly onChecked: () => void;
+  readonly children: ComponentChildren;
+}
+
+/** Shows a new recovery code, and then asks for its end with the code hidden. */
+export function WriteDown({ code, isBusy, back, onChecked, children }: Props) {
+  const say = words();
+  const [isHidden, setHidden] = useState(false);
+  const [typed, setTyped] = useState("");
+  const [error, setError] = useState<string>();
+  const check = () => {
+    const end = tidyCode(typed);
+    const matches = end.length >= 8 && code.join("").endsWith(end);
+    setError(matches ? undefined : say.notWrittenDown);
+    if (matches) onChecked();
+  };
+  return (
+    <Section title={say.writeDown}>
+      {isHidden ? (
+        <Form
+          submit={isBusy ? say.checking : joinWords().send}
+          isBusy={isBusy}
+          onSubmit={check}
+          actions={<Button onClick={() => setHidden(false)}>{say.back}</Button>}
+        >
+          <Field label={say.lastGroups} error={error}>
+            <TextInput {...codeInput} value={typed} onText={setTyped} />
+          </Field>
+          {children}
+        </Form>
+      ) : (
+        <Form submit={say.writtenDown} onSubmit={() => setHidden(true)} actions={back}>
+          <p>{say.writeDownWhy}</p>
+          <pre class="secret recovery-code">{`${code.slice(0, 4).join(" ")}\n${code.slice(4).join(" ")}`}</pre>
+          <Banner tone="warning">{say.writeDownWarning}</Banner>
+        </Form>
+      )}
+    </Section>
+  );
+}

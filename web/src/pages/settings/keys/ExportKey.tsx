@@ -1,0 +1,36 @@
+import { writeKeyFile } from "circula";
+import { useState } from "preact/hooks";
+import { Field, TextInput } from "../../../components/Field.tsx";
+import { Disclosure } from "../../../components/Layout.tsx";
+import { downloadText } from "../../../download.ts";
+import type { NewKey } from "../../../identity/keys.ts";
+import { secretInput } from "../../../site/PasswordForm.tsx";
+import { RecoveryForm } from "../../../site/RecoveryForm.tsx";
+import { words } from "../../../site/words.ts";
+import { minPassphrase } from "../../join/entries.ts";
+
+/** Lets a site's customer move to the signing app or the command line. */
+export default function ExportKey() {
+  const say = words();
+  const [passphrase, setPassphrase] = useState("");
+  const [error, setError] = useState<string>();
+  const save = async ({ seed }: NewKey) => {
+    const isShort = [...passphrase].length < minPassphrase;
+    setError(isShort ? say.shortPassword(minPassphrase) : undefined);
+    if (isShort) return;
+    downloadText(
+      "officer.pem",
+      "application/x-pem-file",
+      await writeKeyFile([{ usage: "officer", seed }], passphrase),
+    );
+  };
+  return (
+    <Disclosure title={say.exportKey}>
+      <RecoveryForm submit={say.saveKeyFile} onKey={save}>
+        <Field label={say.encryptWith} error={error}>
+          <TextInput {...secretInput} autocomplete="off" value={passphrase} onText={setPassphrase} />
+        </Field>
+      </RecoveryForm>
+    </Disclosure>
+  );
+}

@@ -1,0 +1,76 @@
+import { useState } from "preact/hooks";
+import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
+import { Field, TextInput } from "../components/Field.tsx";
+import { Form } from "../components/Form.tsx";
+import { Problem } from "../components/Problem.tsx";
+import { InputError, isMailAddress } from "../identity/input.ts";
+import { useAttempt } from "../identity/use_attempt.ts";
+import { language } from "../language.ts";
+import { halfWidth } from "../numbers.ts";
+import { askSite, type Visitor } from "./account.ts";
+import { newSecret } from "./sealing.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  /** An address whose confirmation has expired. */
+  readonly expired?: string | undefined;
+  /** The token to confirm. By default, a new one. */
+  readonly device?: string | undefined;
+  readonly onConfirmed: (visitor: Visitor) => void;
+}
+
+const focus = (input: HTMLInputElement | null) => input?.focus();
+
+/** Uses a code, because a link in a mail would open another browser. */
+export function ConfirmMail({ expired, device: own, onConfirmed }: Props) {
+  const say = words();
+  const [device] = useState(own ?? newSecret);
+  const [typed, setTyped] = useState(expired ?? "");
+  const [code, setCode] = useState("");
+  const [sent, setSent] = useState(0);
+  const { attempt, isBusy, errorAt, problem } = useAttempt();
+  const mail = halfWidth(typed).toLowerCase();
+  const send = async () => {
+    if (!isMailAddress(mail)) throw new InputError("address", say.badMail);
+    await askSite("code", { mail, language: language() });
+    setSent(sent + 1);
+  };
+  const confirm = async () => {
+    const digits = halfWidth(code).replaceAll(/\D/g, "");
+    if (!digits) throw new InputError("code", say.noCode);
+    const { salt } = await askSite<{ salt: string }>("confirmation", { device, mail, code: digits });
+    onConfirmed({ device, mail, salt });
+  };
+  const change = (text: string) => {
+    setTyped(text);
+    setSent(0);
+  };
+  return (
+    <Form
+      submit={sent ? say.continue : say.sendCode}
+      isBusy={isBusy}
+      onSubmit={() => attempt(sent ? confirm : send)}
+      actions={sent > 0 && <Button onClick={() => attempt(send)}>{say.resendCode}</Button>}
+    >
+      {expired && <Banner tone="warning">{say.confirmAgain}</Banner>}
+      <Field label={say.email} error={errorAt("address")}>
+        <TextInput type="email" autocomplete="email" maxLength={254} value={typed} onText={change} />
+      </Field>
+      {sent > 0 && (
+        <Field label={say.mailedCode} hint={sent > 1 ? say.codeResent : say.codeSent} error={errorAt("code")}>
+          <input
+            type="text"
+            inputMode="numeric"
+            autocomplete="one-time-code"
+            maxLength={32}
+            ref={focus}
+            value={code}
+            onInput={(event) => setCode(event.currentTarget.value)}
+          />
+        </Field>
+      )}
+      {problem && <Problem problem={problem} />}
+    </Form>
+  );
+}

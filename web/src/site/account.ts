@@ -1,0 +1,165 @@
+// Signs in to a site account, and opens its keys. It loads on demand, because it needs the signature libraries.
+
+import { publicKey, request, toHex } from "circula";
+import { ApiProblem, answerTimeoutMs, ask, hasCode } from "../api.ts";
+import type { Status } from "../api_types.ts";
+import { InputError } from "../identity/input.ts";
+import { lockKeys, type NewKey } from "../identity/keys.ts";
+import { type KeyState, keyStatus } from "../identity/registered.ts";
+import { openTokens, signInWith, unlockRegistered } from "../identity/unlock.ts";
+import { subjectFields } from "../ledger/queries.ts";
+import { portalFault } from "../portal/client.ts";
+import type { NewDevice, SiteSession } from "../portal/types.ts";
+import { expireSession, renewSessionByDevice, sessionToken, startSession, type Tokens } from "../session.ts";
+import { deviceName } from "./browser.ts";
+import { account, deviceItem, deviceSecret, setAccount } from "./device.ts";
+import { recoverySeed } from "./recovery_code.ts";
+import {
+  type Credential,
+  deviceCredential,
+  newSecret,
+  passwordCredential,
+  type StoredKey,
+  seal,
+  unseal,
+} from "./sealing.ts";
+import { words } from "./words.ts";
+
+/** A browser that may try a password: it is remembered, or has entered the code that was sent to `mail`. */
+export type Visitor = Readonly<Record<"device" | "mail" | "salt", string>>;
+
+export interface Vault {
+  /** Authorises requests. */
+  readonly access: Readonly<Record<"device" | "proof", string>>;
+  readonly password: Credential;
+  readonly keys: readonly NewKey[];
+}
+
+export async function askSite<Answer>(
+  route: string,
+  body: { device?: string; [name: string]: unknown },
+): Promise<Answer> {
+  const server = { url: location.origin, signal: AbortSignal.timeout(answerTimeoutMs) };
+  try {
+    const response = await request(server, `/v1/site/${route}`, { method: "POST", body });
+    return response.status === 204 ? (undefined as Answer) : await response.json();
+  } catch (thrown) {
+    const fault = portalFault(thrown as Error);
+    const { code, fields: [field] = [] } = fault.problem;
+    const isOwn = body.device === ownDevice()?.token;
+    if (code === "E_REQUEST" && field === "code") throw new InputError("code", words().wrongCode);
+    if (code === "E_REQUEST" && field === "proof")
+      throw new InputError("password", isOwn ? words().wrongPassword : words().wrongPasswordOrMail);
+    if (code === "E_SESSION" && isOwn && route === "session") forgetDevice();
+    throw fault;
+  }
+}
+
+export function ownDevice(): Credential | undefined {
+  const secret = deviceSecret();
+  return secret ? deviceCredential(secret) : undefined;
+}
+
+export const accountKey = ({ usage, seed }: StoredKey): NewKey => ({
+  key: toHex(publicKey(seed)),
+  seed,
+  usage,
+  fileName: usage === "officer" ? words().recoveryCode : words().account,
+});
+
+export function recoveryKey(typed: string): NewKey {
+  const seed = recoverySeed(typed);
+  if (!seed) throw new InputError("code", words().mistypedRecoveryCode);
+  return accountKey({ usage: "officer", seed });
+}
+
+/** Fetched for each use, so that removing a device also stops its open tabs. */
+export async function readDevice() {
+  const device = ownDevice();
+  if (!device) throw new ApiProblem({ code: "E_SESSION", status: 401, title: "Sign-in required" });
+  const { device_keys, ...session } = await askSite<SiteSession>("session", { device: device.token });
+  const keys = await unseal(device_keys, device);
+  return { session, keys, system: keys.find(({ usage }) => usage === "system")?.seed };
+}
+
+async function deviceTokens(): Promise<Tokens | undefined> {
+  const [{ system }, status] = await Promise.all([readDevice(), ask<Status>("/v1/status")]);
+  return system && openTokens(system, status);
+}
+
+/** Loads this browser's account, and signs in if that needs no password. */
+export async function resume(): Promise<void> {
+  const [{ session, keys, system }, status] = await Promise.all([readDevice(), ask<Status>("/v1/status")]);
+  const states = await Promise.all(
+    session.keys.map(({ public_key }) => subjectFields<KeyState>(`key/${public_key}`)),
+  );
+  const active = session.keys.filter(
+    (_, at) =>
+      states[at]?.oid === session.oid && keyStatus(states[at], Number(status.ledger_time_ms)) === "active",
+  );
+  const isReady = states.every(Boolean) && !keys.some(({ usage }) => usage === "officer");
+  const signsIn = isReady && system && active.some(({ usage }) => usage === "system");
+  renewSessionByDevice(signsIn ? deviceTokens : undefined);
+  if (signsIn && !sessionToken()) startSession(await openTokens(system, status));
+  setAccount({ ...session, active, isReady, isClerk: !session.keys.some(({ usage }) => usage === "system") });
+}
+
+function endSession(): void {
+  renewSessionByDevice(undefined);
+  lockKeys();
+  expireSession(sessionToken() ?? "");
+}
+
+function forgetDevice(): void {
+  localStorage.removeItem(deviceItem);
+  setAccount(undefined);
+  endSession();
+}
+
+/** Without its secret, the portal's copy is useless even if the request fails. */
+export async function removeOwnDevice(): Promise<void> {
+  const device = ownDevice()?.token;
+  localStorage.removeItem(deviceItem);
+  if (device) await askSite("removal", { device }).catch(() => undefined);
+}
+
+/** Gives this browser a new secret. `send` stores its copy of the keys that need no password. */
+export async function rememberDevice(keys: readonly NewKey[], send: (device: NewDevice) => Promise<void>) {
+  const secret = newSecret();
+  const credential = deviceCredential(secret);
+  const kept = keys.filter(({ usage }) => usage === "system" || usage === "officer");
+  await send({ successor: credential.token, device_keys: await seal(kept, credential), name: deviceName() });
+  localStorage.setItem(deviceItem, secret);
+  endSession();
+  await resume();
+}
+
+export async function openVault(typed: string, visitor?: Visitor): Promise<Vault> {
+  if (!typed) throw new InputError("password", words().noPassword);
+  const { salt } = visitor ?? (await readDevice()).session;
+  const password = await passwordCredential(typed, salt);
+  const access = { device: visitor?.device ?? ownDevice()?.token ?? "", proof: password.token };
+  const { vault } = await askSite<{ vault: string }>("vault", access);
+  return { access, password, keys: (await unseal(vault, password)).map(accountKey) };
+}
+
+export const signingKeysIn = ({ keys }: Vault) =>
+  keys.filter(
+    ({ key, usage }) => usage !== "system" && account()?.active.some((one) => one.public_key === key),
+  );
+
+export async function unlockVault(vault: Vault): Promise<void> {
+  const keys = signingKeysIn(vault);
+  if (keys.length === 0) throw new InputError("password", words().revoked);
+  await (sessionToken() ? unlockRegistered : signInWith)(keys);
+}
+
+/** The password that has opened `vault` also covers the next signature. */
+export async function signInWithVault(vault: Vault): Promise<void> {
+  await rememberDevice(vault.keys, (device) => askSite("devices", { ...vault.access, ...device }));
+  if (account()?.isReady) await unlockVault(vault);
+}
+
+/** Whether a visitor must enter a new code. */
+export const needsNewCode = (fault: unknown) =>
+  hasCode(fault, "E_SESSION") || hasCode(fault, "PORTAL_SESSION");
