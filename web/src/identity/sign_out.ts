@@ -9,12 +9,13 @@ const timeoutMs = 5000;
 /** Ends the session, and reloads every tab that used it. */
 export async function signOut(nextAddress?: string): Promise<void> {
   lockKeys();
-  if (deviceSecret()) await (await import("../site/account.ts")).removeOwnDevice();
+  const removed =
+    deviceSecret() && (await import("../site/account.ts")).removeOwnDevice(AbortSignal.timeout(timeoutMs));
   // If the node is unreachable, the session expires there within an hour.
   const closed =
     sessionToken() && closeSession(thisNode(AbortSignal.timeout(timeoutMs))).catch(() => undefined);
   // First, or another tab would renew the closed session.
   forgetSession();
-  await closed;
+  await Promise.all([closed, removed]);
   restart(nextAddress);
 }

@@ -22,6 +22,8 @@ interface Props {
   readonly onOpened?: ((vault: Vault) => unknown) | undefined;
   /** Further fields. */
   readonly children?: ComponentChildren;
+  /** Validates the further fields. */
+  readonly check?: () => boolean;
 }
 
 export const secretInput = { type: "password", maxLength: 256 } as const;
@@ -31,7 +33,8 @@ export const Username = ({ mail }: { mail: string | undefined }) => (
   <input type="email" autocomplete="username" value={mail} readOnly hidden />
 );
 
-export function PasswordForm({ submit, isDisabled, actions, visitor, unlocks, onOpened, children }: Props) {
+export function PasswordForm(props: Props) {
+  const { submit, isDisabled, actions, visitor, unlocks, onOpened, children, check } = props;
   const say = words();
   const [typed, setTyped] = useState("");
   const { attempt, isBusy, errorAt, problem } = useAttempt();
@@ -50,6 +53,8 @@ export function PasswordForm({ submit, isDisabled, actions, visitor, unlocks, on
       if (!isShown.current) return;
       if (unlocks) await unlockVault(vault);
       await onOpened?.(vault);
+      // A form that stays on the page must not unlock the keys again.
+      setTyped("");
     } catch (fault) {
       if (!visitor || !needsNewCode(fault)) throw fault;
       visitor.onExpired();
@@ -60,7 +65,7 @@ export function PasswordForm({ submit, isDisabled, actions, visitor, unlocks, on
       submit={isBusy ? say.checking : submit}
       isBusy={isBusy || Boolean(isDisabled)}
       actions={actions}
-      onSubmit={() => attempt(open)}
+      onSubmit={() => check?.() !== false && attempt(open)}
     >
       <Username mail={(visitor ?? account())?.mail} />
       <Field

@@ -18,6 +18,8 @@ interface Props {
   readonly onKey: (officer: NewKey) => unknown;
   /** Further fields. */
   readonly children?: ComponentChildren;
+  /** Validates the further fields. */
+  readonly check?: () => boolean;
 }
 
 /** Keeps the code out of the browser's form history, restored sessions and spelling service. */
@@ -28,14 +30,22 @@ export const codeInput = {
   maxLength: 100,
 } as const;
 
-export function RecoveryForm({ submit, actions, onKey, children }: Props) {
+export function RecoveryForm({ submit, actions, onKey, children, check }: Props) {
   const say = words();
   const [typed, setTyped] = useState("");
   const { attempt, isBusy, errorAt, problem } = useAttempt();
-  const open = async () => void (await onKey((await imported(import("./account.ts"))).recoveryKey(typed)));
+  const open = async () => {
+    await onKey((await imported(import("./account.ts"))).recoveryKey(typed));
+    setTyped("");
+  };
   const lost = isSite && <a href={to("join", { for: "recovery" })}>{say.titles.recovery}</a>;
   return (
-    <Form submit={submit} actions={actions} isBusy={isBusy} onSubmit={() => attempt(open)}>
+    <Form
+      submit={submit}
+      actions={actions}
+      isBusy={isBusy}
+      onSubmit={() => check?.() !== false && attempt(open)}
+    >
       <Field
         label={say.recoveryCode}
         hint={[say.recoveryCodeHint, " ", lost]}

@@ -38,8 +38,9 @@ export interface Vault {
 export async function askSite<Answer>(
   route: string,
   body: { device?: string; [name: string]: unknown },
+  signal = AbortSignal.timeout(answerTimeoutMs),
 ): Promise<Answer> {
-  const server = { url: location.origin, signal: AbortSignal.timeout(answerTimeoutMs) };
+  const server = { url: location.origin, signal };
   try {
     const response = await request(server, `/v1/site/${route}`, { method: "POST", body });
     return response.status === 204 ? (undefined as Answer) : await response.json();
@@ -117,10 +118,10 @@ function forgetDevice(): void {
 }
 
 /** Without its secret, the portal's copy is useless even if the request fails. */
-export async function removeOwnDevice(): Promise<void> {
+export async function removeOwnDevice(signal: AbortSignal): Promise<void> {
   const device = ownDevice()?.token;
   localStorage.removeItem(deviceItem);
-  if (device) await askSite("removal", { device }).catch(() => undefined);
+  if (device) await askSite("removal", { device }, signal).catch(() => undefined);
 }
 
 /** Gives this browser a new secret. `send` stores its copy of the keys that need no password. */
@@ -149,6 +150,8 @@ export const signingKeysIn = ({ keys }: Vault) =>
   );
 
 export async function unlockVault(vault: Vault): Promise<void> {
+  // If a renewal has failed, the device signs in again, so that no token of a signing key is stored.
+  if (!sessionToken()) await resume();
   const keys = signingKeysIn(vault);
   if (keys.length === 0) throw new InputError("password", words().revoked);
   await (sessionToken() ? unlockRegistered : signInWith)(keys);

@@ -56,6 +56,12 @@ export default function Joining({ wanted }: { wanted: string | null }) {
             kind={kind}
             onSent={(first) => (kind === "recovery" ? setRecovered(first) : location.replace(to("join")))}
           >
+            {/* The mail with the decision leads here, often in another browser. */}
+            {purpose === "join" && (
+              <p>
+                {joinWords().applied} <a href={to("sign-in")}>{say.toDecision}</a>
+              </p>
+            )}
             <Banner tone="info" title={say.trust}>
               <p>{say.trustWhy}</p>
               <Disclosure title={say.ownKeys}>

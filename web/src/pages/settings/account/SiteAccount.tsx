@@ -95,13 +95,12 @@ function NewPassword({ account, cancel, done }: ChangeProps) {
   const say = words();
   const password = useNewPassword(account.mail);
   const save = async ({ access, keys }: Vault) => {
-    if (!password.check()) return;
     const next = await passwordCredential(password.value, account.salt);
     await askSite("account", { ...access, new_proof: next.token, vault: await seal(keys, next) });
     done(say.passwordChanged);
   };
   return (
-    <PasswordForm submit={say.save} actions={cancel} onOpened={save}>
+    <PasswordForm submit={say.save} actions={cancel} check={password.check} onOpened={save}>
       {password.fields}
     </PasswordForm>
   );

@@ -14,10 +14,12 @@ export default function ExportKey() {
   const say = words();
   const [passphrase, setPassphrase] = useState("");
   const [error, setError] = useState<string>();
-  const save = async ({ seed }: NewKey) => {
+  const check = () => {
     const isShort = [...passphrase].length < minPassphrase;
     setError(isShort ? say.shortPassword(minPassphrase) : undefined);
-    if (isShort) return;
+    return !isShort;
+  };
+  const save = async ({ seed }: NewKey) => {
     downloadText(
       "officer.pem",
       "application/x-pem-file",
@@ -26,7 +28,7 @@ export default function ExportKey() {
   };
   return (
     <Disclosure title={say.exportKey}>
-      <RecoveryForm submit={say.saveKeyFile} onKey={save}>
+      <RecoveryForm submit={say.saveKeyFile} check={check} onKey={save}>
         <Field label={say.encryptWith} error={error}>
           <TextInput {...secretInput} autocomplete="off" value={passphrase} onText={setPassphrase} />
         </Field>
