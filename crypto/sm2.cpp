@@ -9,6 +9,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/openssl.h"
+#include "crypto/sm2_digest.h"
 
 namespace circula::crypto {
 namespace {
@@ -215,6 +216,12 @@ Sm2Signature Sm2Key::sign(ByteView message) const {
       with_prefix(point_.back() % 2 == 0 ? kEvenPrefix : kOddPrefix, from_der({der.data(), size}));
   if (!signature) throw LibraryFailure();
   return *signature;
+}
+
+std::optional<Digest> sm2_digest(const PublicKey& x, bool has_odd_y, ByteView message) {
+  ERR_clear_error();
+  const auto point = decompress(has_odd_y ? kOddPrefix : kEvenPrefix, x);
+  return point ? std::optional(signed_digest(*point, message)) : std::nullopt;
 }
 
 bool verify_sm2(const PublicKey& key, ByteView message, const Sm2Signature& signature) {

@@ -1,5 +1,6 @@
 #include "client/home/external_key.h"
 
+#include <openssl/core_names.h>
 #include <openssl/decoder.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
@@ -16,6 +17,7 @@
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/sm2_digest.h"
 #include "crypto/try.h"
 #include "ledger/format/json_text.h"
 
@@ -64,14 +66,16 @@ std::string quoted_diagnostics(std::string_view text) {
   return lines;
 }
 
-Result<std::string> run_signer(const ExternalKey& key, const std::string& operation, crypto::ByteView input) {
+Result<std::string> run_signer(const ExternalKey& key, const std::string& operation, crypto::ByteView input,
+                               const std::string& sm2_digest = {}) {
   const auto path = find_executable(signer_program(key));
   if (!path) {
     return signer_error(UserMessage(
         "{} was not found; install it as an executable file in a directory whose absolute path is in PATH",
         signer_program(key)));
   }
-  auto run = run_subprocess({*path, operation, key.id}, input, std::chrono::seconds(key.timeout_s));
+  auto run = run_subprocess({*path, operation, key.id}, {"CIRCULA_SM2_DIGEST", sm2_digest}, input,
+                            std::chrono::seconds(key.timeout_s));
   if (!run) return signer_error(run.error().detail);
   if (run->exit_status == 0) return std::move(run->output);
   const std::string command = *path + " " + operation + " " + key.id;
@@ -82,16 +86,26 @@ Result<std::string> run_signer(const ExternalKey& key, const std::string& operat
   return signer_error(UserMessage("{}{}", failure, quoted_diagnostics(run->diagnostics)));
 }
 
+// The output itself, unless it is Base64, on any number of lines.
+crypto::Bytes without_base64(const std::string& output) {
+  std::string joined = output;
+  std::erase_if(joined, [](char c) { return c == '\r' || c == '\n'; });
+  const auto decoded = crypto::from_base64(joined);
+  return decoded ? *decoded : crypto::Bytes(output.begin(), output.end());
+}
+
 Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto::ByteView message) {
-  CIRCULA_TRY(const auto output, run_signer(key, "sign", message));
+  const auto digest =
+      key.has_odd_y.has_value() ? crypto::sm2_digest(key.public_key, *key.has_odd_y, message) : std::nullopt;
+  CIRCULA_TRY(const auto output,
+              run_signer(key, "sign", message, digest ? crypto::to_hex(digest->view()) : ""));
   if (key.scheme == crypto::Scheme::kSm2) {
-    if (const auto signature =
-            crypto::import_sm2_signature(key.public_key, message, crypto::as_bytes(output)))
+    if (const auto signature = crypto::import_sm2_signature(key.public_key, message, without_base64(output)))
       return crypto::MemberSignature(*signature);
-    return signer_error(
-        UserMessage("{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
-                    "identifier {}, and write only DER or the 64 bytes of r and s to stdout",
-                    signer_program(key), key.id, crypto::kSm2Identifier));
+    return signer_error(UserMessage(
+        "{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
+        "identifier {}, and write only DER or the 64 bytes of r and s to stdout, raw or in Base64",
+        signer_program(key), key.id, crypto::kSm2Identifier));
   }
   if (output.size() != crypto::Signature::kSize) {
     const std::string size =
@@ -108,8 +122,13 @@ Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto
                   signer_program(key), crypto::to_hex(key.public_key.view()), key.id));
 }
 
+struct SignerPublicKey {
+  crypto::MemberPublicKey member;
+  bool has_odd_y = false;  // for SM2
+};
+
 // Reads a SubjectPublicKeyInfo in PEM or DER.
-std::optional<crypto::MemberPublicKey> decode_public_key(crypto::ByteView encoded) {
+std::optional<SignerPublicKey> decode_public_key(crypto::ByteView encoded) {
   EVP_PKEY* decoded = nullptr;
   OSSL_DECODER_CTX* decoder = OSSL_DECODER_CTX_new_for_pkey(&decoded, nullptr, "SubjectPublicKeyInfo",
                                                             nullptr, EVP_PKEY_PUBLIC_KEY, nullptr, nullptr);
@@ -117,26 +136,33 @@ std::optional<crypto::MemberPublicKey> decode_public_key(crypto::ByteView encode
   std::size_t data_size = encoded.size();
   if (decoder != nullptr) OSSL_DECODER_from_data(decoder, &data, &data_size);
   const auto key = crypto::member_public_key(decoded);
+  BIGNUM* y = nullptr;
+  const bool has_odd_y =
+      key && EVP_PKEY_get_bn_param(decoded, OSSL_PKEY_PARAM_EC_PUB_Y, &y) == 1 && BN_is_odd(y) == 1;
+  BN_free(y);
   OSSL_DECODER_CTX_free(decoder);
   EVP_PKEY_free(decoded);
   ERR_clear_error();
-  return key;
+  return key ? std::optional(SignerPublicKey{*key, has_odd_y}) : std::nullopt;
 }
 
 // Reads PKCS#11's CKA_EC_POINT, as bytes or in hexadecimal. Since version 3.1 it is the raw key; earlier tokens wrap
 // it in a DER OCTET STRING. Only the length distinguishes them, because a raw key can start like the wrapper.
-std::optional<crypto::MemberPublicKey> decode_ec_point(std::string point) {
+// An SM2 key can also be a bare x || y.
+std::optional<SignerPublicKey> decode_ec_point(std::string point) {
   constexpr std::size_t kKeyBytes = crypto::PublicKey::kSize;
   constexpr std::size_t kSm2PointBytes = 1 + 2 * kKeyBytes;  // 0x04 || x || y
   std::string digits;
-  if (RE2::FullMatch(point, R"(\s*((?:0420)?[[:xdigit:]]{64}|(?:0441)?04[[:xdigit:]]{128})\s*)", &digits))
+  if (RE2::FullMatch(point, R"(\s*((?:0420)?[[:xdigit:]]{64}|(?:044104|04)?[[:xdigit:]]{128})\s*)", &digits))
     point = boost::algorithm::unhex(digits);
   if (point.size() == kKeyBytes + 2 && point.starts_with("\x04\x20")) point.erase(0, 2);
   if (point.size() == kSm2PointBytes + 2 && point.starts_with("\x04\x41")) point.erase(0, 2);
+  if (point.size() == kSm2PointBytes && point.front() == 4) point.erase(0, 1);
   const crypto::ByteView bytes = crypto::as_bytes(point);
-  if (bytes.size() == kKeyBytes) return crypto::MemberPublicKey{crypto::PublicKey::from(bytes)};
-  if (bytes.size() != kSm2PointBytes || bytes.front() != 4) return std::nullopt;
-  return crypto::MemberPublicKey{crypto::PublicKey::from(bytes.subspan(1, kKeyBytes)), crypto::Scheme::kSm2};
+  if (bytes.size() == kKeyBytes) return SignerPublicKey{{crypto::PublicKey::from(bytes)}};
+  if (bytes.size() != 2 * kKeyBytes) return std::nullopt;
+  return SignerPublicKey{{crypto::PublicKey::from(bytes.first(kKeyBytes)), crypto::Scheme::kSm2},
+                         bytes.back() % 2 == 1};
 }
 
 Result<ExternalKey> parse_external_key(std::string_view text) {
@@ -156,6 +182,7 @@ Result<ExternalKey> parse_external_key(std::string_view text) {
   if (!timeout_s) return error(Code::E_FORMAT, timeout_s.error().detail, "timeout_s");
   ExternalKey key{string_field("signer"), string_field("id"), *timeout_s, *public_key,
                   is_sm2 ? crypto::Scheme::kSm2 : crypto::Scheme::kEd25519};
+  if (const bool* odd_y = (*object)["odd_y"].if_bool(); is_sm2 && odd_y != nullptr) key.has_odd_y = *odd_y;
   CIRCULA_TRY(check_external_key(key));
   return key;
 }
@@ -173,19 +200,22 @@ Result<ExternalKey> probe_external_key(ExternalKey key) {
         "The key must be in PEM or DER, or be a raw point or its hexadecimal",
         signer_program(key), key.id));
   }
-  key.public_key = public_key->key;
-  key.scheme = public_key->scheme;
+  key.public_key = public_key->member.key;
+  key.scheme = public_key->member.scheme;
+  if (key.scheme == crypto::Scheme::kSm2) key.has_odd_y = public_key->has_odd_y;
   CIRCULA_TRY(request_signature(key, crypto::as_bytes(kProbeMessage)));
   return key;
 }
 
 std::string external_key_text(const ExternalKey& key) {
   const char* format = key.scheme == crypto::Scheme::kSm2 ? kExternalSm2KeyFormat : kExternalKeyFormat;
-  return pretty(boost::json::object{{"format", format},
-                                    {"signer", key.signer},
-                                    {"id", key.id},
-                                    {"timeout_s", key.timeout_s},
-                                    {"key", crypto::to_hex(key.public_key.view())}});
+  boost::json::object link{{"format", format},
+                           {"signer", key.signer},
+                           {"id", key.id},
+                           {"timeout_s", key.timeout_s},
+                           {"key", crypto::to_hex(key.public_key.view())}};
+  if (key.has_odd_y.has_value()) link["odd_y"] = *key.has_odd_y;
+  return pretty(link);
 }
 
 Result<ExternalKey> read_external_key(const std::string& path) {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -26,6 +27,7 @@ struct ExternalKey {
   std::uint64_t timeout_s = 60;
   crypto::PublicKey public_key{};
   crypto::Scheme scheme = crypto::Scheme::kEd25519;
+  std::optional<bool> has_odd_y = {};  // of an SM2 key, unless release 0.4.0 linked it
 };
 
 // Fills in the public key and its scheme from the signer, and checks it with a test signature.

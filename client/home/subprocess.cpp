@@ -52,11 +52,26 @@ ledger::Result<OutputPipe> open_output_pipe(const std::string& program) {
   return opened;
 }
 
-ledger::Result<pid_t> spawn_with_streams(std::vector<std::string>& words, int input, int output,
-                                         int diagnostics) {
+std::vector<std::string> environment_with(const SubprocessVariable& variable) {
+  const std::string prefix = variable.name + "=";
+  std::vector<std::string> entries;
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    if (!std::string_view(*entry).starts_with(prefix)) entries.emplace_back(*entry);
+  }
+  if (!variable.value.empty()) entries.push_back(prefix + variable.value);
+  return entries;
+}
+
+std::vector<char*> null_terminated(std::vector<std::string>& texts) {
   std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
+  for (std::string& text : texts) pointers.push_back(text.data());
   pointers.push_back(nullptr);
+  return pointers;
+}
+
+ledger::Result<pid_t> spawn_with_streams(std::vector<std::string>& words,
+                                         std::vector<std::string> environment, int input, int output,
+                                         int diagnostics) {
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
   posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
@@ -65,7 +80,8 @@ ledger::Result<pid_t> spawn_with_streams(std::vector<std::string>& words, int in
   posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
   std::signal(SIGCHLD, SIG_DFL);  // an inherited SIG_IGN would discard the exit status
   pid_t child = 0;
-  const int failed = posix_spawn(&child, words.front().c_str(), &actions, nullptr, pointers.data(), environ);
+  const int failed = posix_spawn(&child, words.front().c_str(), &actions, nullptr,
+                                 null_terminated(words).data(), null_terminated(environment).data());
   posix_spawn_file_actions_destroy(&actions);
   if (failed != 0) return start_error(words.front(), failed);
   return child;
@@ -101,7 +117,8 @@ std::optional<std::string> find_executable(const std::string& name) {
   return std::nullopt;
 }
 
-ledger::Result<SubprocessResult> run_subprocess(std::vector<std::string> words, crypto::ByteView input,
+ledger::Result<SubprocessResult> run_subprocess(std::vector<std::string> words,
+                                                const SubprocessVariable& variable, crypto::ByteView input,
                                                 std::chrono::seconds timeout) {
   // Unlike a pipe, a file cannot block the writer, and it has a size, which `openssl pkeyutl` requires.
   const ledger::Descriptor file(ledger::system_disk(), memfd_create("input", MFD_CLOEXEC));
@@ -110,8 +127,8 @@ ledger::Result<SubprocessResult> run_subprocess(std::vector<std::string> words, 
     return start_error(words.front(), errno);
   CIRCULA_TRY(auto output, open_output_pipe(words.front()));
   CIRCULA_TRY(auto diagnostics, open_output_pipe(words.front()));
-  CIRCULA_TRY(const pid_t child,
-              spawn_with_streams(words, file.number(), output.writer.number(), diagnostics.writer.number()));
+  CIRCULA_TRY(const pid_t child, spawn_with_streams(words, environment_with(variable), file.number(),
+                                                    output.writer.number(), diagnostics.writer.number()));
   const auto status = await_exit(child, output, diagnostics, timeout);
   if (!status) {
     for (const int number : {SIGTERM, SIGKILL}) {

@@ -25,9 +25,16 @@ struct SubprocessResult {
   std::string diagnostics;
 };
 
+// Replaces the inherited variable of that name. An empty value unsets it.
+struct SubprocessVariable {
+  std::string name;
+  std::string value;
+};
+
 // `words` starts with the executable's path. After `timeout`, sends SIGTERM and then SIGKILL.
 // E_FILE if the program cannot be started.
 [[nodiscard]] ledger::Result<SubprocessResult> run_subprocess(std::vector<std::string> words,
+                                                              const SubprocessVariable& variable,
                                                               crypto::ByteView input,
                                                               std::chrono::seconds timeout);
 

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import unittest
+from base64 import b64decode
 from pathlib import Path
 
 from connector_market import ROOT, Connector, tool
@@ -13,10 +14,19 @@ from portal_market import Members, new_oid
 from upgrade import RULES_3_RELEASE, unpack
 
 SIGNER = re.search(r"```bash\n(.*?)```", (ROOT / "docs/operations/hardware-keys.md").read_text(), re.S)[1]
+DIGEST_SIGNER = """#!/bin/sh
+exec </dev/null
+case "$1" in
+  public-key) openssl pkey -in "$HOME/sm2/$2.pem" -pubout -outform DER | tail -c 64 ;;
+  sign) echo "$CIRCULA_SM2_DIGEST" | tr a-f A-F | basenc -d --base16 |
+    openssl pkeyutl -sign -inkey "$HOME/sm2/$2.pem" | base64 ;;
+esac
+"""
 
 
 class Sm2Member(unittest.TestCase):
-    """The organisation "new" keeps its officer key in the manual's external signer."""
+    """The organisation "new" keeps its officer key in the manual's external signer, and its CDO key in a signer
+    that sees only digests."""
 
     @classmethod
     def setUpClass(cls):
@@ -27,6 +37,9 @@ class Sm2Member(unittest.TestCase):
         cls.install_signer("usb", SIGNER)
         tool("openssl", "genpkey", "-algorithm", "SM2", "-out", cls.device / "01.pem")
         cls.act("key link officer --signer usb --id 01")
+        cls.install_signer("kms", DIGEST_SIGNER)
+        tool("openssl", "genpkey", "-algorithm", "SM2", "-out", cls.device / "02.pem")
+        cls.act("key link cdo --signer kms --id 02")
         identity = f"--name New --oid {cls.oid} --kind buyer"
         cls.act(f"org init --scheme sm2 {identity}")
         cls.act(f"context set --node http://127.0.0.1:{cls.members.node_ports[0]} --clock scripted --trust", cls.policy)
@@ -57,6 +70,7 @@ class Story(Sm2Member):
         deposit = f"funds-in {self.oid} --amount 100.00 --reference T-2 --value-date 2026-03-01 --exchange @exchange-a"
         members.submit("bank", deposit)
 
+        self.act("submit key add cdo")
         order = self.act(f"submit order place {offer.listing} --purpose research --open-until 2027-01-01")["id"]
         members.submit("provider", f"order accept {order}")
         terms = "--acts download --acceptance-days 5 --forum @arbitrator --to 2027-01-01 --instalment 100@2026-03-20"
@@ -70,6 +84,7 @@ class Story(Sm2Member):
 
         signatures = json.loads(Path(contract["receipt"]).read_text())["envelope"]["signatures"]
         self.assertEqual(sorted(one["signature"].count("=") for one in signatures), [1, 2, 2], "65, 64 and 64 bytes")
+        self.assertIn(bytes.fromhex(self.act("key show cdo")["key"]), [b64decode(one["key"]) for one in signatures])
         self.assertTrue(self.act("verify", contract["receipt"])["verified"])
         members.command("regulator", "audit")
 

@@ -6,7 +6,7 @@ import unittest
 
 from one_node import run
 from portal_market import Caller, Key, Portal
-from sm2_member import SIGNER, Sm2Member
+from sm2_member import DIGEST_SIGNER, SIGNER, Sm2Member
 
 IDENTIFIER = "distid:1234567812345678"
 USAGE, NOT_VERIFIED, FILE_ERROR = 2, 7, 9
@@ -93,6 +93,27 @@ class Tools(Sm2Member):
         for form in "-outform DER", compressed, point, f"{point} | (printf 0441; basenc --base16 -w0)":
             self.assertIn(key, link("-pubout", f"-pubout {form}"))
         self.assertIn("the identifier 1234567812345678", link(IDENTIFIER, "distid:other", FILE_ERROR))
+
+    def test_the_digest_covers_either_y(self):
+        file, untried, bare = self.device / "03.pem", {2, 3}, "-outform DER | tail -c 64"
+        self.assertIn(bare, DIGEST_SIGNER)
+        while untried:
+            openssl("genpkey -algorithm SM2 -out", file)
+            key = OpensslKey(file)
+            untried.discard(key.point[0])
+            for form in "", "| openssl ec -pubin -conv_form compressed", bare, f"{bare} | basenc --base16 -w0":
+                self.install_signer("edited", DIGEST_SIGNER.replace(bare, form))
+                shown = run(*"key link a --signer edited --id 03 --home".split(), self.members.folder())
+                self.assertIn(key.public, shown)
+
+    def test_a_link_of_0_4_0_signs_without_a_digest(self):
+        home = self.members.homes / "new"
+        link = json.loads((home / "keys/officer.signer").read_text())
+        self.addCleanup((home / "keys/officer.signer").write_text, json.dumps(link))
+        del link["odd_y"]
+        (home / "keys/officer.signer").write_text(json.dumps({**link, "signer": "edited"}))
+        self.install_signer("edited", '#!/bin/sh\n! printenv CIRCULA_SM2_DIGEST && exec circula-signer-usb "$@"')
+        run(*f"key show officer --possession {self.oid} --home".split(), home, CIRCULA_SM2_DIGEST="inherited")
 
     def test_key_files_and_drafts(self):
         passphrase, plain = self.members.file("passphrase", b"a long passphrase"), self.device / "plain.pem"
