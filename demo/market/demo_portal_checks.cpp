@@ -141,7 +141,7 @@ Result<void> fill_and_check(DemoSubject& demo, DemoPortal& served) {
 }  // namespace
 
 std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo) {
-  auto started = DemoPortal::start(demo.cluster);
+  auto started = DemoPortal::start(demo.cluster, demo.shell.language());
   const auto done = started ? fill_and_check(demo, **started) : started.error();
   if (!done)
     demo.report.fail({"portal", tr("Exchange's portal stores documents and messages")}, done.error());

@@ -57,14 +57,19 @@ const std::string_view kDemoLogo = R"svg(<svg xmlns="http://www.w3.org/2000/svg"
 </svg>
 )svg";
 
-std::string demo_portal_settings(Language language, const std::string& nodes, int port) {
+std::string demo_portal_settings(Language language, const std::string& nodes, int port, int mail_port) {
   const FictionalPlace town = fictional_place(0);  // of the first founder
   return fmt::format(
       R"toml(nodes = {0}
+site = true
 
 [listen]
 http = "127.0.0.1:{1}"
 operator = "127.0.0.1:0"
+
+[mail]
+url = "smtp://127.0.0.1:{6}"
+from = "notices@exchange.example"
 
 [identity]
 name = "{2}数交所（演示）"
@@ -84,7 +89,16 @@ number = "0000 0000 0000 0001"
 )toml",
       nodes, port, town.chinese, town.english,
       sample_text(language, {fmt::format("1 Data Avenue, {}", town.english), town.chinese + "市数据大道1号"}),
-      sample_text(language, {"Demo Bank", "演示银行"}));
+      sample_text(language, {"Demo Bank", "演示银行"}), mail_port);
+}
+
+boost::json::object application_key(const crypto::Digest& chain_id, const std::string& oid,
+                                    const crypto::SigningKey& key, const char* usage,
+                                    const std::string& person) {
+  return {{"public_key", crypto::to_hex(key.public_key().view())},
+          {"usage", usage},
+          {"name", person},
+          {"possession", crypto::to_hex(key.sign(ledger::possession_statement(chain_id, oid)).view())}};
 }
 
 boost::json::object demo_application(Language language, const crypto::Digest& chain_id,
@@ -102,15 +116,10 @@ boost::json::object demo_application(Language language, const crypto::Digest& ch
                                "法定代表人：张三\n经营范围：国际货运代理\n",
                                name, oid)},
                   "\n\n");
-  const boost::json::object first_key{
-      {"public_key", crypto::to_hex(key.public_key().view())},
-      {"usage", "officer"},
-      {"name", person},
-      {"possession", crypto::to_hex(key.sign(ledger::possession_statement(chain_id, oid)).view())}};
   return {
       {"kind", "join"},
       {"oid", oid},
-      {"keys", boost::json::array(1, first_key)},
+      {"keys", boost::json::array(1, application_key(chain_id, oid, key, "officer", person))},
       {"profile",
        {{"name", name}, {"region", "3502"}, {"industry", "G58"}, {"kinds", boost::json::array(1, "buyer")}}},
       {"licence",

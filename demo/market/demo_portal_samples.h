@@ -14,7 +14,12 @@ namespace circula::cli {
 extern const std::string_view kDemoLogo;
 
 // portal.toml. `nodes` is an array of URLs.
-[[nodiscard]] std::string demo_portal_settings(Language language, const std::string& nodes, int port);
+[[nodiscard]] std::string demo_portal_settings(Language language, const std::string& nodes, int port,
+                                               int mail_port);
+// An item of an application's `keys`.
+[[nodiscard]] boost::json::object application_key(const crypto::Digest& chain_id, const std::string& oid,
+                                                  const crypto::SigningKey& key, const char* usage,
+                                                  const std::string& person);
 [[nodiscard]] boost::json::object demo_application(Language language, const crypto::Digest& chain_id,
                                                    const crypto::SigningKey& key);
 

@@ -36,7 +36,7 @@ Result<void> found_demo(const std::string& directory, Language language) {
                          .market = true,
                          .language = language};
   CIRCULA_TRY(const auto cluster, found_cluster(directory, plan, [](const auto&, const auto&) {}));
-  return configure_demo_portal(cluster, language);
+  return list_demo_portal(cluster);
 }
 
 // `up --foreground` as a process that does not outlive this one: it stops the nodes when we end, also when
@@ -180,13 +180,20 @@ void restart_learner(const Cluster& cluster) {
     std::this_thread::sleep_for(kRunPoll);
 }
 
-void stay(Shell& shell, const Cluster& cluster, const GeneratorTruth& truth, const std::string& bought) {
-  restart_learner(cluster);
-  Terminal& terminal = shell.terminal();
-  terminal.note("\n" + demo_links(cluster));
-  terminal.note(demo_suggestions(terminal, cluster, truth, bought));
+void stay(const DemoSubject& demo, const DemoServices& services) {
+  restart_learner(demo.cluster);
+  Terminal& terminal = demo.shell.terminal();
+  const std::string links = demo_links(demo, services.portal.get());
+  if (interrupted()) return;
+  terminal.note("\n" + links);
+  terminal.note(demo_suggestions(terminal, demo.cluster, demo.truth,
+                                 services.seller ? services.seller->product() : ""));
   terminal.note(tr("Press Ctrl-C to stop the demo."));
-  while (!interrupted()) std::this_thread::sleep_for(kRunPoll);
+  while (!interrupted()) {
+    if (const auto mailed = services.portal ? services.portal->mailbox().take() : std::nullopt)
+      terminal.note(tr("Mailed code for {}: {}", mailed->address, mailed->code));
+    std::this_thread::sleep_for(kRunPoll);
+  }
 }
 
 }  // namespace
@@ -216,7 +223,7 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   const DemoServices services = run_checks(demo);
   if (interrupted()) return kInterrupted;
   report.answer();
-  if (!plan.once) stay(shell, cluster, truth, services.seller ? services.seller->product() : "");
+  if (!plan.once) stay(demo, services);
   cleanup.announce();  // the services stop before the cleanup runs
   return report.failed() == 0 ? 0 : 1;
 }

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "cli/shell/program.h"
-#include "client/files/local_file.h"
 #include "client/text/language.h"
+#include "crypto/try.h"
 #include "demo/generator/generator_vocabulary.h"
-#include "demo/market/demo_portal.h"
+#include "demo/market/demo_account.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::cli {
@@ -17,42 +17,75 @@ using CommandWords = std::vector<std::string>;
 struct DemoRole {
   const char* member;
   const char* task;
-  const char* key;
+  const char* key = nullptr;  // to sign with in the app
 };
-constexpr DemoRole kDemoRoles[] = {
-    {"provider", "Provider: answer a price offer, and accept the purchase order", "cdo"},
-    {"vendor-b", "Vendor: review your income, then start a delivery", "cdo"},
-    {"buyer", "Buyer: accept a delivery, approve a contract as its CDO, or report an erasure", "cdo"},
+constexpr DemoRole kSiteRoles[] = {
+    {"provider", "Provider: answer a price offer, and accept the purchase order"},
+    {"vendor-b", "Vendor: review your income, then start a delivery"},
+    {"buyer", "Buyer: accept a delivery, approve a contract as its CDO, or report an erasure"},
+    {kDemoPortalOperator, "Exchange: settle a sale, or admit an applicant"},
+};
+constexpr DemoRole kAppRoles[] = {
     {"assessor", "Assessor: sign a conformity assessment", "cdo"},
     {"broker", "Broker: accept a mandate", "cdo"},
     {"arbitrator", "Arbitrator: rule on a dispute", "officer"},
     {"registrar", "Registrar: issue a certificate", "cdo"},
     {"bank", "Bank: confirm a payout", "finance"},
-    {"exchange-a", "Exchange: settle a sale", "finance"},
     {"department", "Department: answer a sharing request", "cdo"},
     {"regulator", "Regulator: decide an overdue objection, or approve an export", "officer"},
 };
 
-}  // namespace
+Result<std::string> site_role_lines(const DemoSubject& demo, DemoPortal& site, const DemoRole& role) {
+  const Cluster& cluster = demo.cluster;
+  const std::string member = role.member;
+  CIRCULA_TRY(const auto account, create_demo_account(demo, site, member));
+  std::string page = "/#/sign-in?";
+  if (member == kDemoPortalOperator) {
+    // A clerk's device has no key, so the link also carries a read-only session at the site's node.
+    const std::string url = cluster.nodes.front().url();
+    CIRCULA_TRY(const auto link, run_command({"page", "--url", url, "--home", cluster.home(member)}));
+    page = link.substr(url.size(), link.find('\n') - url.size()) + "&";
+  }
+  return tr("{} ({}, password {})\n", translated(role.task), account.address, account.password) + "  " +
+         demo_portal_origin(cluster) + page + "device=" + account.device_secret + "\n";
+}
 
-std::string demo_links(const Cluster& cluster) {
-  std::string lines = tr("The market is ready. All its organisations and data are fictional.\n");
-  lines += tr("Open one link at a time and choose \"To do\". The signing keys are in {}.\n\n",
-              cluster.directory + "/homes");
-  const Bilingual& asset = sector_of(kVendorPortfolio).assets.front();
-  lines += tr("Public: search for \"{}\" to see its holders\n",
-              output_language() == Language::kChinese ? asset.chinese : asset.english);
-  lines += "  " + cluster.nodes.front().url() + "/\n";
-  for (const DemoRole& role : kDemoRoles) {
+std::string site_links(const DemoSubject& demo, DemoPortal& site) {
+  std::string lines =
+      tr("\nThese roles use the exchange's site, and sign with a password. Mailed codes appear in this "
+         "terminal.\n");
+  for (const DemoRole& role : kSiteRoles) {
+    const auto shown = site_role_lines(demo, site, role);
+    lines += shown ? *shown : translated(role.task) + "\n  " + translated(shown.error().detail) + "\n";
+  }
+  return lines + tr("New company: apply to join with any mail address, then approve it as the exchange\n") +
+         "  " + demo_portal_origin(demo.cluster) + "/\n";
+}
+
+std::string read_only_links(const Cluster& cluster) {
+  std::string lines =
+      tr("\nThese roles keep their own keys, so their links are read-only. To sign, open the app "
+         "{},\nconnect it to {} and choose a key in {}.\n",
+         cluster.directory + "/circula.html", demo_portal_origin(cluster), cluster.directory + "/homes");
+  for (const DemoRole& role : kAppRoles) {
     const auto link = run_command({"page", "--home", cluster.home(role.member)});
     lines += tr("{} (sign with {}/keys/{}.pem)\n", translated(role.task), role.member, role.key);
     lines += "  " + (link ? *link : translated(link.error().detail) + "\n");
   }
-  lines += tr("New company: apply to join. The exchange's CDO or officer approves applications\n");
-  lines += "  " + demo_portal_origin(cluster) + "/\n";
-  if (const std::string app = cluster.directory + "/circula.html"; exists(app))
-    lines += tr("To use the signing app instead, open {} and give it the public link and policy.txt.\n", app);
   return lines;
+}
+
+}  // namespace
+
+std::string demo_links(const DemoSubject& demo, DemoPortal* site) {
+  std::string lines = tr("The market is ready. All its organisations and data are fictional.\n");
+  lines += tr("Open one link at a time and choose \"To do\".\n\n");
+  const Bilingual& asset = sector_of(kVendorPortfolio).assets.front();
+  lines += tr("Public: search for \"{}\" to see its holders\n",
+              output_language() == Language::kChinese ? asset.chinese : asset.english);
+  lines += "  " + demo.cluster.nodes.front().url() + "/\n";
+  if (site != nullptr) lines += site_links(demo, *site);
+  return lines + read_only_links(demo.cluster);
 }
 
 std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, const GeneratorTruth& truth,
@@ -76,7 +109,8 @@ std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, c
        {"report", "assets", "--year", "2023", "--home", cluster.home("vendor-b")}},
       {tr("Verify a receipt offline:"),
        {"verify", cluster.directory + "/demo.receipt.json", "--policy", cluster.directory + "/policy.txt"}},
-      {tr("Links expire after an hour. To get a new one:"), {"page", "--home", cluster.home("vendor-b")}},
+      {tr("Read-only links expire after an hour. To get a new one:"),
+       {"page", "--home", cluster.home("regulator")}},
       {tr("The ledger clock is paused at 31 July 2023. To advance it and let deadlines pass:"),
        {"clock", "advance", "--by", "7d", "--home", cluster.home("exchange-a")}},
   };

@@ -1,0 +1,142 @@
+#include "demo/market/demo_account.h"
+
+#include <openssl/evp.h>
+#include <openssl/kdf.h>
+
+#include <boost/json.hpp>
+#include <thread>
+
+#include "cli/shell/program.h"
+#include "client/home/key_store.h"
+#include "client/text/json_fields.h"
+#include "crypto/encoding.h"
+#include "crypto/openssl.h"
+#include "crypto/try.h"
+#include "demo/market/demo_portal_samples.h"
+#include "ledger/format/json_text.h"
+
+namespace circula::cli {
+namespace {
+
+using SiteSecret = crypto::FixedBytes<32, struct SiteSecretTag>;
+using DerivedSecrets = crypto::FixedBytes<64, struct DerivedSecretsTag>;
+
+struct SiteCredential {
+  SiteSecret sealing_key;
+  std::string token;  // for the portal, in hex
+};
+
+struct AccountKey {
+  const char* usage;
+  const crypto::SigningKey* key;
+};
+
+SiteCredential password_credential(const std::string& password, crypto::ByteView salt) {
+  DerivedSecrets out{};
+  crypto::require_success(
+      EVP_PBE_scrypt(password.data(), password.size(), salt.data(), salt.size(), /*N=*/65536,
+                     /*r=*/8, /*p=*/2, /*maxmem=*/128 << 20, out.data(), out.size()) == 1);
+  return {SiteSecret::from(out.view().first(32)), crypto::to_hex(out.view().last(32))};
+}
+
+SiteCredential device_credential(const SiteSecret& secret) {
+  const crypto::ByteView info = crypto::as_bytes("circula site device");
+  const crypto::Owned<EVP_PKEY_CTX, EVP_PKEY_CTX_free> hkdf(
+      crypto::created(EVP_PKEY_CTX_new_id(EVP_PKEY_HKDF, nullptr)));
+  DerivedSecrets out{};
+  std::size_t size = out.size();
+  crypto::require_success(
+      EVP_PKEY_derive_init(hkdf.get()) == 1 && EVP_PKEY_CTX_set_hkdf_md(hkdf.get(), EVP_sha256()) == 1 &&
+      EVP_PKEY_CTX_set1_hkdf_key(hkdf.get(), secret.data(), SiteSecret::kSize) == 1 &&
+      EVP_PKEY_CTX_add1_hkdf_info(hkdf.get(), info.data(), static_cast<int>(info.size())) == 1 &&
+      EVP_PKEY_derive(hkdf.get(), out.data(), &size) == 1);
+  return {SiteSecret::from(out.view().last(32)), crypto::to_hex(out.view().first(32))};
+}
+
+std::string sealed_keys(const SiteCredential& credential, const std::vector<AccountKey>& keys) {
+  constexpr std::size_t kNonceBytes = 12, kTagBytes = 16;
+  boost::json::array seeds;
+  for (const auto& [usage, key] : keys)
+    seeds.push_back(boost::json::object{{"usage", usage}, {"seed", crypto::to_hex(key->seed())}});
+  const std::string plain = boost::json::serialize(seeds);
+  crypto::Bytes out(kNonceBytes + plain.size() + kTagBytes);
+  crypto::random_bytes({out.data(), kNonceBytes});
+  std::uint8_t* tag = &out[kNonceBytes + plain.size()];
+  const crypto::Owned<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free> cipher(crypto::created(EVP_CIPHER_CTX_new()));
+  int written = 0;
+  crypto::require_success(
+      EVP_EncryptInit(cipher.get(), EVP_aes_256_gcm(), credential.sealing_key.data(), out.data()) == 1 &&
+      EVP_EncryptUpdate(cipher.get(), &out[kNonceBytes], &written, crypto::as_bytes(plain).data(),
+                        static_cast<int>(plain.size())) == 1 &&
+      EVP_EncryptFinal(cipher.get(), tag, &written) == 1 &&
+      EVP_CIPHER_CTX_ctrl(cipher.get(), EVP_CTRL_AEAD_GET_TAG, kTagBytes, tag) == 1);
+  return crypto::to_base64url(out);
+}
+
+Result<std::string> await_mailed_code(DemoMailbox& mailbox, const std::string& address) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  while (!interrupted() && std::chrono::steady_clock::now() < deadline) {
+    if (const auto mailed = mailbox.take(); mailed && mailed->address == address) return mailed->code;
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  return error(Code::E_UNAVAILABLE, UserMessage("the portal mailed no code to {}; see portal.log", address));
+}
+
+// Returns the address's salt.
+Result<crypto::Bytes> confirm_address(DemoPortal& site, const std::string& address,
+                                      const std::string& device) {
+  CIRCULA_TRY(site.post("/v1/site/code", {{"mail", address}, {"language", "zh"}}));
+  CIRCULA_TRY(const auto code, await_mailed_code(site.mailbox(), address));
+  CIRCULA_TRY(const auto text,
+              site.post("/v1/site/confirmation", {{"device", device}, {"mail", address}, {"code", code}}));
+  CIRCULA_TRY(const auto confirmation, ledger::parse_json(text));
+  const auto salt = crypto::from_hex(text_at(object_in(confirmation), "salt"));
+  if (!salt) return malformed_field("salt");
+  return *salt;
+}
+
+}  // namespace
+
+Result<DemoAccount> create_demo_account(const DemoSubject& demo, DemoPortal& site, const std::string& alias) {
+  const GeneratedOrganisation& member = *find_named(demo.world, alias);
+  const std::string home = demo.cluster.home(alias);
+  const auto secret = crypto::random_fixed<SiteSecret>();
+  DemoAccount account{member.name + "@demo.example",
+                      crypto::to_base32(crypto::random_fixed<crypto::ShortId>()).substr(0, 12),
+                      crypto::to_hex(secret.view())};
+  const std::string visitor = crypto::to_hex(crypto::random_fixed<SiteSecret>().view());
+  CIRCULA_TRY(const auto salt, confirm_address(site, account.address, visitor));
+  const SiteCredential password = password_credential(account.password, salt),
+                       device = device_credential(secret);
+
+  // The first key must be new, and a clerk gets no system key. The sample signature requests name the existing keys.
+  const bool is_clerk = member.name == kDemoPortalOperator;
+  const char* new_usage = is_clerk ? "finance" : "system";
+  CIRCULA_TRY(run_command({"key", "new", "site", "--usage", new_usage, "--home", home}));
+  CIRCULA_TRY(const auto new_key, open_key_file(demo.shell, home + "/keys/site.pem"));
+  std::vector<AccountKey> keys{{new_usage, &new_key}, {"cdo", &member.cdo()}};
+  if (!is_clerk) keys.push_back({"finance", &member.finance()});
+  const auto chain_id = crypto::fixed_from_hex<crypto::Digest>(demo.cluster.chain_id).value();
+  const std::string person = tr("Demo user");
+  boost::json::array listed;
+  for (const auto& [usage, key] : keys)
+    listed.push_back(application_key(chain_id, member.oid, *key, usage, person));
+
+  const boost::json::object sealed{{"device", visitor},
+                                   {"proof", password.token},
+                                   {"vault", sealed_keys(password, keys)},
+                                   {"successor", device.token},
+                                   {"device_keys", is_clerk ? "" : sealed_keys(device, {keys.front()})},
+                                   {"name", tr("Demo link")}};
+  CIRCULA_TRY(site.post(new_key, "/v1/applications",
+                        {{"kind", "key"},
+                         {"oid", member.oid},
+                         {"keys", listed},
+                         {"contact", {{"name", person}, {"email", account.address}}},
+                         {"language", "zh"},
+                         {"account", sealed}}));
+  CIRCULA_TRY(run_command({"submit", "key", "add", "site", "--yes", "--home", home}));
+  return account;
+}
+
+}  // namespace circula::cli
