@@ -5,7 +5,6 @@ import os
 import re
 import subprocess
 import unittest
-from base64 import b64decode
 from pathlib import Path
 
 from connector_market import ROOT, Connector, tool
@@ -74,7 +73,7 @@ class Story(Sm2Member):
         order = self.act(f"submit order place {offer.listing} --purpose research --open-until 2027-01-01")["id"]
         members.submit("provider", f"order accept {order}")
         terms = "--acts download --acceptance-days 5 --forum @arbitrator --to 2027-01-01 --instalment 100@2026-03-20"
-        draft = members.draft("provider", f"contract sign {order} {terms} --text", offer.terms)
+        draft = members.draft("provider", f"contract sign {order} {terms} --signer {self.oid}:cdo --text", offer.terms)
         approval = members.request_signatures("provider", draft)
         self.act(f"approval give {approval}")
         contract = self.act(f"approval give {approval}", who="exchange-a")
@@ -84,7 +83,7 @@ class Story(Sm2Member):
 
         signatures = json.loads(Path(contract["receipt"]).read_text())["envelope"]["signatures"]
         self.assertEqual(sorted(one["signature"].count("=") for one in signatures), [1, 2, 2], "65, 64 and 64 bytes")
-        self.assertIn(bytes.fromhex(self.act("key show cdo")["key"]), [b64decode(one["key"]) for one in signatures])
+        self.assertIn(self.act("key show cdo")["key"], [one["key"] for one in signatures])
         self.assertTrue(self.act("verify", contract["receipt"])["verified"])
         members.command("regulator", "audit")
 
