@@ -9,15 +9,22 @@ import { acceptOnly, defaultFills, openTask, review } from "../tasks.ts";
 
 import { browser, complaints, demo, output } from "./fixture.ts";
 
-async function followPrintedLink(member: string): Promise<{ page: Page; keys: string[] }> {
-  const [, key, link = ""] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
+/** A role has a password for the site, or else a key file for the signing app. */
+async function followPrintedLink(member: string): Promise<{ page: Page; unlock(): Promise<void> }> {
+  const [role] = member.split("-");
+  const printed = new RegExp(`^${role}: .*(?:sign with (\\S+)|password (.+))\\)\\s+(\\S+)`, "im");
+  const [, key = "", password, link = ""] = printed.exec(output) ?? [];
   expect(link).toMatch(/^http:/);
   const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
   const market = { directory: demo.directory, run };
   const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), {
-    link: new URL(link).hash,
+    link: password ? link : new URL(link).hash,
   });
-  return { page, keys: [join(demo.directory, "homes", member, "keys", `${key}.pem`)] };
+  const unlock = () =>
+    password
+      ? page.getByLabel("Password", { exact: true }).fill(password)
+      : submitKeys(page, [join(demo.directory, "homes", key)]);
+  return { page, unlock };
 }
 
 export default function tests(): void {
@@ -38,13 +45,13 @@ export default function tests(): void {
       },
     ],
   ])(
-    "%s completes a task with the printed link and key: %s",
+    "%s completes a task with the printed link and credential: %s",
     async (member, action, fill = defaultFills[action]) => {
-      const { page, keys } = await followPrintedLink(member);
+      const { page, unlock } = await followPrintedLink(member);
       await openTask(page, action);
       await fill?.(page);
       await review(page);
-      await submitKeys(page, keys);
+      await unlock();
       await confirm(page);
       await page.locator("[data-result=accepted]").waitFor();
     },
@@ -53,9 +60,9 @@ export default function tests(): void {
   test.each(["assessor", "broker", "buyer", "regulator"])(
     "%s signs the draft in its inbox",
     async (member) => {
-      const { page, keys } = await followPrintedLink(member);
+      const { page, unlock } = await followPrintedLink(member);
       await openFromInbox(page);
-      await submitKeys(page, keys);
+      await unlock();
       await confirm(page);
       // A buyer's hold then awaits its finance key.
       await page.locator(member === "buyer" ? "[data-result]" : "[data-result=accepted]").waitFor();
