@@ -98,7 +98,10 @@ Result<void> check_queue(const Site& site, Sql& sql, const ApplicationForm& form
         "= ?2)",
         id, of);
   };
-  if (pending(reviewer) >= (reviewer == site.oid ? 1000 : 50) || pending(std::nullopt) >= 5000)
+  // Strangers must not block the reset of a password. An approved account has at most one such application.
+  const bool replaces_account = !array_at(form.details, "revokes").empty();
+  if (!replaces_account &&
+      (pending(reviewer) >= (reviewer == site.oid ? 1000 : 50) || pending(std::nullopt) >= 5000))
     return exceeded("too many applications await review; contact the reviewer", kHourMs);
   // Members keep some space for their documents, whatever applicants send.
   return check_space(site, site.config.reserve_bytes + form.licence.size());

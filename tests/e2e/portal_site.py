@@ -208,6 +208,15 @@ class Applications(SiteTest):
         self.assert_wrong(old.confirm().prove("vault"), "proof")
         self.assert_signs_in(new)
 
+    def test_strangers_cannot_block_a_reset_by_filling_the_queue(self) -> None:
+        owner, stranger, oid = self.customer(), Browser(self.site), self.seller.oid("buyer")
+        contact, outcomes = {"name": "Stranger", "email": stranger.mail}, []
+        for _ in range(51):
+            stranger.keys = {"cdo": Key()}
+            outcomes.append(stranger.send_form(kind="key", oid=oid, language="en", contact=contact).status)
+        self.assertEqual(outcomes, [201] * 50 + [429])
+        accepted(owner.another("another password").confirm().apply("key", oid))
+
     def test_replacing_the_system_key(self) -> None:
         phone, oid = self.customer(registered="system cdo"), self.seller.oid("buyer")
         laptop, kept = phone.another().sign_in(), {usage: phone.keys[usage] for usage in ("cdo", "finance")}
