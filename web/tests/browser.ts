@@ -182,17 +182,19 @@ async function servePages(folder: string): Promise<ServedPages> {
   };
 }
 
+export const offlineOptions = [
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+  "--disable-quic",
+  "--no-proxy-server",
+];
+
 export async function startBrowser(): Promise<Browser> {
   if (!chromiumPath) throw new Error("No chromium on PATH. Install it with: scripts/setup test-all");
   const browser = await chromium.launch({
     executablePath: chromiumPath,
-    args: [
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-      "--disable-quic",
-      "--no-proxy-server",
-    ],
+    args: offlineOptions,
   });
   failWhenIdle(browser, waitMs);
   return browser;

@@ -6,7 +6,7 @@
 
 import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Browser, Page, Request } from "playwright-core";
+import type { Browser, BrowserContext, Page, Request } from "playwright-core";
 import { expect, vi } from "vitest";
 
 const { CIRCULA_IDLE_MS: idleSetting } = process.env;
@@ -20,14 +20,15 @@ class IdleError extends Error {}
 const pages = new Map<Page, Set<Request>>();
 
 /** Applies the idle limit to Playwright's waits, `expect.poll` and `vi.waitFor`. The last two default to `timeoutMs`. */
-export function failWhenIdle(browser: Browser, timeoutMs: number): void {
-  browser.on("context", (context) =>
+export function failWhenIdle(browser: Browser | BrowserContext, timeoutMs: number): void {
+  const watch = (context: BrowserContext) =>
     context.on("page", (page) => {
       trackRequests(page);
       limitWaits(page, pageWaits);
       limitWaits(page.locator("html"), locatorWaits);
-    }),
-  );
+    });
+  if ("contexts" in browser) browser.on("context", watch);
+  else watch(browser);
   limitPolls(timeoutMs);
 }
 
