@@ -7,7 +7,7 @@ import { InputError } from "../identity/input.ts";
 import { lockKeys, type NewKey } from "../identity/keys.ts";
 import { type KeyState, keyStatus } from "../identity/registered.ts";
 import { openTokens, signInWith, unlockRegistered } from "../identity/unlock.ts";
-import { subjectFields } from "../ledger/queries.ts";
+import { subjectsWithIds } from "../ledger/queries.ts";
 import { portalFault } from "../portal/client.ts";
 import type { NewDevice, SiteSession } from "../portal/types.ts";
 import { expireSession, renewSessionByDevice, sessionToken, startSession, type Tokens } from "../session.ts";
@@ -91,14 +91,13 @@ async function deviceTokens(): Promise<Tokens | undefined> {
 /** Loads this browser's account, and signs in if that needs no password. */
 export async function resume(): Promise<void> {
   const [{ session, keys, system }, status] = await Promise.all([readDevice(), ask<Status>("/v1/status")]);
-  const states = await Promise.all(
-    session.keys.map(({ public_key }) => subjectFields<KeyState>(`key/${public_key}`)),
+  const ids = session.keys.map(({ public_key }) => public_key);
+  const registered = await subjectsWithIds<KeyState>("key", ids);
+  const valid = registered.filter(
+    ({ fields }) => fields.oid === session.oid && keyStatus(fields, Number(status.ledger_time_ms)) === "active",
   );
-  const active = session.keys.filter(
-    (_, at) =>
-      states[at]?.oid === session.oid && keyStatus(states[at], Number(status.ledger_time_ms)) === "active",
-  );
-  const isReady = states.every(Boolean) && !keys.some(({ usage }) => usage === "officer");
+  const active = session.keys.filter(({ public_key }) => valid.some(({ id }) => id === public_key));
+  const isReady = registered.length === ids.length && !keys.some(({ usage }) => usage === "officer");
   const signsIn = isReady && system && active.some(({ usage }) => usage === "system");
   renewSessionByDevice(signsIn ? deviceTokens : undefined);
   if (signsIn && !sessionToken()) startSession(await openTokens(system, status));

@@ -11,6 +11,7 @@ import { isSigningApp, isSite } from "../../connection.ts";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
 import { startAddress } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
+import { usePortal } from "../../portal/client.ts";
 import { Invitation } from "../../portal/Operator.tsx";
 import { sessionToken } from "../../session.ts";
 import { KeyRequests } from "../join/KeyRequests.tsx";
@@ -85,6 +86,7 @@ function WithKey() {
 
 function WithApp({ next }: { next: string | undefined }) {
   const say = words();
+  const portal = usePortal();
   const side = (
     <Section title={say.why}>
       <p>{say.whyApp}</p>
@@ -92,7 +94,7 @@ function WithApp({ next }: { next: string | undefined }) {
   );
   return (
     <Columns side={side}>
-      <Section title={say.useApp}>
+      <Section title={portal?.site ? undefined : say.useApp}>
         <AppSteps next={next} />
         <KeyRequests />
       </Section>
