@@ -1,0 +1,63 @@
+// The deployment of tests/site. If CIRCULA_SITE names the directory of a running one, the tests use that.
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { beforeAll, expect, inject, vi } from "vitest";
+import { slowMachineMs } from "../../browser.ts";
+
+interface Site
+  extends Record<"directory" | "url" | "node" | "connector" | "trust" | "product" | "data", string> {
+  oids: Record<"exchange" | "bank" | "seller", string>;
+}
+
+const script = join(import.meta.dirname, "../../../../tests/site/run");
+const { CIRCULA_SITE: running } = process.env;
+
+export const site = {} as Site;
+
+/** Runs an action of tests/site/actions.py. */
+export async function act<Result = string>(...words: string[]): Promise<Result> {
+  const { stdout } = await promisify(execFile)(script, [site.directory, ...words]).catch((fault) =>
+    expect.fail(fault.message + fault.stdout),
+  );
+  return JSON.parse(stdout);
+}
+
+/** Returns the function that removes it. */
+async function deploy(): Promise<() => Promise<void>> {
+  const env = { ...process.env, CIRCULA_PAGES: inject("pages") };
+  const child = spawn(script, [site.directory], { env, stdio: ["ignore", "pipe", "inherit"] });
+  const ended = once(child, "exit");
+  await Promise.race([once(child.stdout, "data"), ended]);
+  if (child.exitCode !== null) throw new Error(`The deployment failed. See ${site.directory}/log.`);
+  return async () => {
+    child.kill();
+    await ended;
+    rmSync(site.directory, { recursive: true });
+  };
+}
+
+export function useDeployment(): void {
+  beforeAll(async () => {
+    site.directory = running ?? mkdtempSync(join(tmpdir(), "circula-site-"));
+    const remove = running ? undefined : await deploy();
+    Object.assign(site, await act<Site>("describe"));
+    return remove;
+  }, slowMachineMs);
+}
+
+export const mailsTo = (address: string) => act<string[]>("mails", address);
+
+/** Waits for a match in the mails after the first `skipped`, and returns the newest. */
+export function mailed(address: string, pattern: RegExp, skipped = 0): Promise<string> {
+  const find = async () => {
+    const mails = (await mailsTo(address)).slice(skipped);
+    return (
+      mails.map((text) => pattern.exec(text)?.[0]).findLast(Boolean) ?? expect.fail(`${pattern}: ${mails}`)
+    );
+  };
+  return vi.waitFor(find, { interval: 500 });
+}

@@ -1,0 +1,73 @@
+// Customers' phones: each is a Chromium process with a profile on disk.
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { type BrowserContext, chromium, type Page } from "playwright-core";
+import { afterAll, afterEach, expect, inject } from "vitest";
+import { barriers, chromiumPath, offlineOptions, slowMachineMs, waitMs } from "../../browser.ts";
+import { failWhenIdle } from "../../idle.ts";
+import { site } from "./deployment.ts";
+import { takeLeaks, watchSecrets } from "./secrets.ts";
+
+const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
+const width = 390;
+const open = new Map<string, BrowserContext>();
+const errors: string[] = [];
+
+/** Starts or restarts the browser with this profile. Ignoring all certificate errors would disable its cache. */
+export async function startDevice(profile: string, options: { locale?: string; userAgent?: string } = {}) {
+  await open.get(profile)?.close();
+  const context = await chromium.launchPersistentContext(join(site.directory, "profiles", profile), {
+    executablePath: chromiumPath ?? "",
+    args: [...offlineOptions, site.trust],
+    viewport: { width, height: 844 },
+    locale: "zh-CN",
+    ...options,
+  });
+  open.set(profile, context);
+  failWhenIdle(context, waitMs);
+  context.setDefaultTimeout(waitMs);
+  context.on("weberror", (fault) => errors.push(`${profile}: ${fault.error().stack}`));
+  await watchSecrets(context);
+  return context.newPage();
+}
+
+/** Opens the signing app's sign-in page. */
+export async function startApp(profile: string): Promise<Page> {
+  const page = await startDevice(profile);
+  const policy = readFileSync(join(site.directory, "policy.txt"), "utf8");
+  await page.addInitScript(
+    (connection) => localStorage.setItem("circula-connection", connection),
+    JSON.stringify({ url: site.node, policy, portals: [site.url] }),
+  );
+  await page.goto(`${inject("app")}#/sign-in`);
+  return page;
+}
+
+/** Fails a test on an uncaught error or a faulty screen, and its group on a leaked secret. */
+export function useDevices(): void {
+  afterEach(async ({ task }) => {
+    if (task.result?.state === "fail")
+      for (const page of [...open.values()].flatMap((context) => context.pages()))
+        process.stderr.write(`${page.url()}\n${await page.locator("main").allInnerTexts()}\n`);
+    expect(errors.splice(0)).toEqual([]);
+  });
+  afterAll(async () => {
+    for (const context of open.values()) await context.close();
+    const leaks = takeLeaks();
+    rmSync(join(site.directory, "profiles"), { recursive: true, force: true });
+    expect(leaks).toEqual([]);
+  }, slowMachineMs);
+}
+
+const inspected = new Set<string>();
+
+/** Checks a screen's accessibility and width, once in each language. */
+export async function inspect(page: Page, screen: string): Promise<void> {
+  const name = `site-${screen}.${await page.locator("html").getAttribute("lang")}`;
+  if (inspected.has(name)) return;
+  inspected.add(name);
+  if (screenshots) await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage: true });
+  for (const barrier of await barriers(page)) errors.push(`${name}: ${barrier}`);
+  if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width)
+    errors.push(`${name} is too wide`);
+}
