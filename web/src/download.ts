@@ -1,8 +1,16 @@
 // Files that the browser makes out of what the page has.
 
 import { isOrganisationCode } from "circula";
-import { words } from "./components/words.ts";
-import { isEmbedded } from "./site/browser.ts";
+import { isEmbedded } from "./browser.ts";
+import { inBothLanguages } from "./language.ts";
+
+const words = inBothLanguages(
+  {
+    openInBrowser:
+      "This app may not save the file. Select “Open in browser” in its menu, and download again.",
+  },
+  { openInBrowser: "当前应用可能无法保存文件。请在右上角菜单中选择“在浏览器打开”，再重新下载。" },
+);
 
 /** RFC 4180 in UTF-8, with a byte-order mark, without which some spreadsheets take the text for another encoding. */
 export function csvText(rows: readonly (readonly string[])[]): string {

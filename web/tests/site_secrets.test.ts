@@ -1,10 +1,16 @@
 // Stored vaults and written recovery codes must keep working, so their formats are checked against node:crypto.
 import { createDecipheriv, hash, hkdfSync, scryptSync } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import { passwordFault } from "../src/identity/site/new_password.ts";
+import { newRecoveryCode, recoverySeed } from "../src/identity/site/recovery_code.ts";
+import {
+  deviceCredential,
+  newSecret,
+  passwordCredential,
+  seal,
+  unseal,
+} from "../src/identity/site/sealing.ts";
 import { type Application, confirmationCode } from "../src/pages/join/application.ts";
-import { passwordFault } from "../src/site/new_password.ts";
-import { newRecoveryCode, recoverySeed } from "../src/site/recovery_code.ts";
-import { deviceCredential, newSecret, passwordCredential, seal, unseal } from "../src/site/sealing.ts";
 
 const hex = (bytes: Uint8Array = new Uint8Array()) => Buffer.from(bytes).toString("hex");
 const hkdf = (secret: string, info: string, bytes: number) =>

@@ -28,8 +28,6 @@ export const words = inBothLanguages(
     noPortalRemedy: "Documents, messages and notices need it. The ledger is not affected. Try again later.",
     portalSession: "The portal did not accept your sign-in",
     portalSessionRemedy: "Check this computer's date and time, then sign out and sign in again.",
-    openInBrowser:
-      "This app may not save the file. Select “Open in browser” in its menu, and download again.",
     noAnswer: "Cannot reach the node",
     noAnswerRemedy: "Check your connection, or use another node.",
     notTheNode: (_status: number, title: string) => `A proxy returned an error: ${title}`,
@@ -76,7 +74,6 @@ export const words = inBothLanguages(
     noPortalRemedy: "文件、消息和通知暂不可用，账本不受影响。请稍后重试。",
     portalSession: "门户未接受本次登录",
     portalSessionRemedy: "请检查本机的日期和时间，然后退出并重新登录。",
-    openInBrowser: "当前应用可能无法保存文件。请在右上角菜单中选择“在浏览器打开”，再重新下载。",
     noAnswer: "无法连接节点",
     noAnswerRemedy: "请检查网络连接，或改用其他节点。",
     notTheNode: (status) => `代理服务器返回错误：HTTP ${status}`,

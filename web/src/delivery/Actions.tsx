@@ -10,10 +10,10 @@ import {
 import { Download, KeyRound, Link } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { isEmbedded } from "../browser.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
-import { isEmbedded } from "../site/browser.ts";
 import { curlExample } from "./curl.ts";
 import { copy, LinkCreated, NewKey, type NewKeyFacts, Started, startDownload } from "./results.tsx";
 import { accessRows } from "./rows.tsx";

@@ -11,8 +11,8 @@ import { Problem } from "../components/Problem.tsx";
 import { isSite, pinnedChainId } from "../connection.ts";
 import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { unlockedKeys } from "../identity/keys.ts";
+import { account } from "../identity/site/device.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
-import { account } from "../site/device.ts";
 import { Denied } from "./Denied.tsx";
 import { words } from "./words.ts";
 
@@ -42,7 +42,7 @@ export function useConnector(url: string, subject: string) {
     try {
       const key =
         signer?.seedFor(chainId) ??
-        (await (await imported(import("../site/account.ts"))).readDevice()).system;
+        (await (await imported(import("../identity/site/account.ts"))).readDevice()).system;
       setNotice(key && (await action({ url, subject, chainId, signal, key }, signer?.fileName ?? "")));
     } catch (fault) {
       if (fault instanceof ApiProblem) {

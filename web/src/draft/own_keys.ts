@@ -1,7 +1,7 @@
 import { pageError } from "../components/errors/explain.ts";
 import { type UnlockedKey, unlockedKeys, useUnlockedKeys } from "../identity/keys.ts";
-import { useAccount } from "../site/device.ts";
-import { words } from "../site/words.ts";
+import { useAccount } from "../identity/site/device.ts";
+import { words } from "../identity/site/words.ts";
 
 export type OwnKey = Pick<UnlockedKey, "key" | "oid" | "usage" | "fileName" | "seedFor">;
 

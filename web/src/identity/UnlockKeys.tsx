@@ -7,13 +7,13 @@ import { imported } from "../components/lazy.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { isSite, nodeUrl } from "../connection.ts";
-import { account } from "../site/device.ts";
-import { PasswordForm } from "../site/PasswordForm.tsx";
-import { RecoveryForm } from "../site/RecoveryForm.tsx";
-import { words as siteWords } from "../site/words.ts";
 import { InputError } from "./input.ts";
 import type { KeyFile } from "./key_files.ts";
 import { idleMinutes, type NewKey } from "./keys.ts";
+import { account } from "./site/device.ts";
+import { PasswordForm } from "./site/PasswordForm.tsx";
+import { RecoveryForm } from "./site/RecoveryForm.tsx";
+import { words as siteWords } from "./site/words.ts";
 import { useAttempt } from "./use_attempt.ts";
 import { words } from "./words.ts";
 

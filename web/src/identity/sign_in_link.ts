@@ -1,8 +1,8 @@
 import { readAddress, to } from "../address.ts";
 import { isSite } from "../connection.ts";
 import { forgetSession, startSession } from "../session.ts";
-import { deviceItem } from "../site/device.ts";
 import { lockKeys } from "./keys.ts";
+import { deviceItem } from "./site/device.ts";
 
 /** Takes the tokens from "#/sign-in/TOKEN?portals=JWT,JWT" before any page loads, so that navigation cannot lose them. */
 export function acceptSignInLinks(): void {

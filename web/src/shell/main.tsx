@@ -1,10 +1,10 @@
 import { render } from "preact";
+import { supportOlderBrowsers } from "../browser.ts";
 import { isSite } from "../connection.ts";
 import { acceptSignInLinks } from "../identity/sign_in_link.ts";
+import { Resumed } from "../identity/site/Resumed.tsx";
 import { prepareProofs } from "../proof/check.ts";
 import { followOtherTabs } from "../session.ts";
-import { supportOlderBrowsers } from "../site/browser.ts";
-import { Resumed } from "../site/Resumed.tsx";
 import { App } from "./App.tsx";
 import "../style.css";
 

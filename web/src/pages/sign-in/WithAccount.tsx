@@ -5,11 +5,11 @@ import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
 import { signOut } from "../../identity/sign_out.ts";
-import { signInWithVault, type Visitor } from "../../site/account.ts";
-import { ConfirmMail } from "../../site/ConfirmMail.tsx";
-import { useAccount } from "../../site/device.ts";
-import { PasswordForm } from "../../site/PasswordForm.tsx";
-import { words } from "../../site/words.ts";
+import { signInWithVault, type Visitor } from "../../identity/site/account.ts";
+import { ConfirmMail } from "../../identity/site/ConfirmMail.tsx";
+import { useAccount } from "../../identity/site/device.ts";
+import { PasswordForm } from "../../identity/site/PasswordForm.tsx";
+import { words } from "../../identity/site/words.ts";
 
 /** The site's sign-in. */
 export default function WithAccount({ next }: { next: string | undefined }) {

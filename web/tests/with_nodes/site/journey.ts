@@ -1,7 +1,7 @@
 // A company joins, buys and downloads on a phone. Its browser restarts before each mailed link.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { recoverySeed } from "../../../src/site/recovery_code.ts";
+import { recoverySeed } from "../../../src/identity/site/recovery_code.ts";
 import { measureEffort } from "../effort.ts";
 import { downloadData } from "../newcomer.ts";
 import { review } from "../tasks.ts";

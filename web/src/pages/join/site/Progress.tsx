@@ -11,9 +11,6 @@ import { UserText } from "../../../components/UserText.tsx";
 import { InputError } from "../../../identity/input.ts";
 import type { NewKey } from "../../../identity/keys.ts";
 import { signOut } from "../../../identity/sign_out.ts";
-import { unlockRegistered } from "../../../identity/unlock.ts";
-import { useLoaded } from "../../../loaded.ts";
-import type { Portal } from "../../../portal/client.ts";
 import {
   accountKey,
   askSite,
@@ -21,11 +18,14 @@ import {
   resume,
   signInWithVault,
   type Vault,
-} from "../../../site/account.ts";
-import type { Account } from "../../../site/device.ts";
-import { PasswordForm } from "../../../site/PasswordForm.tsx";
-import { RecoveryForm } from "../../../site/RecoveryForm.tsx";
-import { words } from "../../../site/words.ts";
+} from "../../../identity/site/account.ts";
+import type { Account } from "../../../identity/site/device.ts";
+import { PasswordForm } from "../../../identity/site/PasswordForm.tsx";
+import { RecoveryForm } from "../../../identity/site/RecoveryForm.tsx";
+import { words } from "../../../identity/site/words.ts";
+import { unlockRegistered } from "../../../identity/unlock.ts";
+import { useLoaded } from "../../../loaded.ts";
+import type { Portal } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
 import { type Found, findApplication, Status } from "../Applicant.tsx";
 import ApplicationForm from "../ApplicationForm.tsx";

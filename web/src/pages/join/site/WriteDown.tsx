@@ -5,9 +5,9 @@ import { Button } from "../../../components/Button.tsx";
 import { Field, TextInput } from "../../../components/Field.tsx";
 import { Form } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
-import { codeInput } from "../../../site/RecoveryForm.tsx";
-import { tidyCode } from "../../../site/recovery_code.ts";
-import { words } from "../../../site/words.ts";
+import { codeInput } from "../../../identity/site/RecoveryForm.tsx";
+import { tidyCode } from "../../../identity/site/recovery_code.ts";
+import { words } from "../../../identity/site/words.ts";
 import { words as joinWords } from "../words.ts";
 
 interface Props {

@@ -4,9 +4,9 @@ import { Field, TextInput } from "../../../components/Field.tsx";
 import { Disclosure } from "../../../components/Layout.tsx";
 import { downloadText } from "../../../download.ts";
 import type { NewKey } from "../../../identity/keys.ts";
-import { secretInput } from "../../../site/PasswordForm.tsx";
-import { RecoveryForm } from "../../../site/RecoveryForm.tsx";
-import { words } from "../../../site/words.ts";
+import { secretInput } from "../../../identity/site/PasswordForm.tsx";
+import { RecoveryForm } from "../../../identity/site/RecoveryForm.tsx";
+import { words } from "../../../identity/site/words.ts";
 import { minPassphrase } from "../../join/entries.ts";
 
 /** Lets a site's customer move to the signing app or the command line. */

@@ -13,13 +13,13 @@ import { Tabs } from "../../../components/Tabs.tsx";
 import { isSite } from "../../../connection.ts";
 import { bytesOf } from "../../../draft/context.ts";
 import { unlockedKeys } from "../../../identity/keys.ts";
+import { PasswordForm } from "../../../identity/site/PasswordForm.tsx";
 import { useAttempt } from "../../../identity/use_attempt.ts";
 import { type Language, language } from "../../../language.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, isPortalDown, type Portal, portalFor, portals } from "../../../portal/client.ts";
 import { OperatorName } from "../../../portal/Operator.tsx";
 import type { Preferences } from "../../../portal/types.ts";
-import { PasswordForm } from "../../../site/PasswordForm.tsx";
 import { AddChannel, addressError, type NewChannel, NewChannelFields, SavedChannel } from "./Channels.tsx";
 import { words } from "./words.ts";
 

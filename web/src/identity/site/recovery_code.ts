@@ -5,7 +5,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { base32crockford } from "@scure/base";
 import type { SignatureScheme } from "circula";
-import { orUndefined } from "../or_undefined.ts";
+import { orUndefined } from "../../or_undefined.ts";
 
 const secretBytes = 16;
 const sm2Mark = 1;

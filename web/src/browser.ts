@@ -1,6 +1,6 @@
 // Differences between customers' browsers.
 
-import { orUndefined } from "../or_undefined.ts";
+import { orUndefined } from "./or_undefined.ts";
 
 const firstIn = (names: Readonly<Record<string, RegExp>>) =>
   Object.entries(names).find(([, pattern]) => pattern.test(navigator.userAgent))?.[0];

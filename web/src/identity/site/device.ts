@@ -1,7 +1,7 @@
 // What this browser knows of its site account. It stores only a secret, which is useless once the portal forgets it.
 
-import { changeNotifier } from "../changes.ts";
-import type { SiteSession } from "../portal/types.ts";
+import { changeNotifier } from "../../changes.ts";
+import type { SiteSession } from "../../portal/types.ts";
 
 export interface Account extends Omit<SiteSession, "device_keys"> {
   /** Those of its keys that the ledger accepts now. */

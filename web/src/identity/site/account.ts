@@ -1,17 +1,23 @@
 // Signs in to a site account, and opens its keys. It loads on demand, because it needs the signature libraries.
 
 import { publicKey, request, toHex } from "circula";
-import { ApiProblem, answerTimeoutMs, ask, hasCode } from "../api.ts";
-import type { Status } from "../api_types.ts";
-import { InputError } from "../identity/input.ts";
-import { lockKeys, type NewKey } from "../identity/keys.ts";
-import { type KeyState, keyStatus } from "../identity/registered.ts";
-import { openTokens, signInWith, unlockRegistered } from "../identity/unlock.ts";
-import { subjectsWithIds } from "../ledger/queries.ts";
-import { portalFault } from "../portal/client.ts";
-import type { NewDevice, SiteSession } from "../portal/types.ts";
-import { expireSession, renewSessionByDevice, sessionToken, startSession, type Tokens } from "../session.ts";
-import { deviceName } from "./browser.ts";
+import { ApiProblem, answerTimeoutMs, ask, hasCode } from "../../api.ts";
+import type { Status } from "../../api_types.ts";
+import { deviceName } from "../../browser.ts";
+import { subjectsWithIds } from "../../ledger/queries.ts";
+import { portalFault } from "../../portal/client.ts";
+import type { NewDevice, SiteSession } from "../../portal/types.ts";
+import {
+  expireSession,
+  renewSessionByDevice,
+  sessionToken,
+  startSession,
+  type Tokens,
+} from "../../session.ts";
+import { InputError } from "../input.ts";
+import { lockKeys, type NewKey } from "../keys.ts";
+import { type KeyState, keyStatus } from "../registered.ts";
+import { openTokens, signInWith, unlockRegistered } from "../unlock.ts";
 import { account, deviceItem, deviceSecret, setAccount } from "./device.ts";
 import { recoverySeed } from "./recovery_code.ts";
 import {
@@ -94,7 +100,8 @@ export async function resume(): Promise<void> {
   const ids = session.keys.map(({ public_key }) => public_key);
   const registered = await subjectsWithIds<KeyState>("key", ids);
   const valid = registered.filter(
-    ({ fields }) => fields.oid === session.oid && keyStatus(fields, Number(status.ledger_time_ms)) === "active",
+    ({ fields }) =>
+      fields.oid === session.oid && keyStatus(fields, Number(status.ledger_time_ms)) === "active",
   );
   const active = session.keys.filter(({ public_key }) => valid.some(({ id }) => id === public_key));
   const isReady = registered.length === ids.length && !keys.some(({ usage }) => usage === "officer");

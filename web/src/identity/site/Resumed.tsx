@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { readAddress, to } from "../address.ts";
-import { Answer } from "../components/Answer.tsx";
-import { imported } from "../components/lazy.tsx";
-import { useLoaded } from "../loaded.ts";
+import { readAddress, to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { imported } from "../../components/lazy.tsx";
+import { useLoaded } from "../../loaded.ts";
 import { account, deviceItem, deviceSecret } from "./device.ts";
 
 async function resumeDevice(): Promise<true> {

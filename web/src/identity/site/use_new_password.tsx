@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Field, TextInput } from "../components/Field.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
 import { minPassword, passwordFault } from "./new_password.ts";
 import { secretInput } from "./PasswordForm.tsx";
 import { words } from "./words.ts";

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { to } from "../address.ts";
-import { Field, TextInput } from "../components/Field.tsx";
-import { Form } from "../components/Form.tsx";
-import { imported } from "../components/lazy.tsx";
-import { Problem } from "../components/Problem.tsx";
-import { useAttempt } from "../identity/use_attempt.ts";
+import { to } from "../../address.ts";
+import { Field, TextInput } from "../../components/Field.tsx";
+import { Form } from "../../components/Form.tsx";
+import { imported } from "../../components/lazy.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { useAttempt } from "../use_attempt.ts";
 import type { Vault, Visitor } from "./account.ts";
 import { account } from "./device.ts";
 import { words } from "./words.ts";

@@ -1,4 +1,4 @@
-import { inBothLanguages } from "../language.ts";
+import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {
@@ -152,7 +152,8 @@ export const words = inBothLanguages(
     recovered: "新的恢复码已生效",
     recoveredFrom: (start) => `新的恢复码将于 ${start} 生效`,
     setup: "启用账号",
-    setupWhy: "请输入密码，登记您的密钥。为保护资金，出金将仅限于本机构已登记的银行账户。此策略生效前会显示在“待办”中，无需处理。",
+    setupWhy:
+      "请输入密码，登记您的密钥。为保护资金，出金将仅限于本机构已登记的银行账户。此策略生效前会显示在“待办”中，无需处理。",
     setupBank: "下一步可登记收款银行账户；如日后再登记，需输入恢复码。",
     activate: "启用",
     ready: "账号已可使用",

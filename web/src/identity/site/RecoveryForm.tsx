@@ -1,13 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { to } from "../address.ts";
-import { Field, TextInput } from "../components/Field.tsx";
-import { Form } from "../components/Form.tsx";
-import { imported } from "../components/lazy.tsx";
-import { Problem } from "../components/Problem.tsx";
-import { isSite } from "../connection.ts";
-import type { NewKey } from "../identity/keys.ts";
-import { useAttempt } from "../identity/use_attempt.ts";
+import { to } from "../../address.ts";
+import { Field, TextInput } from "../../components/Field.tsx";
+import { Form } from "../../components/Form.tsx";
+import { imported } from "../../components/lazy.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { isSite } from "../../connection.ts";
+import type { NewKey } from "../keys.ts";
+import { useAttempt } from "../use_attempt.ts";
 import { words } from "./words.ts";
 
 interface Props {
