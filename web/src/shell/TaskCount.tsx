@@ -8,7 +8,9 @@ export function TaskCount({ who }: { who: Who }) {
   const place = useRef<HTMLSpanElement>(null);
   const [isSeen, setSeen] = useState(false);
   useEffect(() => {
-    const observer = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && setSeen(true));
+    const observer = new IntersectionObserver(
+      (all) => all.some((one) => one.isIntersecting) && setSeen(true),
+    );
     if (place.current) observer.observe(place.current);
     return () => observer.disconnect();
   }, []);
