@@ -34,13 +34,11 @@ include(Web)           # circula_web: the pages, as a part of the program
 # docs/internals/architecture.md lists what each layer may use.
 add_subdirectory(crypto)
 add_subdirectory(consensus)
-block()
-  # Each group parses and instantiates much of the same code again.
-  set(circula_group_range 22 34)
-  foreach(layer ledger node client readers services cli demo)
-    add_subdirectory(${layer})
-  endforeach()
-endblock()
+# From here on, each group parses and instantiates much of the same code again.
+set(circula_group_range 22 34)
+foreach(layer ledger node client readers services cli demo)
+  add_subdirectory(${layer})
+endforeach()
 
 if(CIRCULA_PACKAGE)
   include(Package)

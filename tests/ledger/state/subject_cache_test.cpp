@@ -11,10 +11,10 @@
 namespace circula::ledger::testing {
 namespace {
 
-SubjectKey key_of(std::size_t number) { return "asset/" + std::to_string(number); }
+SubjectKey cached_key(std::size_t number) { return "asset/" + std::to_string(number); }
 
 Bytes row_of(std::size_t number, std::size_t bytes) {
-  return encode_subject_row(key_of(number), {SubjectKind::kAsset, {}, std::string(bytes, 'a'), 0});
+  return encode_subject_row(cached_key(number), {SubjectKind::kAsset, {}, std::string(bytes, 'a'), 0});
 }
 
 TEST(SubjectCache, stays_within_its_bound_and_uses_it) {
@@ -22,22 +22,22 @@ TEST(SubjectCache, stays_within_its_bound_and_uses_it) {
   constexpr std::size_t kRows = 20'000;
   SubjectCache cache(kBound);
   for (std::size_t number = 0; number < kRows; ++number) {
-    cache.put(key_of(number), row_of(number, number % 400));
+    cache.put(cached_key(number), row_of(number, number % 400));
     ASSERT_LE(cache.bytes(), kBound);
   }
   std::size_t held = 0;
   for (std::size_t number = 0; number < kRows; ++number)
-    held += cache.find(key_of(number)).value_or(ByteView()).size();
+    held += cache.find(cached_key(number)).value_or(ByteView()).size();
   EXPECT_GT(held, kBound / 2);
   EXPECT_LT(held, cache.bytes());
 }
 
 TEST(SubjectCache, counts_a_row_once_however_often_it_changes) {
   SubjectCache cache(SubjectCache::kBytesMax);
-  cache.put(key_of(1), row_of(1, 10));
+  cache.put(cached_key(1), row_of(1, 10));
   const std::size_t before = cache.bytes();
-  cache.renew(key_of(1), row_of(1, 500));
-  cache.put(key_of(1), row_of(1, 13));
+  cache.renew(cached_key(1), row_of(1, 500));
+  cache.put(cached_key(1), row_of(1, 13));
   EXPECT_EQ(cache.bytes(), before + 3);
 }
 
@@ -54,7 +54,7 @@ class CachedState : public ::testing::Test {
     ++height_;
     for (const std::size_t number : numbers) {
       fields_[number] = std::string(height_ % 50, 'a') + std::to_string(height_);
-      changes.subjects[key_of(number)] = {SubjectKind::kAsset, {}, fields_[number], height_};
+      changes.subjects[cached_key(number)] = {SubjectKind::kAsset, {}, fields_[number], height_};
     }
     ASSERT_TRUE(state_->apply(changes));
     state_->publish(changes, Position{height_, 0, 0, {}, {}});
@@ -63,7 +63,7 @@ class CachedState : public ::testing::Test {
   // Whether the disk was asked.
   bool expect_the_published(std::size_t number) {
     const std::size_t before = counted_.gets;
-    const SubjectPtr found = state_->find(key_of(number)).value();
+    const SubjectPtr found = state_->find(cached_key(number)).value();
     EXPECT_EQ(found ? found->fields : "", fields_[number]) << number << " at " << height_;
     return counted_.gets > before;
   }
@@ -100,23 +100,23 @@ TEST_F(CachedState, does_not_keep_a_row_that_contradicts_the_state_root) {
   open(0);
   change({1});
   WriteBatch forgery;
-  forgery.put(subject_row_key(crypto::sha256(key_of(1))),
-              encode_subject_row(key_of(1), {SubjectKind::kAsset, {}, "forged", 1}));
+  forgery.put(subject_row_key(crypto::sha256(cached_key(1))),
+              encode_subject_row(cached_key(1), {SubjectKind::kAsset, {}, "forged", 1}));
   ASSERT_TRUE(storage_.write(forgery));
   open(SubjectCache::kBytesMax);
   EXPECT_FALSE(state_->read_ahead());
-  EXPECT_FALSE(state_->find(key_of(1)));
+  EXPECT_FALSE(state_->find(cached_key(1)));
 }
 
 TEST_F(CachedState, does_not_keep_a_damaged_row) {
   open(SubjectCache::kBytesMax);
   change({1});
-  const Bytes key = subject_row_key(crypto::sha256(key_of(1)));
+  const Bytes key = subject_row_key(crypto::sha256(cached_key(1)));
   const Bytes good = storage_.get(key).value().value();
   WriteBatch damage;
   damage.put(key, ByteView(good).first(good.size() - 1));
   ASSERT_TRUE(storage_.write(damage));
-  EXPECT_EQ(state_->find(key_of(1)).error().code, Code::E_STORAGE_CORRUPT);
+  EXPECT_EQ(state_->find(cached_key(1)).error().code, Code::E_STORAGE_CORRUPT);
   WriteBatch repair;
   repair.put(key, good);
   ASSERT_TRUE(storage_.write(repair));

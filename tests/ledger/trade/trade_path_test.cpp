@@ -12,7 +12,7 @@ namespace circula::ledger::testing {
 namespace {
 
 constexpr int kDays = 60;
-constexpr std::int64_t kPrice = 1'000;
+constexpr std::int64_t kPathPrice = 1'000;
 
 struct Outcome {
   Digest state_root{}, log_root{};
@@ -35,9 +35,9 @@ class SixtyDays {
     terms.guarantees = {Guarantee{chain_.oid("vendor-b"), chain_.oid("provider"), 9'000}};
     const std::int64_t began_s = chain_.now_s();
     end_s_ = began_s + kDays * kDay_s;
-    sale_ = chain_.put_on_sale("provider", "roads", kPrice, terms);
+    sale_ = chain_.put_on_sale("provider", "roads", kPathPrice, terms);
     EXPECT_GE(chain_.now_s() - began_s, 10 * kDay_s) << "two notices of five working days";
-    chain_.fund("buyer", 200 * kPrice);
+    chain_.fund("buyer", 200 * kPathPrice);
     chain_.feed_guarantee_fund(500);
   }
 
@@ -60,8 +60,8 @@ class SixtyDays {
   void sign(int day) {
     if (chain_.now_s() + 25 * kDay_s > end_s_) return;  // what is signed is to end within the 60 days
     for (int i = 0; i < 4; ++i) {
-      const ShortId contract = chain_.signed_contract(sale_, "provider", "buyer", {kPrice});
-      chain_.must(chain_.hold_spec("buyer", contract, 1, kPrice));
+      const ShortId contract = chain_.signed_contract(sale_, "provider", "buyer", {kPathPrice});
+      chain_.must(chain_.hold_spec("buyer", contract, 1, kPathPrice));
       chain_.deliver("provider", contract, 1);
       open_.push_back({contract, 4 * day + i});
       ++outcome_.contracts;
@@ -95,7 +95,7 @@ class SixtyDays {
   void settle(const Deal& deal, const proto::MilestoneState& milestone) {
     const bool by_seller = deal.number % 4 == 3;
     const RecordSpec record =
-        chain_.exchange_settle_spec(by_seller ? "provider" : "exchange", deal.contract, 1, kPrice);
+        chain_.exchange_settle_spec(by_seller ? "provider" : "exchange", deal.contract, 1, kPathPrice);
     const std::string outcome = chain_.submit_name(record);
     if (by_seller && outcome == "E_POLICY") return wait(deal);
     ASSERT_EQ(outcome, "E_OK");
@@ -104,7 +104,8 @@ class SixtyDays {
     outcome_.by_seller += by_seller ? 1 : 0;
     if (deal.number % 8 != 2) return;
     const std::string event = chain_.milestone(deal.contract, 1).event();
-    chain_.must(chain_.exchange_refund_spec("provider", ShortId::from(crypto::as_bytes(event)), kPrice / 2));
+    chain_.must(
+        chain_.exchange_refund_spec("provider", ShortId::from(crypto::as_bytes(event)), kPathPrice / 2));
     ++outcome_.refunded;
   }
 

@@ -23,7 +23,7 @@ std::vector<std::string> keys(const std::vector<NamePlace>& places) {
   return found;
 }
 
-using Keys = std::vector<std::string>;
+using FoundKeys = std::vector<std::string>;
 
 TEST(FoldedText, case_width_and_punctuation_do_not_matter) {
   EXPECT_EQ(folded_text("  River–Weather (２０２３) "), "river weather 2023");
@@ -55,9 +55,9 @@ TEST(NameIndex, the_nearest_name_comes_first) {
   names.note(named("org/4", "National meteorology"));
   names.note(named("org/5", "Meteorology", true));
   names.take();
-  EXPECT_EQ(keys(names.find("meteorology", {}, 9)), (Keys{"org/2", "org/5", "org/3", "org/4", "org/1"}));
-  EXPECT_EQ(keys(names.find("river METEO", {}, 9)), (Keys{"org/1"}));
-  EXPECT_EQ(keys(names.find("river meteorite", {}, 9)), Keys{});
+  EXPECT_EQ(keys(names.find("meteorology", {}, 9)), (FoundKeys{"org/2", "org/5", "org/3", "org/4", "org/1"}));
+  EXPECT_EQ(keys(names.find("river METEO", {}, 9)), (FoundKeys{"org/1"}));
+  EXPECT_EQ(keys(names.find("river meteorite", {}, 9)), FoundKeys{});
 }
 
 TEST(NameIndex, words_of_a_title_are_found_together_with_its_owner) {
@@ -67,9 +67,9 @@ TEST(NameIndex, words_of_a_title_are_found_together_with_its_owner) {
   names.note(named("asset/3", "River weather of vendors"));
   names.note(named("org/1", "Vendor B"));
   names.take();
-  EXPECT_EQ(keys(names.find("weather vendor river", {}, 9)), (Keys{"asset/3", "asset/1"}));
-  EXPECT_EQ(keys(names.find("vendor b", {}, 9)), (Keys{"org/1"})) << "not all that it has";
-  EXPECT_EQ(keys(names.find("river vendor harbour", {}, 9)), Keys{});
+  EXPECT_EQ(keys(names.find("weather vendor river", {}, 9)), (FoundKeys{"asset/3", "asset/1"}));
+  EXPECT_EQ(keys(names.find("vendor b", {}, 9)), (FoundKeys{"org/1"})) << "not all that it has";
+  EXPECT_EQ(keys(names.find("river vendor harbour", {}, 9)), FoundKeys{});
 }
 
 TEST(NameIndex, a_new_name_takes_the_place_of_the_old_one) {
@@ -79,9 +79,9 @@ TEST(NameIndex, a_new_name_takes_the_place_of_the_old_one) {
   names.note(named("org/1", "Hill"));
   names.note(named("org/1", "River"));
   names.take();
-  EXPECT_EQ(keys(names.find("harbour", {}, 9)), Keys{});
-  EXPECT_EQ(keys(names.find("hill", {}, 9)), Keys{});
-  EXPECT_EQ(keys(names.find("river", {}, 9)), (Keys{"org/1"}));
+  EXPECT_EQ(keys(names.find("harbour", {}, 9)), FoundKeys{});
+  EXPECT_EQ(keys(names.find("hill", {}, 9)), FoundKeys{});
+  EXPECT_EQ(keys(names.find("river", {}, 9)), (FoundKeys{"org/1"}));
 }
 
 // Thousands of names, added and changed in a random order, against a look at each.

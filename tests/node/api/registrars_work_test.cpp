@@ -5,7 +5,6 @@
 namespace circula::node {
 namespace {
 
-namespace proto = ledger::proto;
 using namespace ledger::testing;
 using ledger::ShortId;
 using Keys = std::set<std::string>;
@@ -14,12 +13,12 @@ using Keys = std::set<std::string>;
 class RegistrarsWork : public testing::ApiServer {
  protected:
   RegistrarsWork()
-      : ApiServer({.clock = proto::CLOCK_SCRIPTED,
+      : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED,
                    .rules = ledger::testing::TestChain::rules_from(2),
                    .scopes = {{"provider", {"3502", ""}}, {"regulator", {"35", ""}}}}) {}
 
   ShortId applied(const std::string& by, const std::string& title, const std::string& region) {
-    proto::AssetRegister body = asset_body(title);
+    ledger::proto::AssetRegister body = asset_body(title);
     body.mutable_description()->set_region(region);
     return registered(chain, by, body);
   }
@@ -30,16 +29,16 @@ class RegistrarsWork : public testing::ApiServer {
   }
   std::string surrender_asked(const std::string& by, const ShortId& asset) {
     constexpr std::uint16_t kAssetUpdate = 7;
-    proto::TitleUpdate body;
+    ledger::proto::TitleUpdate body;
     body.mutable_deregister()->set_subject(id_text(asset));
     body.mutable_deregister()->set_reason("nobody uses it");
     return ledger::title_request_key(chain.made_by(spec(by + ".cdo", kAssetUpdate, body)));
   }
   std::string objected(const std::string& by, const ShortId& asset) {
     constexpr std::uint16_t kObjection = 9;
-    proto::Objection body;
+    ledger::proto::Objection body;
     body.mutable_open()->set_subject(id_text(asset));
-    body.mutable_open()->set_ground(proto::OBJECTION_GROUND_OWNERSHIP);
+    body.mutable_open()->set_ground(ledger::proto::OBJECTION_GROUND_OWNERSHIP);
     body.mutable_open()->set_note("it is ours");
     return ledger::objection_key(chain.made_by(spec(by, kObjection, body)));
   }
