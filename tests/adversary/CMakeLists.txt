@@ -1,1 +1,1 @@
-circula_test(adversary_test LABEL quick TIMEOUT 3600 LINK circula_ledger_fixtures circula_search)
+circula_test(adversary_test LABEL searches TIMEOUT 3600 LINK circula_ledger_fixtures circula_search)

@@ -28,13 +28,13 @@ foreach(rules RANGE 2 ${newest_rules})
 endforeach()
 
 # Many ledger tests take less time than starting their process. `ctest -C Sharded` also offers them in groups that
-# share a process, which scripts/test runs instead. scripts/soak runs what the filters leave out.
+# share a process, which scripts/test runs instead. The part `searches` or scripts/soak runs what the filters omit.
 set(shards 32)
 math(EXPR last_shard "${shards} - 1")
 set(searches "*.all_sequences_*:*.each_broken_rule_*")
 foreach(rules RANGE 1 ${newest_rules})
   set(label ${newest_label})
-  set(filter "*")
+  set(filter "-${searches}")
   if(rules LESS newest_rules)
     # The corpora pin earlier rules, and the Safeguards tests choose their own.
     set(filter "-${searches}:Safeguards/*")
@@ -50,3 +50,6 @@ foreach(rules RANGE 1 ${newest_rules})
       ENVIRONMENT "CIRCULA_RULES=${rules};GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=${shard}")
   endforeach()
 endforeach()
+circula_part(searches ledger_test)
+add_test(NAME ledger_shard.searches CONFIGURATIONS Sharded COMMAND ledger_test --gtest_filter=${searches} --gtest_color=no)
+set_tests_properties(ledger_shard.searches PROPERTIES TIMEOUT 1800 LABELS searches ENVIRONMENT CIRCULA_RULES=${newest_rules})
