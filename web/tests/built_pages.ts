@@ -23,9 +23,13 @@ export default async function buildPages({ provide }: TestProject): Promise<() =
   const folder = await mkdtemp(join(tmpdir(), "circula-pages-"));
   const root = join(import.meta.dirname, "..");
   const pages = join(folder, "pages");
+  // Under Vitest's "test", Vite would make a development build.
+  const { NODE_ENV } = process.env;
+  Object.assign(process.env, { NODE_ENV: "production" });
   await build({ root, plugins: [designPage], logLevel: "error", build: { outDir: pages } });
   for (const config of ["app.config.ts", "verifier.config.ts"])
     await build({ configFile: join(root, config), logLevel: "error", build: { outDir: folder } });
+  Object.assign(process.env, { NODE_ENV });
   provide("pages", pages);
   provide("app", pathToFileURL(join(folder, "circula.html")).href);
   provide("verifier", pathToFileURL(join(folder, "verify.html")).href);

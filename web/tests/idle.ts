@@ -59,8 +59,8 @@ function yieldToWork(): Promise<void> {
 /** Resolves once the page and its workers have stopped computing. */
 async function contentOf(page: Page): Promise<string> {
   await Promise.all([page.evaluate(yieldToWork), ...page.workers().map((one) => one.evaluate(yieldToWork))]);
-  // The signing app's head has megabytes of script, and hashing it every second would slow the whole test.
-  const html = await page.evaluate(() => document.body.outerHTML);
+  // The signing app's body has megabytes of script, and hashing it every second would slow the whole test.
+  const html = await page.evaluate(() => (document.getElementById("pages") ?? document.body).outerHTML);
   return hash(
     "sha256",
     html.replace(/\w+/g, (word) => (/\d/.test(word) ? "0" : word)),
