@@ -59,6 +59,11 @@ TEST_F(ReportedContract, with_a_malformed_amount_is_an_error) {
   }
 }
 
+TEST_F(ReportedContract, with_a_withheld_amount_serves_a_caller_that_uses_none) {
+  fields()["total_minor"] = "[withheld]";
+  EXPECT_EQ(decode_subject<ContractState>(view_, Amounts::kUnused).value().seller(), contract_.seller());
+}
+
 TEST_F(ReportedContract, without_an_amount_is_an_error) {
   ASSERT_EQ(milestone().erase("amount_minor"), 1U);
   expect_refused("amount_minor");
