@@ -69,8 +69,9 @@ export function alignedShares(column: readonly (number | undefined)[]): (ppm: nu
   return (ppm) => (ppm ? `${(ppm / 10_000).toFixed(digits)}%` : "—");
 }
 
+/** Both languages group digits alike, and `Intl.NumberFormat` is slow to start. */
 export function count(number: bigint | number | string): string {
-  return new Intl.NumberFormat(locale()).format(BigInt(number));
+  return String(BigInt(number)).replaceAll(/\B(?=(\d{3})+$)/g, ",");
 }
 
 export const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);

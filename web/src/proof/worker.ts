@@ -1,11 +1,10 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
-import { Point } from "@noble/ed25519";
 import { makeDocument, parsePolicy } from "circula";
 import { type Checked, checkEntry, checkFile, renewedPolicy } from "./checked.ts";
 
 export interface Jobs {
-  /** Validates the keys of the policy and builds the table of the base point, both of which are cached. */
+  /** Validates the keys of the policy, which are cached. */
   prepare(policy: string): void;
   /** What a proof file shows by a trust policy, and with the files beside it. */
   check(file: string, policy: string, ...beside: readonly string[]): Checked;
@@ -18,10 +17,7 @@ export interface Jobs {
 }
 
 const jobs: Jobs = {
-  prepare: (policy) => {
-    parsePolicy(policy);
-    Point.BASE.multiplyUnsafe(2n);
-  },
+  prepare: (policy) => void parsePolicy(policy),
   check: checkFile,
   entry: checkEntry,
   renew: renewedPolicy,

@@ -33,6 +33,12 @@ function pointOf(key: Uint8Array): Point | undefined {
   return point;
 }
 
+/** For the base point, the library first builds a table, which costs as much as ten products without it. */
+function timesBase(scalar: bigint): Point {
+  if (goodSignatures.size >= 10) return Point.BASE.multiplyUnsafe(scalar);
+  return Point.BASE.negate().multiplyUnsafe(scalar).negate();
+}
+
 export function isValidKey(key: Uint8Array): boolean {
   return pointOf(key) !== undefined;
 }
@@ -47,7 +53,7 @@ export function isSignature(signature: Uint8Array, message: Uint8Array, key: Uin
   const name = `${k} ${s}`; // nobody finds another signature with both
   if (goodSignatures.has(name)) return true;
   // A difference of points of prime order is one too, and what encodes it is canonical: only zero is left to refuse.
-  const found = Point.BASE.multiplyUnsafe(s).subtract(point.multiplyUnsafe(k));
+  const found = timesBase(s).subtract(point.multiplyUnsafe(k));
   if (found.is0() || !isSame(found.toBytes(), r)) return false;
   if (goodSignatures.size === goodSignaturesMax) goodSignatures.clear();
   goodSignatures.add(name);
