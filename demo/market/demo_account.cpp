@@ -118,9 +118,13 @@ Result<DemoAccount> create_demo_account(const DemoSubject& demo, DemoPortal& sit
   if (!is_clerk) keys.push_back({"finance", &member.finance()});
   const auto chain_id = crypto::fixed_from_hex<crypto::Digest>(demo.cluster.chain_id).value();
   const std::string person = tr("Demo user");
-  boost::json::array listed;
+  boost::json::array listed, tokens;
   for (const auto& [usage, key] : keys)
     listed.push_back(application_key(chain_id, member.oid, *key, usage, person));
+  for (const AccountKey& further : std::span(keys).subspan(1)) {
+    CIRCULA_TRY(const auto token, site.token_of(*further.key));
+    tokens.emplace_back(token);
+  }
 
   const boost::json::object sealed{{"device", visitor},
                                    {"proof", password.token},
@@ -132,6 +136,7 @@ Result<DemoAccount> create_demo_account(const DemoSubject& demo, DemoPortal& sit
                         {{"kind", "key"},
                          {"oid", member.oid},
                          {"keys", listed},
+                         {"tokens", tokens},
                          {"contact", {{"name", person}, {"email", account.address}}},
                          {"language", "zh"},
                          {"account", sealed}}));

@@ -65,11 +65,15 @@ Result<std::unique_ptr<DemoPortal>> DemoPortal::start(const Cluster& cluster, La
 
 DemoPortal::~DemoPortal() { (void)stop_processes({process_}, std::chrono::seconds(10)); }
 
+Result<std::string> DemoPortal::token_of(const crypto::SigningKey& key) const {
+  return portal::sign_token(client_.origin(), key);
+}
+
 Result<std::string> DemoPortal::ask(const crypto::SigningKey* key, std::string_view method,
                                     const std::string& target, std::string_view content_type,
                                     std::string_view body, node::HttpHeaders headers) {
   if (key != nullptr) {
-    CIRCULA_TRY(const auto token, portal::sign_token(client_.origin(), *key));
+    CIRCULA_TRY(const auto token, token_of(*key));
     headers["Authorization"] = "Bearer " + token;
   }
   CIRCULA_TRY(auto reply,

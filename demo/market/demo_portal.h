@@ -32,6 +32,7 @@ class DemoPortal {
 
   [[nodiscard]] DemoMailbox& mailbox() { return *mailbox_; }
 
+  [[nodiscard]] ledger::Result<std::string> token_of(const crypto::SigningKey& key) const;
   // These send a token of the key, if there is one, and return the body of a successful response.
   [[nodiscard]] ledger::Result<std::string> post(const std::string& target, const boost::json::object& body);
   [[nodiscard]] ledger::Result<std::string> get(const crypto::SigningKey& key, const std::string& target);

@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "services/portal/erasure.h"
+#include "client/text/language.h"
 #include "services/portal/mailed_codes.h"
 
 namespace circula::cli::portal {
@@ -52,6 +52,13 @@ Result<void> check_registered_keys(const Call& call, const ApplicationForm& form
   return {};
 }
 
+// Otherwise an applicant could claim a colleague's key, and a device could correct without the password.
+Result<void> check_holds_keys(const ApplicationForm& form) {
+  if (form.holds_keys) return {};
+  return error(Code::E_REQUEST,
+               "a site account's application needs a current token of each key after the first", "tokens");
+}
+
 // Returns the salt that the device was given for the address.
 Result<std::string> admit_applying_device(Sql& sql, const ApplicationForm& form, const AccountForm& account) {
   const std::string mail = contact_mail(form);
@@ -99,6 +106,7 @@ Result<std::optional<AccountForm>> check_account_form(const Call& call, const bo
     CIRCULA_TRY(check_eligible(call.site, call.site.nodes, form.oid));
   }
   CIRCULA_TRY(check_vault_usages(form, form.oid == call.site.oid));
+  CIRCULA_TRY(check_holds_keys(form));
   CIRCULA_TRY(check_registered_keys(call, form));
   CIRCULA_TRY(settle_accounts_of(call.site, account.device));
   return std::optional(std::move(account));
@@ -110,9 +118,10 @@ Result<void> create_account(const Site& site, Sql& sql, const std::string& id, A
   CIRCULA_TRY(const auto salt, admit_applying_device(sql, form, account));
   CIRCULA_TRY(claim_address(sql, id, form));
   sql.run("DELETE FROM accounts WHERE id = ?", id);
-  for (const std::string& earlier :
-       sql.texts("SELECT id FROM accounts WHERE mail = ? AND NOT is_approved", mail))
-    erase_application(sql, earlier);
+  erase_unapproved_account(sql, mail);
+  for (const std::string& approved : sql.texts("SELECT id FROM accounts WHERE mail = ?", mail))
+    warn_owner(sql, *find_account(sql, approved),
+               [] { return tr("New keys were requested for your site account"); });
   sql.run("INSERT INTO accounts VALUES (?, ?, 0, ?, ?, ?, ?, ?, ?, ?, ?)", id, mail, form.oid,
           text_at(object_at(form.details, "contact"), "name"), text_at(form.details, "language"),
           boost::json::serialize(vault_keys(form)), salt, account.proof, account.vault, now_ms());
@@ -124,6 +133,7 @@ Result<void> keep_account(Sql& sql, const std::string& id, ApplicationForm& form
   if (!account && form.kind == "key" && array_at(form.details, "keys").size() > 1)
     return error(Code::E_REQUEST, "a request for more than one key needs a site account", "keys");
   if (!account) return {};
+  CIRCULA_TRY(check_holds_keys(form));
   if (account->keys != vault_keys(form))
     return error(Code::E_REQUEST,
                  "a correction cannot change a site account's keys; withdraw the application first", "keys");

@@ -2,11 +2,11 @@
 
 #include <boost/json.hpp>
 
+#include "client/text/language.h"
 #include "node/runtime/clock.h"
 #include "services/portal/devices.h"
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
-#include "services/portal/notices.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -15,15 +15,6 @@ Result<std::string> mail_in(const boost::json::object& body) {
   CIRCULA_TRY(const auto mail, text_of(body, "mail", 254));
   if (is_mail_address(mail)) return node::lower_case(mail);
   return error(Code::E_REQUEST, "expected one address, such as name@example.org", "mail");
-}
-
-void warn_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& event) {
-  const auto text = [&] {
-    return event() + "\n" +
-           tr("If this was not you, replace your keys at once with your organisation's recovery code, or ask "
-              "its officer to revoke them.");
-  };
-  notify_person(sql, kOwnerRecipient, account.mail, account.language, {text, ""});
 }
 
 Answer post_code(const Call& call) {
@@ -68,8 +59,7 @@ Answer post_device(const Call& call) {
   return write_attempt(call.site, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
     if (!remembering_account(sql, device))
-      warn_owner(sql, account,
-                 [&] { return tr("A new device signed in to your site account") + "\n" + successor.name; });
+      warn_owner(sql, account, [] { return tr("A new device signed in to your site account"); });
     CIRCULA_TRY(replace_device(call.site, sql, account, device, successor));
     return no_content();
   });
@@ -160,11 +150,9 @@ Answer change_address(Sql& sql, const SiteAccount& account, const std::string& d
     return unconfirmed_address();
   if (sql.number("SELECT 1 FROM accounts WHERE mail = ?", mail) != 0)
     return error(Code::E_STATE, "this address already has a site account; use another address", "mail");
-  // Two accounts that no longer share an address do not replace each other.
-  sql.run(
-      "UPDATE applications SET form = json_set(form, '$.revokes', json_array()) "
-      "WHERE id = (SELECT id FROM accounts WHERE mail = ? AND NOT is_approved)",
-      account.mail);
+  // At another address, it would no longer replace the approved account.
+  if (sql.number("SELECT 1 FROM accounts WHERE mail = ? AND id != ?", account.mail, account.id) != 0)
+    return error(Code::E_STATE, "your new keys await approval; change the address afterwards", "mail");
   // Erasure finds a person's earlier applications by the address.
   sql.run(
       "UPDATE applications SET form = json_set(form, '$.contact.email', ?) WHERE id = ? "
@@ -189,6 +177,8 @@ Answer post_account(const Call& call) {
   return write_attempt(call.site, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(remembering_account(sql, device));
     CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
+    // Whoever knew the old password or read the old mailbox may have asked to replace the account.
+    if (account.is_approved) erase_unapproved_account(sql, account.mail);
     return moves ? change_address(sql, account, device, body) : change_password(sql, account, device, body);
   });
 }

@@ -5,6 +5,8 @@
 
 #include "ledger/members/identity.h"
 #include "services/portal/applications.h"
+#include "services/portal/erasure.h"
+#include "services/portal/notices.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -86,6 +88,20 @@ std::optional<SiteAccount> find_account(Sql& sql, const std::string& id) {
 bool has_account(const Config& config, Sql& sql, const std::string& party) {
   return config.has_site &&
          sql.number("SELECT 1 FROM accounts WHERE id = ?1 OR oid = ?1 AND is_approved", party) != 0;
+}
+
+void warn_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& event) {
+  const auto text = [&] {
+    return event() + "\n" +
+           tr("If this was not you, replace your keys at once with your organisation's recovery code, or ask "
+              "its officer to revoke them.");
+  };
+  notify_person(sql, kOwnerRecipient, account.mail, account.language, {text, ""});
+}
+
+void erase_unapproved_account(Sql& sql, const std::string& mail) {
+  for (const std::string& id : sql.texts("SELECT id FROM accounts WHERE mail = ? AND NOT is_approved", mail))
+    erase_application(sql, id);
 }
 
 Result<void> check_eligible(const Site& site, Nodes& nodes, const std::string& oid) {

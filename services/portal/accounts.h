@@ -20,6 +20,10 @@ struct SiteAccount {
 // Whether this application or organisation uses the site.
 [[nodiscard]] bool has_account(const Config& config, Sql& sql, const std::string& party);
 
+// `event` must contain no user's text, because the mail goes on to mention the recovery code.
+void warn_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& event);
+void erase_unapproved_account(Sql& sql, const std::string& mail);
+
 // E_ROLE for an institution other than the operator.
 [[nodiscard]] Result<void> check_eligible(const Site& site, Nodes& nodes, const std::string& oid);
 // E_ROLE if the caller's key is one that devices open without a password.

@@ -10,6 +10,7 @@
 #include "ledger/format/signing.h"
 #include "ledger/members/identity.h"
 #include "ledger/values/organisation_code.h"
+#include "services/portal/token.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -50,6 +51,16 @@ Result<boost::json::array> parse_keys(const boost::json::object& body, const App
   if (form.kind != "key" && text_at(first, "usage") != "officer")
     return error(Code::E_REQUEST, "the first key must be an officer key", "keys");
   return keys;
+}
+
+bool has_further_tokens(const Call& call, const boost::json::object& body) {
+  const boost::json::array &keys = array_at(body, "keys"), &tokens = array_at(body, "tokens");
+  const auto has_signed = [&](const boost::json::value& key, const boost::json::value& token) {
+    if (!token.is_string()) return false;
+    const auto signer = verify_token(token.get_string(), call.request.origin, service::wall_seconds());
+    return signer && crypto::to_hex(signer->view()) == text_at(object_in(key), "public_key");
+  };
+  return std::equal(keys.begin() + 1, keys.end(), tokens.begin(), tokens.end(), has_signed);
 }
 
 Result<boost::json::object> parse_profile(const boost::json::object& body) {
@@ -111,8 +122,7 @@ Result<void> parse_licence(const boost::json::object& body, ApplicationForm& for
 
 }  // namespace
 
-Result<ApplicationForm> parse_application(const boost::json::object& body, const std::string& key,
-                                          const crypto::Digest& chain_id) {
+Result<ApplicationForm> parse_application(const Call& call, const boost::json::object& body) {
   ApplicationForm form{"", text_at(body, "oid"), {}};
   CIRCULA_TRY(form.kind, choice_of(body, "kind", {"join", "key", "recovery"}));
   CIRCULA_TRY(ledger::check_oid(form.oid));
@@ -124,7 +134,8 @@ Result<ApplicationForm> parse_application(const boost::json::object& body, const
       return error(Code::E_REQUEST, UserMessage("an application of the kind {} has no {}", form.kind, member),
                    member);
   }
-  CIRCULA_TRY(form.details["keys"], parse_keys(body, form, key, chain_id));
+  CIRCULA_TRY(form.details["keys"], parse_keys(body, form, call.caller.key, call.site.chain_id));
+  form.holds_keys = has_further_tokens(call, body);
   CIRCULA_TRY(form.details["contact"], parse_contact(body));
   CIRCULA_TRY(form.details["language"], choice_of(body, "language", {"zh", "en"}));
   if (member_of(body, "replaces") != nullptr) {

@@ -12,11 +12,9 @@ struct ApplicationForm {
   boost::json::object details;  // keys, replaces, profile, contact and language
   std::string licence_name = {};
   crypto::Bytes licence = {};
+  bool holds_keys = false;  // every key has signed a token; anybody can copy a proof of possession
 };
 
-// `key` is the token's, in hex.
-[[nodiscard]] Result<ApplicationForm> parse_application(const boost::json::object& body,
-                                                        const std::string& key,
-                                                        const crypto::Digest& chain_id);
+[[nodiscard]] Result<ApplicationForm> parse_application(const Call& call, const boost::json::object& body);
 
 }  // namespace circula::cli::portal

@@ -139,9 +139,9 @@ Result<Application> save_application(Site& site, Sql& sql, const std::string& id
 
 Answer post_application(const Call& call) {
   CIRCULA_TRY(const auto body, call.body({"kind", "oid", "keys", "replaces", "profile", "licence", "contact",
-                                          "language", "account"},
+                                          "language", "account", "tokens"},
                                          kLicenceBytesMax / 2 * 3));
-  CIRCULA_TRY(auto form, parse_application(body, call.caller.key, call.site.chain_id));
+  CIRCULA_TRY(auto form, parse_application(call, body));
   CIRCULA_TRY(check_applicant(call, form));
   CIRCULA_TRY(const auto account, check_account_form(call, body, form));
   CIRCULA_TRY(call.site.application_quota.take(call.request.remote, node::mono_ms()));

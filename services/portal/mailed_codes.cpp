@@ -68,7 +68,9 @@ void mail_code(Sql& sql, const std::string& mail, const std::string& language) {
            tr("It expires 10 minutes after your first request. Never give it to anybody. If you did not "
               "request it, "
               "ignore this mail.") +
-           (is_known ? "" : "\n" + tr("This address has no site account yet."));
+           (is_known
+                ? ""
+                : "\n" + tr("This address has no site account yet. You can apply for one with this code."));
   };
   // A new channel has no delay.
   sql.run("DELETE FROM recipients WHERE party = ?", kCodeRecipient + mail);

@@ -35,6 +35,10 @@ std::string task_text(const std::string& id, const boost::json::object& task, bo
   if (text_at(task, "action") == "sign_contract")
     text +=
         "\n" + tr("One party drafts it, normally the seller. The others then receive a signature request.");
+  if (text_at(task, "action") == "accept") text += "\n" + tr("Download or try the data first, and check it.");
+  if (text_at(task, "action") == "review_policy")
+    text += "\n" + tr("If you agree with the change, no action is needed. Joining on a site causes one, "
+                      "which protects your payouts.");
   const std::uint64_t due_ms = number_at(task, "due_ms");
   if (due_ms == 0) return text;
   const std::string otherwise = text_at(task, "otherwise");
@@ -76,7 +80,9 @@ Notice application_notice(const std::string& id, std::string_view kind) {
 Notice decision_notice(bool is_approved, bool is_on_site) {
   return {[=] {
             return (is_approved ? tr("Your application was approved") : tr("Your application was refused")) +
-                   (is_on_site ? "" : "\n" + tr("Open the signing app, and sign in with your backup file."));
+                   "\n" +
+                   (is_on_site ? tr("Open the link to continue.")
+                               : tr("Open the signing app, and sign in with your backup file."));
           },
           "#/join"};
 }

@@ -186,6 +186,7 @@ Answer name_key(const Call& call) {
   if (state.oid() != oid) return not_party();
   if (key != call.caller.key && call.caller.usage != "officer")
     return error(Code::E_ROLE, "only an officer key can name another key");
+  CIRCULA_TRY(refuse_device_key(call));
   CIRCULA_TRY(const auto body, call.body({"name"}));
   CIRCULA_TRY(const auto name, text_of(body, "name", kKeyNameBytesMax, Text::kOptional));
   return call.site.store.write([&](Sql& sql) -> Answer {

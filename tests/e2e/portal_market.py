@@ -180,8 +180,7 @@ class Caller:
 
     def ask(self, method: str, target: str, body: object = None, **headers: str) -> Response:
         """Sends bytes as they are, and any other body as JSON."""
-        now = int(time.time()) + self.portal.clock_shift_s
-        sent = bearer(self.key.token(self.portal.origin, iat=now, exp=now + 3600) if self.key else "")
+        sent = bearer(self.portal.token(self.key) if self.key else "")
         if body is not None:
             sent["Content-Type"] = "application/octet-stream" if isinstance(body, bytes) else "application/json"
             body = body if isinstance(body, bytes) else json.dumps(body).encode()
@@ -270,6 +269,10 @@ class Portal:
         assert self.process.stdout
         with self.process.stdout as output:
             assert output.readline().startswith(b"ready http="), self.log.read_text()
+
+    def token(self, key: Key) -> str:
+        now = int(time.time()) + self.clock_shift_s
+        return key.token(self.origin, iat=now, exp=now + 3600)
 
     def shift_clock(self, seconds: int) -> None:
         """Advances its wall clock. The first call must precede the start."""

@@ -26,7 +26,7 @@ class SiteTest(MailTest):
     def setUp(self) -> None:
         super().setUp()
         self.secrets: set[str] = set()
-        self.site = Site(self.post, self.server, self.seller.chain_id, scrypt_cost=2)
+        self.site = Site(self.post, self.token, self.server, self.seller.chain_id, scrypt_cost=2)
         self.portal.shift_clock(0)
         self.reconfigure("site = true")
 
@@ -40,6 +40,9 @@ class SiteTest(MailTest):
     def post(self, path: str, body: object, key: Key | None) -> Response:
         self.secrets.update(re.findall(r'(?:device|successor|proof|code)": "([0-9a-f]{6,})"', json.dumps(body)))
         return Caller(self.portal, key).post(path, body)
+
+    def token(self, key: Key) -> str:
+        return self.portal.token(key)
 
     def applicant(self, who: str = "buyer", usages: str = "system cdo finance") -> Browser:
         browser = Browser(self.site).confirm()
@@ -196,6 +199,29 @@ class Applications(SiteTest):
         self.assert_wrong(owner.send_form(), "keys")  # three, without an account
         accepted(owner.apply("key", oid, cdo=self.seller.key("buyer", "cdo")))
 
+    def test_a_copied_proof_of_possession_claims_no_key(self) -> None:
+        member = Browser(self.site._replace(token=lambda _: self.token(member.first_key))).confirm()
+        for copied in self.seller.key("buyer", "cdo"), self.applicant().first_key:
+            self.assert_wrong(member.apply("key", self.seller.oid("buyer"), "system cdo", cdo=copied), "tokens")
+
+    def test_a_correction_needs_every_key(self) -> None:
+        owner = self.applicant()
+        system, cdo, finance = map(self.token, owner.keys.values())
+        elsewhere = owner.keys["cdo"].token("https://portal.example")
+        for tokens in None, [], [cdo], [system, system], [elsewhere, finance], [1, 2], [cdo, finance, system]:
+            self.assert_wrong(owner.send_form(tokens=tokens), "tokens")
+        accepted(owner.send_form(tokens=[cdo, finance]))
+
+    def test_the_owner_hears_of_a_replacement_and_can_cancel_it(self) -> None:
+        for change, value in (Browser.change_password, "a new one"), (Browser.change_address, "new@customer.example"):
+            owner = self.customer()
+            thief = owner.another().sign_in()
+            accepted(thief.apply("key", self.seller.oid("buyer")))
+            self.mailbox(owner).wait("New keys were requested")
+            accepted(change(owner, value))
+            self.assert_signed_out(thief)
+            self.assertEqual(self.buyer.get("/v1/applications").json["applications"], [])
+
     def test_a_forgotten_password(self) -> None:
         old = self.customer()
         new = old.another("another password").confirm()
@@ -248,9 +274,8 @@ class Applications(SiteTest):
         )
         self.register(thief, "vendor-b")
         self.assertEqual(thief.session()["application"]["status"], "pending")
-        accepted(thief.change_address("thief@rival.example"))
+        self.assertEqual(thief.change_address("thief@rival.example").outcome, "E_STATE")
         self.assertEqual(self.channels(self.buyer), [owner.mail])
-        self.assertEqual(self.buyer.get(f"/v1/applications/{thief.first_key.public}").json["revokes"], [])
         accepted(self.as_key(thief).ask("DELETE", f"/v1/applications/{thief.first_key.public}"))
         self.assert_signed_out(thief)
         self.assertEqual(public(owner.open_vault()), public(owner.keys))
@@ -346,6 +371,7 @@ class Devices(SiteTest):
         self.assertEqual(phone.prove("vault").outcome, "E_SESSION")
         self.await_mail()
         self.assertEqual(self.mailbox(phone).count("A new device"), 1)
+        self.assertEqual(self.mailbox(phone).count("Phone"), 0)
 
     def test_a_new_password(self) -> None:
         owner = self.customer()
@@ -381,6 +407,8 @@ class Devices(SiteTest):
         service = self.portal.member("buyer", self.seller.new_key("buyer"))
         for caller, wanted in (self.as_key(owner), "E_ROLE"), (self.as_key(owner, "cdo"), "200"), (service, "200"):
             self.assert_outcomes((caller.subscribe(), wanted), (caller.post(refusal, {"reason": "No"}), wanted))
+        renamed = self.as_key(owner).post(f"/v1/keys/{owner.first_key.public}", {"name": "Do not revoke"})
+        self.assertEqual(renamed.outcome, "E_ROLE")
 
     def test_malformed_bodies_change_nothing(self) -> None:
         owner = self.applicant()

@@ -25,6 +25,7 @@ Keys = dict[str, Key]  # by usage
 
 class Site(NamedTuple):
     post: Callable[[str, object, Key | None], Any]  # takes a path, a body and the token's key
+    token: Callable[[Key], str]
     mail: MailServer
     chain_id: str
     scrypt_cost: int = 65_536
@@ -141,7 +142,7 @@ class Browser:
         return next(iter(self.keys.values()))
 
     def send_form(self, **changes: object) -> Any:
-        form = self.form | changes
+        form = self.form | {"tokens": [self.site.token(key) for key in self.keys.values()][1:]} | changes
         name, statement = form["contact"]["name"], (self.site.chain_id, form["oid"])
         form["keys"] = [
             {"public_key": key.public, "usage": usage, "name": name, "possession": key.possession(*statement)}

@@ -20,6 +20,7 @@ class SiteCustomer:
         self.market, self.party, url = market, Party(market.chain.homes, "tidewater", "buyer"), market.portal.url
         site = Site(
             lambda path, body, key: ask(url + path, key.token(url) if key else "", body),
+            lambda key: key.token(url),
             market.portal.mail,
             json_of(ask(f"{url}/v1/portal"))["chain_id"],
         )

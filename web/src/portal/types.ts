@@ -97,6 +97,7 @@ export interface NewApplication {
   readonly licence?: { readonly name: string; readonly data: string };
   readonly contact: { readonly name: string; readonly email: string; readonly phone?: string };
   readonly language: Language;
+  readonly tokens?: readonly string[];
   readonly account?: NewDevice & Readonly<Record<"device" | "proof" | "vault", string>>;
 }
 

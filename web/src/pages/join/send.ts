@@ -1,5 +1,5 @@
 import { base64urlnopad } from "@scure/base";
-import { provePossession, toHex } from "circula";
+import { portalToken, provePossession, toHex } from "circula";
 import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { isSite, pinnedChainId } from "../../connection.ts";
@@ -43,6 +43,9 @@ export async function sendApplication(
     contact: { name: person, email, ...(phone && { phone }) },
     language: language(),
     ...(account && { account }),
+    ...(isSite && {
+      tokens: await Promise.all(keys.slice(1).map((one) => portalToken(portal.url, one.seed))),
+    }),
   };
   await askPortal(portal, "/v1/applications", { method: "POST", json, seed });
 }
