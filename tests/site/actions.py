@@ -2,6 +2,7 @@
 import base64
 import hashlib
 import json
+import lzma
 import signal
 import sys
 import traceback
@@ -20,6 +21,7 @@ from network import Authority, ask, json_of
 from parties import Party
 from portal_market import new_oid
 from processes import Machine
+from upgrade import RULES_4_RELEASE
 
 
 def key_digest(certificate: Path) -> str:
@@ -47,6 +49,7 @@ class Actions(Deployment):
             "trust": f"--ignore-certificate-errors-spki-list={digests}",
             "product": PRODUCT,
             "data": DATA,
+            "hasRelease": RULES_4_RELEASE.exists(),
             "oids": {name: party.oid for name, party in self.parties.items()},
         }
 
@@ -113,6 +116,24 @@ class Actions(Deployment):
         """Restarts the portal with ed25519 or sm2 for new accounts."""
         self.stop()
         self.start_portal(scheme)
+
+    def downgrade(self) -> None:
+        """Runs the connector of release 0.4.0, and saves that release's signing app as DIR/circula.html."""
+        released = self.machine.directory / "circula"
+        released.write_bytes(lzma.decompress((RULES_4_RELEASE / "circula.xz").read_bytes()))
+        released.chmod(0o700)
+        self.connector.stop()
+        self.start_connector(released)
+        self.stop()
+        self.portal = self.start_service("portal", 8480, self.site_url, self.mail.settings(), released)
+        released.with_suffix(".html").write_bytes(ask(f"{self.site_url}/circula.html").body)
+        released.unlink()
+        self.restart("ed25519")
+
+    def upgrade(self) -> None:
+        """Returns to the current connector."""
+        self.connector.stop()
+        self.start_connector()
 
     def _ask(self, party: Party, target: str, body: object = None) -> Any:
         return json_of(ask(self.site_url + target, party.key.token(self.site_url), body))

@@ -36,7 +36,7 @@ class Deployment:
         self.exchange.create_service_home(machine.directory / "portal")
         self.seller.create_service_home(machine.directory / "connector")
         self.start_portal("ed25519")
-        self.start_service("connector", 8490, self.connector_url)
+        self.start_connector()
         self.listing = self.list_product()
 
     def start_proxy(self, name: str, number: int, site: str) -> str:
@@ -85,17 +85,20 @@ class Deployment:
             member.submit(f"key add {usage}")
         return member
 
-    def start_service(self, name: str, port: int, url: str, settings: str = "") -> Process:
+    def start_service(self, name: str, port: int, url: str, settings: str, program: Path = circula) -> Process:
         home = self.machine.directory / name
         listen = f'listen = {{http = "{HOST}:{port}", operator = "{HOST}:{port + 1}"}}'
         (home / f"{name}.toml").write_text(f'nodes = ["{self.node_url}"]\n{listen}\nhttp.origin = "{url}"\n{settings}')
-        service = Process(self.machine, name, circula, name, "run", "--home", home)
+        service = Process(self.machine, name, program, name, "run", "--home", home)
         service.await_ready(url)
         return service
 
     def start_portal(self, scheme: str) -> None:
         settings = f'site_scheme = "{scheme}"\n{self.mail.settings()}{PORTAL_SETTINGS}'
         self.portal = self.start_service("portal", 8480, self.site_url, settings)
+
+    def start_connector(self, program: Path = circula) -> None:
+        self.connector = self.start_service("connector", 8490, self.connector_url, "", program)
 
     def certify(self, title: str) -> str:
         self.registrar.submit(f"certify notice {title}")

@@ -8,6 +8,7 @@ import benchmark from "./site/benchmark.ts";
 import { useDeployment } from "./site/deployment.ts";
 import journey from "./site/journey.ts";
 import members from "./site/members.ts";
+import released from "./site/released.ts";
 
 describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout: 3 * slowMachineMs }, () => {
   useDeployment();
@@ -16,5 +17,6 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("account settings", account);
   describe("seller's application", application);
   describe("existing members", members);
+  describe("release 0.4.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);
 });

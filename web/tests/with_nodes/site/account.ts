@@ -127,18 +127,8 @@ export default function tests(): void {
     expect(await passwordField(tab).inputValue()).toBe("");
   });
 
-  test("a connector that refuses the site's origin, as 0.4.0 does, leads to the app", async () => {
-    await phone.goto(delivery);
-    const headers = { "Access-Control-Allow-Origin": "null" };
-    await phone.route(`${site.connector}/**`, (route) => route.fulfill({ status: 421, headers }));
-    onTestFinished(() => phone.unrouteAll());
-    await press(phone, "下载");
-    await shows(phone, "请提供方升级");
-    await shows(phone, "下载 circula.html");
-    await inspect(phone, "older-connector");
-  });
-
   test("an API key needs the password, and survives the replacement of the system key", async () => {
+    await phone.goto(delivery);
     await phone.reload();
     await press(phone, "创建 API 密钥");
     await enterPassword(phone, customer.password);

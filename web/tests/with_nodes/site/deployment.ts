@@ -11,6 +11,7 @@ import { slowMachineMs } from "../../browser.ts";
 interface Site
   extends Record<"directory" | "url" | "node" | "connector" | "trust" | "product" | "data", string> {
   oids: Record<"exchange" | "bank" | "seller", string>;
+  hasRelease: boolean;
 }
 
 const script = join(import.meta.dirname, "../../../../tests/site/run");

@@ -32,14 +32,14 @@ export async function startDevice(profile: string, options: { locale?: string; u
 }
 
 /** Opens the signing app's sign-in page. */
-export async function startApp(profile: string): Promise<Page> {
+export async function startApp(profile: string, app = inject("app")): Promise<Page> {
   const page = await startDevice(profile);
   const policy = readFileSync(join(site.directory, "policy.txt"), "utf8");
   await page.addInitScript(
     (connection) => localStorage.setItem("circula-connection", connection),
     JSON.stringify({ url: site.node, policy, portals: [site.url] }),
   );
-  await page.goto(`${inject("app")}#/sign-in`);
+  await page.goto(`${app}#/sign-in`);
   return page;
 }
 
