@@ -16,7 +16,7 @@ export function Commands({ of: entitlement, proven }: PanelProps) {
       {!proven && <p>{say.noConnector}</p>}
       <Facts rows={[[say.connector, proven && <code>{proven}</code>], ...accessRows(entitlement)]} />
       <p>{say.needsApp}</p>
-      <AppSteps next={location.hash} />
+      <AppSteps next={location.hash} isSecondary />
       <Disclosure title={say.orCommand}>
         <Facts
           rows={[

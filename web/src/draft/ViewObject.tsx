@@ -17,7 +17,9 @@ async function objectOf(record: LedgerRecord, signal: AbortSignal): Promise<stri
   const changed = (stored?.effects ?? [])
     .flatMap((effect) => ("subject" in effect ? effect.subject : []))
     .filter((key) => !/^(approval\w*|replay|unique|serial)\//.test(key));
-  const created = changed.find((key) => key.endsWith(`/${toHex(createdBy(record))}`));
+  const own = changed.filter((key) => key.endsWith(`/${toHex(createdBy(record))}`));
+  // A contract's licence has the same id, but the deal's page has the download.
+  const created = own.find((key) => key.startsWith("contract/")) ?? own[0];
   const { bodyType, body } = record;
   const view = bodyType && body ? JSON.stringify(toView(bodyType, body)) : "";
   const [, named] =

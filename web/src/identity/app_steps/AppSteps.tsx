@@ -5,8 +5,11 @@ import { canSignHere, nodeUrl, publicLink } from "../../connection.ts";
 import { type Portal, usePortal } from "../../portal/client.ts";
 import { words } from "./words.ts";
 
+/** `isSecondary`: the page has another primary action. */
+type Emphasis = { readonly isSecondary?: boolean };
+
 /** Leads from a served page to the signing app. `next` is the address at which to continue there. */
-export function AppSteps({ next }: { next?: string | undefined }) {
+export function AppSteps({ next, ...emphasis }: Emphasis & { next?: string | undefined }) {
   const say = words();
   const portal = usePortal();
   const steps = (
@@ -24,16 +27,24 @@ export function AppSteps({ next }: { next?: string | undefined }) {
       )}
     </ol>
   );
-  return <SiteFirst portal={portal}>{steps}</SiteFirst>;
+  return (
+    <SiteFirst portal={portal} {...emphasis}>
+      {steps}
+    </SiteFirst>
+  );
 }
 
 /** On a node's pages, offers the same page on the portal's site before the instructions for the app. */
-export function SiteFirst({ portal, children }: { portal: Portal | undefined; children: ComponentChildren }) {
+export function SiteFirst({
+  portal,
+  isSecondary,
+  children,
+}: Emphasis & { portal: Portal | undefined; children: ComponentChildren }) {
   if (canSignHere || !portal?.site) return children;
   return (
     <>
       <div class="actions">
-        <Button kind="primary" href={`${portal.url}/${location.hash}`}>
+        <Button kind={isSecondary ? undefined : "primary"} href={`${portal.url}/${location.hash}`}>
           {words().toSite}
         </Button>
       </div>

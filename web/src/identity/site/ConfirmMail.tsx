@@ -9,6 +9,7 @@ import { halfWidth } from "../../numbers.ts";
 import { InputError, isMailAddress } from "../input.ts";
 import { useAttempt } from "../use_attempt.ts";
 import { askSite, type Visitor } from "./account.ts";
+import { keptState, useKeeping } from "./kept.ts";
 import { newSecret } from "./sealing.ts";
 import { words } from "./words.ts";
 
@@ -25,10 +26,12 @@ const focus = (input: HTMLInputElement | null) => input?.focus();
 /** Uses a code, because a link in a mail would open another browser. */
 export function ConfirmMail({ expired, device: own, onConfirmed }: Props) {
   const say = words();
+  const kept = keptState<{ typed: string; sent: number }>("mail");
   const [device] = useState(own ?? newSecret);
-  const [typed, setTyped] = useState(expired ?? "");
+  const [typed, setTyped] = useState(expired ?? kept.typed ?? "");
   const [code, setCode] = useState("");
-  const [sent, setSent] = useState(0);
+  const [sent, setSent] = useState(kept.sent ?? 0);
+  useKeeping("mail", { typed, sent });
   const { attempt, isBusy, errorAt, problem } = useAttempt();
   const mail = halfWidth(typed).toLowerCase();
   const send = async () => {

@@ -32,7 +32,8 @@ export const words = inBothLanguages(
     codeSent: "We have sent a code to this address. It is valid for 10 minutes.",
     codeResent: "Requested again. If no mail arrives, check the address and your spam folder.",
     noCode: "Enter the digits from the mail.",
-    wrongCode: "This code is wrong or has expired. Check the newest mail, or select “Resend code”.",
+    wrongCode:
+      "This code is wrong or has expired. Check the newest mail, or select “Resend code”. After 5 wrong codes, wait 10 minutes first.",
     confirmAgain: "Confirm your address again: an hour has passed, or the password was wrong 10 times.",
     password: "Password",
     checking: "Please wait…",
@@ -66,7 +67,8 @@ export const words = inBothLanguages(
     writtenDown: "I have written it down",
     lastGroups: "Last 8 characters of the recovery code",
     notWrittenDown: "These characters do not match. Go back, and compare the whole code with your paper.",
-    comeBack: "You can close this page. The decision comes by email.",
+    comeBack:
+      "Note the confirmation code for the call. You can then close this page: the decision comes by email.",
     toDecision: "Sign in to see the decision",
     otherBrowser: "Continue in the browser in which you applied, or enter the recovery code here.",
     noApplication: "This application was withdrawn, has expired or was never sent",
@@ -113,7 +115,8 @@ export const words = inBothLanguages(
     codeSent: "验证码已发至此邮箱，10 分钟内有效。",
     codeResent: "已再次请求发送。如未收到，请核对地址并查看垃圾邮件。",
     noCode: "请输入邮件中的数字。",
-    wrongCode: "验证码错误或已过期。请核对最新的邮件，或点击“重新发送”。",
+    wrongCode:
+      "验证码错误或已过期。请核对最新的邮件，或点击“重新发送”。输错 5 次后，须等待 10 分钟再重新发送。",
     confirmAgain: "已超过 1 小时，或密码已连续输错 10 次，请重新验证邮箱。",
     password: "密码",
     checking: "请稍候…",
@@ -141,7 +144,7 @@ export const words = inBothLanguages(
     writtenDown: "我已抄好",
     lastGroups: "恢复码的最后 8 位",
     notWrittenDown: "与恢复码不符。请返回，重新核对抄写的全部内容。",
-    comeBack: "现在可以关闭本页，审核结果将通过邮件通知。",
+    comeBack: "请记下核对码，以备电话核实。之后可以关闭本页，审核结果将通过邮件通知。",
     toDecision: "登录查看审核结果",
     otherBrowser: "请在提交申请时所用的浏览器中继续，或在此输入恢复码。",
     noApplication: "该申请已撤回、已过期或从未提交",

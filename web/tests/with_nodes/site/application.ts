@@ -9,7 +9,7 @@ import { program } from "../../../../sdk/js/tests/client/rehearsal.ts";
 import { chooseLicence } from "../joining.ts";
 import { confirm } from "../signing.ts";
 import { openPage, review } from "../tasks.ts";
-import { act, site } from "./deployment.ts";
+import { act, mailed, site } from "./deployment.ts";
 import { inspect, startApp, startDevice, useDevices } from "./devices.ts";
 import {
   apply,
@@ -38,6 +38,25 @@ export default function tests(): void {
   let phone: Page;
   let laptop: Page;
   useDevices();
+
+  test("a reload keeps the step and the entries, but no password", async () => {
+    const { mail, password } = await newCustomer();
+    const page = await startDevice("reloaded");
+    await visit(page, "#/join");
+    await enter(page, "电子邮箱", mail);
+    await field(page, "验证码").waitFor();
+    await page.reload();
+    await enter(page, "验证码", await mailed(mail, /\d{6}/));
+    await field(page, "机构名称").fill("远帆物流");
+    await field(page, "新密码").fill(password);
+    await page.reload();
+    expect(await field(page, "机构名称").inputValue()).toBe("远帆物流");
+    const stored = () => page.evaluate(() => JSON.stringify(sessionStorage));
+    expect(await stored()).not.toContain(password);
+    await visit(page, "#/catalogue");
+    await expect.poll(stored).not.toContain(mail);
+    await page.context().close();
+  });
 
   test("a refused application is corrected with the password", async () => {
     customer = await newCustomer();

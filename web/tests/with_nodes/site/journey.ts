@@ -63,6 +63,7 @@ export default function tests(scheme: string, locale: string): void {
     await page.goto(await mailedLink(customer, request));
     delivery = await signContract(page, customer, customer.password);
     expect.soft(effort).toEqual({ clicks: 0, fields: 1, passwords: 1, files: 0, signatures: 1 });
+    await page.locator("main a.button[href^='#/deal/']").waitFor();
   });
 
   test("the download needs no password, but the acceptance does", async () => {

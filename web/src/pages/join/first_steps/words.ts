@@ -14,7 +14,7 @@ export const words = inBothLanguages(
       },
       funds: {
         title: "Add funds to your account",
-        hint: "You can order now, and pay after the contract is signed.",
+        hint: "You can order now, and add funds before you sign the contract.",
       },
       order: { title: "Place your first order", hint: "Choose a product in the catalogue." },
       sell: {
@@ -31,7 +31,7 @@ export const words = inBothLanguages(
         hint: "首席数据官密钥用于签署订单和合同，财务密钥用于付款。",
       },
       notices: { title: "设置通知方式", hint: "部分事项有办理期限。交付后逾期未拒收的，视为验收通过。" },
-      funds: { title: "向账户入金", hint: "可以先下单，签约后再付款。" },
+      funds: { title: "向账户入金", hint: "可先下单，在签署合同前入金即可。" },
       order: { title: "提交第一笔订单", hint: "在产品目录中选择产品。" },
       sell: { title: "挂牌第一个产品", hint: "登记数据、创建产品并设定价格。" },
     },

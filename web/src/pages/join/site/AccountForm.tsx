@@ -8,6 +8,7 @@ import type { NewKey } from "../../../identity/keys.ts";
 import { needsNewCode, recoveryKey, type Visitor } from "../../../identity/site/account.ts";
 import { ConfirmMail } from "../../../identity/site/ConfirmMail.tsx";
 import { account } from "../../../identity/site/device.ts";
+import { keptState, useKeeping } from "../../../identity/site/kept.ts";
 import { Username } from "../../../identity/site/PasswordForm.tsx";
 import { newRecoveryCode } from "../../../identity/site/recovery_code.ts";
 import { passwordCredential } from "../../../identity/site/sealing.ts";
@@ -32,17 +33,19 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** The mailed code comes first, because a phone may discard the page while its user reads the mail. */
 export function AccountForm({ portal, kind, onSent, children }: Props) {
   const say = words();
   const purpose = kind === "join" ? "join" : "key";
-  const [step, setStep] = useState<"mail" | "details" | "code">("mail");
-  const [visitor, setVisitor] = useState<Visitor>();
+  const kept = keptState<{ visitor: Visitor; entries: Entries }>(kind);
+  const [step, setStep] = useState<"mail" | "details" | "code">(kept.visitor ? "details" : "mail");
+  const [visitor, setVisitor] = useState(kept.visitor);
   const { entries, errors, change, validate } = useEntries(() => ({
     ...initialEntries(kind),
     oid: account()?.oid ?? "",
     person: account()?.name ?? "",
+    ...kept.entries,
   }));
+  useKeeping(kind, { visitor, entries: { ...entries, licence: undefined } });
   const password = useNewPassword(entries.email);
   const [code] = useState(() => newRecoveryCode(portal.site?.scheme ?? "ed25519"));
   const [isWrittenDown, setWrittenDown] = useState(kind === "key");

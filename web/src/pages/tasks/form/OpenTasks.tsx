@@ -7,6 +7,7 @@ import type { MemberPageProps } from "../../../components/members_only.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
 import { taskName } from "../../../ledger/deal/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
+import { isObjectId, subjectAddress } from "../../../ledger/subject_address.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { TaskBadges } from "../columns.tsx";
 import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
@@ -47,8 +48,9 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
         {say.backToList}
       </Button>
     );
+    const details = isObjectId(id) && <Button href={subjectAddress(id)}>{say.viewDetails}</Button>;
     return (
-      <PageHeader context={context} title={say.gone} actions={back}>
+      <PageHeader context={context} title={say.gone} actions={[back, details]}>
         {say.goneWhy}
       </PageHeader>
     );

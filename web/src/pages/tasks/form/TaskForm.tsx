@@ -145,7 +145,8 @@ export function TaskForm({ items, entries: all, by }: Props) {
     <Section title={single ? title : say.forAll(isUndecided ? items.length : entries.length)}>
       {first || isUndecided ? (
         <Form
-          submit={say.review}
+          // Under the heading "Review the policy change", "Review" would read as consent.
+          submit={name === "cancelPolicy" ? say.responses.cancelPolicy : say.review}
           onSubmit={isUndecided ? () => setSubmitted(true) : batch.review}
           isBusy={batch.isBusy || isShort}
         >
