@@ -9,7 +9,7 @@ export type NewRecord = {
     readonly body: Name;
     /** A function receives the ids, in hex, of the objects that the draft's earlier records create. */
     readonly fields: Shape<Name> | ((created: readonly string[]) => Shape<Name>);
-    /** Organisations that the form selected to sign, where the rules accept any of several. */
+    /** Organisations that must sign, but that a dry run may not name. */
     readonly signers?: readonly string[];
     /** Uploaded before the draft leaves the page. */
     readonly documents?: readonly ChosenDocument[];

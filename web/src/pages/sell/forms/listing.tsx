@@ -74,7 +74,11 @@ export function listingPart(context: Context): Part | undefined {
   return {
     spec,
     defaults,
-    read: (values) => readForm(spec, withTypedDocument(values, path("offer"), "terms.txt")),
+    async read(values) {
+      const { record, errors } = await readForm(spec, withTypedDocument(values, path("offer"), "terms.txt"));
+      // After an assessor's report, the dry run stops before the listing, and so would not name the exchange.
+      return { record: record && { ...record, signers: [textOf(values[path("exchange")])] }, errors };
+    },
     notes: (values) =>
       sale.isAgreed && (
         <SplitPreview {...current} price={priceIn(seller.rules, values)} currency={currency} />
