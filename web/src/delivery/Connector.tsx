@@ -1,9 +1,10 @@
 import { connectorOrigin, LedgerError } from "circula";
 import { useState } from "preact/hooks";
 import { Button } from "../components/Button.tsx";
+import { Facts } from "../components/Facts.tsx";
 import { TextForm } from "../identity/TextForm.tsx";
 import { Actions } from "./Actions.tsx";
-import type { PanelProps } from "./rows.tsx";
+import { accessRows, type PanelProps } from "./rows.tsx";
 import { words } from "./words.ts";
 
 /** An entered address is not stored, because other local files can write to this page's storage. */
@@ -29,6 +30,7 @@ export function Connector({ of: entitlement, proven }: PanelProps) {
     return (
       <>
         <p>{say.noConnector}</p>
+        <Facts rows={accessRows(entitlement)} />
         <div class="actions">
           <Button onClick={edit}>{say.enterAddress}</Button>
         </div>
