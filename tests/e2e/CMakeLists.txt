@@ -101,8 +101,9 @@ foreach(subject address deals downloads gateway nodes publications service table
 endforeach()
 foreach(subject applications documents limits mail proxy robots site site_limits site_store store threads)
   circula_story(portal_${subject} integrations ${debian_python} portal_${subject}.py 900)
-  set_property(TEST e2e.portal_${subject} asan.portal_${subject} tsan.portal_${subject}
-               APPEND PROPERTY ENVIRONMENT SHIFTED_CLOCK_LIBRARY=$<TARGET_FILE:shifted_clock>)
+  set(tests e2e.portal_${subject} asan.portal_${subject} tsan.portal_${subject})
+  set_property(TEST ${tests} APPEND PROPERTY ENVIRONMENT SHIFTED_CLOCK_LIBRARY=$<TARGET_FILE:shifted_clock>)
+  set_property(TEST ${tests} PROPERTY PROCESSORS 1)  # they mostly wait
 endforeach()
 set_property(TEST e2e.sanitizer_reports APPEND PROPERTY ENVIRONMENT SHIFTED_CLOCK_LIBRARY=$<TARGET_FILE:shifted_clock>)
 circula_part(integrations shifted_clock)
