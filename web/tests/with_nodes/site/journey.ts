@@ -89,7 +89,7 @@ export default function tests(scheme: string, locale: string): void {
     expect.soft(effort).toEqual({ clicks: 4, fields: 3, passwords: 1, files: 0, signatures: 0 });
     await review(page);
     await sign(page);
-    await mailed(customer.mail, /WeChat/);
+    await mailed(customer.mail, /A new device|有新设备/);
   });
 
   test("the search for secrets knows all four keys, and reads requests, stores and profiles", () => {
