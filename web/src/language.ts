@@ -34,8 +34,14 @@ export function inBothLanguages<const W extends Words>(
   en: W,
   zh: NoInfer<Translated<W>>,
 ): Catalogue<WithCommon<W>> {
-  const both = { en: { ...commonWords.en, ...en }, zh: { ...commonWords.zh, ...zh } };
-  return Object.assign(() => both[language()], both) as unknown as Catalogue<WithCommon<W>>;
+  // A page loads many more catalogues than it shows.
+  const merged: Partial<Record<Language, object>> = {};
+  const wordsIn = (name: Language) => {
+    merged[name] ??= { ...commonWords[name], ...{ en, zh }[name] };
+    return merged[name];
+  };
+  const both = { en: { get: () => wordsIn("en") }, zh: { get: () => wordsIn("zh") } };
+  return Object.defineProperties(() => wordsIn(language()), both) as unknown as Catalogue<WithCommon<W>>;
 }
 
 const kept = "circula-language";

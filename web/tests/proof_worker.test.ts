@@ -1,7 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest";
 
 let workers: FakeWorker[] = [];
-let policy: string | undefined;
 
 class FakeWorker extends EventTarget {
   jobs: { number: number; name: string }[] = [];
@@ -19,7 +18,7 @@ class FakeWorker extends EventTarget {
 }
 
 vi.mock("../src/proof/worker.ts?worker", () => ({ default: FakeWorker }));
-vi.mock("../src/connection.ts", () => ({ pinnedPolicy: () => policy }));
+vi.mock("../src/connection.ts", () => ({ pinnedPolicy: () => "policy" }));
 vi.mock("../src/address.ts", () => ({}));
 vi.mock("../src/api.ts", () => ({}));
 vi.mock("../src/language.ts", () => ({}));
@@ -27,45 +26,31 @@ vi.mock("../src/language.ts", () => ({}));
 beforeEach(() => {
   vi.resetModules();
   workers = [];
-  policy = "policy";
 });
 
-async function openPage() {
-  const { prepareProofs, checkProof } = await import("../src/proof/check.ts");
-  prepareProofs();
-  return checkProof;
+async function openPage(loadChecker = () => ({ checkFile: () => "in the page" })) {
+  vi.doMock("../src/proof/checked.ts", loadChecker);
+  return (await import("../src/proof/check.ts")).checkProof;
 }
 
 const jobNames = () => workers.map(({ jobs }) => jobs.map(({ name }) => name));
 
-test("the verifier does not start early without a pinned policy", async () => {
-  policy = undefined;
-  await openPage();
+test("only a large proof starts the worker", async () => {
+  const checkProof = await openPage();
+  expect(await checkProof("file")).toBe("in the page");
   expect(workers).toEqual([]);
+  void checkProof("file", "x".repeat(20_000));
+  await expect.poll(jobNames).toEqual([["check"]]);
 });
 
-test.each([{ result: undefined }, { fault: "bad policy" }])(
-  "the first proof uses the early verifier, and ignores its reply %o",
-  async (prepared) => {
-    const checkProof = await openPage();
-    expect(jobNames()).toEqual([["prepare"]]);
-    const checked = checkProof("file");
-    await expect.poll(jobNames).toEqual([["prepare", "check"]]);
-    workers[0]?.reply("prepare", prepared);
-    workers[0]?.reply("check", { result: { verified: true } });
-    expect(await checked).toEqual({ verified: true });
-  },
-);
-
-test("each proof restarts a verifier that failed to load, and reports a repeated failure", async () => {
-  const checkProof = await openPage();
-  workers[0]?.dispatchEvent(new Event("error"));
+test("after a failed download, each proof tries a new worker", async () => {
+  const checkProof = await openPage(() => expect.fail("offline"));
   const failed = checkProof("file");
-  await expect.poll(jobNames).toEqual([["prepare"], ["check"]]);
-  workers[1]?.dispatchEvent(new Event("error"));
+  await vi.waitFor(() => expect(jobNames()).toEqual([["check"]]), { timeout: 60_000 });
+  workers[0]?.dispatchEvent(new Event("error"));
   await expect(failed).rejects.toThrow("did not start");
   const checked = checkProof("file");
-  await expect.poll(jobNames).toEqual([["prepare"], ["check"], ["check"]]);
-  workers[2]?.reply("check", { result: { verified: true } });
+  await vi.waitFor(() => expect(jobNames()).toEqual([["check"], ["check"]]), { timeout: 60_000 });
+  workers[1]?.reply("check", { result: { verified: true } });
   expect(await checked).toEqual({ verified: true });
 });

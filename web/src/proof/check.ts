@@ -9,18 +9,20 @@ import type { Checked } from "./checked.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";
 import ProofWorker from "./worker.ts?worker";
 
+/** Checking this much blocks the page only briefly, whereas the worker first loads its own copy of the SDK. */
+const maxLengthInPage = 20_000;
+
 /** `beside` has the files that it takes to compute again what the first one shows. */
 export const checkProof = (file: string, ...beside: readonly string[]) =>
-  withPolicy((policy) => inWorker("check", file, policy, ...beside));
+  withPolicy(async (policy) => {
+    const isSmall = [file, ...beside].reduce((sum, { length }) => sum + length, 0) <= maxLengthInPage;
+    // A browser never repeats a failed import, but the worker can be restarted.
+    const here = isSmall && (await import("./checked.ts").catch(() => undefined));
+    return here ? here.checkFile(file, policy, ...beside) : inWorker("check", file, policy, ...beside);
+  });
 
 export const checkInclusion = (file: string, entry: string) =>
   withPolicy((policy) => inWorker("entry", file, policy, entry));
-
-/** Starts the verifier while a page loads its data. If that fails, the first proof reports it. */
-export function prepareProofs(): void {
-  const policy = pinnedPolicy();
-  if (policy) void inWorker("prepare", policy).catch(() => undefined);
-}
 
 async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
   const policy = await trustedPolicy();

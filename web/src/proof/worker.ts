@@ -1,11 +1,9 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
-import { makeDocument, parsePolicy } from "circula";
+import { makeDocument } from "circula";
 import { type Checked, checkEntry, checkFile, renewedPolicy } from "./checked.ts";
 
 export interface Jobs {
-  /** Validates the keys of the policy, which are cached. */
-  prepare(policy: string): void;
   /** What a proof file shows by a trust policy, and with the files beside it. */
   check(file: string, policy: string, ...beside: readonly string[]): Checked;
   /** Checks the inclusion proof of a log entry, given in base64url. */
@@ -17,7 +15,6 @@ export interface Jobs {
 }
 
 const jobs: Jobs = {
-  prepare: (policy) => void parsePolicy(policy),
   check: checkFile,
   entry: checkEntry,
   renew: renewedPolicy,

@@ -3,7 +3,6 @@ import { supportOlderBrowsers } from "../browser.ts";
 import { isSite } from "../connection.ts";
 import { acceptSignInLinks } from "../identity/sign_in_link.ts";
 import { Resumed } from "../identity/site/Resumed.tsx";
-import { prepareProofs } from "../proof/check.ts";
 import { followOtherTabs } from "../session.ts";
 import { App } from "./App.tsx";
 import "../style.css";
@@ -11,7 +10,6 @@ import "../style.css";
 supportOlderBrowsers();
 acceptSignInLinks();
 followOtherTabs();
-prepareProofs();
 
 const place = document.getElementById("pages");
 if (place)
