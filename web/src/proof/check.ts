@@ -12,13 +12,15 @@ import ProofWorker from "./worker.ts?worker";
 /** Checking this much blocks the page only briefly, whereas the worker first loads its own copy of the SDK. */
 const maxLengthInPage = 20_000;
 
+const loadCheckFile = async () => (await import("./checked.ts")).checkFile;
+
 /** `beside` has the files that it takes to compute again what the first one shows. */
 export const checkProof = (file: string, ...beside: readonly string[]) =>
   withPolicy(async (policy) => {
     const isSmall = [file, ...beside].reduce((sum, { length }) => sum + length, 0) <= maxLengthInPage;
     // A browser never repeats a failed import, but the worker can be restarted.
-    const here = isSmall && (await import("./checked.ts").catch(() => undefined));
-    return here ? here.checkFile(file, policy, ...beside) : inWorker("check", file, policy, ...beside);
+    const here = isSmall && (await loadCheckFile().catch(() => undefined));
+    return here ? here(file, policy, ...beside) : inWorker("check", file, policy, ...beside);
   });
 
 export const checkInclusion = (file: string, entry: string) =>
