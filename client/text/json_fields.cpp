@@ -43,7 +43,7 @@ std::int64_t signed_at(const boost::json::object& object, std::string_view key) 
   const bool negative = text.starts_with('-');
   auto number = crypto::u64_from_decimal(std::string_view(text).substr(negative ? 1 : 0));
   if (!number) return 0;
-  return negative ? -static_cast<std::int64_t>(*number) : static_cast<std::int64_t>(*number);
+  return static_cast<std::int64_t>(negative ? 0 - *number : *number);
 }
 
 bool flag_at(const boost::json::object& object, std::string_view key) {
