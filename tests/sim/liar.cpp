@@ -13,7 +13,7 @@ namespace {
 using node::proto::PeerMessage;
 
 constexpr const char* kSilenced = "buyer";  // the client that is censored
-constexpr std::uint64_t kAheadMs = 3'600'000;
+constexpr std::uint64_t kFalseLeadMs = 3'600'000;
 
 PeerMessage parse(const Liar::Frame& frame) {
   PeerMessage message;
@@ -82,7 +82,7 @@ bool Liar::change_block(NodeNumber to, ledger::proto::BlockFrame& frame) {
   if (lie_ == Lie::kInvalidBlock) {
     header.time_ms = 1;
   } else if (lie_ == Lie::kHourAhead) {
-    header.time_ms += kAheadMs;
+    header.time_ms += kFalseLeadMs;
     if (const auto parent = forged_.find(header.height - 1); parent != forged_.end())
       header.parent = parent->second;
   } else if (to == victim()) {
