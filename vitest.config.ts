@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { sdkAlias } from "./web/sdk_alias.ts";
@@ -15,6 +16,16 @@ const packageTest = "sdk/js/tests/package/readme.test.ts";
 const withNodes = "web/tests/with_nodes";
 /** The only web UI tests with real nodes that CI runs. */
 const nodeTestsInCi = ["journey", "standard_terms"].map((name) => `${withNodes}/${name}.test.ts`);
+/** These open a browser on recorded responses, so only a change to the web UI or the SDK can break them. */
+const pageTests = readdirSync(new URL("web/tests", import.meta.url))
+  .map((name) => `web/tests/${name}`)
+  .filter((path) => path.endsWith(".test.ts"))
+  .filter((path) => readFileSync(new URL(path, import.meta.url), "utf8").includes('"./browser.ts"'));
+const searches = [
+  "sdk/js/tests/proof/altered.test.ts",
+  "sdk/js/tests/tables/differential.test.ts",
+  "web/tests/import_differential.test.ts",
+];
 const globalSetup = "web/tests/built_pages.ts";
 
 export default defineConfig({
@@ -29,7 +40,7 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: "sdk", include: ["sdk/js/tests/**/*.test.ts"], exclude: [packageTest] },
+        test: { name: "sdk", include: ["sdk/js/tests/**/*.test.ts"], exclude: [packageTest, ...searches] },
       },
       // Runs last, because packing rewrites the generated sources.
       { extends: true, test: { name: "package", include: [packageTest], sequence: { groupOrder: 1 } } },
@@ -38,9 +49,12 @@ export default defineConfig({
         test: {
           name: "web",
           include: ["web/tests/*.test.ts", "web/tests/!(with_nodes)/**/*.test.ts", ...nodeTestsInCi],
+          exclude: [...pageTests, ...searches],
           globalSetup,
         },
       },
+      { extends: true, test: { name: "pages", include: pageTests, globalSetup } },
+      { extends: true, test: { name: "searches", include: searches } },
       {
         extends: true,
         test: {

@@ -44,8 +44,6 @@ set(debian_python /usr/bin/python3)  # it has Debian's packages
 circula_story(upgrade ci python3 upgrade.py 900 newest)
 circula_story(backup ci python3 backup.py 600)
 circula_story(budgets ci python3 budgets.py 300)
-circula_story(api_answers ci ${debian_python} api_answers.py 300)
-circula_story(quick_start ci python3 quick_start.py 600)
 circula_story(sell_and_buy ci python3 sell_and_buy.py 600)
 circula_story(connector_story ci python3 connector_story.py 300)
 circula_story(sm2_member ci ${debian_python} sm2_member.py 300)
@@ -72,6 +70,8 @@ set_property(TEST e2e.rule_faults PROPERTY ENVIRONMENT
              CIRCULA_BINARY=$<TARGET_FILE:circula_with_bugs> PYTHONDONTWRITEBYTECODE=1)
 
 circula_story(upgrade_older processes python3 upgrade.py 900 older)
+circula_story(api_answers processes ${debian_python} api_answers.py 300)
+circula_story(quick_start processes python3 quick_start.py 600)
 circula_story(genesis_switches processes python3 genesis_switches.py 120)
 circula_story(approvers processes python3 approvers.py 300)
 circula_story(first_steps processes python3 first_steps.py 300)
