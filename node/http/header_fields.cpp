@@ -53,4 +53,11 @@ std::optional<ByteRange> selected_range(std::string_view header, std::uint64_t s
   return ByteRange{*first, std::min(last.value_or(size), size - 1) + 1};
 }
 
+std::string http_date(std::time_t time) {
+  std::tm parts{};
+  gmtime_r(&time, &parts);
+  char text[32];
+  return {text, std::strftime(text, sizeof text, "%a, %d %b %Y %H:%M:%S GMT", &parts)};
+}
+
 }  // namespace circula::node

@@ -1,8 +1,10 @@
-// Request headers whose values are lists: content negotiation, entity tags and ranges (RFC 9110).
+// Values of headers: content negotiation, entity tags, ranges and dates (RFC 9110).
 #pragma once
 
 #include <cstdint>
+#include <ctime>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace circula::node {
@@ -22,5 +24,8 @@ struct ByteRange {
 // What a Range header selects of `size` bytes (14.1.2). Nothing if the header is to be ignored: it is absent or
 // malformed, or lists several ranges.
 [[nodiscard]] std::optional<ByteRange> selected_range(std::string_view header, std::uint64_t size);
+
+// 5.6.7.
+[[nodiscard]] std::string http_date(std::time_t time);
 
 }  // namespace circula::node

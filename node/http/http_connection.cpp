@@ -5,6 +5,7 @@
 #include <boost/beast/http/vector_body.hpp>
 #include <ctime>
 
+#include "node/http/header_fields.h"
 #include "node/http/http_server_state.h"
 #include "node/http/signing_app.h"
 #include "node/runtime/coroutine.h"
@@ -51,15 +52,6 @@ bool is_header_safe(std::string_view text) {
   return std::none_of(text.begin(), text.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; });
 }
 
-// RFC 9110, 5.6.7.
-std::string http_date() {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts{};
-  gmtime_r(&now, &parts);
-  char text[32];
-  return {text, std::strftime(text, sizeof text, "%a, %d %b %Y %H:%M:%S GMT", &parts)};
-}
-
 std::string header_of(const Response& response, bool keep_alive, bool chunked, const HttpOptions& options) {
   std::string head = "HTTP/1.1 " + std::to_string(response.status) + " ";
   head += std::string_view(http::obsolete_reason(http::int_to_status(response.status)));
@@ -72,7 +64,7 @@ std::string header_of(const Response& response, bool keep_alive, bool chunked, c
     for (const auto& [name, value] : response.headers) add(name, value);
     return head + "\r\n";
   }
-  add("Date", http_date());
+  add("Date", http_date(std::time(nullptr)));
   if (!response.content_type.empty()) add("Content-Type", response.content_type);
   const bool has_content = response.status != 204 && response.status != 304;  // RFC 9110, 8.6
   if (!response.stream && has_content) add("Content-Length", std::to_string(response.body.size()));

@@ -225,6 +225,7 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
   Dispatched out;
   out.request.headers = std::move(arrived.headers);
   if (arrived.method != "GET") out.request.headers.erase("range");  // RFC 9110, 14.2
+  out.request.is_head = arrived.method == "HEAD";
   out.request.body = std::move(arrived.body);
   out.request.remote =
       client_address(connection, out.request, options.address_header, options.origin.has_value());

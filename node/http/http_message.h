@@ -27,6 +27,7 @@ enum class Method : std::uint8_t { get, post, put, delete_ };
 
 struct Request {
   Method method = Method::get;
+  bool is_head = false;                        // the server then drops the body of the response
   std::string path;                            // as sent, without the query
   std::map<std::string, std::string> params;   // of the route's pattern, decoded
   std::map<std::string, std::string> query;    // decoded; a name stands once
