@@ -1,12 +1,13 @@
-#include "services/portal/body_pool.h"
+#include "services/common/body_pool.h"
 
-namespace circula::cli::portal {
+namespace circula::cli::service {
 
 std::shared_ptr<void> BodyPool::reserve(const std::string& payer, std::size_t bytes) {
   {
     const node::Lock lock(mutex_);
     const auto share = shares_.find(payer);
-    if (total_ + bytes > kBytesMax || (share == shares_.end() ? 0 : share->second) + bytes > kShareBytesMax)
+    if (total_ + bytes > bytes_max_ ||
+        (share == shares_.end() ? 0 : share->second) + bytes > share_bytes_max_)
       return nullptr;
     total_ += bytes;
     shares_[payer] += bytes;
@@ -18,4 +19,4 @@ std::shared_ptr<void> BodyPool::reserve(const std::string& payer, std::size_t by
           }};
 }
 
-}  // namespace circula::cli::portal
+}  // namespace circula::cli::service

@@ -4,6 +4,7 @@
 #include "client/files/local_file.h"
 #include "client/home/home.h"
 #include "client/result.h"
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/chain/settings_reader.h"
 #include "services/common/config.h"
@@ -16,6 +17,15 @@ class ConfigReader : protected node::SettingsReader {
 
   [[nodiscard]] std::string default_of(std::string_view key) const {
     return std::string(std::ranges::find(keys_, key, &node::ConfigKey::name)->fallback);
+  }
+
+  std::uint64_t limit_of(const std::string& key) {
+    return limit_of(key, crypto::u64_from_decimal(default_of(key)).value());
+  }
+  std::uint64_t limit_of(const std::string& key, std::uint64_t fallback) {
+    const std::uint64_t limit = count_of(key, fallback);
+    if (limit > 1'000'000'000) fault("the value must be at most 1,000,000,000", key);
+    return limit;
   }
 
   void read_common(Config& config) {

@@ -53,6 +53,11 @@ Result<void> check_own_store(const std::string& directory) {
                   directory));
 }
 
+int seal(int descriptor) {
+  const timespec times[] = {kStoredTime, kStoredTime};
+  return ::fchmod(descriptor, S_IRUSR) != 0 ? -1 : ::futimens(descriptor, times);
+}
+
 std::string FileStore::path_of(const crypto::Digest& sha256) const {
   return directory_ + "/" + crypto::to_hex(sha256.view());
 }
@@ -74,9 +79,7 @@ Result<StoredFile> FileStore::add_parts(const std::function<Result<crypto::ByteV
       file.size_bytes += part.size();
     }
     file.sha256 = hash.finish();
-    const timespec times[] = {kStoredTime, kStoredTime};
-    if (::fchmod(copy, S_IRUSR) != 0 || ::futimens(copy, times) != 0)
-      return disk_error("cannot write {}", incoming);
+    if (seal(copy) != 0) return disk_error("cannot write {}", incoming);
     return {};
   });
   if (!written) {

@@ -21,6 +21,9 @@ inline constexpr std::size_t kFileNameBytesMax = 200;
 // E_FILE if the directory is another user's, whose service could not read what this process writes there.
 [[nodiscard]] Result<void> check_own_store(const std::string& directory);
 
+// Gives a file the mode and time of a stored one. Returns 0, or -1 with errno.
+[[nodiscard]] int seal(int descriptor);
+
 struct StoredFile {
   crypto::Digest sha256{};
   std::uint64_t size_bytes = 0;

@@ -76,7 +76,7 @@ Result<std::string> sign_jwt(std::string_view type, const boost::json::object& c
   return input + "." + crypto::to_base64url(signature.view());
 }
 
-Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
+Result<Jwt> verify_jwt(std::string_view type, std::string_view text, Expires expires) {
   if (text.size() > kTokenBytesMax)
     return error(Code::E_SESSION, UserMessage("the token is longer than {} bytes", kTokenBytesMax));
   if (std::ranges::count(text, '.') != 2) return malformed_token();
@@ -94,7 +94,7 @@ Result<Jwt> verify_jwt(std::string_view type, std::string_view text) {
   CIRCULA_TRY(auto claims, decoded_part(text.substr(first + 1, second - first - 1)));
   Jwt jwt{*key, std::move(claims)};
   CIRCULA_TRY(jwt.issued_s, jwt.time("iat"));
-  CIRCULA_TRY(jwt.expires_s, jwt.time("exp"));
+  CIRCULA_TRY(jwt.expires_s, expires == Expires::kNever ? ledger::kTimeMax : jwt.time("exp"));
   if (const auto start_s = jwt.time("nbf");
       (start_s ? *start_s : signed_at(jwt.claims, "nbf")) > jwt.issued_s)
     return error(Code::E_SESSION, "the token's nbf must not be after its iat");

@@ -36,8 +36,10 @@ struct Jwt {
 
 [[nodiscard]] Result<std::string> sign_jwt(std::string_view type, const boost::json::object& claims,
                                            const ledger::KeyHandle& key);
+enum class Expires : std::uint8_t { kAtExp, kNever };
 // Checks the form and the signature, which do not change with time. E_SESSION, which never quotes the text.
-[[nodiscard]] Result<Jwt> verify_jwt(std::string_view type, std::string_view text);
+[[nodiscard]] Result<Jwt> verify_jwt(std::string_view type, std::string_view text,
+                                     Expires expires = Expires::kAtExp);
 // E_SESSION.
 [[nodiscard]] Result<void> check_period(Seconds issued_s, Seconds expires_s, Seconds now_s);
 

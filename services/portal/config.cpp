@@ -4,7 +4,6 @@
 #include <re2/re2.h>
 #include <boost/url/parse.hpp>
 
-#include "crypto/encoding.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/text.h"
 #include "services/common/config_reader.h"
@@ -22,6 +21,9 @@ constexpr node::ConfigKey kPortalKeys[] = {
      "operator with their signatures. Requires mail.url."},
     {"site_scheme", "string", "ed25519",
      "Signature scheme of the keys that the site creates: `ed25519` or `sm2`."},
+    {"hosting", "string", "",
+     "URL of the operator's connector, if it has hosting.enabled. Sellers can then upload their data in the "
+     "browser."},
     {"store", "string", "portal", "Directory for the database and the documents."},
     {"listen.http", "string", "127.0.0.1:8480",
      "Address for members. A non-loopback address requires http.certificate. Alternatively, listen on "
@@ -82,10 +84,8 @@ class PortalConfigReader : service::ConfigReader {
     constexpr int kMibShift = 20;
     Config config;
     read_common(config);
-    if (const std::string url = line_of("public_node"); !url.empty()) {
-      const auto origin = node::secure_origin(url);
-      origin ? (void)(config.public_node = *origin) : fault(origin.error().detail, "public_node");
-    }
+    config.public_node = origin_of("public_node");
+    config.hosting = origin_of("hosting");
     read_identity(config);
     read_bank_accounts(config);
     read_mail(config.mail);
@@ -113,10 +113,11 @@ class PortalConfigReader : service::ConfigReader {
     return text;
   }
 
-  std::uint64_t limit_of(const std::string& key) {
-    const std::uint64_t limit = count_of(key, crypto::u64_from_decimal(default_of(key)).value());
-    if (limit > 1'000'000'000) fault("the value must be at most 1,000,000,000", key);
-    return limit;
+  std::string origin_of(const std::string& key) {
+    const std::string url = line_of(key);
+    const auto origin = url.empty() ? url : node::secure_origin(url);
+    if (!origin) fault(origin.error().detail, key);
+    return origin ? *origin : "";
   }
 
   void read_identity(Config& config) {

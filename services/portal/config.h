@@ -24,6 +24,7 @@ struct MailConfig {
 
 struct Config : service::Config {
   std::string public_node;  // an origin; empty for the first node
+  std::string hosting;      // the origin of a connector; may be empty
   bool has_site = false;
   std::string site_scheme;
   std::string name, name_en, logo_file, invitation, invitation_en;

@@ -48,6 +48,7 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
   boost::json::object identity{{"operator", site.oid},
                                {"chain_id", crypto::to_hex(site.chain_id.view())},
                                {"node", config.public_node},
+                               {"hosting", config.hosting},
                                {"policy", policy},
                                {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
                                {"name", {{"zh", config.name}, {"en", config.name_en}}},

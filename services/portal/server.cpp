@@ -8,11 +8,11 @@
 #include "ledger/storage/directory.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/metrics.h"
+#include "services/common/body_pool.h"
 #include "services/common/host.h"
 #include "services/common/jwt.h"
 #include "services/portal/account_routes.h"
 #include "services/portal/applications.h"
-#include "services/portal/body_pool.h"
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
 #include "services/portal/notice_queue.h"
@@ -29,11 +29,11 @@ namespace {
 
 constexpr std::size_t kRequestThreads = 4;
 
-node::HttpOptions portal_http_options(const Site& site, BodyPool& bodies) {
+node::HttpOptions portal_http_options(const Site& site, service::BodyPool& bodies) {
   node::HttpOptions options;
   options.admits_any_page = true;
   options.limits.body_bytes = kDocumentBytesMax;
-  options.limits.bodies_bytes = BodyPool::kBytesMax + options.limits.connections * node::kSmallBodyBytes;
+  options.limits.bodies_bytes = bodies.bytes_max() + options.limits.connections * node::kSmallBodyBytes;
   options.limits.answers_bytes = 3 * kDocumentBytesMax;
   options.reserve_body = [&](std::string_view authorization, std::size_t bytes) {
     return bodies.reserve(recent_member(site, authorization), bytes);
@@ -169,7 +169,7 @@ class Server {
   prometheus::Registry registry_;
   prometheus::Family<prometheus::Counter>& responses_ = node::counter_family(
       registry_, "circula_portal_responses_total", "Responses to members and applicants, by outcome code");
-  BodyPool bodies_;
+  service::BodyPool bodies_{kDocumentBytesMax, 4};
   Watcher watcher_;
   Postman postman_;
   boost::asio::thread_pool threads_{kRequestThreads};

@@ -1,10 +1,11 @@
 #include <gmock/gmock.h>
 
 #include "crypto/encoding.h"
+#include "services/common/body_pool.h"
 #include "services/connector/token.h"
-#include "services/portal/body_pool.h"
 #include "services/portal/config.h"
 #include "services/portal/quota.h"
+#include "services/portal/site.h"
 #include "services/portal/token.h"
 #include "tests/ledger/test_chain.h"
 #include "tests/paths.h"
@@ -39,7 +40,7 @@ TEST(PortalQuota, counts_each_client_in_its_own_window) {
 }
 
 TEST(PortalBodies, leave_room_for_others_and_return_with_their_requests) {
-  BodyPool pool;
+  service::BodyPool pool(kDocumentBytesMax, 4);
   std::vector<std::shared_ptr<void>> held;
   for (const char* payer : {"", "a", "b", "c"}) {
     EXPECT_TRUE(held.emplace_back(pool.reserve(payer, kDocumentBytesMax))) << payer;
