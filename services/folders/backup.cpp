@@ -1,0 +1,239 @@
+#include "services/folders/backup.h"
+
+#include <fcntl.h>
+#include <filesystem>
+
+#include "client/files/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/storage/directory.h"
+#include "services/folders/file_copy.h"
+#include "services/folders/local_tree.h"
+
+namespace circula::cli::folders {
+namespace {
+
+namespace fs = std::filesystem;
+
+// STARTED claims a directory for backups, and the first complete one adds BACKUP.
+constexpr const char *kStartedMarker = "STARTED", *kBackupMarker = "BACKUP", *kRestoringMarker = "RESTORING";
+
+// A store's files, by relative path.
+struct Inventory {
+  std::set<std::string> data;     // without the suffix of a remote one
+  std::set<std::string> indexes;  // like data, they never change
+  std::vector<std::string> others;
+};
+
+Result<Inventory> inventory_of(const std::string& store) {
+  Inventory found;
+  std::error_code failed;
+  for (fs::recursive_directory_iterator at(store, failed), end; at != end; at.increment(failed)) {
+    const fs::path path = at->path().lexically_relative(store);
+    const std::string name = path.filename(), suffix = path.extension();
+    if (name == "uploads" || name == "incoming" || name == "lost+found") at.disable_recursion_pending();
+    std::error_code vanished;
+    if (!at->is_regular_file(vanished) || suffix == ".new" || suffix == kStaleSuffix || name == "incoming" ||
+        name == "LOCK" || name == kStartedMarker || name == kBackupMarker || name == kRestoringMarker)
+      continue;
+    if (path.parent_path().filename() == "files")
+      found.data.insert(path.parent_path() / path.stem());
+    else if (suffix == ".files")
+      found.indexes.insert(path);
+    else
+      found.others.push_back(path);
+  }
+  // Statements ascend, so that an interruption leaves no gap.
+  std::ranges::sort(found.others, {}, [](const std::string& path) { return std::pair(path.size(), path); });
+  errno = failed.value();
+  return failed ? Result<Inventory>(ledger::disk_error("cannot list {}", store)) : found;
+}
+
+class StoreCopy {
+ public:
+  StoreCopy(std::string from, const BucketConfig& bucket, std::string to)
+      : from_(std::move(from)), to_(std::move(to)), stores_(from_, bucket) {}
+
+  Result<Copied> run() {
+    CIRCULA_TRY(const auto before, inventory_of(from_));
+    CIRCULA_TRY(const auto existing, inventory_of(to_));
+    std::vector<std::pair<std::string, std::string>> changed;
+    for (const std::string& path : before.others) {
+      if (path.starts_with("transfers.log")) continue;
+      CIRCULA_TRY(auto text, read_text(from_ + "/" + path));
+      const auto copy = read_text(to_ + "/" + path);
+      if (copy && *copy != text && path.ends_with(".jwt")) return other_history(path);
+      if (!copy || *copy != text) changed.emplace_back(path, std::move(text));
+    }
+    for (const std::string& path : existing.others) {
+      if ((path.ends_with(".jwt") || path.ends_with(".json")) && !exists(from_ + "/" + path))
+        return other_history(path);
+    }
+    // Listed again, so that it has every file that those texts name.
+    CIRCULA_TRY(const auto source, inventory_of(from_));
+    for (const std::string& path : source.data) {
+      CIRCULA_TRY(existing.data.contains(path) ? Result<void>() : copy_data(path));
+    }
+    for (const std::string& path : source.indexes) {
+      CIRCULA_TRY(existing.indexes.contains(path) &&
+                          exists(fs::path(to_ + "/" + path).replace_extension(".jwt"))
+                      ? Result<void>()
+                      : copy_as_it_is(path));
+    }
+    for (const auto& [path, text] : changed) {
+      CIRCULA_TRY(put(path, text));
+    }
+    for (const std::string& path : source.others) {
+      // A pruning since the first listing has hidden revisions whose files were not copied.
+      CIRCULA_TRY(path.starts_with("transfers.log") || path.ends_with("/first") ? copy_as_it_is(path)
+                                                                                : Result<void>());
+    }
+    CIRCULA_TRY(drop_pruned(existing, source));
+    return copied_;
+  }
+
+ private:
+  [[nodiscard]] Error other_history(const std::string& path) const {
+    return error(Code::E_STATE,
+                 UserMessage("the store lacks or contradicts {}/{}; restore that backup, or choose a "
+                             "new directory",
+                             to_, path));
+  }
+
+  [[nodiscard]] Result<void> put(const std::string& path, std::string_view text) const {
+    CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), ledger::parent_directory(to_ + "/" + path)));
+    return ledger::write_file_durably(ledger::system_disk(), to_ + "/" + path, crypto::as_bytes(text));
+  }
+
+  [[nodiscard]] Result<void> copy_as_it_is(const std::string& path) const {
+    const std::string target = to_ + "/" + path;
+    const auto size = Contents::size_at(from_ + "/" + path);
+    if (!size) return {};  // pruned or rotated meanwhile
+    CIRCULA_TRY(const auto content, open_content(from_ + "/" + path));
+    CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), ledger::parent_directory(target)));
+    return ledger::replace_file_durably(ledger::system_disk(), target, [&](int copy) -> Result<void> {
+      for (std::uint64_t done = 0; done < *size;) {
+        CIRCULA_TRY(const auto piece, content.read(done, *size));
+        if (ledger::write_all(ledger::system_disk(), copy, piece.data(), piece.size()) != 0)
+          return ledger::disk_error("cannot write {}", target);
+        done += piece.size();
+      }
+      return {};
+    });
+  }
+
+  Result<void> copy_data(const std::string& path) {
+    const fs::path source = from_ + "/" + path;
+    const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(source.filename().string());
+    auto size = Contents::size_at(source);
+    if (!size) size = Contents::size_at(source.string() + std::string(kRemoteSuffix));
+    if (!sha256 || !size) return {};  // pruned meanwhile
+    const StoredFile file{*sha256, *size};
+    const auto content = path.starts_with("folders/")
+                             ? stores_.of(source.parent_path().parent_path().filename()).contents().open(file)
+                             : open_content(source);
+    const std::string target = to_ + "/" + path, directory = ledger::parent_directory(target);
+    ledger::DiskCalls& disk = ledger::system_disk();
+    CIRCULA_TRY(ledger::create_directory(disk, directory));
+    disk.unlink(target + ".new");
+    const auto done = content ? copy_checked(*content, file, target + ".new") : content.error();
+    if (!done) {
+      disk.unlink(target + ".new");
+      if (done.error().code != Code::E_DIGEST) return done;
+      copied_.damaged.push_back(source);
+      return {};
+    }
+    const ledger::Descriptor copy(disk, disk.open(target + ".new", O_RDONLY));
+    if (service::seal(copy.number()) != 0 || disk.fsync(copy.number()) != 0 ||
+        disk.rename(target + ".new", target) != 0)
+      return ledger::disk_error("cannot write {}", target);
+    ++copied_.files;
+    copied_.size_bytes += file.size_bytes;
+    return ledger::sync_directory(disk, directory);
+  }
+
+  // Only what no revision of the copy uses. A file that the store has merely lost must stay.
+  [[nodiscard]] Result<void> drop_pruned(const Inventory& existing, const Inventory& source) const {
+    FolderStores copies(to_, {});
+    for (const std::string& path : existing.indexes) {
+      if (source.indexes.contains(path)) continue;
+      const fs::path folder = fs::path(path).parent_path();  // folders/SELLER/revisions/ID/VERSION
+      const std::vector<std::string> parts(folder.begin(), folder.end());
+      const auto version = crypto::u64_from_decimal(parts.back());
+      if (parts.size() != 5 || !version || !exists(to_ + "/" + path) || !exists(to_ / folder / "first"))
+        continue;
+      CIRCULA_TRY(copies.of(parts[1]).prune({parts[3], static_cast<std::uint32_t>(*version)}, 1));
+    }
+    return {};
+  }
+
+  const std::string from_, to_;
+  FolderStores stores_;
+  Copied copied_;
+};
+
+Result<bool> has_no_files(const std::string& directory) {
+  CIRCULA_TRY(const auto tree, read_tree(directory));
+  return std::ranges::all_of(tree, [](const auto& one) {
+    return one.second.kind == TreeNode::Kind::kDirectory || one.first == "LOCK";
+  });
+}
+
+Result<void> mark(const std::string& directory, const char* marker) {
+  return ledger::write_file_durably(ledger::system_disk(), directory + "/" + marker, {});
+}
+
+}  // namespace
+
+Result<Copied> back_up(const std::string& store, const BucketConfig& bucket, const std::string& backup) {
+  if (!fs::is_directory(store))
+    return error(Code::E_FILE, UserMessage("there is no store in {}; select the connector's home", store));
+  CIRCULA_TRY(check_restored(store));
+  std::error_code unresolved;
+  const auto resolved = [&](const std::string& path) {
+    return (fs::weakly_canonical(fs::absolute(path), unresolved) / "").string();
+  };
+  const Error occupied = error(
+      Code::E_FILE,
+      UserMessage("{} is in the store or contains other files; choose a new directory, or an earlier backup",
+                  backup));
+  if (resolved(backup).starts_with(resolved(store))) return occupied;
+  CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), backup));
+  if (!exists(backup + "/" + kStartedMarker)) {
+    ledger::system_disk().unlink(backup + "/" + kStartedMarker + ".new");
+    CIRCULA_TRY(const bool is_empty, has_no_files(backup));
+    if (!is_empty) return occupied;
+    CIRCULA_TRY(mark(backup, kStartedMarker));
+  }
+  CIRCULA_TRY([[maybe_unused]] const auto lock, ledger::DirectoryLock::take(ledger::system_disk(), backup));
+  CIRCULA_TRY(auto copied, StoreCopy(store, bucket, backup).run());
+  CIRCULA_TRY(mark(backup, kBackupMarker));
+  return copied;
+}
+
+Result<Copied> restore(const std::string& backup, const std::string& store) {
+  if (!exists(backup + "/" + kBackupMarker))
+    return error(Code::E_FILE, UserMessage("{} is not a complete backup of a connector's store", backup));
+  CIRCULA_TRY(service::check_own_store(store));
+  CIRCULA_TRY([[maybe_unused]] const auto lock, ledger::DirectoryLock::take(ledger::system_disk(), store));
+  if (check_restored(store)) {
+    ledger::system_disk().unlink(store + "/" + kRestoringMarker + ".new");
+    CIRCULA_TRY(const bool is_empty, has_no_files(store));
+    if (!is_empty)
+      return error(Code::E_FILE, UserMessage("the store {} is not empty; move it away first", store));
+    CIRCULA_TRY(mark(store, kRestoringMarker));
+  }
+  CIRCULA_TRY(auto copied, StoreCopy(backup, {}, store).run());
+  if (ledger::system_disk().unlink(store + "/" + kRestoringMarker) != 0)
+    return ledger::disk_error("cannot remove {}", store + "/" + kRestoringMarker);
+  CIRCULA_TRY(ledger::sync_directory(ledger::system_disk(), store));
+  return copied;
+}
+
+Result<void> check_restored(const std::string& store) {
+  if (!exists(store + "/" + kRestoringMarker)) return {};
+  return error(Code::E_FILE,
+               UserMessage("the store {} is incomplete; run `circula connector restore` again", store));
+}
+
+}  // namespace circula::cli::folders

@@ -1,0 +1,37 @@
+// The files of one revision, and their list in the format of sha256sum (docs/reference/folders.md, "Revisions").
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "client/result.h"
+#include "crypto/bytes.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::cli::folders {
+
+inline constexpr std::size_t kFilesMax = 10'000, kPathBytesMax = 1000;
+inline constexpr std::size_t kSumsBytesMax = kFilesMax * (64 + 2 + kPathBytesMax + 1);
+inline constexpr std::string_view kSumsName = ".sha256sums", kStatementName = ".revision";
+
+struct Entry {
+  std::string path;
+  crypto::Digest sha256{};
+  std::uint64_t size_bytes = 0;    // not in the list
+  ledger::Seconds modified_s = 0;  // known only to the store
+};
+using FileList = std::vector<Entry>;  // ascending by path
+
+// E_FORMAT or E_LIMIT unless Linux, macOS and Windows can all store these files inside one directory.
+[[nodiscard]] Result<void> check_paths(const FileList& files);
+
+[[nodiscard]] std::string format_sums(const FileList& files);
+// Accepts only what format_sums() writes for files that pass check_paths().
+[[nodiscard]] Result<FileList> parse_sums(std::string_view text);
+
+// Null if there is none.
+[[nodiscard]] const Entry* find_entry(const FileList& files, std::string_view path);
+[[nodiscard]] std::uint64_t total_bytes(const FileList& files);
+
+}  // namespace circula::cli::folders

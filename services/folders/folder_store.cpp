@@ -1,0 +1,213 @@
+#include "services/folders/folder_store.h"
+
+#include <fmt/core.h>
+#include <filesystem>
+#include <sstream>
+
+#include "client/files/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "crypto/try.h"
+#include "ledger/values/object_id.h"
+#include "ledger/values/organisation_code.h"
+
+namespace circula::cli::folders {
+namespace {
+
+// Empty if the directory does not exist.
+Result<std::vector<std::string>> names_in(const std::string& directory) {
+  std::vector<std::string> names;
+  if (ledger::system_disk().list(directory, names) != 0 && errno != ENOENT)
+    return ledger::disk_error("cannot list {}", directory);
+  return names;
+}
+
+Result<void> store_text(const std::string& path, std::string_view text) {
+  return ledger::write_file_durably(ledger::system_disk(), path, crypto::as_bytes(text));
+}
+
+Error damaged_revision(const std::string& path) {
+  return error(Code::E_FILE, UserMessage("{} is missing or damaged; restore it from a backup", path));
+}
+
+// Gives each file the time of the revision that last changed it.
+void date_files(FileList& files, const FileList& previous, Seconds time_s) {
+  for (const Entry& file : previous) time_s = std::max(time_s, file.modified_s + 1);
+  for (Entry& file : files) {
+    const Entry* earlier = find_entry(previous, file.path);
+    file.modified_s = earlier != nullptr && earlier->sha256 == file.sha256 ? earlier->modified_s : time_s;
+  }
+}
+
+}  // namespace
+
+std::string FolderStore::folder_path(const FolderId& id) const {
+  return fmt::format("{}/revisions/{}/{}", directory_, id.id, id.version);
+}
+
+std::string FolderStore::statement_path(const FolderId& id, std::uint32_t n) const {
+  return fmt::format("{}/{}.jwt", folder_path(id), n);
+}
+
+std::string FolderStore::index_path(const FolderId& id, std::uint32_t n) const {
+  return fmt::format("{}/{}.files", folder_path(id), n);
+}
+
+bool FolderStore::knows(const std::string& id) const {
+  return ledger::parse_object_name(id) && exists(directory_ + "/revisions/" + id);
+}
+
+Result<std::vector<FolderId>> FolderStore::ids(const std::string& id) const {
+  CIRCULA_TRY(const auto names, id.empty() ? names_in(directory_ + "/revisions") : std::vector{id});
+  std::vector<FolderId> all;
+  for (const std::string& name : names) {
+    if (!knows(name)) continue;
+    CIRCULA_TRY(const auto versions, names_in(directory_ + "/revisions/" + name));
+    for (const std::string& text : versions) {
+      const auto version = crypto::u64_from_decimal(text);
+      const FolderId found{name, static_cast<std::uint32_t>(version ? *version : 0)};
+      if (version && exists(statement_path(found, 1))) all.push_back(found);
+    }
+  }
+  std::ranges::sort(all);
+  return all;
+}
+
+Result<FolderPtr> FolderStore::folder(const FolderId& id) {
+  if (!knows(id.id)) return std::make_shared<const Folder>(Folder{id});
+  const node::Lock lock(mutex_);
+  FolderPtr& known = folders_[id];
+  if (const Statement* last = known ? known->chain.at(known->chain.newest()) : nullptr) {
+    const auto text = read_text(statement_path(id, last->n));
+    if (!text || crypto::sha256(*text) != last->digest) known.reset();  // as after a restore
+  }
+  std::uint32_t first_kept = 1;
+  if (const std::string path = folder_path(id) + "/first"; exists(path)) {
+    CIRCULA_TRY(const auto text, read_text(path));
+    const auto number = crypto::u64_from_decimal(text);
+    if (!number || *number > kRevisionsMax) return damaged_revision(path);
+    first_kept = static_cast<std::uint32_t>(*number);
+  }
+  if (known && known->first_kept == first_kept && !exists(statement_path(id, known->chain.newest() + 1)))
+    return known;
+
+  Folder folder = known ? *known : Folder{id};
+  folder.first_kept = first_kept;
+  for (std::uint32_t n = folder.chain.newest() + 1; exists(statement_path(id, n)); ++n) {
+    CIRCULA_TRY(const auto text, read_text(statement_path(id, n)));
+    const auto statement = parse_statement(text);
+    if (!statement || statement->n != n || statement->folder != id || !folder.chain.append(*statement))
+      return damaged_revision(statement_path(id, n));
+    folder.newest_for[{statement->labels.milestone, statement->labels.due}] = n;
+  }
+  // Publishing into a gap would fork the history.
+  const std::uint32_t next = folder.chain.newest() + 1;
+  if (exists(statement_path(id, next + 1)) && !exists(statement_path(id, next)))
+    return damaged_revision(statement_path(id, next));
+  return known = std::make_shared<const Folder>(std::move(folder));
+}
+
+Result<FileList> FolderStore::files(const Statement& statement) const {
+  const std::string path = index_path(statement.folder, statement.n);
+  const auto text = read_text(path);
+  std::istringstream lines(text ? *text : "");
+  FileList files;
+  Entry file;
+  for (std::string hex;
+       lines >> hex >> file.size_bytes >> file.modified_s && std::getline(lines.ignore(), file.path);) {
+    if (const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(hex)) file.sha256 = *sha256;
+    files.push_back(file);
+  }
+  if (crypto::sha256(format_sums(files)) != statement.sums || total_bytes(files) != statement.size_bytes)
+    return damaged_revision(path);
+  return files;
+}
+
+Result<void> FolderStore::check_complete(const Statement& statement) {
+  CIRCULA_TRY(const auto all, files(statement));
+  for (const Entry& file : all) {
+    CIRCULA_TRY(contents_.open({file.sha256, file.size_bytes}));
+  }
+  return {};
+}
+
+Result<void> FolderStore::add(const std::string& signed_statement, FileList files) {
+  CIRCULA_TRY(const auto statement, parse_statement(signed_statement));
+  CIRCULA_TRY(const auto current, folder(statement.folder));
+  const Statement* previous = current->chain.at(current->chain.newest());
+  if (previous == nullptr ? statement.n != 1 : !follows(statement, *previous))
+    return error(Code::E_CONFLICT,
+                 UserMessage("the statement does not follow revision {}, the newest; publish again",
+                             current->chain.newest()));
+  // A damaged index must not prevent the publication that replaces it.
+  const auto earlier = previous == nullptr ? FileList() : this->files(*previous);
+  date_files(files, earlier ? *earlier : FileList(), statement.time_s);
+  std::string index;
+  for (const Entry& file : files)
+    index += fmt::format("{} {} {} {}\n", crypto::to_hex(file.sha256.view()), file.size_bytes,
+                         file.modified_s, file.path);
+  CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), folder_path(statement.folder)));
+  CIRCULA_TRY(store_text(index_path(statement.folder, statement.n), index));
+  return store_text(statement_path(statement.folder, statement.n), signed_statement);
+}
+
+Result<std::set<crypto::Digest>> FolderStore::contents_in_use() {
+  std::set<crypto::Digest> used;
+  CIRCULA_TRY(const auto all, ids());
+  for (const FolderId& id : all) {
+    CIRCULA_TRY(const auto one, folder(id));
+    for (std::uint32_t n = one->first_kept; const Statement* statement = one->chain.at(n); ++n) {
+      CIRCULA_TRY(const auto list, files(*statement));
+      for (const Entry& file : list) used.insert(file.sha256);
+    }
+  }
+  return used;
+}
+
+Result<Pruned> FolderStore::prune(const FolderId& id, std::uint32_t before) {
+  CIRCULA_TRY([[maybe_unused]] const auto locked, contents_.lock());
+  CIRCULA_TRY(const auto current, folder(id));
+  before = std::max(before, current->first_kept);
+  CIRCULA_TRY(store_text(folder_path(id) + "/first", std::to_string(before)));
+  for (std::uint32_t n = 1; n < before; ++n) {
+    if (ledger::system_disk().unlink(index_path(id, n)) != 0 && errno != ENOENT)
+      return ledger::disk_error("cannot remove {}", index_path(id, n));
+  }
+  CIRCULA_TRY(ledger::sync_directory(ledger::system_disk(), folder_path(id)));
+  CIRCULA_TRY(const auto used, contents_in_use());
+  CIRCULA_TRY(const auto freed, contents_.keep_only(used));
+  return Pruned{before - current->first_kept, freed};
+}
+
+Result<std::uint64_t> FolderStore::used_bytes() const {
+  std::uint64_t used = 0;
+  std::error_code failed, vanished;
+  for (std::filesystem::recursive_directory_iterator at(directory_, failed), end; at != end;
+       at.increment(failed)) {
+    const std::string& path = at->path().native();
+    if (at->is_regular_file(vanished) && !path.ends_with(kStaleSuffix))
+      used += counted_bytes(Contents::size_at(path).value_or(0));
+  }
+  if (!failed || !exists(directory_)) return used;
+  errno = failed.value();
+  return ledger::disk_error("cannot list {}", directory_);
+}
+
+FolderStore& FolderStores::of(const std::string& seller) {
+  std::string prefix = seller + "/";
+  std::ranges::replace(prefix, ':', '-');  // of an LEI; servers disagree on how to sign it
+  const node::Lock lock(mutex_);
+  return stores_.try_emplace(seller, directory_ + "/" + seller, bucket_, prefix).first->second;
+}
+
+bool FolderStores::has(const std::string& seller) const {
+  return ledger::check_oid(seller) && exists(directory_ + "/" + seller);
+}
+
+Result<std::vector<std::string>> FolderStores::sellers() const {
+  CIRCULA_TRY(auto names, names_in(directory_));
+  std::erase_if(names, [](const std::string& name) { return !ledger::check_oid(name); });
+  return names;
+}
+
+}  // namespace circula::cli::folders
