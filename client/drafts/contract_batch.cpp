@@ -78,6 +78,19 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
   return {};
 }
 
+// A node explains only the first record of a dry run to an agent, which cannot read all that the later ones touch.
+Result<void> try_as_agent(Names& names, const DraftingOptions& options, const RecordInput& record,
+                          std::span<ContractStep> steps) {
+  for (ContractStep& step : steps) {
+    ContractStep first = step;
+    first.bodies.resize(std::min<std::size_t>(first.bodies.size(), 1));
+    const auto tried = send_steps(names, options, record, {&first, 1}, BatchPass::kDryRun);
+    if (!tried && ledger::outcome_row(tried.error().code).retryable) return tried;
+    step.refusal = tried ? first.refusal : tried.error();
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput& record,
@@ -123,10 +136,10 @@ Result<void> add_count(ContractStep& step, std::uint64_t units, const std::optio
 }
 
 Result<void> submit_steps(Names& names, const RecordInput& record, std::span<ContractStep> steps,
-                          const std::optional<PublicKey>& author) {
-  DraftingOptions options;
+                          const std::optional<PublicKey>& author, DraftingOptions options) {
   if (author) options.author_key = crypto::to_hex(author->view());
-  CIRCULA_TRY(send_steps(names, options, record, steps, BatchPass::kDryRun));
+  CIRCULA_TRY(options.on_behalf.empty() ? send_steps(names, options, record, steps, BatchPass::kDryRun)
+                                        : try_as_agent(names, options, record, steps));
   return send_steps(names, options, record, steps, BatchPass::kSubmit);
 }
 

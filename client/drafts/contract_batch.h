@@ -39,6 +39,7 @@ enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
 // Sends the steps that pass a dry run, with the author's signature alone.
 [[nodiscard]] Result<void> submit_steps(Names& names, const RecordInput& record,
                                         std::span<ContractStep> steps,
-                                        const std::optional<PublicKey>& author = {});
+                                        const std::optional<PublicKey>& author = {},
+                                        DraftingOptions options = {});
 
 }  // namespace circula::cli

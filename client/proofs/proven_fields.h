@@ -7,14 +7,19 @@
 
 namespace circula::cli::connector {
 
-// Nothing if the subject is proven not to exist.
+// These return nothing if the subject is proven not to exist.
+template <class Fields>
+[[nodiscard]] Result<std::optional<Fields>> fields_in(const ProvenAnswer& answer) {
+  if (!answer.facts.value) return std::optional<Fields>();
+  CIRCULA_TRY(auto fields, ledger::parse_canonical<Fields>(crypto::as_bytes(answer.facts.value->fields)));
+  return std::optional(std::move(fields));
+}
+
 template <class Fields>
 [[nodiscard]] Result<std::optional<Fields>> proven_fields(NodeClient& client, const ledger::SubjectKey& key) {
   CIRCULA_TRY(const auto policy, client.context().trust_policy());
   CIRCULA_TRY(const auto answer, proven_answer(client, key, ledger::AskState{}, policy));
-  if (!answer.facts.value) return std::optional<Fields>();
-  CIRCULA_TRY(auto fields, ledger::parse_canonical<Fields>(crypto::as_bytes(answer.facts.value->fields)));
-  return std::optional(std::move(fields));
+  return fields_in<Fields>(answer);
 }
 
 }  // namespace circula::cli::connector

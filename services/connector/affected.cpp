@@ -7,14 +7,30 @@ namespace circula::cli::connector {
 namespace {
 
 // `query` ends where the organisation's id belongs.
-Result<std::vector<ListedSubject<ledger::proto::ContractState>>> own_sales(NodeClient& client,
-                                                                           const std::string& query) {
-  CIRCULA_TRY(const auto home, client.context().home());
+using Sales = std::vector<ListedSubject<ledger::proto::ContractState>>;
+
+Result<Sales> sales_of(NodeClient& client, const std::string& query, const std::string& seller) {
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(auto sales, list_subjects<ledger::proto::ContractState>(client, query + home.settings.oid,
-                                                                      Amounts::kUnused));
-  std::erase_if(sales, [&](const auto& sale) { return sale.state.seller() != home.settings.oid; });
+  CIRCULA_TRY(auto sales,
+              list_subjects<ledger::proto::ContractState>(client, query + seller, Amounts::kUnused));
+  std::erase_if(sales, [&](const auto& sale) { return sale.state.seller() != seller; });
   return sales;
+}
+
+Result<Sales> own_sales(NodeClient& client, const std::string& query) {
+  CIRCULA_TRY(const auto home, client.context().home());
+  return sales_of(client, query, home.settings.oid);
+}
+
+// The revision that a milestone has delivered or is about to, unless the buyer has accepted it.
+std::uint32_t unaccepted_revision(const Deal& deal, const folders::Chain& chain, std::uint32_t n,
+                                  bool is_period) {
+  const auto status = deal.milestone(n)->status();
+  if (status == ledger::proto::CONTRACT_STATUS_DELIVERED) return delivered_revision(deal, chain, n);
+  const bool is_running =
+      status == ledger::proto::CONTRACT_STATUS_FUNDED || status == ledger::proto::CONTRACT_STATUS_DELIVERING;
+  return is_period && is_running && !deal.milestone(n)->rejected() ? last_revision_of_period(deal, chain, n)
+                                                                   : 0;
 }
 
 }  // namespace
@@ -65,6 +81,42 @@ Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& 
     }
   }
   return affected;
+}
+
+Result<std::vector<std::string>> check_pruning(NodeClient& client, folders::FolderStore& store,
+                                               const std::string& seller, const folders::FolderId& id,
+                                               std::uint32_t before, ledger::Seconds now_s) {
+  CIRCULA_TRY(const auto folder, store.folder(id));
+  if (folder->chain.newest() == 0)
+    return error(Code::E_NOT_FOUND, UserMessage("no folder is published for {}", id.id));
+  if (before > folder->chain.newest())
+    return error(Code::E_USAGE,
+                 UserMessage("the newest revision, {}, cannot be pruned; publish a corrected one first",
+                             folder->chain.newest()));
+  const auto is_lost = [&](std::uint32_t revision) {
+    return revision >= folder->first_kept && revision < before;
+  };
+  CIRCULA_TRY(const auto sales, sales_of(client, "/v1/related?kind=contract&limit=1000&to=org/", seller));
+  Subscriptions subscriptions;
+  std::vector<std::string> deprived;
+  for (const auto& sale : sales) {
+    if ((sale.id != id.id && sold_title(sale.view) != id.id) || sale.state.exchange().empty()) continue;
+    CIRCULA_TRY(const auto deal, prove_deal(client, sale.id));
+    CIRCULA_TRY(const bool is_subscription, subscriptions.includes(client, deal, *folder));
+    std::vector<std::uint32_t> delivered;
+    for (std::uint32_t n = 1; deal.milestone(n) != nullptr; ++n) {
+      if (deal.delivered_file(n) != nullptr) delivered.push_back(n);
+      if (is_lost(unaccepted_revision(deal, folder->chain, n, is_subscription && n > 1)))
+        return error(Code::E_STATE,
+                     UserMessage("milestone {} of {} needs an earlier revision; prune it after the "
+                                 "buyer has accepted",
+                                 n, deal.id));
+    }
+    if (now_s < deal.end_s &&
+        is_lost(readable_revisions(deal, folder->chain, delivered, is_subscription).newest))
+      deprived.push_back(deal.id);
+  }
+  return deprived;
 }
 
 }  // namespace circula::cli::connector

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "services/connector/store.h"
+#include "services/folders/folder_store.h"
 
 namespace circula::cli::connector {
 
@@ -18,5 +19,12 @@ using AffectedMilestones = std::vector<AffectedMilestone>;
 // Those whose delivered file is among `withdrawn`, and is no longer served.
 [[nodiscard]] Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& store,
                                                              const PublicationsById& withdrawn);
+
+// Returns the contracts with a running licence that would lose their newest revision. E_STATE if a milestone that is not
+// yet accepted needs a revision before `before`; E_NOT_FOUND, E_USAGE.
+[[nodiscard]] Result<std::vector<std::string>> check_pruning(NodeClient& client, folders::FolderStore& store,
+                                                             const std::string& seller,
+                                                             const folders::FolderId& id,
+                                                             std::uint32_t before, ledger::Seconds now_s);
 
 }  // namespace circula::cli::connector

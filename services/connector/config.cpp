@@ -1,5 +1,8 @@
 #include "services/connector/config.h"
 
+#include <re2/re2.h>
+
+#include "ledger/values/organisation_code.h"
 #include "node/imports/api_address.h"
 #include "services/common/config_reader.h"
 #include "services/connector/address.h"
@@ -26,6 +29,18 @@ constexpr node::ConfigKey kConnectorKeys[] = {
     {"apis", "list", "",
      "APIs, as tables with the keys `for` (the full id of a product, asset or catalogue entry), `url` and, "
      "for metered contracts, `logs` (file name patterns)."},
+    {"hosting.enabled", "boolean", "false",
+     "Accept members' uploads, and deliver them under their mandates. For an exchange's connector."},
+    {"hosting.quota_mib", "integer", "20480", "Files and revisions of one seller."},
+    {"hosting.quotas", "table", "",
+     "Other quotas in MiB, by the seller's code. These sellers need not be the exchange's own members."},
+    {"hosting.file_mib", "integer", "10240", "Size of one uploaded file."},
+    {"s3.url", "string", "",
+     "URL of an S3-compatible bucket for the files of folders, optionally with a prefix. Use one for each "
+     "store."},
+    {"s3.region", "string", "us-east-1", "The bucket's region, for request signatures."},
+    {"s3.credentials_file", "string", "",
+     "File with the line `ACCESS_KEY:SECRET_KEY`. A change needs no restart."},
     service::kLogLevelKey,
     service::kLogFormatKey,
 };
@@ -43,10 +58,39 @@ class ConnectorConfigReader : service::ConfigReader {
         fault(process.error().detail, "http.origin");
     }
     read_apis(config);
+    read_hosting(config.hosting);
+    read_bucket(config.bucket);
     return config;
   }
 
  private:
+  void read_hosting(HostingConfig& hosting) {
+    constexpr int kMibShift = 20;
+    hosting.is_enabled = value_of("hosting.enabled", false);
+    hosting.quota_bytes = limit_of("hosting.quota_mib") << kMibShift;
+    hosting.file_bytes = limit_of("hosting.file_mib") << kMibShift;
+    const auto quotas = table_.at_path("hosting.quotas");
+    if (!quotas) return;
+    if (!quotas.is_table()) return fault("write the quotas as { CODE = MIB }", "hosting.quotas");
+    for (const auto& [key, value] : *quotas.as_table()) {
+      const std::string seller(key.str()), field = "hosting.quotas." + seller;
+      if (const auto checked = ledger::check_oid(seller); !checked)
+        return fault(checked.error().detail, field);
+      hosting.quotas[seller] = limit_of(field, 0) << kMibShift;
+    }
+  }
+
+  void read_bucket(folders::BucketConfig& bucket) {
+    static const RE2 address(R"((https://[\w.-]+|http://(?:127\.0\.0\.1|localhost))(:\d+)?(/[\w.-]+)*)");
+    bucket = {value_of<std::string>("s3.url", ""), value_of("s3.region", default_of("s3.region")),
+              path_of("s3.credentials_file")};
+    if (bucket.url.ends_with('/')) bucket.url.pop_back();
+    if (bucket.url.empty() != bucket.credentials_file.empty())
+      fault("set both s3.url and s3.credentials_file, or neither", "s3.url");
+    if (!bucket.url.empty() && !RE2::FullMatch(bucket.url, address))
+      fault("write the bucket's address as https://BUCKET.HOST or https://HOST/BUCKET", "s3.url");
+  }
+
   void read_apis(Config& config) {
     const auto list = table_["apis"];
     if (list && !list.is_array()) fault("start each API with the line [[apis]]", "apis");

@@ -1,6 +1,7 @@
 // connector.toml. Every setting has a default, so a local chain needs no file.
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
@@ -8,6 +9,7 @@
 #include "client/home/home.h"
 #include "client/result.h"
 #include "services/common/config.h"
+#include "services/folders/bucket.h"
 
 namespace circula::cli::connector {
 
@@ -17,8 +19,20 @@ struct ApiConfig {
   std::vector<std::string> logs;  // glob patterns
 };
 
+struct HostingConfig {
+  bool is_enabled = false;
+  std::uint64_t quota_bytes = 0, file_bytes = 0;
+  std::map<std::string, std::uint64_t> quotas;  // by seller
+
+  [[nodiscard]] std::uint64_t quota_of(const std::string& seller) const {
+    return quotas.contains(seller) ? quotas.at(seller) : quota_bytes;
+  }
+};
+
 struct Config : service::Config {
   std::vector<ApiConfig> apis;
+  HostingConfig hosting;
+  folders::BucketConfig bucket;
 
   [[nodiscard]] const ApiConfig* api_for(std::string_view title) const;
 };

@@ -37,23 +37,21 @@ void set_digest(proto::DataDigest& target, const crypto::Digest& digest, bool is
   target.set_digest(std::string(digest.text()));
 }
 
-ContractStep delivery_step(const Deal& deal, std::uint32_t n, const proto::DeliveryComplete& complete,
-                           const std::string& process) {
-  ContractStep step{{deal.id, n}};
-  step.expected_version = deal.version;
-  proto::Delivery body = deal.delivery_body(n);
-  // Starting again records the current address, and after a rejection the new mode.
-  if (deal.milestone(n)->status() != proto::CONTRACT_STATUS_DELIVERING || deal.milestone(n)->rejected()) {
-    proto::DeliveryStart& start = *body.mutable_start();
-    start.set_mode(complete.has_content() ? deal.file_mode : proto::DELIVERY_MODE_API);
-    start.set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
-    start.set_provider_process(process);
-    start.set_consumer_process("token");
-    step.bodies.push_back(ledger::serialise_canonical(body));
+// Adds the revisions that can fill a milestone. They take precedence over single files.
+void add_revisions(const folders::Folder& folder, Publications& publications) {
+  for (const auto& [labels, n] : folder.newest_for) {
+    if (n < folder.first_kept) continue;
+    publications.push_back({.name = "",
+                            .version = folder.id.version,
+                            .period = labels.second,
+                            .milestone = labels.first,
+                            .digest = folder.chain.at(n)->digest,
+                            .revision = n});
   }
-  *body.mutable_complete() = complete;
-  step.bodies.push_back(ledger::serialise_canonical(body));
-  return step;
+}
+
+Problem missing_data(const Deal& deal, UserMessage detail) {
+  return {ProblemKind::kNoFile, deal.id, error(Code::E_NOT_FOUND, std::move(detail))};
 }
 
 Result<void> add_month(std::vector<ContractStep>& months, const std::string& contract, std::uint32_t n) {
@@ -189,23 +187,44 @@ Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& rou
     CIRCULA_TRY(const bool is_served, site_.store.serves(job.contract, job.title, digest));
     if (!is_served) return {};
   }
-  return submit(delivery_uplink_, delivery_record(), round.deliveries, round);
+  for (auto& [agency, steps] : round.deliveries) {
+    DraftingOptions options;
+    std::tie(options.on_behalf, options.mandate) = agency;
+    const auto sent = submit(delivery_uplink_, delivery_record(), steps, round, options);
+    // One seller must not hold up the others.
+    if (!sent) round.problems.push_back({ProblemKind::kLedger, options.on_behalf, sent.error()});
+  }
+  return {};
 }
 
-// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
 Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
   const std::uint64_t began_ms = node::mono_ms();
-  CIRCULA_TRY(const auto subjects,
-              uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + site_.home.settings.oid,
-                                     "subjects"));
+  std::vector<Job> jobs;
+  CIRCULA_TRY(find_jobs_of(site_.oid(), jobs, round));
+  CIRCULA_TRY(const auto sellers, site_.folders.sellers());
+  for (const std::string& seller : sellers) {
+    if (seller == site_.oid() || !site_.serves(seller)) continue;
+    if (const auto found = find_jobs_of(seller, jobs, round); !found)
+      round.problems.push_back({ProblemKind::kLedger, seller, found.error()});
+  }
   rest_until_ms_ =
       std::max(rest_until_ms_,
                began_ms + std::min<std::uint64_t>((node::mono_ms() - began_ms) * kRestPerListingMs, 30'000));
-  std::vector<Job> jobs;
+  return jobs;
+}
+
+// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
+Result<void> Courier::find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round) {
+  CIRCULA_TRY(const auto subjects,
+              uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + seller, "subjects"));
+  const bool is_own = seller == site_.oid();
+  const auto is_published = [&](const std::string& id) {
+    return (is_own && site_.store.knows(id)) || site_.folders.of(seller).knows(id);
+  };
   for (const boost::json::value& item : subjects) {
     const boost::json::object& subject = object_in(item);
-    Job job{text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
-    const ApiConfig* api = site_.config.api_for(job.title);
+    Job job{seller, text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
+    const ApiConfig* api = is_own ? site_.config.api_for(job.title) : nullptr;
     for (const boost::json::value& listed : array_at(subject, "tasks")) {
       const boost::json::object& task = object_in(listed);
       const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
@@ -222,11 +241,10 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
         CIRCULA_TRY(add_month(round.months, job.contract, n));
       }
     }
-    if (!job.milestones.empty() &&
-        (api != nullptr || site_.store.knows(job.title) || site_.store.knows(job.contract)))
+    if (!job.milestones.empty() && (api != nullptr || is_published(job.title) || is_published(job.contract)))
       jobs.push_back(std::move(job));
   }
-  return jobs;
+  return {};
 }
 
 // Tasks follow ledger time, which an idle chain does not advance into the new month.
@@ -247,10 +265,10 @@ Result<void> Courier::find_new_months(Round& round) {
 // Plans at most one milestone, because each record expects the contract's version.
 Result<void> Courier::plan(const Job& job, const boost::json::object& entitlement, Round& round) {
   const bool files = would_serve(object_at(entitlement, "files"));
-  const bool api = would_serve(object_at(entitlement, "api")) && site_.config.api_for(job.title) != nullptr;
+  const bool has_api = job.seller == site_.oid() && site_.config.api_for(job.title) != nullptr;
+  const bool api = has_api && would_serve(object_at(entitlement, "api"));
   if (!files && !api) {
-    const auto refusal =
-        check_allowed(object_at(entitlement, site_.config.api_for(job.title) != nullptr ? "api" : "files"));
+    const auto refusal = check_allowed(object_at(entitlement, has_api ? "api" : "files"));
     round.problems.push_back({ProblemKind::kRefused, job.contract, refusal.error()});
     return {};
   }
@@ -259,58 +277,158 @@ Result<void> Courier::plan(const Job& job, const boost::json::object& entitlemen
     CIRCULA_TRY(deal, prove_deal(delivery_uplink_.client, job.contract));
   }
   CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));
-  if (deal.provider != site_.home.settings.oid || deal.title != title.id) return contradicted_node();
+  if (deal.provider != job.seller || deal.title != title.id) return contradicted_node();
   for (const std::uint32_t n : job.milestones) {
     if (!awaits_connector(deal, n)) continue;
-    CIRCULA_TRY(const auto complete, consignment(deal, job, n, files, api, round));
-    if (!complete) continue;
-    round.deliveries.push_back(delivery_step(deal, n, *complete, process_));
-    break;
+    CIRCULA_TRY(const auto next, consignment(deal, job, n, files, api, round));
+    if (next) return add_delivery(deal, n, *next, round);
   }
   return {};
 }
 
-Result<std::optional<proto::DeliveryComplete>> Courier::consignment(const Deal& deal, const Job& job,
-                                                                    std::uint32_t n, bool files, bool api,
-                                                                    Round& round) {
+Result<void> Courier::add_delivery(const Deal& deal, std::uint32_t n, const Consignment& consignment,
+                                   Round& round) {
+  const bool is_folder = !consignment.statement.empty();
+  ContractStep step{{deal.id, n}};
+  step.expected_version = deal.version;
+  proto::Delivery body = deal.delivery_body(n);
+  // Starting again records the current address, and after a rejection the new mode.
+  if (deal.milestone(n)->status() != proto::CONTRACT_STATUS_DELIVERING || deal.milestone(n)->rejected()) {
+    proto::DeliveryStart& start = *body.mutable_start();
+    start.set_mode(is_folder || consignment.complete->has_content() ? deal.file_mode
+                                                                    : proto::DELIVERY_MODE_API);
+    start.set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
+    start.set_provider_process(process_);
+    start.set_consumer_process(std::string(is_folder ? kFolderProcess : "token"));
+    step.bodies.push_back(ledger::serialise_canonical(body));
+    if (is_folder)
+      round.remedies[deal.id] = UserMessage(
+          "to sign by hand, run `circula submit delivery start {} --milestone {} --provider-process {} "
+          "--consumer-process folder`",
+          deal.id, n, process_);
+  }
+  if (consignment.complete) {
+    *body.mutable_complete() = *consignment.complete;
+    step.bodies.push_back(ledger::serialise_canonical(body));
+    if (is_folder) {
+      const UserMessage completion(
+          "to complete it by hand, run `circula submit delivery complete {} --milestone {} "
+          "--content {}`",
+          deal.id, n, consignment.statement);
+      UserMessage& remedy = round.remedies[deal.id];
+      remedy = remedy.empty() ? completion : remedy.followed_by(completion);
+    }
+  }
+  std::pair<std::string, std::string> agency;
+  if (deal.provider != site_.oid()) {
+    if (!round.mandates.contains(deal.provider)) {
+      CIRCULA_TRY(round.mandates[deal.provider],
+                  delivery_mandates(delivery_uplink_.client, deal.provider, site_.oid()));
+    }
+    const auto mandate = mandate_for(round.mandates[deal.provider], deal, round.now_s);
+    if (!mandate) {
+      round.problems.push_back({ProblemKind::kRefused, deal.id, mandate.error()});
+      return {};
+    }
+    agency = {deal.provider, *mandate};
+  }
+  round.deliveries[agency].push_back(std::move(step));
+  return {};
+}
+
+Result<Courier::Consignment> Courier::consign_revision(const Deal& deal, const folders::Folder& folder,
+                                                       std::uint32_t revision, Round& round) {
+  folders::FolderStore& store = site_.folders.of(deal.provider);
+  const folders::Statement& statement = *folder.chain.at(revision);
+  if (!round.complete_revisions.contains(statement.digest)) {
+    CIRCULA_TRY(store.check_complete(statement));
+    round.complete_revisions.insert(statement.digest);
+  }
+  Consignment consignment{proto::DeliveryComplete(), store.statement_path(folder.id, revision)};
+  set_digest(*consignment.complete->mutable_content(), statement.digest, false);
+  consignment.complete->set_size_bytes(statement.size_bytes);
+  return consignment;
+}
+
+Result<std::optional<Courier::Consignment>> Courier::consign_period(const Deal& deal,
+                                                                    const folders::Folder& folder,
+                                                                    std::uint32_t n, Round& round) {
+  const PeriodStep step = next_period_step(deal, folder.chain, n, round.now_s);
+  if (step.revision >= folder.first_kept) {
+    CIRCULA_TRY(auto consignment, consign_revision(deal, folder, step.revision, round));
+    if (step.action == PeriodStep::Action::kStart) consignment.complete.reset();
+    return std::optional(std::move(consignment));
+  }
+  if (step.revision != 0)
+    round.problems.push_back(missing_data(
+        deal, UserMessage(
+                  "the revisions of milestone {} were pruned before it was funded; amend the contract", n)));
+  else if (step.action == PeriodStep::Action::kAwaitRevision && deal.milestone(n)->rejected())
+    round.problems.push_back(missing_data(
+        deal, UserMessage("the buyer has rejected milestone {}; publish a corrected revision", n)));
+  else if (step.action == PeriodStep::Action::kAwaitRevision &&
+           round.now_s + kMissingFileNotice >= period_end(deal, n))
+    round.problems.push_back(
+        missing_data(deal, UserMessage("milestone {} has no revision; publish one before {}", n,
+                                       ledger::format_time(period_end(deal, n)))));
+  return std::optional<Consignment>();
+}
+
+Result<std::optional<Courier::Consignment>> Courier::consignment(const Deal& deal, const Job& job,
+                                                                 std::uint32_t n, bool files, bool api,
+                                                                 Round& round) {
   const proto::MilestoneState& milestone = *deal.milestone(n);
-  std::optional<proto::DeliveryComplete> complete;
-  CIRCULA_TRY(const auto for_contract, site_.store.publications(job.contract));
-  CIRCULA_TRY(const auto for_title, site_.store.publications(job.title));
-  if (const auto file = files ? file_for_milestone(deal, n, for_contract, for_title) : std::nullopt) {
+  CIRCULA_TRY(const auto folder, folder_of_contract(site_.folders.of(job.seller), deal, job.title));
+  CIRCULA_TRY(check_recorded_revisions(deal, folder->chain));
+  CIRCULA_TRY(const bool is_subscription,
+              site_.subscriptions.includes(delivery_uplink_.client, deal, *folder));
+  if (files && is_subscription && n > 1) return consign_period(deal, *folder, n, round);
+
+  Publications for_contract, for_title;
+  if (job.seller == site_.oid()) {
+    CIRCULA_TRY(for_contract, site_.store.publications(job.contract));
+    CIRCULA_TRY(for_title, site_.store.publications(job.title));
+  }
+  add_revisions(*folder, folder->id.id == job.contract ? for_contract : for_title);
+  const auto file = files ? file_for_milestone(deal, n, for_contract, for_title) : std::nullopt;
+  std::optional<Consignment> next;
+  if (file && file->revision != 0) {
+    CIRCULA_TRY(next, consign_revision(deal, *folder, file->revision, round));
+  } else if (file) {
     CIRCULA_TRY(site_.store.open(*file));
     round.files.emplace_back(job, file->digest);
-    set_digest(*complete.emplace().mutable_content(), file->digest, file->salt.has_value());
-    complete->set_size_bytes(file->size_bytes);
+    proto::DeliveryComplete& complete = next.emplace(Consignment{}).complete.emplace();
+    set_digest(*complete.mutable_content(), file->digest, file->salt.has_value());
+    complete.set_size_bytes(file->size_bytes);
   } else if (api && !milestone.rejected()) {
-    if (n > 1 && round.now_s < deal.milestone(n - 1)->due_s()) return complete;
+    if (n > 1 && round.now_s < deal.milestone(n - 1)->due_s()) return next;
     CIRCULA_TRY(const auto digest, address_digest(site_.config.api_for(job.title)->url));
-    set_digest(*complete.emplace().mutable_endpoint(), digest, false);
+    set_digest(*next.emplace(Consignment{}).complete.emplace().mutable_endpoint(), digest, false);
   } else if (milestone.rejected()) {
-    round.problems.push_back(
-        {ProblemKind::kNoFile, deal.id,
-         error(
-             Code::E_NOT_FOUND,
-             UserMessage(
-                 "the buyer has rejected milestone {}; publish a corrected file, or deliver it again by hand",
-                 n))});
+    round.problems.push_back(missing_data(
+        deal,
+        UserMessage(
+            "the buyer has rejected milestone {}; publish a corrected file, or deliver it again by hand",
+            n)));
   } else if (n == 1 || round.now_s + kMissingFileNotice >= milestone.due_s()) {
     round.problems.push_back(
-        {ProblemKind::kNoFile, deal.id,
-         error(Code::E_NOT_FOUND, UserMessage("no file is published for milestone {}; run `circula connector "
-                                              "publish FILE --for {} --milestone {}`",
-                                              n, deal.id, n))});
+        missing_data(deal, UserMessage("no file is published for milestone {}; run `circula "
+                                       "connector publish FILE --for {} --milestone {}`",
+                                       n, deal.id, n)));
   }
-  return complete;
+  return next;
 }
 
 // The dry run refuses what needs a person's signature, such as important data.
 Result<void> Courier::submit(Uplink& uplink, const RecordInput& record, std::vector<ContractStep>& steps,
-                             Round& round) {
-  CIRCULA_TRY(uplink.submit(record, steps));
+                             Round& round, const DraftingOptions& options) {
+  CIRCULA_TRY(uplink.submit(record, steps, options));
   for (const ContractStep& step : steps) {
     if (step.refusal) {
-      round.problems.push_back({ProblemKind::kRefused, step.contract.id, *step.refusal});
+      Error refusal = *step.refusal;
+      if (round.remedies.contains(step.contract.id))
+        refusal.detail = refusal.detail.followed_by(round.remedies[step.contract.id]);
+      round.problems.push_back({ProblemKind::kRefused, step.contract.id, std::move(refusal)});
       continue;
     }
     ++delivered_;

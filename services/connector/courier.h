@@ -8,6 +8,7 @@
 #include <atomic>
 
 #include "node/runtime/worker.h"
+#include "services/connector/mandates.h"
 #include "services/connector/site.h"
 #include "services/connector/token.h"
 
@@ -32,28 +33,47 @@ class Courier {
 
  private:
   struct Job {
-    std::string contract, title;
+    std::string seller, contract, title;
     std::vector<std::uint32_t> milestones;  // ascending
+  };
+  struct Consignment {
+    std::optional<ledger::proto::DeliveryComplete> complete = {};  // none if a period only starts
+    std::string statement = {};                                    // the path of a folder's
   };
   struct Round {
     Seconds now_s = 0;
-    std::vector<ContractStep> deliveries = {}, months = {};
+    // By seller and mandate, which are empty for the connector's own organisation.
+    std::map<std::pair<std::string, std::string>, std::vector<ContractStep>> deliveries = {};
+    std::vector<ContractStep> months = {};
     std::vector<Problem> problems = {};
     std::map<std::string, Deal> deals = {};
     std::vector<std::pair<Job, crypto::Digest>> files = {};  // of `deliveries`
+    std::set<crypto::Digest> complete_revisions = {};
+    std::map<std::string, Mandates> mandates = {};     // by seller
+    std::map<std::string, UserMessage> remedies = {};  // for refused deliveries, by contract
   };
 
   void poll();
   [[nodiscard]] Result<void> work(Round& round);
   [[nodiscard]] Result<std::vector<Job>> find_jobs(Round& round);
+  [[nodiscard]] Result<void> find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> find_new_months(Round& round);
   void deliver(const std::vector<Job>& jobs, Seconds now_s);
   [[nodiscard]] Result<void> record_deliveries(const std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> plan(const Job& job, const boost::json::object& entitlement, Round& round);
-  [[nodiscard]] Result<std::optional<ledger::proto::DeliveryComplete>> consignment(
-      const Deal& deal, const Job& job, std::uint32_t n, bool files, bool api, Round& round);
+  [[nodiscard]] Result<void> add_delivery(const Deal& deal, std::uint32_t n, const Consignment& consignment,
+                                          Round& round);
+  [[nodiscard]] Result<std::optional<Consignment>> consignment(const Deal& deal, const Job& job,
+                                                               std::uint32_t n, bool files, bool api,
+                                                               Round& round);
+  [[nodiscard]] Result<std::optional<Consignment>> consign_period(const Deal& deal,
+                                                                  const folders::Folder& folder,
+                                                                  std::uint32_t n, Round& round);
+  [[nodiscard]] Result<Consignment> consign_revision(const Deal& deal, const folders::Folder& folder,
+                                                     std::uint32_t revision, Round& round);
   [[nodiscard]] Result<void> submit(Uplink& uplink, const RecordInput& record,
-                                    std::vector<ContractStep>& steps, Round& round);
+                                    std::vector<ContractStep>& steps, Round& round,
+                                    const DraftingOptions& options = {});
 
   Site& site_;
   const std::function<bool()> may_deliver_;

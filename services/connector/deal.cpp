@@ -52,11 +52,12 @@ Result<void> take_effect(Deal& deal, const ledger::HistoryRow& row) {
   return {};
 }
 
-Result<void> take_contract(NodeClient& client, const ledger::ObjectId& id, const ledger::BundleFacts& facts,
+Result<void> take_contract(const Prover& prove, const ledger::ObjectId& id, const ledger::BundleFacts& facts,
                            Deal& deal) {
   CIRCULA_TRY(deal.contract,
               ledger::parse_canonical<proto::ContractState>(crypto::as_bytes(facts.value->fields)));
-  CIRCULA_TRY(const auto licence, proven_fields<proto::LicenceState>(client, ledger::licence_key(id)));
+  CIRCULA_TRY(const auto answer, prove(ledger::licence_key(id), ledger::AskState{}));
+  CIRCULA_TRY(const auto licence, fields_in<proto::LicenceState>(answer));
   if (!licence)
     return error(Code::E_TERMS,
                  UserMessage("{} was made outside an exchange, so no connector delivers it", deal.id));
@@ -130,22 +131,31 @@ Result<ledger::SubjectKey> deal_key(std::string_view id) {
                   id));
 }
 
+Prover prover_of(NodeClient& client) {
+  return [&client](const ledger::SubjectKey& key,
+                   const ledger::BundleQuestion& question) -> Result<ProvenAnswer> {
+    CIRCULA_TRY(const auto policy, client.context().trust_policy());
+    return proven_answer(client, key, question, policy);
+  };
+}
+
 Result<Deal> prove_deal(NodeClient& client, const std::string& id) {
+  return prove_deal(prover_of(client), id);
+}
+
+Result<Deal> prove_deal(const Prover& prove, const std::string& id) {
   CIRCULA_TRY(const auto key, deal_key(id));
   CIRCULA_TRY(const auto name, ledger::parse_object_name(id));
-  CIRCULA_TRY(const auto policy, client.context().trust_policy());
   const bool is_contract = name.kind == ledger::ObjectKind::kContract;
-  CIRCULA_TRY(
-      const auto answer,
-      proven_answer(client, key,
-                    is_contract ? ledger::BundleQuestion(ledger::AskHistory{}) : ledger::AskState{}, policy));
+  CIRCULA_TRY(const auto answer,
+              prove(key, is_contract ? ledger::BundleQuestion(ledger::AskHistory{}) : ledger::AskState{}));
   if (!answer.facts.value) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", id));
   Deal deal;
   deal.id = id;
   deal.version = answer.facts.value->count;
   deal.proven_by = answer.by.text();
   const crypto::ByteView fields = crypto::as_bytes(answer.facts.value->fields);
-  CIRCULA_TRY(is_contract                               ? take_contract(client, name.id, answer.facts, deal)
+  CIRCULA_TRY(is_contract                               ? take_contract(prove, name.id, answer.facts, deal)
               : name.kind == ledger::ObjectKind::kGrant ? take_grant(fields, deal)
                                                         : take_share(fields, deal));
   return deal;

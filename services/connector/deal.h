@@ -8,6 +8,7 @@
 
 #include "client/drafts/drafting.h"
 #include "client/nodes/node_client.h"
+#include "client/proofs/proven_answer.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
@@ -18,12 +19,16 @@ namespace circula::cli::connector {
 
 // The path of a contact URL that names a connector.
 inline constexpr std::string_view kContactPath = "/circula-connector";
+// The consumer_process of a delivery whose digest is that of a revision's statement.
+inline constexpr std::string_view kFolderProcess = "folder";
 
 struct Delivery {
   ledger::proto::DeliveryStart start;        // the latest
   ledger::proto::DeliveryComplete complete;  // the latest, even if it was rejected
   std::set<std::string> digests;             // of every file that was delivered, even if it was rejected
   bool is_acknowledged = false;
+
+  [[nodiscard]] bool is_folder() const { return start.consumer_process() == kFolderProcess; }
 };
 
 struct Deal {
@@ -56,7 +61,12 @@ struct Deal {
 // E_USAGE unless `id` is the full id of one of the three kinds.
 [[nodiscard]] Result<ledger::SubjectKey> deal_key(std::string_view id);
 
+// Answers from a node, or from saved bundles.
+using Prover = std::function<Result<ProvenAnswer>(const ledger::SubjectKey&, const ledger::BundleQuestion&)>;
+[[nodiscard]] Prover prover_of(NodeClient& client);
+
 // E_NOT_FOUND, E_PROOF, E_TRUST.
+[[nodiscard]] Result<Deal> prove_deal(const Prover& prove, const std::string& id);
 [[nodiscard]] Result<Deal> prove_deal(NodeClient& client, const std::string& id);
 // The organisation that registered the key.
 [[nodiscard]] Result<std::string> prove_key_owner(NodeClient& client, const crypto::PublicKey& key);

@@ -65,8 +65,8 @@ Result<void> Judge::identify(const Question& question, const boost::json::object
                              const boost::json::object& key, bool may_prove, Decision& decision) {
   if (question.previous) decision.deal = question.previous->deal;
   CIRCULA_TRY(check_allowed(key));
-  const std::string& own = site_.home.settings.oid;
-  if (text_at(entitlement, "provider") != own || text_at(entitlement, "recipient") != text_at(key, "oid"))
+  const std::string provider = text_at(entitlement, "provider");
+  if (!site_.serves(provider) || text_at(entitlement, "recipient") != text_at(key, "oid"))
     return foreign_token();
   if (decision.deal && (!may_prove || decision.deal->version >= number_at(entitlement, "version"))) return {};
 
@@ -74,7 +74,7 @@ Result<void> Judge::identify(const Question& question, const boost::json::object
     CIRCULA_TRY(auto deal, prove_deal(uplink_.client, question.claimant.subject));
     CIRCULA_TRY(const auto owner,
                 decision.deal ? deal.recipient : prove_key_owner(uplink_.client, question.claimant.key));
-    if (deal.provider == own && deal.recipient == owner) return deal;
+    if (deal.provider == provider && deal.recipient == owner) return deal;
     return contradicted_node();
   };
   auto proven = prove();
@@ -83,21 +83,42 @@ Result<void> Judge::identify(const Question& question, const boost::json::object
   return decision.deal ? Result<void>() : unproven_entitlement();
 }
 
+Result<void> Judge::offer_folder(const boost::json::object& entitlement, Decision& decision) {
+  const Deal& deal = *decision.deal;
+  folders::FolderStore& store = site_.folders.of(deal.provider);
+  const bool is_contract = deal.milestone(1) != nullptr;
+  const auto version = static_cast<std::uint32_t>(number_at(entitlement, "title_version"));
+  CIRCULA_TRY(auto folder, is_contract ? folder_of_contract(store, deal, decision.title)
+                                       : store.folder({decision.title, version}));
+  Readable readable{folder->chain.first(), folder->chain.newest()};
+  if (is_contract) {
+    CIRCULA_TRY(check_recorded_revisions(deal, folder->chain));
+    CIRCULA_TRY(const bool is_subscription, site_.subscriptions.includes(uplink_.client, deal, *folder));
+    readable = readable_revisions(deal, folder->chain, decision.files->milestones, is_subscription);
+  }
+  if (readable.newest != 0) decision.folder = {&store, std::move(folder), std::move(readable)};
+  return {};
+}
+
 // A contract receives what the ledger says was delivered; other deals, the newest file of the current version.
 Result<void> Judge::offer_files(const boost::json::object& entitlement, Decision& decision) {
   const Deal& deal = *decision.deal;
+  CIRCULA_TRY(offer_folder(entitlement, decision));
+  if (deal.provider != site_.oid()) return {};
   CIRCULA_TRY(const auto* for_title, published_for(decision.title));
   if (deal.milestone(1) == nullptr) {
     const auto newest = newest_matching(*for_title, [&](const Publication& one) {
       return one.version == number_at(entitlement, "title_version");
     });
-    if (newest) decision.offered.push_back({0, newest});
+    if (newest && !decision.folder) decision.offered.push_back({0, newest});
     return {};
   }
   CIRCULA_TRY(const auto* for_contract, published_for(deal.id));
   for (const std::uint32_t n : decision.files->milestones) {
     const auto* file = deal.delivered_file(n);
-    if (file == nullptr) continue;
+    if (file == nullptr ||
+        (decision.folder && delivered_revision(deal, decision.folder->folder->chain, n) != 0))
+      continue;
     const auto is_delivered = [&](const Publication& one) {
       return one.digest.text() == file->content().digest();
     };
@@ -142,12 +163,13 @@ Result<std::vector<DecisionPtr>> Judge::decide(std::span<const Question> questio
                                          decision.deal->allows_files(), key_end_s);
       decision.api =
           proven_permission(decision, object_at(entitlement, "api"), decision.deal->allows_api, key_end_s);
+      if (decision.api && decision.deal->provider != site_.oid()) decision.api = foreign_token();
     } else {
       decision.files = decision.api = decision.key.error();
     }
     if (decision.files) {
       const auto offered = offer_files(entitlement, decision);
-      site_.problems.report(decision.title, ProblemKind::kDamagedStore, decision.title, offered);
+      site_.problems.report(decision.deal->id, ProblemKind::kDamagedStore, decision.title, offered);
       if (!offered) decision.files = damaged_store();
     }
     decisions.push_back(std::make_shared<const Decision>(std::move(decision)));

@@ -24,6 +24,14 @@ struct OfferedFile {
   bool is_withdrawn = false;               // which is then the reason
 };
 
+struct OfferedFolder {
+  folders::FolderStore* store = nullptr;
+  folders::FolderPtr folder;
+  Readable readable;
+
+  [[nodiscard]] bool is_pruned(std::uint32_t n) const { return n < folder->first_kept; }
+};
+
 struct Decision {
   std::uint64_t asked_ms = 0;        // by the monotonic clock
   ledger::Seconds time_s = 0;        // the node's
@@ -33,6 +41,7 @@ struct Decision {
   std::string title;
   Result<ledger::Permission> files, api;
   std::vector<OfferedFile> offered;
+  std::optional<OfferedFolder> folder;
 
   [[nodiscard]] ledger::Seconds now_s() const;
 };
@@ -56,6 +65,7 @@ class Judge {
   [[nodiscard]] Result<void> identify(const Question& question, const boost::json::object& entitlement,
                                       const boost::json::object& key, bool may_prove, Decision& decision);
   [[nodiscard]] Result<void> offer_files(const boost::json::object& entitlement, Decision& decision);
+  [[nodiscard]] Result<void> offer_folder(const boost::json::object& entitlement, Decision& decision);
   [[nodiscard]] Result<const Publications*> published_for(const std::string& id);
 
   Site& site_;

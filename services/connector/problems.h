@@ -22,11 +22,12 @@ enum class ProblemKind : std::uint8_t {
   kCertificate,
   kWrongServer,
   kUnreachable,
-  kRenewal
+  kRenewal,
+  kBucket
 };
 inline constexpr std::string_view kProblemNames[] = {
-    "ledger",    "unproven",    "no_file",      "damaged_store", "refused",
-    "uncounted", "certificate", "wrong_server", "unreachable",   "renewal"};
+    "ledger",      "unproven",     "no_file",     "damaged_store", "refused", "uncounted",
+    "certificate", "wrong_server", "unreachable", "renewal",       "bucket"};
 
 struct Problem {
   ProblemKind kind;

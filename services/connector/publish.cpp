@@ -69,41 +69,53 @@ Result<void> check_target_options(ObjectKind kind, const PublishTarget& target) 
   return error(Code::E_USAGE, UserMessage("{} does not apply to {}; leave it out", misplaced, target.id));
 }
 
-}  // namespace
-
-Result<Publication> plan_publication(Names& names, const std::string& path, const PublishTarget& target) {
+Result<bool> aim(Names& names, const PublishTarget& target, Publication& publication) {
   CIRCULA_TRY(const auto name, ledger::parse_object_name(target.id));
   CIRCULA_TRY(check_target_options(name.kind, target));
-  if (std::filesystem::is_directory(path))
-    return error(Code::E_FILE,
-                 UserMessage("{} is a directory; publish an archive of it, such as a .zip file", path));
-  CIRCULA_TRY(const auto size_bytes, file_bytes(path));
-  if (size_bytes == 0)
-    return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
-  Publication publication{std::filesystem::path(path).filename()};
-  publication.size_bytes = size_bytes;
   publication.period = target.date;
   if (!target.month.empty()) {
     CIRCULA_TRY(const auto month, billing_month(names, target.month));
     publication.period = ledger::month_key(month.from);
   }
   NodeClient& client = names.client();
+  if (name.kind == ObjectKind::kContract) return aim_at_contract(client, target, publication);
+  if (name.kind == ObjectKind::kProduct) return aim_at_product(client, name.id, target, publication);
+  CIRCULA_TRY(const auto kind, subject_kind(target.id));
+  CIRCULA_TRY(names.subject(kind + "/" + target.id));
   // The digest of shared data never reaches the ledger.
-  Result<bool> is_personal = false;
-  if (name.kind == ObjectKind::kContract) {
-    is_personal = aim_at_contract(client, target, publication);
-  } else if (name.kind == ObjectKind::kProduct) {
-    is_personal = aim_at_product(client, name.id, target, publication);
-  } else {
-    CIRCULA_TRY(const auto kind, subject_kind(target.id));
-    CIRCULA_TRY(names.subject(kind + "/" + target.id));
-    if (name.kind == ObjectKind::kAsset) is_personal = is_personal_title(client, name.id, 0);
-  }
-  if (!is_personal) return is_personal.error();
-  if (*is_personal) {
+  return name.kind == ObjectKind::kAsset ? is_personal_title(client, name.id, 0) : false;
+}
+
+}  // namespace
+
+Result<Publication> plan_publication(Names& names, const std::string& path, const PublishTarget& target) {
+  CIRCULA_TRY(const auto size_bytes, file_bytes(path));
+  if (size_bytes == 0)
+    return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
+  Publication publication{std::filesystem::path(path).filename()};
+  publication.size_bytes = size_bytes;
+  CIRCULA_TRY(const bool is_personal, aim(names, target, publication));
+  if (is_personal) {
     CIRCULA_TRY(publication.salt, kept_salt(path + ".salt"));
   }
   return publication;
+}
+
+Result<Publication> plan_revision(Names& names, const folders::FolderStore& store,
+                                  const PublishTarget& target) {
+  Publication labels;
+  CIRCULA_TRY(aim(names, target, labels));
+  if (labels.milestone == 0) return labels;
+  // A contract reads one folder, so a folder of its own would hide the revisions that it has from the product's.
+  CIRCULA_TRY(const auto deal, prove_deal(names.client(), target.id));
+  for (const auto& [n, delivery] : deal.deliveries) {
+    if (delivery.is_folder() && deal.delivered_file(n) != nullptr && !store.knows(target.id))
+      return error(Code::E_STATE,
+                   UserMessage("{} already reads the product's folder; publish for the product, with "
+                               "--date if the revision is for one milestone",
+                               target.id));
+  }
+  return labels;
 }
 
 }  // namespace circula::cli::connector

@@ -3,6 +3,7 @@
 
 #include "client/nodes/names.h"
 #include "services/connector/store.h"
+#include "services/folders/folder_store.h"
 
 namespace circula::cli::connector {
 
@@ -18,5 +19,9 @@ struct PublishTarget {
 // Personal data is salted with PATH.salt, which is created if missing. E_USAGE, E_FILE.
 [[nodiscard]] Result<Publication> plan_publication(Names& names, const std::string& path,
                                                    const PublishTarget& target);
+
+// The same for a folder: the result has only the version, period and milestone.
+[[nodiscard]] Result<Publication> plan_revision(Names& names, const folders::FolderStore& store,
+                                                const PublishTarget& target);
 
 }  // namespace circula::cli::connector

@@ -24,7 +24,8 @@ Response refusal_response(const Error& refusal, const std::string& trace) {
     row.english = "Temporarily unavailable";
     row.remedy = "Retry shortly. If the fault persists, contact the provider.";
   } else {
-    row.http_status = refusal.code == Code::E_NOT_FOUND ? 404 : 403;
+    if (refusal.code != Code::E_NOT_FOUND && refusal.code != Code::E_EXPIRED) row.http_status = 403;
+    if (refusal.code == Code::E_EXPIRED) row.english = "No longer available";
     row.retryable = false;
     row.remedy = "Check the deal's page, or contact the provider.";
   }
@@ -57,7 +58,7 @@ Routes::Routes(Site& site, Gate& gate, Meter& meter, Sender& sender, prometheus:
 std::vector<node::Route> Routes::table() {
   using node::Method;
   using node::Visibility;
-  return {
+  std::vector<node::Route> routes{
       {Method::get, "/v1/access", Visibility::public_, "List what a token gives access to",
        admitting("access", Scope::kAccess, &Routes::list_access)},
       {Method::get, "/v1/files/{milestone}/{name}", Visibility::public_, "Download a file",
@@ -77,6 +78,14 @@ std::vector<node::Route> Routes::table() {
          respond(Response::text(200, std::string(kContactPage)));
        }},
   };
+  for (const std::string rest : {"", "/", "/{path*}"}) {
+    routes.push_back({Method::get, "/v1/folders/{n}" + rest, Visibility::public_, "Read a folder",
+                      admitting("folders", Scope::kAccess, &Routes::read_folder)});
+    routes.push_back({Method::get, "/v1/folder-links/{token}/{n}" + rest, Visibility::public_,
+                      "Read a folder by a link",
+                      admitting("folder-links", Scope::kLink, &Routes::read_folder)});
+  }
+  return routes;
 }
 
 node::Handler Routes::admitting(const char* route, Scope scope, Serve serve) {
@@ -115,7 +124,7 @@ Result<Publication> Routes::stored(const Gate::Pass& pass, const OfferedFile& fi
 
 Result<boost::json::array> Routes::files_of(const Gate::Pass& pass) {
   CIRCULA_TRY(const auto decision, gate_.check(pass, &Decision::files));
-  if (decision->offered.empty())
+  if (decision->offered.empty() && !decision->folder)
     return error(Code::E_NOT_DELIVERED, "the provider has not published a file for this deal");
   boost::json::array files;
   for (const OfferedFile& file : decision->offered) {
@@ -128,7 +137,8 @@ Result<boost::json::array> Routes::files_of(const Gate::Pass& pass) {
     if (publication->salt) view["salt"] = crypto::to_hex(publication->salt->view());
     files.push_back(std::move(view));
   }
-  if (files.empty()) return decision->offered.back().is_withdrawn ? withdrawn_file() : damaged_store();
+  if (files.empty() && !decision->folder)
+    return decision->offered.back().is_withdrawn ? withdrawn_file() : damaged_store();
   return files;
 }
 
@@ -157,6 +167,7 @@ void Routes::list_access(const Request& /*request*/, const Gate::Pass& pass, con
       if (file.is_withdrawn) withdrawn.push_back(file.milestone);
     }
     if (!withdrawn.empty()) access["withdrawn"] = std::move(withdrawn);
+    if ((*decision)->folder) access["folder"] = folder_view(*(*decision)->folder);
   }
   done(json_response(access));
 }
@@ -172,6 +183,10 @@ void Routes::send_file(const Request& request, const Gate::Pass& pass, const Ans
   }
   done(error(Code::E_NOT_FOUND,
              "no file of this name was delivered for this milestone; GET /v1/access lists the files"));
+}
+
+void Routes::read_folder(const Request& request, const Gate::Pass& pass, const Answered& done) {
+  folders_.read(request, pass, done);
 }
 
 Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& pass) {

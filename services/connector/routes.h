@@ -6,6 +6,7 @@
 #include <prometheus/registry.h>
 
 #include "node/http/route_table.h"
+#include "services/connector/folder_reader.h"
 #include "services/connector/meter.h"
 #include "services/connector/sender.h"
 
@@ -26,6 +27,7 @@ class Routes {
   [[nodiscard]] node::Handler admitting(const char* route, Scope scope, Serve serve);
   void list_access(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void send_file(const node::Request& request, const Gate::Pass& pass, const Answered& done);
+  void read_folder(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void authorise(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void revoke(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   [[nodiscard]] Result<boost::json::array> files_of(const Gate::Pass& pass);
@@ -38,6 +40,7 @@ class Routes {
   Meter& meter_;
   Sender& sender_;
   prometheus::Family<prometheus::Counter>& responses_;
+  FolderReader folders_{site_, gate_, sender_};
   node::Worker revoker_{"revoke"};
 };
 

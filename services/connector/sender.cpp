@@ -1,7 +1,6 @@
 #include "services/connector/sender.h"
 
 #include <fmt/core.h>
-#include <sys/uio.h>
 #include <boost/algorithm/string/erase.hpp>
 #include <boost/json.hpp>
 
@@ -9,12 +8,20 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/http/header_fields.h"
+#include "node/runtime/clock.h"
 
 namespace circula::cli::connector {
 namespace {
 
 constexpr std::size_t kDownloadsPerDealMax = 16;
-constexpr std::uint64_t kPieceBytes = std::uint64_t{256} * 1024;
+constexpr std::size_t kWaitingPerDealMax = 256;
+constexpr std::uint64_t kWaitMs = 30'000;
+constexpr std::size_t kBucketReaders = 8;
+
+Error too_many_downloads() {
+  return error(Code::E_QUOTA,
+               UserMessage("a deal can have at most {} downloads at a time", kDownloadsPerDealMax));
+}
 
 // 0 if the request's preconditions hold (RFC 9110, 13.2.2). If-Match compares strongly.
 std::uint16_t precondition_status(const node::Request& request, const std::string& tag) {
@@ -23,22 +30,48 @@ std::uint16_t precondition_status(const node::Request& request, const std::strin
   return node::matches_entity_tag(request.header("if-none-match"), tag) ? 304 : 0;
 }
 
+// Fills in the status and headers, and returns the bytes to send, if there are any.
+std::optional<node::ByteRange> describe(const node::Request& request, const Parcel& parcel,
+                                        node::Response& response) {
+  const std::string tag = "\"" + crypto::to_hex(parcel.digest.view()) + "\"";
+  const std::uint64_t size = parcel.size_bytes;
+  const bool is_same_file = !request.headers.contains("if-range") || request.header("if-range") == tag;
+  const auto wanted = node::selected_range(is_same_file ? request.header("range") : "", size);
+  response.headers = {{"Accept-Ranges", "bytes"}, {"ETag", tag}};
+  if (parcel.modified_s) response.headers.emplace_back("Last-Modified", node::http_date(*parcel.modified_s));
+  if (const std::uint16_t status = precondition_status(request, tag); status != 0) {
+    response.status = status;
+    return std::nullopt;
+  }
+  if (wanted && wanted->begin == wanted->end) {
+    response.status = 416;
+    response.headers.emplace_back("Content-Range", fmt::format("bytes */{}", size));
+    return std::nullopt;
+  }
+  if (wanted) {
+    response.status = 206;
+    response.headers.emplace_back("Content-Range",
+                                  fmt::format("bytes {}-{}/{}", wanted->begin, wanted->end - 1, size));
+  }
+  response.content_type = "application/octet-stream";
+  response.headers.emplace_back("Content-Disposition", service::attachment_named(parcel.name));
+  return wanted.value_or(node::ByteRange{0, size});
+}
+
 }  // namespace
 
 // One response. It occupies one of its deal's downloads for as long as it exists.
 class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
  public:
-  Transfer(Sender& sender, Gate::Pass pass, OfferedFile file, std::shared_ptr<const Watch> watch,
-           ledger::Descriptor descriptor, node::ByteRange range)
+  Transfer(Sender& sender, const Order& order, folders::Content content, node::ByteRange range)
       : sender_(sender),
-        pass_(std::move(pass)),
-        file_(std::move(file)),
-        watch_(std::move(watch)),
-        descriptor_(std::move(descriptor)),
+        pass_(order.pass),
+        parcel_(order.parcel),
+        content_(std::move(content)),
         range_(range),
         read_to_(range.begin) {
     const node::Lock lock(sender_.mutex_);
-    ++sender_.downloads_[pass_.token.subject];
+    ++sender_.lines_[pass_.token.subject].running;
   }
   Transfer(const Transfer&) = delete;
   Transfer& operator=(const Transfer&) = delete;
@@ -46,15 +79,35 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
   ~Transfer() {
     if (read_to_ != range_.begin) log();
     const node::Lock lock(sender_.mutex_);
-    if (--sender_.downloads_[pass_.token.subject] == 0) sender_.downloads_.erase(pass_.token.subject);
+    const std::string& deal = pass_.token.subject;
+    Line& line = sender_.lines_[deal];
+    --line.running;
+    if (!line.waiting.empty())
+      sender_.opener_.post([&sender = sender_, deal] { sender.serve_line(deal); });
+    else if (line.running == 0)
+      sender_.lines_.erase(deal);
   }
 
+  [[nodiscard]] const folders::Content& content() const { return content_; }
+
   [[nodiscard]] bool is_withdrawn() const {
-    if (watch_->is_withdrawn) return true;
     const auto decision = sender_.gate_.check(pass_, &Decision::files);
-    // Without a contract, a newer publication does not interrupt the older one.
-    return !decision || (file_.milestone != 0 && std::ranges::count((*decision)->offered, file_.milestone,
-                                                                    &OfferedFile::milestone) == 0);
+    return !decision || !parcel_.is_offered(**decision);
+  }
+
+  // Waits for the disk or the bucket.
+  [[nodiscard]] Result<void> read_ahead() {
+    auto piece = content_.read(read_to_, range_.end);
+    const bool is_outage = !piece && piece.error().code == Code::E_UNAVAILABLE;
+    Problems& problems = sender_.site_.problems;
+    if (content_.is_remote())
+      problems.report("bucket", ProblemKind::kBucket, "", is_outage ? piece.error() : Result<void>());
+    if (is_outage) return error(Code::E_UNAVAILABLE, "the connector cannot reach its storage");
+    problems.report(crypto::to_hex(parcel_.digest.view()), ProblemKind::kDamagedStore, pass_.token.subject,
+                    piece);
+    if (!piece) return damaged_store();
+    ahead_ = std::move(*piece);
+    return {};
   }
 
   // The server asks again only after it has written the previous piece.
@@ -62,30 +115,27 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
     const std::uint64_t written = read_to_ - range_.begin;
     sender_.bytes_sent_ += written - std::exchange(sent_, written);
     if (read_to_ == range_.end) return deliver(std::nullopt);
-    if (auto cached = read(RWF_NOWAIT)) return deliver(std::move(cached));
-    sender_.reader_.post([self = shared_from_this(), deliver] { deliver(self->read(0)); });
+    if (ahead_.empty()) ahead_ = content_.read_cached(read_to_, range_.end);
+    if (!ahead_.empty()) return deliver(take_piece());
+    sender_.reader_for(content_).post([self = shared_from_this(), deliver] {
+      deliver(self->read_ahead() ? std::optional(self->take_piece()) : std::nullopt);
+    });
   }
 
  private:
-  std::optional<std::string> read(int flags) {
-    std::string piece(std::min(kPieceBytes, range_.end - read_to_), '\0');
-    const iovec buffer{piece.data(), piece.size()};
-    const ssize_t bytes = ::preadv2(descriptor_.number(), &buffer, 1, static_cast<off_t>(read_to_), flags);
-    if (bytes <= 0) return std::nullopt;
-    piece.resize(static_cast<std::size_t>(bytes));
-    read_to_ += piece.size();
-    return piece;
+  std::string take_piece() {
+    read_to_ += ahead_.size();
+    return std::exchange(ahead_, {});
   }
 
   void log() const {
-    boost::json::object line{{"time", ledger::format_time(wall_seconds())},
-                             {"subject", pass_.token.subject},
-                             {"milestone", file_.milestone},
-                             {"key", crypto::to_hex(pass_.token.key.view())},
-                             {"digest", crypto::to_hex(file_.publication->digest.view())},
-                             {"offset", range_.begin},
-                             {"bytes", sent_},
-                             {"complete", sent_ == range_.end - range_.begin}};
+    boost::json::object line{{"time", ledger::format_time(wall_seconds())}, {"subject", pass_.token.subject}};
+    line.insert(parcel_.logged.begin(), parcel_.logged.end());
+    line.insert({{"key", crypto::to_hex(pass_.token.key.view())},
+                 {"digest", crypto::to_hex(parcel_.digest.view())},
+                 {"offset", range_.begin},
+                 {"bytes", sent_},
+                 {"complete", sent_ == range_.end - range_.begin}});
     sender_.logger_.post([&site = sender_.site_, line = std::move(line)] {
       site.problems.report("transfers", ProblemKind::kDamagedStore, "", site.store.log_transfer(line));
     });
@@ -93,16 +143,95 @@ class Sender::Transfer : public std::enable_shared_from_this<Transfer> {
 
   Sender& sender_;
   const Gate::Pass pass_;
-  const OfferedFile file_;
-  const std::shared_ptr<const Watch> watch_;
-  const ledger::Descriptor descriptor_;
+  const Parcel parcel_;
+  const folders::Content content_;
   const node::ByteRange range_;
   std::uint64_t read_to_, sent_ = 0;
+  std::string ahead_;  // starts at read_to_
 };
+
+Sender::Sender(Site& site, Gate& gate) : site_(site), gate_(gate) {
+  for (std::size_t n = 0; n < kBucketReaders && !site.config.bucket.url.empty(); ++n)
+    bucket_readers_.emplace_back("bucket");
+}
+
+// A transfer that ends on one worker posts to others, so all stop before any is destroyed.
+Sender::~Sender() {
+  watcher_.stop();
+  opener_.stop();
+  for (node::Worker& reader : bucket_readers_) reader.stop();
+  reader_.stop();
+}
+
+node::Worker& Sender::reader_for(const folders::Content& content) {
+  if (!content.is_remote() || bucket_readers_.empty()) return reader_;
+  return bucket_readers_[remote_reads_++ % bucket_readers_.size()];
+}
+
+void Sender::send(const node::Request& request, const Gate::Pass& pass, Parcel parcel, Answered done) {
+  opener_.post([this, order = Order{request, pass, std::move(parcel), std::move(done),
+                                    node::mono_ms()}]() mutable { enqueue(std::move(order)); });
+}
 
 void Sender::send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file,
                   Answered done) {
-  opener_.post([this, request, pass, file, done = std::move(done)] { done(begin(request, pass, file)); });
+  opener_.post([this, request, pass, file, done = std::move(done)] {
+    const Publication& publication = *file.publication;
+    const auto watched = watch(pass, publication);
+    if (!watched) return done(watched.error());
+    Parcel parcel{
+        publication.name, publication.digest, publication.size_bytes, {}, {{"milestone", file.milestone}}};
+    parcel.open = [this, publication]() -> Result<folders::Content> {
+      CIRCULA_TRY(auto descriptor, site_.store.open(publication));
+      return folders::Content(std::move(descriptor));
+    };
+    // Without a contract, a newer publication does not interrupt the older one.
+    parcel.is_offered = [watch = *watched, n = file.milestone](const Decision& decision) {
+      return !watch->is_withdrawn &&
+             (n == 0 || std::ranges::count(decision.offered, n, &OfferedFile::milestone) != 0);
+    };
+    enqueue({request, pass, std::move(parcel), done});
+  });
+}
+
+void Sender::enqueue(Order order) {
+  const std::string deal = order.pass.token.subject;
+  Answered refuse;
+  {
+    const node::Lock lock(mutex_);
+    Line& line = lines_[deal];
+    if (order.parcel.may_wait ? line.waiting.size() >= kWaitingPerDealMax
+                              : line.running >= kDownloadsPerDealMax)
+      refuse = order.done;
+    else
+      line.waiting.push_back(std::move(order));
+  }
+  refuse ? refuse(too_many_downloads()) : serve_line(deal);
+}
+
+void Sender::serve_line(const std::string& deal) {
+  for (;;) {
+    std::optional<Order> order;
+    bool has_room = false;
+    {
+      const node::Lock lock(mutex_);
+      Line& line = lines_[deal];
+      if (line.waiting.empty() && line.running == 0) return (void)lines_.erase(deal);
+      has_room = line.running < kDownloadsPerDealMax;
+      if (line.waiting.empty() || (!has_room && node::mono_ms() < line.waiting.front().arrived_ms + kWaitMs))
+        return;
+      order = std::move(line.waiting.front());
+      line.waiting.pop_front();
+    }
+    has_room ? begin(*order) : order->done(too_many_downloads());
+  }
+}
+
+void Sender::end_long_waits() {
+  const node::Lock lock(mutex_);
+  for (const auto& [deal, line] : lines_) {
+    if (!line.waiting.empty()) opener_.post([this, id = deal] { serve_line(id); });
+  }
 }
 
 Result<std::shared_ptr<Sender::Watch>> Sender::watch(const Gate::Pass& pass, const Publication& publication) {
@@ -131,56 +260,35 @@ void Sender::find_withdrawals() {
   }
 }
 
-Result<node::Response> Sender::begin(const node::Request& request, const Gate::Pass& pass,
-                                     const OfferedFile& file) {
-  const Publication& publication = *file.publication;
-  {
-    const node::Lock lock(mutex_);
-    if (const auto running = downloads_.find(pass.token.subject);
-        running != downloads_.end() && running->second >= kDownloadsPerDealMax)
-      return error(Code::E_QUOTA,
-                   UserMessage("a deal can have at most {} downloads at a time", kDownloadsPerDealMax));
-  }
-  const std::string hex = crypto::to_hex(publication.digest.view()), tag = "\"" + hex + "\"";
-  CIRCULA_TRY(auto watched, watch(pass, publication));
-  auto descriptor = site_.store.open(publication);
-  site_.problems.report(hex, ProblemKind::kDamagedStore, pass.token.subject, descriptor);
-  if (!descriptor) return damaged_store();
-
-  const std::uint64_t size = publication.size_bytes;
-  const bool is_same_file = !request.headers.contains("if-range") || request.header("if-range") == tag;
-  const auto wanted = node::selected_range(is_same_file ? request.header("range") : "", size);
+void Sender::begin(const Order& order) {
+  // It may have waited.
+  if (const auto decision = gate_.check(order.pass, &Decision::files); !decision)
+    return order.done(decision.error());
+  auto content = order.parcel.open();
+  if (!content || !content->is_remote())
+    site_.problems.report(crypto::to_hex(order.parcel.digest.view()), ProblemKind::kDamagedStore,
+                          order.pass.token.subject, content);
+  if (!content) return order.done(damaged_store());
   node::Response response;
-  response.headers = {{"Accept-Ranges", "bytes"}, {"ETag", tag}};
-  if (const std::uint16_t status = precondition_status(request, tag); status != 0) {
-    response.status = status;
-    return response;
-  }
-  if (wanted && wanted->begin == wanted->end) {
-    response.status = 416;
-    response.headers.emplace_back("Content-Range", fmt::format("bytes */{}", size));
-    return response;
-  }
-  const node::ByteRange range = wanted.value_or(node::ByteRange{0, size});
-  if (wanted) {
-    response.status = 206;
-    response.headers.emplace_back("Content-Range",
-                                  fmt::format("bytes {}-{}/{}", range.begin, range.end - 1, size));
-  }
-  response.content_type = "application/octet-stream";
-  response.headers.emplace_back("Content-Disposition", service::attachment_named(publication.name));
-  const auto transfer =
-      std::make_shared<Transfer>(*this, pass, file, std::move(watched), std::move(*descriptor), range);
-  response.stream_bytes = range.end - range.begin;
+  const auto range = describe(order.request, order.parcel, response);
+  if (!range) return order.done(std::move(response));
+
+  const auto transfer = std::make_shared<Transfer>(*this, order, std::move(*content), *range);
+  response.stream_bytes = range->end - range->begin;
   response.stream = [transfer](const node::Deliver& deliver) { transfer->next(deliver); };
   response.is_withdrawn = [transfer] { return transfer->is_withdrawn(); };
-  return response;
+  if (!transfer->content().is_remote() || order.request.is_head) return order.done(std::move(response));
+  // Once the header is sent, an outage could only break the connection.
+  reader_for(transfer->content()).post([transfer, response = std::move(response), done = order.done] {
+    const auto read = transfer->read_ahead();
+    read ? done(response) : done(read.error());
+  });
 }
 
 std::size_t Sender::downloads() const {
   const node::Lock lock(mutex_);
   std::size_t all = 0;
-  for (const auto& [deal, running] : downloads_) all += running;
+  for (const auto& [deal, line] : lines_) all += line.running;
   return all;
 }
 

@@ -4,20 +4,37 @@
 #pragma once
 
 #include <atomic>
+#include <deque>
 
 #include "node/http/http_message.h"
 #include "services/connector/gate.h"
 
 namespace circula::cli::connector {
 
+// A file to send.
+struct Parcel {
+  std::string name;
+  crypto::Digest digest{};  // its entity tag
+  std::uint64_t size_bytes = 0;
+  std::optional<Seconds> modified_s = {};
+  boost::json::object logged = {};  // identifies it in the transfer log
+  std::function<Result<folders::Content>()> open = {};
+  std::function<bool(const Decision&)> is_offered = {};
+  bool may_wait = false;  // for one of the deal's other downloads to end
+};
+
 class Sender {
  public:
   using Answered = std::function<void(Result<node::Response>)>;
 
-  Sender(Site& site, Gate& gate) : site_(site), gate_(gate) {}
+  Sender(Site& site, Gate& gate);
+  Sender(const Sender&) = delete;
+  Sender& operator=(const Sender&) = delete;
+  ~Sender();
 
-  // The response is withdrawn as soon as the pass no longer entitles to this file, or the seller withdraws the file.
-  // E_NOT_FOUND, E_QUOTA, E_UNAVAILABLE.
+  // The response is withdrawn as soon as the pass no longer entitles to the file. E_QUOTA, E_UNAVAILABLE.
+  void send(const node::Request& request, const Gate::Pass& pass, Parcel parcel, Answered done);
+  // It is also withdrawn if the seller withdraws the file. E_NOT_FOUND.
   void send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file, Answered done);
 
   [[nodiscard]] std::size_t downloads() const;
@@ -32,19 +49,42 @@ class Sender {
     std::atomic<bool> is_withdrawn = false;
   };
 
+  struct Order {
+    node::Request request;
+    Gate::Pass pass;
+    Parcel parcel;
+    Answered done;
+    std::uint64_t arrived_ms = 0;
+  };
+  struct Line {
+    std::size_t running = 0;
+    std::deque<Order> waiting;
+  };
+
   [[nodiscard]] Result<std::shared_ptr<Watch>> watch(const Gate::Pass& pass, const Publication& publication);
   void find_withdrawals();
-  [[nodiscard]] Result<node::Response> begin(const node::Request& request, const Gate::Pass& pass,
-                                             const OfferedFile& file);
+  void end_long_waits();
+  // These run on opener_.
+  void enqueue(Order order);
+  void serve_line(const std::string& deal);
+  void begin(const Order& order);
+  [[nodiscard]] node::Worker& reader_for(const folders::Content& content);
 
   Site& site_;
   Gate& gate_;
   mutable node::Mutex mutex_;
-  std::map<std::string, std::size_t> downloads_ CIRCULA_GUARDED_BY(mutex_);  // by deal
+  std::map<std::string, Line> lines_ CIRCULA_GUARDED_BY(mutex_);  // by deal
   std::vector<std::weak_ptr<Watch>> watches_ CIRCULA_GUARDED_BY(mutex_);
   std::atomic<std::uint64_t> bytes_sent_ = 0;
+  std::atomic<std::size_t> remote_reads_ = 0;
   node::Worker logger_{"transfers"}, reader_{"read"}, opener_{"open"};
-  node::Worker watcher_{"withdrawals", [this] { find_withdrawals(); }, kPollInterval};
+  std::deque<node::Worker> bucket_readers_;
+  node::Worker watcher_{"withdrawals",
+                        [this] {
+                          find_withdrawals();
+                          end_long_waits();
+                        },
+                        kPollInterval};
 };
 
 }  // namespace circula::cli::connector

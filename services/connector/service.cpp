@@ -9,18 +9,22 @@
 #include "ledger/members/identity.h"
 #include "ledger/storage/directory.h"
 #include "node/messages/message_json.h"
+#include "node/runtime/clock.h"
 #include "node/runtime/metrics.h"
 #include "services/common/host.h"
 #include "services/common/interrupts.h"
 #include "services/connector/address.h"
 #include "services/connector/courier.h"
+#include "services/connector/hosting.h"
 #include "services/connector/probe.h"
 #include "services/connector/routes.h"
+#include "services/folders/backup.h"
 
 namespace circula::cli::connector {
 namespace {
 
 constexpr std::chrono::seconds kTrustCheckInterval{15};
+constexpr std::uint64_t kOffloadTurnMs = 30'000;
 
 node::HttpOptions connector_http_options() {
   node::HttpOptions options;
@@ -46,6 +50,8 @@ class Service {
 
   Result<void> start() {
     std::vector<node::Route> table = routes_.table();
+    node::HttpOptions options = connector_http_options();
+    if (site_.config.hosting.is_enabled) hosting_.emplace(site_).attach(table, options);
     probe_.attach(table);
     table.push_back(service::also_requiring(service::readiness_route([this] { return has_ledger(); }),
                                             [this] { return check_usable_by_buyers(); }));
@@ -53,9 +59,14 @@ class Service {
                      answering(&Service::metrics)});
     table.push_back({node::Method::get, "/v1/problems", node::Visibility::operator_, "List problems",
                      answering(&Service::problems)});
-    CIRCULA_TRY(host_.listen(connector_http_options(), site_.chain_id, std::move(table)));
+    CIRCULA_TRY(host_.listen(std::move(options), site_.chain_id, std::move(table)));
     CIRCULA_TRY(auto process, process_of_origin(host_.origin()));
     probe_.start();
+    if (!site_.config.bucket.url.empty())
+      offloader_
+          .emplace(
+              "offload", [this] { offload(); }, kPollInterval)
+          .post([] {});
     trust_checker_.post([] {});
     courier_.emplace(
         site_, [this] { return probe_.check(); }, std::move(process), delivered_);
@@ -79,6 +90,19 @@ class Service {
                                                                ledger::org_key(site_.home.settings.oid));
     if (proven || !trust_uplink_.client.context().trust_policy() || proven.error().code == Code::E_TRUST)
       site_.problems.report("trust", ProblemKind::kUnproven, "", proven);
+  }
+
+  // Takes turns, so that one seller's upload does not keep the files of others on the disk.
+  void offload() {
+    const auto sellers = site_.folders.sellers();
+    Result<void> done;
+    for (const std::string& seller : sellers ? *sellers : std::vector<std::string>()) {
+      const std::uint64_t until_ms = node::mono_ms() + kOffloadTurnMs;
+      const auto moved = site_.folders.of(seller).contents().offload(
+          [&] { return interrupted() || node::mono_ms() > until_ms; });
+      if (!moved) done = moved;
+    }
+    site_.problems.report("offload", ProblemKind::kBucket, "", done);
   }
 
   // A wrong server is no reason to be unready: it may be a load balancer that waits for readiness.
@@ -117,6 +141,9 @@ class Service {
     service::gauge(now, "circula_connector_recipients",
                    "Pairs of a deal and a key whose decisions are refreshed", gate_.claimants());
     service::gauge(now, "circula_connector_downloads", "Downloads in progress", sender_.downloads());
+    for (const auto& [seller, bytes] : hosting_ ? hosting_->usage() : Hosting::Usage())
+      service::gauge(now, "circula_connector_hosted_bytes", "Used quota of each hosted seller", bytes,
+                     {{"seller", seller}});
     const std::vector<Problem> problems = site_.problems.all();
     for (const std::string_view kind : kProblemNames)
       service::gauge(now, "circula_connector_problems", "Problems that need attention, by kind",
@@ -140,7 +167,9 @@ class Service {
   Sender sender_{site_, gate_};
   Routes routes_{site_, gate_, meter_, sender_, responses_};
   Probe probe_{site_, host_};
+  std::optional<Hosting> hosting_;
   std::optional<Courier> courier_;
+  std::optional<node::Worker> offloader_;
   Uplink trust_uplink_{site_, kDecisionTimeout};
   node::Worker trust_checker_{"trust", [this] { check_trust(); }, kTrustCheckInterval};
 };
@@ -154,6 +183,7 @@ Result<void> serve(Config config, const service::Launch& launch) {
   Site site{std::move(config), launch.home, chain_id, std::move(nodes)};
   CIRCULA_TRY([[maybe_unused]] const auto lock,
               ledger::DirectoryLock::take(ledger::system_disk(), site.config.store));
+  CIRCULA_TRY(folders::check_restored(site.config.store));
   CIRCULA_TRY(auto revocations, site.store.revocations());
   service::Host host(site.config);
   Service running(site, host, std::move(revocations));

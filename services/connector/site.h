@@ -9,6 +9,7 @@
 #include "services/connector/config.h"
 #include "services/connector/problems.h"
 #include "services/connector/store.h"
+#include "services/connector/subscription.h"
 
 namespace circula::cli::connector {
 
@@ -23,7 +24,14 @@ struct Site {
   const crypto::Digest chain_id;
   const NodeClient nodes;  // the model for each Uplink
   Store store{config.store};
+  folders::FolderStores folders{config.store, config.bucket};
+  Subscriptions subscriptions = {};
   Problems problems = {};
+
+  [[nodiscard]] const std::string& oid() const { return home.settings.oid; }
+  [[nodiscard]] bool serves(const std::string& provider) const {
+    return provider == oid() || (config.hosting.is_enabled && folders.has(provider));
+  }
 };
 
 // One thread's connection to the nodes.
@@ -40,9 +48,10 @@ struct Uplink {
   }
 
   // Signs with the system key alone, whatever other keys the home has.
-  [[nodiscard]] Result<void> submit(RecordInput record, std::span<ContractStep> steps) {
+  [[nodiscard]] Result<void> submit(RecordInput record, std::span<ContractStep> steps,
+                                    DraftingOptions options = {}) {
     record.author_usages = {"system"};
-    return submit_steps(names, record, steps);
+    return submit_steps(names, record, steps, {}, std::move(options));
   }
 
   NodeClient client;

@@ -31,6 +31,7 @@ struct Publication {
   crypto::Digest digest{};  // for the ledger: `sha256`, unless there is a salt
   std::optional<crypto::Digest> salt = {};
   bool is_withdrawn = false;
+  std::uint32_t revision = 0;  // if it stands for a folder's revision, whose statement has the digests
   friend bool operator==(const Publication&, const Publication&) = default;
 };
 using Publications = std::vector<Publication>;

@@ -6,26 +6,33 @@
 #include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/values/organisation_code.h"
 #include "services/connector/deal.h"
 
 namespace circula::cli::connector {
 namespace {
 
 constexpr std::string_view kTokenType = "circula-access+jwt";
-constexpr std::string_view kScopeNames[] = {"access", "link", "revoke"};
+constexpr std::string_view kScopeNames[] = {"access", "link", "revoke", "publish"};
 
 std::string_view scope_name(Scope scope) { return kScopeNames[static_cast<std::size_t>(scope)]; }
 
 Result<Token> token_of_claims(const service::Jwt& jwt) {
   const boost::json::object& claims = jwt.claims;
   Token token{text_at(claims, "sub")};
-  if (!deal_key(token.subject))
-    return error(Code::E_SESSION,
-                 "the token's sub must be the full id of a contract, licence or sharing request");
   const auto* const scope = std::ranges::find(kScopeNames, text_at(claims, "scope"));
   if (scope == std::end(kScopeNames))
-    return error(Code::E_SESSION, "the token's scope must be access, link or revoke");
+    return error(Code::E_SESSION, "the token's scope must be access, link, revoke or publish");
   token.scope = static_cast<Scope>(scope - kScopeNames);
+  if (token.scope == Scope::kPublish) {
+    token.host = text_at(claims, "host");
+    if (!ledger::parse_object_id(ledger::ObjectKind::kProduct, token.subject) &&
+        !ledger::check_oid(token.subject))
+      return error(Code::E_SESSION, "the token's sub must be the full id of a product, or the seller's code");
+  } else if (!deal_key(token.subject)) {
+    return error(Code::E_SESSION,
+                 "the token's sub must be the full id of a contract, licence or sharing request");
+  }
   token.issued_s = jwt.issued_s;
   token.expires_s = jwt.expires_s;
   if (token.expires_s - token.issued_s > longest_lifetime(token.scope))
@@ -39,7 +46,7 @@ Result<Token> token_of_claims(const service::Jwt& jwt) {
 }  // namespace
 
 Seconds longest_lifetime(Scope scope) {
-  constexpr Seconds kLifetimes[] = {366 * ledger::kSecondsPerDay, ledger::kSecondsPerDay, 300};
+  constexpr Seconds kLifetimes[] = {366 * ledger::kSecondsPerDay, ledger::kSecondsPerDay, 300, 3600};
   return kLifetimes[static_cast<std::size_t>(scope)];
 }
 
@@ -51,6 +58,7 @@ Result<std::string> sign_token(const Token& token, const crypto::Digest& chain_i
                              {"iat", token.issued_s},
                              {"exp", token.expires_s}};
   if (token.scope == Scope::kRevoke) claims["before"] = token.before_s;
+  if (token.scope == Scope::kPublish) claims["host"] = token.host;
   return service::sign_jwt(kTokenType, claims, key);
 }
 

@@ -12,15 +12,16 @@ using ledger::Seconds;
 using service::chain_of;
 using service::wall_seconds;
 
-enum class Scope : std::uint8_t { kAccess, kLink, kRevoke };
+enum class Scope : std::uint8_t { kAccess, kLink, kRevoke, kPublish };
 [[nodiscard]] Seconds longest_lifetime(Scope scope);
 
 struct Token {
-  std::string subject;  // "ct-…", "gr-…" or "sh-…"
+  std::string subject;  // "ct-…", "gr-…" or "sh-…"; of Scope::kPublish, "pd-…" or the seller's code
   Scope scope = Scope::kAccess;
   Seconds issued_s = 0, expires_s = 0;
   Seconds before_s = 0;  // only of Scope::kRevoke
   crypto::PublicKey key{};
+  std::string host = {};  // only of Scope::kPublish: the connector's origin
   friend bool operator==(const Token&, const Token&) = default;
 };
 

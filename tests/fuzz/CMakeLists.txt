@@ -19,7 +19,7 @@ foreach(source ${fuzz_sources})
   # A fixed seed and number of inputs, so that the result does not depend on the machine's speed.
   add_test(NAME ${target}.brief COMMAND ${target} -seed=1 -runs=20000)
   set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
-  if(target MATCHES "^(table|xml|log|token|range)_fuzz$")  # the part `sanitizers` does not build the readers and services
+  if(target MATCHES "^(table|xml|log|token|range|folder)_fuzz$")  # the part `sanitizers` does not build the readers and services
     target_link_libraries(${target} PRIVATE circula_services)
   else()
     circula_part(sanitized ${target})

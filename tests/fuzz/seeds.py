@@ -60,6 +60,16 @@ def tokens():
     return [f"{header}\n{json.dumps({**claims, 'scope': scope})}".encode() for scope in ("access", "link", "revoke")]
 
 
+def folders():
+    header = tokens()[0].decode().split("\n")[0].replace("access", "revision")
+    claims = {"aud": "0" * 64, "sub": "pd-" + "0" * 26, "version": 1, "n": 2, "previous": "1" * 64, "sums": "2" * 64}
+    claims |= {"files": 2, "bytes": 3, "iat": 1800000000, "milestone": 1, "due": "2027-01", "publisher": "3" * 64}
+    vectors = json.loads(files("folder_paths.json")[0])
+    lists = [paths for paths in vectors["good"] + vectors["bad"] if len(paths) < 10]
+    texts = ["".join(f"{'a' * 64}  {path}\n" for path in paths) for paths in lists]
+    return [text.encode(errors="replace") for text in (f"{header}\n{json.dumps(claims)}", *texts)]
+
+
 def zero_key():
     pkcs8 = base64.b64encode(bytes.fromhex("302e020100300506032b657004220420") + bytes(32))
     return b"-----BEGIN %s-----\n%s\n-----END %s-----\n" % (b"PRIVATE KEY", pkcs8, b"PRIVATE KEY")
@@ -69,6 +79,7 @@ SEEDS = {
     "canonical_fuzz": golden_bytes,
     "chain_file_fuzz": lambda: [chain[:-37] for chain in files("audit/chain.export")],  # without the closing digest
     "decoder_fuzz": lambda: [bytes([decoder]) + data for data in golden_bytes() for decoder in range(DECODERS)],
+    "folder_fuzz": folders,
     "frame_fuzz": golden_bytes,
     "genesis_fuzz": lambda: golden_bytes() + files("finality/*genesis.json"),
     "key_file_fuzz": lambda: [zero_key()],
