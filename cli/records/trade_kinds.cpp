@@ -16,6 +16,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/values/calendar.h"
 #include "services/connector/deal.h"
+#include "services/folders/statement.h"
 
 namespace circula::cli {
 namespace {
@@ -110,6 +111,13 @@ Result<void> say_what_was_delivered(Making& making) {
   if (arguments.has("endpoint")) return {};
   CIRCULA_TRY(const auto size_bytes, file_bytes(arguments.text("content")));
   making.body["size_bytes"] = size_bytes;
+  // A revision's statement has randomness of its own, so it is never salted.
+  const auto text = read_text(arguments.text("content"), service::kTokenBytesMax);
+  if (const auto statement = folders::parse_statement(text ? *text : "")) {
+    making.body["size_bytes"] = statement->size_bytes;
+    CIRCULA_TRY(making.body["content"], digest_data_file(making, arguments.text("content"), false));
+    return {};
+  }
   CIRCULA_TRY(const auto contract, making.names.object(arguments.id("CONTRACT"), "contract"));
   CIRCULA_TRY(const auto licence, making.names.fields("licence/lc" + contract.substr(2)));
   CIRCULA_TRY(const auto product, ledger::parse_object_name(text_at(licence, "product")));

@@ -7,6 +7,7 @@
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
+#include "cli/sale/subscription_terms.h"
 #include "cli/summaries/summary.h"
 #include "client/drafts/approver.h"
 #include "client/nodes/subject_path.h"
@@ -106,6 +107,9 @@ class Buying {
 
   // Reads the options and the ledger, and reports conflicts between them before anything is signed.
   Result<void> prepare() {
+    if (arguments_.has("months")) {
+      CIRCULA_TRY(subscription_months(arguments_));
+    }
     CIRCULA_TRY(const auto id, listing_named(run_, arguments_.text("LISTING")));
     CIRCULA_TRY(run_.load(listing_, id));
     product_ = listing_.id_in(proto::ListingState::kProductFieldNumber);
@@ -207,6 +211,8 @@ class Buying {
       CIRCULA_TRY(const auto budget, amount_of_deal(run_.names(), order_.id, arguments_.text("budget")));
       differs = differs || !std::cmp_equal(budget, order_->total_minor());
     }
+    CIRCULA_TRY(const auto months, arguments_.number("months", order_->quantity()));
+    differs = differs || months != order_->quantity();
     if (!differs || is_finished(contract_->status())) return {};
     return error(
         Code::E_DUPLICATE,
@@ -228,12 +234,14 @@ class Buying {
     CIRCULA_TRY(placing_,
                 buyer_.record("order place", record_arguments({{"LISTING", listing_.id},
                                                                {"purpose", purpose},
+                                                               {"quantity", arguments_.text("months")},
                                                                {"budget", arguments_.text("budget")},
                                                                {"through", ledger::format_time(end)}})));
     // The review describes the record that is signed, even if the price has changed since the listing was read.
     proto::Order placed;
     CIRCULA_TRY(ledger::message_from_json(placing_.body, placed));
     order_.state.set_total_minor(placed.place().total_minor());
+    order_.state.set_quantity(placed.place().quantity());
     order_.state.set_open_until_s(end);
     const std::string product = run_.names().titled(product_), total = money(order_->total_minor());
     if (!is_metered()) {
@@ -276,6 +284,42 @@ class Buying {
                              run_.described(arbitrators)));
   }
 
+  // Empty unless --months subscribes to more than the snapshot.
+  Result<std::vector<SubscriptionPeriod>> subscribed_periods() const {
+    if (!arguments_.has("months")) {
+      if (arguments_.has("period-months") || arguments_.has("snapshot-months"))
+        return error(Code::E_USAGE, "--period-months and --snapshot-months require --months");
+      return std::vector<SubscriptionPeriod>();
+    }
+    CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
+                                        fmt::format("product/{}/{}", product_, listing_->product_version())));
+    if (version.description().unit() != proto::PRODUCT_UNIT_MONTH ||
+        std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") == 0)
+      return error(Code::E_USAGE,
+                   "--months requires a folder that is sold by the month; omit it for this product");
+    CIRCULA_TRY(const auto months, subscription_months(arguments_));
+    return subscription_periods(months, order_->total_minor(), order_->open_until_s(), run_.now());
+  }
+
+  // Replaces the single milestone, and returns the review's sentence.
+  std::string schedule_periods(const std::vector<SubscriptionPeriod>& periods, ledger::Seconds snapshot_due) {
+    std::int64_t snapshot_minor = order_->total_minor();
+    std::vector<std::string> instalments{""};
+    for (const SubscriptionPeriod& period : periods) {
+      snapshot_minor -= period.amount_minor;
+      instalments.push_back(money(period.amount_minor) + "@" + ledger::format_time(period.due));
+    }
+    instalments.front() = money(snapshot_minor) + "@" + ledger::format_time(snapshot_due);
+    terms_.set("instalment", instalments);
+    terms_.set("cure-days", {std::to_string(contract_default("/subscription/cure_days"))});
+    return tr(
+        "The snapshot costs {}. Updates then arrive through {}, in {} periods of at most {} each. You can "
+        "leave "
+        "by releasing the money for the periods that have not started.",
+        money(snapshot_minor), date_text(last_valid_text(periods.back().end)), periods.size(),
+        money(periods.front().amount_minor));
+  }
+
   Result<void> prepare_contract() {
     if (is_metered() && !arguments_.has("monthly"))
       return error(Code::E_USAGE,
@@ -283,9 +327,11 @@ class Buying {
                                ledger::month_key(run_.now())));
     if (!is_metered() && arguments_.has("monthly"))
       return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");
-    CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_->open_until_s(), run_.now()));
-    CIRCULA_TRY(const auto arbitrator, forum());
     CIRCULA_TRY(modes_, offered_modes());
+    CIRCULA_TRY(const auto periods, subscribed_periods());
+    CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_->open_until_s(), run_.now(),
+                                                 periods.empty() ? 0 : periods.back().due));
+    CIRCULA_TRY(const auto arbitrator, forum());
     const std::string total = money(order_->total_minor());
     const auto days = contract_default("/acceptance_days");
     terms_ = record_arguments(
@@ -296,6 +342,7 @@ class Buying {
          {"monthly", arguments_.text("monthly")},
          {"instalment", is_metered() ? "" : total + "@" + ledger::format_time(dates.delivery_due)}});
     terms_.set("modes", modes_);
+    const std::string subscription = periods.empty() ? "" : schedule_periods(periods, dates.delivery_due);
     terms_.set("acts", arguments_.has("acts") ? arguments_.list("acts")
                                               : contract_default<std::vector<std::string>>("/acts"));
     // An order cannot be withdrawn once it is accepted, so the contract's options are checked first.
@@ -313,6 +360,7 @@ class Buying {
     run_.plan(is_metered() ? budget_terms(arguments_.text("monthly"), days)
                            : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
                                 date_text(last_valid_text(dates.delivery_due)), days));
+    if (!subscription.empty()) run_.plan(subscription);
     run_.plan(arguments_.has("text")
                   ? tr("The contract document is {}.", quoted_text(arguments_.text("text")))
                   : tr("The listing's offer document, if any, applies."));

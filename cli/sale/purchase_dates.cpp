@@ -44,13 +44,18 @@ Result<Seconds> end_of_months(const std::string& text, Seconds now) {
 
 Seconds order_end(Seconds now) { return end_of_day_after(now, contract_default<int>("/order_days")); }
 
-Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_end, Seconds now) {
+Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_end, Seconds now,
+                                     Seconds last_period_due) {
   Seconds earliest_end = end_of_day_after(now, 1);
   Seconds end = order_end + (contract_default<int>("/licence_days") - contract_default<int>("/order_days")) *
                                 ledger::kSecondsPerDay;
   if (arguments.has("monthly")) {
     CIRCULA_TRY(end, end_of_months(arguments.text("monthly"), now));
     earliest_end = end;
+  }
+  if (last_period_due != 0) {
+    earliest_end = last_period_due;
+    end = last_period_due + contract_default<int>("/subscription/licence_days") * ledger::kSecondsPerDay;
   }
   if (arguments.has("through")) {
     const auto typed = end_after(arguments.text("through"));

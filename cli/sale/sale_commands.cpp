@@ -6,9 +6,11 @@ namespace circula::cli {
 namespace {
 
 constexpr Option kSellOptions[] = {
-    {"DATA", "", "Data file, URL of an API, or id of a registered asset or product", Take::kValue, true},
-    {"--title", "TEXT", "Name the product (required for a file or URL)"},
+    {"DATA", "", "Data file or directory, URL of an API, or id of a registered asset or product",
+     Take::kValue, true},
+    {"--title", "TEXT", "Name the product (required unless DATA is an id)"},
     {"--price", "AMOUNT", "Price in yuan, or 0 for a free product"},
+    {"--per", "month", "Sell a subscription, at --price for each month"},
     {"--tariff", "FILE", "Charge per call instead, with the monthly tiers in this CSV file or workbook"},
     {"--share", "@ORG=PERCENT",
      "Pay this share of the income after the commission, such as @vendor-b=30%. You receive the remainder",
@@ -28,8 +30,13 @@ constexpr Option kBuyOptions[] = {
     {"--purpose", "CODE", "Purpose of use, such as research (default: the listing's, if it has only one)"},
     {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},
     {"--monthly", "MONTHS", "Divide the budget equally among these months: 2026-03 or 2026-03..2026-05"},
+    {"--months", "N",
+     "Subscribe to a product that is sold by the month: a snapshot, and updates for the other months"},
+    {"--period-months", "N", "Pay for and accept the updates in periods of this length (default: 1)"},
+    {"--snapshot-months", "N", "Price the snapshot at this many of the months (default: one period)"},
     {"--through", "DAY",
-     "Last day of the licence (default: 365 days after the order, or the end of the last month)"},
+     "Last day of the licence (default: 365 days after the order, the end of the last month, or 30 days "
+     "after a subscription is last due)"},
     {"--acts", "ACTS", "Permitted acts (default: view,query,download,process)", Take::kList},
     {"--forum", "@ORG", "Arbitrator for disputes (default: the chain's, if it has only one)"},
     {"--text", "FILE", "Contract document, whose digest goes to the ledger (default: the listing's offer)"},
@@ -39,12 +46,14 @@ constexpr Option kBuyOptions[] = {
 };
 
 const Command kSaleCommands[] = {
-    {"sell", "Register a file or API, and list it for sale", kSellOptions, &run_sell,
+    {"sell", "Register a file, folder or API, and list it for sale", kSellOptions, &run_sell,
      "buses.csv --title \"Bus arrivals\" --price 1000.00 --share @vendor-b=30% --exchange @exchange-a",
-     "Registers an asset and a product, has both certified, copies a file into the connector's store, agrees "
+     "Registers an asset and a product, has both certified, copies a file or folder into the connector's "
+     "store, agrees "
      "the revenue shares and lists the product. You review the steps once. The command stops when it needs a "
      "registrar or another signature, and prints who must act. Run it again to continue; it repeats "
-     "nothing.\n\nA file or URL is declared to be your own data, of security grade 1 and without personal "
+     "nothing.\n\nA file, folder or URL is declared to be your own data, of security grade 1 and without "
+     "personal "
      "information. Register other data with `circula submit asset`, and pass its id. Requires rules 3."},
     {"buy", "Place an order, sign its contract and reserve the money", kBuyOptions, &run_buy,
      "ls-6w4y8k --purpose research",

@@ -1,5 +1,6 @@
 // circula sell: asset, certificate, product, certificate, the connector's copy, revenue agreement and listing.
 #include <fmt/core.h>
+#include <unistd.h>
 #include <algorithm>
 #include <filesystem>
 
@@ -8,6 +9,7 @@
 #include "cli/sale/revenue_split.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
+#include "cli/services/folder_commands.h"
 #include "client/files/local_file.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
@@ -53,6 +55,7 @@ class Selling {
     if (asset_.exists()) {
       CIRCULA_TRY(find_product());
     }
+    CIRCULA_TRY(check_unit());
     CIRCULA_TRY(read_price());
     if (product_.exists()) {
       CIRCULA_TRY(find_agreement());
@@ -75,6 +78,7 @@ class Selling {
 
   void answer() {
     std::vector<std::string> buy{"buy", listing_, "--purpose", example_purpose_};
+    if (arguments_.has("per") && !is_api()) buy.insert(buy.end(), {"--months", "12"});
     if (arguments_.has("tariff"))
       buy.insert(buy.end(), {"--budget", "500.00", "--monthly", ledger::month_key(run_.now())});
     const std::string conclusion =
@@ -123,6 +127,43 @@ class Selling {
                                             candidates.front().id));
   }
 
+  Result<RecordInput> application(const std::string& data) {
+    return seller_.record("asset",
+                          record_arguments({{"title", title_}, {is_url_ ? "endpoint" : "content", data}}));
+  }
+
+  // The asset's content is the folder's list of files.
+  Result<RecordInput> folder_application(const std::string& directory) {
+    CIRCULA_TRY(folder_, folders::Source::scan(directory, seller_.home.path("digests")));
+    const std::string list = seller_.home.path(fmt::format("digests/{}.sha256sums", ::getpid()));
+    CIRCULA_TRY(write_text(list, folders::format_sums(folder_->files)));
+    auto record = application(list);
+    std::remove(list.c_str());
+    if (record) record->body["description"].as_object()["size_bytes"] = folders::total_bytes(folder_->files);
+    return record;
+  }
+
+  Result<std::string> product_unit() const {
+    if (!product_.exists()) return arguments_.text("per", default_in("/units"));
+    CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
+                                        fmt::format("product/{}/{}", product_.id, product_->versions())));
+    return enum_name(version.description().unit(), proto::ProductUnit_descriptor());
+  }
+
+  Result<void> check_unit() const {
+    if (!arguments_.has("per")) return {};
+    if (arguments_.text("per") != "month" || arguments_.has("tariff"))
+      return error(Code::E_USAGE, "--per must be month, and requires --price");
+    if (!folder_ && !is_url_ && !application_.body.empty())
+      return error(Code::E_USAGE,
+                   "a subscription delivers a folder; put the file into a directory, and sell that");
+    CIRCULA_TRY(const auto unit, product_unit());
+    if (unit == "month") return {};
+    return error(
+        Code::E_DUPLICATE,
+        UserMessage("{} is not sold by the month; omit --per, or choose another title", product_.id));
+  }
+
   Result<void> find_data() {
     const std::string data = arguments_.text("DATA");
     title_ = typed_name(arguments_.text("title"));
@@ -132,8 +173,7 @@ class Selling {
     is_url_ = data.find("://") != std::string::npos;
     if (title_.empty()) return error(Code::E_USAGE, "the title is missing; name the product with --title");
     CIRCULA_TRY(application_,
-                seller_.record("asset", record_arguments(
-                                            {{"title", title_}, {is_url_ ? "endpoint" : "content", data}})));
+                std::filesystem::is_directory(data) ? folder_application(data) : application(data));
     proto::AssetDescription applied;
     CIRCULA_TRY(ledger::message_from_json(object_at(application_.body, "description"), applied));
     if (!is_url_ && applied.size_bytes() == 0)
@@ -143,8 +183,10 @@ class Selling {
     for (const auto& asset : assets) {
       if (asset.state.applicant() != seller_.oid()) continue;
       const proto::AssetDescription& description = asset.state.description();
-      const bool is_same_data = description.content().digest() == applied.content().digest();
       const bool is_same_title = description.title() == title_;
+      // A subscription's folder keeps changing while its registration takes weeks.
+      const bool is_same_data = description.content().digest() == applied.content().digest() ||
+                                (is_same_title && folder_ && arguments_.has("per"));
       if (is_same_data && is_same_title) candidates.push_back({asset});
       if (is_same_data == is_same_title || has_ended(asset.state)) continue;
       return error(Code::E_DUPLICATE,
@@ -191,12 +233,7 @@ class Selling {
       CIRCULA_TRY(price_minor_, parse_amount(arguments_.text("price"), currency_, /*allows_zero=*/true));
       return {};
     }
-    std::string unit = default_in("/units");
-    if (product_.exists()) {
-      CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
-                                          fmt::format("product/{}/{}", product_.id, product_->versions())));
-      unit = enum_name(version.description().unit(), proto::ProductUnit_descriptor());
-    }
+    CIRCULA_TRY(const auto unit, product_unit());
     const std::string path = arguments_.text("tariff");
     CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
     const auto file = read_tariff(bytes, currency_, unit);
@@ -260,10 +297,12 @@ class Selling {
   // A file that the seller has published since then is never replaced.
   Result<void> prepare_publication() {
     if (application_.body.empty() || is_url_ || is_api() || product_->versions() > 1) return {};
-    CIRCULA_TRY(const auto config, connector::read_config(seller_.home, ""));
-    store_ = config.store;
-    needs_publication_ = !product_.exists() || !connector::Store(store_).knows(product_.id);
-    if (!needs_publication_) return {};
+    CIRCULA_TRY(config_, connector::read_config(seller_.home, ""));
+    CIRCULA_TRY(const auto published,
+                folders::FolderStores(config_.store, {}).of(seller_.oid()).ids(product_.id));
+    needs_publication_ =
+        !product_.exists() || (!connector::Store(config_.store).knows(product_.id) && published.empty());
+    if (!needs_publication_ || folder_) return {};
     return connector::check_file_name(std::filesystem::path(arguments_.text("DATA")).filename().string());
   }
 
@@ -287,7 +326,12 @@ class Selling {
           tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
              run_.described({registrar->oid()}), date_text(certificate_end())));
     if (needs_publication_)
-      run_.plan(tr("Copy the file into the connector's store, {}, for delivery to buyers.", store_));
+      run_.plan(
+          folder_
+              ? tr("Sign the folder's first revision, and copy it into the connector's store, {}. Files: {}; "
+                   "skipped names that start with a dot: {}.",
+                   config_.store, folder_->files.size(), folder_->skipped.size())
+              : tr("Copy the file into the connector's store, {}, for delivery to buyers.", config_.store));
     if (agreement_.empty()) {
       std::string shares;
       for (const RevenueSplit::Payee& payee : split_.payees)
@@ -302,7 +346,9 @@ class Selling {
              shares));
     }
     const std::string exchange = run_.described({exchange_});
-    if (tariff_.tiers().empty())
+    if (arguments_.has("per"))
+      run_.plan(tr("List {} at {} for {} a month.", title, exchange, amount_text(price_minor_, currency_)));
+    else if (tariff_.tiers().empty())
       run_.plan(tr("List {} at {} for {}.", title, exchange, amount_text(price_minor_, currency_)));
     else
       run_.plan(tr("List {} at {} with a tariff. {}.", title, exchange,
@@ -329,10 +375,11 @@ class Selling {
   Result<void> register_product() {
     if (product_.exists()) return {};
     CIRCULA_TRY(const auto process, no_document());
+    CIRCULA_TRY(const auto unit, product_unit());
     CIRCULA_TRY(auto record,
                 seller_.record("product", record_arguments({{"title", title_},
                                                             {"kind", is_api() ? "api" : "dataset"},
-                                                            {"unit", default_in("/units")},
+                                                            {"unit", unit},
                                                             {"input", asset_.id},
                                                             {"process", process}})));
     return register_title(
@@ -401,10 +448,16 @@ class Selling {
   Result<void> publish() {
     if (!needs_publication_) return {};
     const std::string path = arguments_.text("DATA");
-    CIRCULA_TRY(const auto publication, connector::plan_publication(run_.names(), path, {product_.id}));
-    CIRCULA_TRY(connector::Store(store_).publish(path, product_.id, publication));
+    if (folder_) {
+      CIRCULA_TRY(connector::revise_own_folder(run_.names(), config_, *folder_, {product_.id}, {}));
+    } else {
+      CIRCULA_TRY(const auto publication, connector::plan_publication(run_.names(), path, {product_.id}));
+      CIRCULA_TRY(connector::Store(config_.store).publish(path, product_.id, publication));
+    }
     if (Terminal& terminal = seller_.shell.terminal(); !seller_.shell.json())
-      terminal.note(terminal.good() + " " + tr("Copy the file into the connector's store"));
+      terminal.note(terminal.good() + " " +
+                    (folder_ ? tr("Copy the folder into the connector's store")
+                             : tr("Copy the file into the connector's store")));
     return {};
   }
 
@@ -415,11 +468,18 @@ class Selling {
       return run_.advice(
           tr("To authorise calls, add the API to connector.toml and run the connector. See "
              "docs/guides/delivery.md."));
-    if (store_.empty())
+    if (config_.store.empty())
       return run_.advice(
           tr("Unless you have done so, publish the file that buyers receive:"),
           shell.next_command({"connector", "publish", "FILE", "--for", short_id(product_.id)}));
-    return run_.advice(tr("Keep the connector running, so that it delivers the file from {}:", store_),
+    if (folder_)
+      return run_.advice(
+                 tr("Keep the connector running, so that it delivers the folder from {}:", config_.store),
+                 shell.next_command({"connector", "run"})) +
+             run_.advice(
+                 tr("After each change, publish the next revision:"),
+                 shell.next_command({"connector", "publish", folder_->path, "--for", short_id(product_.id)}));
+    return run_.advice(tr("Keep the connector running, so that it delivers the file from {}:", config_.store),
                        shell.next_command({"connector", "run"}));
   }
 
@@ -476,7 +536,8 @@ class Selling {
   std::string title_, exchange_;
   std::string currency_ = contract_default<std::string>("/currency");
   bool is_url_ = false;
-  std::string store_;  // empty unless the product is delivered as the given file
+  std::optional<folders::Source> folder_;
+  connector::Config config_;  // without a store, unless the product is delivered as the given file or folder
   bool needs_publication_ = false;
   RecordInput application_;
   RevenueSplit split_;

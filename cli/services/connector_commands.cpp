@@ -1,4 +1,5 @@
 // `circula connector`: the seller's commands.
+#include "cli/services/folder_commands.h"
 #include "cli/services/service_start.h"
 #include "cli/services/store_commands.h"
 #include "crypto/try.h"
@@ -24,13 +25,20 @@ constexpr Option kConfigOption = {
     "--config", "FILE",
     "Connector configuration in TOML (default: connector.toml in the home, if it exists)"};
 constexpr Option kServeOptions[] = {kConfigOption};
+constexpr Option kHostOption = {"--to", "URL", "Use this hosting connector instead of your own store"};
+constexpr Option kPublishingKeyOption = {
+    "--key", "KEY", "Sign with this key (default: the home's CDO, officer or system key)"};
 constexpr Option kPublishOptions[] = {
-    {"FILE", "", "File to deliver; it is copied", Take::kValue, true},
+    {"FILE", "", "File or directory to deliver; it is copied", Take::kValue, true},
     {"--for", "ID", "Product, asset, catalogue entry or contract that the file is for", Take::kValue, true},
     {"--product-version", "N", "Publish it for this version of the product (default: the newest)"},
     {"--month", "MONTH", "Deliver it for one milestone of each contract, due in this month, such as 2026-03"},
     {"--date", "DAY", "Deliver it for one milestone of each contract, due on this day, such as 2026-03-14"},
     {"--milestone", "N", "Deliver it for this milestone of the contract"},
+    {"--allow-shrink", "", "Publish a folder even if it has lost over half its files or bytes", Take::kFlag},
+    kHostOption,
+    {"--publisher", "KEY", "Let this system key publish later revisions at the host (name or public key)"},
+    kPublishingKeyOption,
     kConfigOption,
 };
 constexpr Option kStoredIdOption = {
@@ -41,20 +49,43 @@ constexpr Option kWithdrawOptions[] = {
     kStoredIdOption,
     kConfigOption,
 };
+constexpr Option kPruneOptions[] = {
+    {"--for", "ID", "Product, asset, catalogue entry or contract of the folder", Take::kValue, true},
+    {"--before", "N", "Delete the revisions before this one", Take::kValue, true},
+    {"--product-version", "N", "Choose this version of the product (default: the newest)"},
+    {"--seller", "@ORG", "Choose the folder of this hosted seller"},
+    kHostOption,
+    kPublishingKeyOption,
+    kConfigOption,
+};
+constexpr Option kBackupOptions[] = {
+    {"DIR", "", "New directory, or an earlier backup to update", Take::kValue, true}, kConfigOption};
+constexpr Option kRestoreOptions[] = {{"DIR", "", "Directory of the backup", Take::kValue, true},
+                                      kConfigOption};
 
 const Command kConnectorCommands[] = {
     {"connector run", "Deliver files and authorise API calls, in the foreground", kServeOptions,
      &run_connector, "--config connector.toml",
      "The connector signs with the home's system key, and logs to stderr. See docs/guides/delivery.md."},
-    {"connector publish", "Copy a file into the connector's store", kPublishOptions, &publish_for_connector,
-     "buses.csv --for pd-3c9x2m",
+    {"connector publish", "Publish a file, or a directory as a folder's next revision", kPublishOptions,
+     &publish_for_connector, "buses.csv --for pd-3c9x2m",
      "A running connector delivers it to every funded order that awaits it. Earlier deliveries keep their "
-     "files."},
-    {"connector list", "List the published files", kListOptions, &list_publications, "--for pd-3c9x2m"},
+     "files. For directories, see docs/guides/folders.md."},
+    {"connector list", "List the published files and folders", kListOptions, &list_publications,
+     "--for pd-3c9x2m"},
     {"connector withdraw", "Stop serving a published file", kWithdrawOptions, &withdraw_publications,
      "salaries.csv",
      "Buyers to whom it was delivered lose access too, and running downloads are interrupted. To undo this, "
      "publish the file again."},
+    {"connector prune", "Delete a folder's earlier revisions", kPruneOptions, &prune_folder,
+     "--for pd-3c9x2m --before 90",
+     "Their statements are kept, so that buyers can still verify their copies."},
+    {"connector backup", "Copy the connector's store, even while it runs", kBackupOptions,
+     [](Shell& shell, const Arguments& arguments) { return copy_connector_store(shell, arguments, false); },
+     "/backups/connector"},
+    {"connector restore", "Restore a backup into an empty store", kRestoreOptions,
+     [](Shell& shell, const Arguments& arguments) { return copy_connector_store(shell, arguments, true); },
+     "/backups/connector"},
 };
 
 }  // namespace

@@ -7,9 +7,10 @@
 #include <filesystem>
 #include <thread>
 
-#include "cli/services/recipient.h"
+#include "cli/services/fetch.h"
+#include "cli/services/folder_download.h"
+#include "cli/services/receipt.h"
 #include "cli/shell/shell.h"
-#include "client/drafts/contract_batch.h"
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
 #include "client/text/date_text.h"
@@ -18,17 +19,13 @@
 #include "crypto/encoding.h"
 #include "crypto/private_file.h"
 #include "crypto/try.h"
-#include "ledger/format/canonical.h"
 #include "ledger/storage/durable_file.h"
-#include "ledger/trade/milestone.h"
 
 namespace circula::cli {
 namespace connector {
 namespace {
 
 constexpr std::chrono::seconds kDeliveryPatience{30};
-// Attempts in a row, a second apart, that bring no byte.
-constexpr int kAttemptsMax = 10;
 
 struct WantedFile {
   std::uint32_t milestone = 0;
@@ -44,13 +41,12 @@ struct WantedFile {
   }
 };
 
-bool is_passing(const Error& failure) { return ledger::outcome_row(failure.code).retryable; }
-
 // The connector's decision can be a few seconds older than the proof.
-Result<boost::json::object> offered_file(Recipient& recipient) {
+Result<boost::json::object> current_access(Recipient& recipient) {
   for (int attempt = 1;; ++attempt) {
-    const auto access = recipient.access();
-    auto file = access ? recipient.chosen_file(*access) : access;
+    auto access = recipient.access();
+    if (access && recipient.wants_folder(*access)) return access;
+    const auto file = access ? recipient.chosen_file(*access) : access;
     const auto* proven =
         file ? recipient.deal().delivered_file(static_cast<std::uint32_t>(number_at(*file, "milestone")))
              : nullptr;
@@ -60,7 +56,7 @@ Result<boost::json::object> offered_file(Recipient& recipient) {
              : file.error().code == Code::E_NOT_DELIVERED || file.error().code == Code::E_NOT_FUNDED ||
                    file.error().code == Code::E_FROZEN || file.error().code == Code::E_NOT_FOUND ||
                    is_passing(file.error());
-    if (!is_outdated || attempt == kAttemptsMax) return file;
+    if (!is_outdated || attempt == kAttemptsMax) return access;
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
 }
@@ -89,57 +85,19 @@ Result<WantedFile> wanted_file(const Deal& deal, const boost::json::object& file
   return wanted;
 }
 
-// Appends to the partial file, and returns why it stopped early. A connector can send no more than the size.
-Result<void> fetch_rest(Recipient& recipient, const WantedFile& wanted, const std::string& part,
-                        int descriptor, std::uint64_t& have) {
-  CIRCULA_TRY(auto* http, recipient.connector());
-  CIRCULA_TRY(auto headers, recipient.authorisation());
-  headers["Range"] = fmt::format("bytes={}-", have);
-  Result<void> written;
-  const auto reply = http->download(
-      wanted.target, headers, [&, is_first = true](std::uint16_t status, std::string_view piece) mutable {
-        if (std::exchange(is_first, false) && status == 200 && ::ftruncate(descriptor, 0) == 0)
-          have = 0;  // a proxy ignored the range
-        piece = piece.substr(0, wanted.size_bytes - have);
-        if (ledger::write_all(ledger::system_disk(), descriptor, piece.data(), piece.size()) != 0)
-          written = error(Code::E_FILE, ledger::disk_error("cannot write {}", part).detail);
-        else
-          have += piece.size();
-        return written && have < wanted.size_bytes;
-      });
-  CIRCULA_TRY(std::move(written));
-  if (!reply) return connector_failure(reply.error());
-  // A file that is too short fails the verification.
-  if (reply->status == 200 || reply->status == 206 || reply->status == 416) return {};
-  return connector_refusal(*reply);
-}
-
 // Returns whether it has resumed an earlier download.
 Result<bool> fetch(Terminal& terminal, Recipient& recipient, const WantedFile& wanted,
                    const std::string& part) {
-  ledger::DiskCalls& disk = ledger::system_disk();
-  const ledger::Descriptor file(disk,
-                                ::open(part.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW,
-                                       wanted.salt ? 0600 : 0666));
-  if (!file.is_open()) return error(Code::E_FILE, ledger::disk_error("cannot create {}", part).detail);
-  if (disk.lock(file.number()) != 0)
-    return error(Code::E_FILE, UserMessage("another download is writing {}; wait for it to end", part));
-  CIRCULA_TRY(std::uint64_t have, file_bytes(part));
-  const bool is_resumed = have != 0;
-  terminal.note(is_resumed ? tr("Resuming after {} of {} bytes", have, wanted.size_bytes)
-                           : tr("Downloading {} bytes", wanted.size_bytes));
-  for (int attempt = 1; have < wanted.size_bytes; ++attempt) {
-    const std::uint64_t before = have;
-    const auto fetched = fetch_rest(recipient, wanted, part, file.number(), have);
-    if (fetched) break;
-    if (have > before) attempt = 0;
-    if (!is_passing(fetched.error()) || attempt == kAttemptsMax) {
-      have == 0 ? (void)disk.unlink(part)
-                : terminal.note(tr("The same command resumes the download from {}.", part));
-      return fetched.error();
-    }
-    std::this_thread::sleep_for(std::chrono::seconds(1));
+  const auto have = file_bytes(part);
+  terminal.note(have && *have != 0 ? tr("Resuming after {} of {} bytes", *have, wanted.size_bytes)
+                                   : tr("Downloading {} bytes", wanted.size_bytes));
+  auto is_resumed = fetch_file(recipient, {wanted.target, part, wanted.size_bytes, wanted.salt.has_value()});
+  if (!is_resumed) {
+    if (exists(part)) terminal.note(tr("The same command resumes the download from {}.", part));
+    return is_resumed;
   }
+  ledger::DiskCalls& disk = ledger::system_disk();
+  const ledger::Descriptor file(disk, disk.open(part, O_RDONLY));
   if (disk.fsync(file.number()) != 0)
     return error(Code::E_FILE, ledger::disk_error("cannot sync {}", part).detail);
   return is_resumed;
@@ -185,23 +143,6 @@ Result<void> keep_salt(const WantedFile& wanted) {
                UserMessage("{} already exists with other content; choose another name with -o", path));
 }
 
-// Returns whether the ledger has the acknowledgement. The download has succeeded even if it has not.
-bool acknowledge(Names& names, const Recipient& recipient, std::uint32_t n) {
-  const Deal& deal = recipient.deal();
-  if (n == 0 || deal.deliveries.at(n).is_acknowledged || ledger::has_ended(*deal.milestone(n)))
-    return n != 0 && deal.deliveries.at(n).is_acknowledged;
-  ledger::proto::Delivery body = deal.delivery_body(n);
-  body.mutable_acknowledge();
-  ContractStep step{{deal.id, n}};
-  step.bodies.push_back(ledger::serialise_canonical(body));
-  auto sent = submit_steps(names, delivery_record(), {&step, 1}, recipient.key());
-  if (sent && step.refusal) sent = *step.refusal;
-  if (!sent)
-    names.client().context().warn(tr("warning: the receipt was not acknowledged: {}\n",
-                                     shown_sentence(translated(sent.error().detail))));
-  return sent.has_value();
-}
-
 std::string download_text(Shell& shell, const Deal& deal, const WantedFile& wanted) {
   std::string text =
       tr("{} Saved {} ({} bytes)\n", shell.terminal().good(), quoted_text(wanted.path), wanted.size_bytes);
@@ -212,13 +153,7 @@ std::string download_text(Shell& shell, const Deal& deal, const WantedFile& want
            tr("  It matches the connector's digest. The ledger records no digest for this kind of deal.\n");
   text += tr("  It is the file delivered for milestone {} of {}, as proven against the trust policy.\n",
              wanted.milestone, short_id(deal.id));
-  const ledger::proto::MilestoneState& milestone = *deal.milestone(wanted.milestone);
-  if (milestone.status() != ledger::proto::CONTRACT_STATUS_DELIVERED) return text;
-  return text +
-         tr("  Unless you reject it before {}, it counts as accepted.\n",
-            date_text(ledger::format_time(milestone.accept_until_s()))) +
-         tr("  Next: {}\n", shell.next_command({"submit", "acceptance", "accept", short_id(deal.id),
-                                                "--milestone", std::to_string(wanted.milestone)}));
+  return text + acceptance_advice(shell, deal, wanted.milestone);
 }
 
 // The acceptance period also runs while the file is frozen, withdrawn or unreachable.
@@ -244,7 +179,11 @@ Result<int> download_deal(Shell& shell, Names& names, const std::string& id, con
   NodeClient& client = names.client();
   CIRCULA_TRY(await_files(client, id, kDeliveryPatience));
   CIRCULA_TRY(auto recipient, Recipient::make(client, id, arguments));
-  CIRCULA_TRY(const auto file, offered_file(recipient));
+  CIRCULA_TRY(const auto access, current_access(recipient));
+  if (recipient.wants_folder(access)) return download_folder(shell, names, recipient, access, arguments);
+  if (arguments.has("revision"))
+    return error(Code::E_USAGE, UserMessage("{} applies only to a folder", "--revision"));
+  CIRCULA_TRY(const auto file, recipient.chosen_file(access));
   const Deal& deal = recipient.deal();
   CIRCULA_TRY(const auto wanted, wanted_file(deal, file, arguments));
   CIRCULA_TRY(obtain(shell, recipient, wanted));
@@ -259,12 +198,13 @@ Result<int> download_deal(Shell& shell, Names& names, const std::string& id, con
                 {"digest", crypto::to_hex(wanted.digest.view())},
                 {"salted", wanted.salt.has_value()},
                 {"proven", wanted.milestone != 0},
-                {"acknowledged", acknowledge(names, recipient, wanted.milestone)}},
+                {"acknowledged", acknowledge(names, deal, recipient.key(), wanted.milestone)}},
                download_text(shell, deal, wanted));
   return 0;
 }
 
 Result<int> download_file(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(at_most_one(arguments, {"--milestone", "--revision"}));
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home);
@@ -277,16 +217,19 @@ Result<int> download_file(Shell& shell, const Arguments& arguments) {
 
 constexpr Option kDownloadOptions[] = {
     kDealOption,
-    {"-o,--output", "FILE", "Save the file under this name, or in this directory (default: its own name)"},
+    {"-o,--output", "FILE",
+     "Save the file under this name, or in this directory (default: its own name; for a folder, the deal's "
+     "id)"},
     kFileMilestoneOption,
+    {"--revision", "N", "Choose this revision of a folder (default: the newest)"},
     kConnectorOption,
     kTokenKeyOption,
 };
 const Command kDownloadCommands[] = {
-    {"download", "Download a deal's file, and verify it against the ledger", kDownloadOptions, &download_file,
-     "ct-4h8d2x",
+    {"download", "Download a deal's file or folder, and verify it against the ledger", kDownloadOptions,
+     &download_file, "ct-4h8d2x",
      "Waits up to 30 seconds for a funded delivery, and resumes an interrupted download. It acknowledges the "
-     "receipt, but never accepts the delivery."},
+     "receipt, but never accepts the delivery. Run it again to bring a folder up to date."},
 };
 
 }  // namespace

@@ -40,10 +40,19 @@ Result<std::string> only_contract_of(NodeClient& client, const std::string& own,
                                           id, found.back()));
 }
 
-// A system key is meant for programs, and revoking it disturbs nobody's signatures.
-Result<ledger::KeyHandle> token_key(NodeClient& client, const Home& home, const Arguments& arguments) {
+Result<boost::json::object> connector_answer(const Result<node::HttpReply>& reply) {
+  if (!reply) return connector_failure(reply.error());
+  boost::system::error_code failed;
+  const boost::json::value body = boost::json::parse(reply->body, failed);
+  if (reply->status != 200 || failed || !body.is_object()) return connector_refusal(*reply);
+  return body.get_object();
+}
+
+}  // namespace
+
+Result<ledger::KeyHandle> active_key(NodeClient& client, const Home& home, const Arguments& arguments,
+                                     const std::vector<std::string>& usages) {
   if (arguments.has("key")) return find_key(client.context(), home, arguments.text("key"));
-  const std::vector<std::string> usages{"system", "cdo", "officer", "finance"};
   CIRCULA_TRY(const auto own, keys_for(home, usages));
   std::vector<crypto::PublicKey> keys;
   for (const StoredKey& key : own) {
@@ -56,16 +65,6 @@ Result<ledger::KeyHandle> token_key(NodeClient& client, const Home& home, const 
   }
   return check_allowed(object_in(array_at(answer, "keys").front())).error();
 }
-
-Result<boost::json::object> connector_answer(const Result<node::HttpReply>& reply) {
-  if (!reply) return connector_failure(reply.error());
-  boost::system::error_code failed;
-  const boost::json::value body = boost::json::parse(reply->body, failed);
-  if (reply->status != 200 || failed || !body.is_object()) return connector_refusal(*reply);
-  return body.get_object();
-}
-
-}  // namespace
 
 Result<std::string> named_deal(Names& names, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, names.client().context().home());
@@ -104,7 +103,8 @@ Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, con
     return error(Code::E_ROLE,
                  UserMessage("only {} receives the data of {}; select its home with --home or --ctx",
                              Names(client, home).described(deal.recipient), id));
-  CIRCULA_TRY(auto key, token_key(client, home, arguments));
+  // A system key is meant for programs, and revoking it disturbs nobody's signatures.
+  CIRCULA_TRY(auto key, active_key(client, home, arguments, {"system", "cdo", "officer", "finance"}));
   return Recipient(client, arguments, std::move(deal), chain_id, std::move(key));
 }
 
@@ -124,9 +124,13 @@ Result<node::HttpClient*> Recipient::connector() {
   return &*connector_;
 }
 
-Result<node::HttpHeaders> Recipient::authorisation(Scope scope, Seconds before_s) const {
-  CIRCULA_TRY(const auto text, token(scope, kRequestTokenSeconds, before_s));
-  return node::HttpHeaders{{"Authorization", "Bearer " + text}};
+// A folder takes thousands of requests, and a hardware key may ask for each signature.
+Result<node::HttpHeaders> Recipient::authorisation() {
+  if (wall_seconds() >= renew_token_s_) {
+    CIRCULA_TRY(access_token_, token(Scope::kAccess, kRequestTokenSeconds));
+    renew_token_s_ = wall_seconds() + kRequestTokenSeconds / 5;
+  }
+  return node::HttpHeaders{{"Authorization", "Bearer " + access_token_}};
 }
 
 Result<boost::json::object> Recipient::access() {
@@ -137,9 +141,13 @@ Result<boost::json::object> Recipient::access() {
 
 Result<void> Recipient::revoke(Seconds before_s) {
   CIRCULA_TRY(auto* http, connector());
-  CIRCULA_TRY(const auto headers, authorisation(Scope::kRevoke, before_s));
-  CIRCULA_TRY(connector_answer(http->post("/v1/revocations", "", "", headers)));
+  CIRCULA_TRY(const auto text, token(Scope::kRevoke, kRequestTokenSeconds, before_s));
+  CIRCULA_TRY(connector_answer(http->post("/v1/revocations", "", "", {{"Authorization", "Bearer " + text}})));
   return {};
+}
+
+bool Recipient::wants_folder(const boost::json::object& access) const {
+  return access.contains("folder") && (arguments_->has("revision") || !chosen_file(access));
 }
 
 Result<boost::json::object> Recipient::chosen_file(const boost::json::object& access) const {

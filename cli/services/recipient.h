@@ -21,6 +21,11 @@ inline constexpr Option kTokenKeyOption = {"--key", "KEY",
 inline constexpr Option kFileMilestoneOption = {
     "--milestone", "N", "Choose the file of this milestone (default: the last one delivered)"};
 
+// The key that --key names, or else the first of the home's keys with these usages that the ledger accepts.
+[[nodiscard]] Result<ledger::KeyHandle> active_key(NodeClient& client, const Home& home,
+                                                   const Arguments& arguments,
+                                                   const std::vector<std::string>& usages);
+
 // The deal that kDealOption names.
 [[nodiscard]] Result<std::string> named_deal(Names& names, const Arguments& arguments);
 
@@ -35,17 +40,19 @@ class Recipient {
                                               const Arguments& arguments);
 
   [[nodiscard]] const Deal& deal() const { return deal_; }
+  [[nodiscard]] const crypto::Digest& chain_id() const { return chain_id_; }
   [[nodiscard]] crypto::PublicKey key() const { return key_.public_key(); }
   [[nodiscard]] Result<std::string> token(Scope scope, Seconds lifetime_s, Seconds before_s = 0) const;
 
   // These find the connector at their first use.
   [[nodiscard]] Result<node::HttpClient*> connector();
-  [[nodiscard]] Result<node::HttpHeaders> authorisation(Scope scope = Scope::kAccess,
-                                                        Seconds before_s = 0) const;
+  [[nodiscard]] Result<node::HttpHeaders> authorisation();
   // The answer to GET /v1/access.
   [[nodiscard]] Result<boost::json::object> access();
   [[nodiscard]] Result<void> revoke(Seconds before_s);
 
+  // Whether `access` offers a folder, and the options select no single file.
+  [[nodiscard]] bool wants_folder(const boost::json::object& access) const;
   // The entry of `access` that kFileMilestoneOption selects. E_NOT_DELIVERED, E_FORMAT.
   [[nodiscard]] Result<boost::json::object> chosen_file(const boost::json::object& access) const;
 
@@ -64,6 +71,8 @@ class Recipient {
   crypto::Digest chain_id_;
   ledger::KeyHandle key_;
   std::optional<node::HttpClient> connector_;
+  std::string access_token_;
+  Seconds renew_token_s_ = 0;
 };
 
 // "1/buses.csv", for the paths of files and links.

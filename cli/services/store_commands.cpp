@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/services/folder_commands.h"
 #include "cli/shell/shell.h"
 #include "client/files/data_digest_file.h"
 #include "client/nodes/subjects.h"
@@ -13,50 +14,11 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "services/connector/affected.h"
-#include "services/connector/config.h"
-#include "services/connector/publish.h"
 
 namespace circula::cli::connector {
 namespace {
 
 constexpr std::size_t kShortDigestDigits = 12;
-
-struct Installation {
-  Home home;
-  Config config;
-  NodeClient client;  // connects on first use
-};
-
-Result<Installation> installation_of(Shell& shell, const Arguments& arguments) {
-  CIRCULA_TRY(auto home, shell.home());
-  CIRCULA_TRY(auto config, read_config(home, arguments.text("config")));
-  CIRCULA_TRY(auto client,
-              config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
-  return Installation{std::move(home), std::move(config), std::move(client)};
-}
-
-Result<std::uint32_t> ordinal_option(const Arguments& arguments, std::string_view name) {
-  CIRCULA_TRY(const auto number, arguments.number(name));
-  if (arguments.has(name) && (number == 0 || number > UINT32_MAX))
-    return error(Code::E_USAGE, UserMessage("--{} counts from 1, and cannot be {}", name, number));
-  return static_cast<std::uint32_t>(number);
-}
-
-Result<PublishTarget> publish_target(Names& names, const Arguments& arguments) {
-  CIRCULA_TRY(at_most_one(arguments, {"--month", "--date"}));
-  PublishTarget target;
-  CIRCULA_TRY(target.id, names.object(arguments.id("for")));
-  CIRCULA_TRY(target.version, ordinal_option(arguments, "product-version"));
-  CIRCULA_TRY(target.milestone, ordinal_option(arguments, "milestone"));
-  target.month = arguments.text("month");
-  if (!arguments.has("date")) return target;
-  const auto day = ledger::parse_date(arguments.text("date"));
-  if (!day)
-    return error(Code::E_USAGE, UserMessage("--date must be a day such as 2026-03-14, not {}",
-                                            quoted_text(arguments.text("date"))));
-  target.date = ledger::format_date(*day);
-  return target;
-}
 
 bool is_for_date(const Publication& file) { return ledger::parse_date(file.period).has_value(); }
 
@@ -121,8 +83,9 @@ std::string publication_review(Names& names, const std::string& id, const Public
       contract && !sold_title(*contract).empty())
     text += tr("  Product: {}\n", names.titled(sold_title(*contract)));
   if (replaced)
-    text += tr("  It replaces {} ({}) in later deliveries. To deliver several files, publish an archive.\n",
-               quoted_text(replaced->name), short_digest(*replaced));
+    text +=
+        tr("  It replaces {} ({}) in later deliveries. To deliver several files, publish their directory.\n",
+           quoted_text(replaced->name), short_digest(*replaced));
   if (!waiting) return text + unlisted_orders_text(waiting.error());
   return text + tr("  Waiting orders that receive it: {}\n", waiting->size()) +
          milestones_text(names, *waiting);
@@ -204,13 +167,25 @@ bool is_agreed(Shell& shell, const std::string& review, const std::string& quest
 }  // namespace
 
 Result<int> publish_for_connector(Shell& shell, const Arguments& arguments) {
+  const std::string path = arguments.text("FILE");
+  if (std::filesystem::is_directory(path) || arguments.has("to")) return publish_folder(shell, arguments);
+  for (const char* option : {"--allow-shrink", "--key", "--publisher"}) {
+    if (arguments.has(option + 2))
+      return error(Code::E_USAGE, UserMessage("{} applies only to a folder", option));
+  }
   CIRCULA_TRY(auto installed, installation_of(shell, arguments));
   Names names(installed.client, installed.home);
   Store store(installed.config.store);
-  const std::string path = arguments.text("FILE");
   CIRCULA_TRY(const auto target, publish_target(names, arguments));
   CIRCULA_TRY(auto file, plan_publication(names, path, target));
   CIRCULA_TRY(service::check_own_store(installed.config.store));
+  folders::FolderStores stores(installed.config.store, {});
+  CIRCULA_TRY(const auto folder, stores.of(installed.home.settings.oid).folder({target.id, file.version}));
+  if (folder->newest_for.contains({file.milestone, file.period}))
+    return error(Code::E_STATE,
+                 UserMessage("a folder is published for {}, and takes precedence; put the file into its "
+                             "directory, and publish that",
+                             target.id));
   CIRCULA_TRY(const auto earlier, store.publications(target.id));
   // The review needs the digest only to recognise earlier content, and a large file takes long to hash.
   if (std::ranges::count(earlier, file.size_bytes, &Publication::size_bytes) != 0) {
@@ -238,7 +213,12 @@ Result<int> publish_for_connector(Shell& shell, const Arguments& arguments) {
 
 Result<int> list_publications(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
-  CIRCULA_TRY(const auto all, selected_publications(Store(installed.config.store), arguments));
+  boost::json::object answer;
+  CIRCULA_TRY(const auto folders, list_folders(installed.config, arguments.id("for"), answer));
+  auto selected = selected_publications(Store(installed.config.store), arguments);
+  if (!selected && selected.error().code == Code::E_NOT_FOUND && !folders.empty())
+    selected = PublicationsById();
+  CIRCULA_TRY(const auto all, std::move(selected));
   boost::json::array views;
   std::vector<std::vector<std::string>> rows;
   for (const auto& [id, files] : all) {
@@ -254,9 +234,10 @@ Result<int> list_publications(Shell& shell, const Arguments& arguments) {
                       quoted_text(file.name), audience_text(short_id(id), file)});
     }
   }
-  shell.answer(
-      "publications", {{"publications", std::move(views)}},
-      rows.empty() ? tr("No file is published in {}.\n", installed.config.store) : aligned_rows(rows, 0));
+  answer["publications"] = std::move(views);
+  const std::string text = aligned_rows(rows, 0) + folders;
+  shell.answer("publications", answer,
+               text.empty() ? tr("No file is published in {}.\n", installed.config.store) : text);
   return 0;
 }
 

@@ -44,14 +44,20 @@ Result<int> revoke_tokens(Shell& shell, Recipient& recipient, const Arguments& a
 
 Result<int> print_link(Shell& shell, Recipient& recipient, Seconds lifetime_s) {
   CIRCULA_TRY(const auto access, recipient.access());
-  CIRCULA_TRY(const auto file, recipient.chosen_file(access));
+  const bool is_folder = recipient.wants_folder(access);
+  CIRCULA_TRY(const auto file, is_folder ? object_at(access, "folder") : recipient.chosen_file(access));
   CIRCULA_TRY(const auto* http, recipient.connector());
   CIRCULA_TRY(const auto token, recipient.token(Scope::kLink, lifetime_s));
-  const std::string link = fmt::format("{}/v1/links/{}/{}", http->origin(), token, file_path_of(file));
+  const std::string link = is_folder
+                               ? fmt::format("{}/v1/folder-links/{}/latest/", http->origin(), token)
+                               : fmt::format("{}/v1/links/{}/{}", http->origin(), token, file_path_of(file));
   const std::string expires = ledger::format_time(wall_seconds() + lifetime_s);
   shell.terminal().note(tr("Anybody with this link can download the deal's files until {}.", expires));
   shell.answer("link",
-               {{"subject", recipient.deal().id}, {"link", link}, {"expires", expires}, {"file", file}},
+               {{"subject", recipient.deal().id},
+                {"link", link},
+                {"expires", expires},
+                {is_folder ? "folder" : "file", file}},
                link + "\n");
   return 0;
 }

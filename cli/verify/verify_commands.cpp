@@ -1,13 +1,18 @@
 // verify: checking a file without trusting a node. Nothing here opens a socket.
+#include <filesystem>
+
 #include "cli/shell/command.h"
 #include "cli/shell/write_web_file.h"
 #include "cli/verify/verify_file.h"
+#include "cli/verify/verify_folder.h"
 
 namespace circula::cli {
 namespace {
 
 constexpr Option kVerifyOptions[] = {
-    {"FILE", "", "Receipt, bundle, document, evidence, voter list or checkpoint to verify"},
+    {"FILE", "",
+     "Receipt, bundle, document, evidence, voter list, checkpoint or downloaded folder to verify"},
+    {"--revision", "N", "Prove the list of this revision, which the folder had earlier"},
     {"--genesis", "FILE", "Use this genesis for evidence, voter lists and names (default: the context's)"},
     {"--recovery", "FILE", "Trust this recovery file, which the node operators accepted", Take::kList},
     {"--certificate", "FILE", "Check that this X.509 certificate belongs to a signer of the receipt"},
@@ -21,6 +26,9 @@ Result<int> verify_or_write_page(Shell& shell, const Arguments& arguments) {
     return write_web_file(shell, arguments, "verify.html", "verifier");
   }
   if (!arguments.has("FILE")) return error(Code::E_USAGE, "circula verify: FILE is required");
+  if (std::filesystem::is_directory(arguments.text("FILE"))) return verify_folder(shell, arguments);
+  if (arguments.has("revision"))
+    return error(Code::E_USAGE, UserMessage("{} applies only to a folder", "--revision"));
   return verify(shell, arguments);
 }
 
