@@ -1,11 +1,14 @@
-// A product in a generated year that nobody has bought, so that the demo can deliver it as a file and through an API.
+// Products in a generated year that nobody has bought, so that the demo can deliver them.
 #pragma once
 
 #include "demo/generator/generator_assets.h"
 
 namespace circula::cli {
 
-// Labels its product's subject "deliverable".
-void plan_deliverable_product(GeneratorYearPlan& year);
+// The first column of its sample names the file of each row.
+extern const SampleProduct kSubscriptionSample;
+
+// Labels the subject of a file with an API "deliverable", and that of a folder "subscription".
+void plan_deliverable_products(GeneratorYearPlan& year);
 
 }  // namespace circula::cli

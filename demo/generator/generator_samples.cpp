@@ -113,6 +113,12 @@ const std::map<std::string_view, std::vector<SampleField>>& sample_tables() {
            "2023-05-15T08:05:00+08:00,2023-05-15T08:12:00+08:00,2023-05-15T08:20:00+08:00,2023-05-15T08:34:00+08:00,2023-05-15T08:41:00+08:00"},
           {{"Delay", "晚点时长"}, "integer", {"Minutes behind the timetable", "晚于时刻表的分钟数"},
            "0,2,1,5,0"}}},
+      {"Bus boardings", {
+          {{"Week", "周"}, "date", {"Monday of the week", "该周的星期一"},
+           "2023-05-08,2023-05-08,2023-05-08,2023-05-15,2023-05-15,2023-05-15"},
+          {{"Route", "线路"}, "string", {"Number of the bus route", "公交线路编号"}, "12,31,58,12,31,58"},
+          {{"Boardings", "上车人次"}, "integer", {"Counted at the doors", "车门计数器统计的人次"},
+           "48210,35670,12940,49055,36120,13385"}}},
       {"Vessel arrival API", {
           {{"Vessel", "船名"}, "string", {"Name of the container ship", "集装箱船名称"},
            "Lanzhu Star,Jiting 18,Hengpu Pearl,Yanlu Express,Diwu 6",
@@ -310,24 +316,32 @@ std::span<const SampleField> sample_fields(const SampleProduct& product) {
   return sample_tables().at(product.title.english);
 }
 
-// Written by hand, because Boost.JSON would write 32.5 as 3.25E1.
-std::string sample_table(const SampleProduct& product, Language language) {
+std::vector<std::vector<std::string>> sample_rows(const SampleProduct& product, Language language) {
   const bool is_chinese = language == Language::kChinese;
-  std::vector<std::string> fields;
   std::vector<std::vector<std::string>> rows(1);
   for (const SampleField& field : sample_fields(product)) {
-    const std::string name = json_string(is_chinese ? field.name.chinese : field.name.english);
-    fields.push_back(
-        fmt::format(R"({{"name": {}, "type": "{}", "description": {}}})", name, field.type,
-                    json_string(is_chinese ? field.description.chinese : field.description.english)));
-    rows.front().push_back(name);
+    rows.front().emplace_back(is_chinese ? field.name.chinese : field.name.english);
     std::vector<std::string> cells;
     boost::split(cells, is_chinese && !field.chinese_cells.empty() ? field.chinese_cells : field.cells,
                  [](char c) { return c == ','; });
     rows.resize(cells.size() + 1);
+    for (std::size_t at = 0; at < cells.size(); ++at) rows[at + 1].push_back(cells[at]);
+  }
+  return rows;
+}
+
+// Written by hand, because Boost.JSON would write 32.5 as 3.25E1.
+std::string sample_table(const SampleProduct& product, Language language) {
+  const bool is_chinese = language == Language::kChinese;
+  std::vector<std::string> fields;
+  auto rows = sample_rows(product, language);
+  for (std::size_t column = 0; const SampleField& field : sample_fields(product)) {
     const bool is_text = field.type == "string" || field.type.starts_with("date");
-    for (std::size_t at = 0; at < cells.size(); ++at)
-      rows[at + 1].push_back(is_text ? json_string(cells[at]) : cells[at]);
+    for (std::size_t at = 0; at < (is_text ? rows.size() : 1); ++at)
+      rows[at][column] = json_string(rows[at][column]);
+    fields.push_back(
+        fmt::format(R"({{"name": {}, "type": "{}", "description": {}}})", rows.front()[column++], field.type,
+                    json_string(is_chinese ? field.description.chinese : field.description.english)));
   }
   std::vector<std::string> lines;
   for (const auto& row : rows) lines.push_back(fmt::format("[{}]", fmt::join(row, ", ")));

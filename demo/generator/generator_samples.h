@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "demo/generator/generator_vocabulary.h"
 
@@ -17,6 +18,9 @@ struct SampleField {
 };
 
 [[nodiscard]] std::span<const SampleField> sample_fields(const SampleProduct& product);
+// The first row has the names of the columns.
+[[nodiscard]] std::vector<std::vector<std::string>> sample_rows(const SampleProduct& product,
+                                                                Language language);
 // The JSON document that the web UI shows on a product's page.
 [[nodiscard]] std::string sample_table(const SampleProduct& product, Language language);
 

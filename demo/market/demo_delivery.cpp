@@ -1,5 +1,5 @@
 // Checks that the buyer gets the data, and that a freeze stops its access.
-#include <fmt/core.h>
+#include <fmt/ranges.h>
 #include <boost/json.hpp>
 #include <thread>
 
@@ -7,6 +7,8 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
+#include "demo/generator/generator_delivery.h"
+#include "demo/generator/generator_samples.h"
 #include "demo/market/demo_checks.h"
 #include "ledger/format/json_text.h"
 
@@ -74,11 +76,48 @@ Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
   return {};
 }
 
+// The buyer subscribes to the sample's first week, and then receives its second.
+Result<void> subscribe_and_update(DemoSubject& demo) {
+  const Cluster& cluster = demo.cluster;
+  const std::string product = labelled_product(demo.truth, "subscription");
+  const std::string source = cluster.directory + "/boardings", copy = cluster.directory + "/subscribed";
+  const auto rows = sample_rows(kSubscriptionSample, demo.shell.language());
+  std::map<std::string, std::string> files;
+  for (const auto& row : std::span(rows).subspan(1)) {
+    std::string& text = files["/" + row.front() + ".csv"];
+    if (text.empty()) text = fmt::format("{}\n", fmt::join(rows.front(), ","));
+    text += fmt::format("{}\n", fmt::join(row, ","));
+  }
+  boost::json::object download;
+  for (std::uint64_t revision = 1; const auto& [name, text] : files) {
+    CIRCULA_TRY(write_text(source + name, text));
+    CIRCULA_TRY(act_in_demo(cluster, "provider", {"connector", "publish", source, "--for", product}));
+    if (revision == 1) {
+      CIRCULA_TRY(act_in_demo(
+          cluster, "buyer",
+          {"buy", product, "--months", "3", "--forum", "@arbitrator", "--with", "provider,exchange-a"}));
+    }
+    for (const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1); !interrupted();) {
+      CIRCULA_TRY(download, act_in_demo(cluster, "buyer", {"download", product, "-o", copy}));
+      if (number_at(download, "revision") == revision || std::chrono::steady_clock::now() > deadline) break;
+      std::this_thread::sleep_for(std::chrono::seconds(1));
+    }
+    ++revision;
+  }
+  CIRCULA_TRY(const auto verified, act_in_demo(cluster, "buyer", {"verify", copy}));
+  demo.report.check(
+      {"subscription", tr("Subscriber fetches only the new file, and verifies the folder offline")},
+      number_at(download, "fetched") == 1 && number_at(verified, "files") == files.size(),
+      fmt::format("revision {}", number_at(verified, "revision")));
+  return {};
+}
+
 }  // namespace
 
 std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo) {
   auto seller = DemoSeller::start(demo.cluster, demo.truth);
-  const auto done = seller ? buy_and_freeze(demo, **seller) : seller.error();
+  auto done = seller ? buy_and_freeze(demo, **seller) : seller.error();
+  if (done) done = subscribe_and_update(demo);
   if (!done)
     demo.report.fail({"delivery", tr("Buyer gets the data from the seller's connector")}, done.error());
   return seller ? std::move(*seller) : nullptr;

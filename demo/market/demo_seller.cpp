@@ -23,6 +23,14 @@ Result<node::Response> authorised_arrivals(const node::Request& request, std::ui
 
 }  // namespace
 
+std::string labelled_product(const GeneratorTruth& truth, const std::string& label) {
+  for (const std::string& key : truth.hidden(label)) {
+    if (const auto id = crypto::fixed_from_hex<ledger::ObjectId>(key.substr(key.find('/') + 1)))
+      return ledger::object_text(ledger::ObjectKind::kProduct, *id);
+  }
+  return "";
+}
+
 Result<void> DemoSeller::serve_api(std::uint16_t operator_port) {
   const auto handler = [this, operator_port](const node::Request& request, const node::Respond& respond) {
     gateway_.post([=, this] {
@@ -38,10 +46,7 @@ Result<void> DemoSeller::serve_api(std::uint16_t operator_port) {
 
 Result<std::unique_ptr<DemoSeller>> DemoSeller::start(const Cluster& cluster, const GeneratorTruth& truth) {
   auto seller = std::make_unique<DemoSeller>();
-  for (const std::string& key : truth.hidden("deliverable")) {
-    if (const auto id = crypto::fixed_from_hex<ledger::ObjectId>(key.substr(key.find('/') + 1)))
-      seller->product_ = ledger::object_text(ledger::ObjectKind::kProduct, *id);
-  }
+  seller->product_ = labelled_product(truth, "deliverable");
   std::set<std::uint16_t> taken;
   CIRCULA_TRY(const auto port, take_free_ports(2, taken));
   CIRCULA_TRY(seller->serve_api(port + 1));

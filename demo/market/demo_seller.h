@@ -15,6 +15,9 @@ inline constexpr std::string_view kDemoArrivals =
     "route,stop,time\n12,Harbour,08:05\n12,Old Town,08:12\n31,Station,08:20\n";
 inline constexpr std::string_view kDemoApiPath = "/arrivals";
 
+// The id of the product that the generator has labelled so.
+[[nodiscard]] std::string labelled_product(const GeneratorTruth& truth, const std::string& label);
+
 // Stops both when it is destroyed.
 class DemoSeller {
  public:
