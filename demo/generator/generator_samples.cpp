@@ -115,10 +115,10 @@ const std::map<std::string_view, std::vector<SampleField>>& sample_tables() {
            "0,2,1,5,0"}}},
       {"Bus boardings", {
           {{"Week", "周"}, "date", {"Monday of the week", "该周的星期一"},
-           "2023-05-08,2023-05-08,2023-05-08,2023-05-15,2023-05-15,2023-05-15"},
-          {{"Route", "线路"}, "string", {"Number of the bus route", "公交线路编号"}, "12,31,58,12,31,58"},
+           "2023-05-08,2023-05-08,2023-05-15,2023-05-15,2023-05-15"},
+          {{"Route", "线路"}, "string", {"Number of the bus route", "公交线路编号"}, "12,31,12,31,58"},
           {{"Boardings", "上车人次"}, "integer", {"Counted at the doors", "车门计数器统计的人次"},
-           "48210,35670,12940,49055,36120,13385"}}},
+           "48210,35670,49055,36120,13385"}}},
       {"Vessel arrival API", {
           {{"Vessel", "船名"}, "string", {"Name of the container ship", "集装箱船名称"},
            "Lanzhu Star,Jiting 18,Hengpu Pearl,Yanlu Express,Diwu 6",

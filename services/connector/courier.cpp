@@ -203,7 +203,7 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
   CIRCULA_TRY(find_jobs_of(site_.oid(), jobs, round));
   CIRCULA_TRY(const auto sellers, site_.folders.sellers());
   for (const std::string& seller : sellers) {
-    if (seller == site_.oid() || !site_.serves(seller)) continue;
+    if (seller == site_.oid() || !site_.serves(seller) || !site_.folders.of(seller).has_revisions()) continue;
     if (const auto found = find_jobs_of(seller, jobs, round); !found)
       round.problems.push_back({ProblemKind::kLedger, seller, found.error()});
   }

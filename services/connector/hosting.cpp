@@ -63,6 +63,13 @@ Hosting::Hosting(Site& site) : site_(site), bodies_(kUploadBodyBytesMax, kUpload
   sweeper_.post([] {});
 }
 
+// Each task looks its clerk up, so all stop before any is destroyed.
+Hosting::~Hosting() {
+  sweeper_.stop();
+  door_.stop();
+  for (Clerk& clerk : clerks_) clerk.worker.stop();
+}
+
 void Hosting::attach(std::vector<node::Route>& routes, node::HttpOptions& options) {
   using node::Method;
   constexpr node::Visibility kPublic = node::Visibility::public_;

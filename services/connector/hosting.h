@@ -20,6 +20,9 @@ class Hosting {
   using Usage = std::map<std::string, std::uint64_t>;  // bytes by seller
 
   explicit Hosting(Site& site);
+  Hosting(const Hosting&) = delete;
+  Hosting& operator=(const Hosting&) = delete;
+  ~Hosting();
 
   // Adds its routes and its limits on bodies, which refer to this object.
   void attach(std::vector<node::Route>& routes, node::HttpOptions& options);

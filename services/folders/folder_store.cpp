@@ -53,6 +53,8 @@ std::string FolderStore::index_path(const FolderId& id, std::uint32_t n) const {
   return fmt::format("{}/{}.files", folder_path(id), n);
 }
 
+bool FolderStore::has_revisions() const { return exists(directory_ + "/revisions"); }
+
 bool FolderStore::knows(const std::string& id) const {
   return ledger::parse_object_name(id) && exists(directory_ + "/revisions/" + id);
 }

@@ -34,6 +34,7 @@ class FolderStore {
   [[nodiscard]] const std::string& directory() const { return directory_; }
   [[nodiscard]] Contents& contents() { return contents_; }
 
+  [[nodiscard]] bool has_revisions() const;
   [[nodiscard]] bool knows(const std::string& id) const;
   // Ascending. With `id`, only its versions.
   [[nodiscard]] Result<std::vector<FolderId>> ids(const std::string& id = {}) const;

@@ -533,7 +533,7 @@ TEST(GeneratedYear, gives_each_chinese_listing_a_chinese_title_terms_and_a_sampl
     documents.emplace(crypto::sha256(document.content).text(), document.content);
 
   const ledger::Subjects listings = chain.chain->subjects("listing/", "", 1'000).value();
-  EXPECT_EQ(listings.size(), 34U);
+  EXPECT_EQ(listings.size(), 35U);
   for (const auto& [key, subject] : listings) {
     const auto listing = chain.read<proto::ListingState>(key);
     const auto product = chain
