@@ -5,6 +5,7 @@
 
 #include "cli/services/host_client.h"
 #include "cli/services/recipient.h"
+#include "client/files/local_file.h"
 #include "client/nodes/metered_contracts.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
@@ -13,10 +14,38 @@
 #include "crypto/try.h"
 #include "services/connector/affected.h"
 #include "services/connector/evidence.h"
+#include "services/connector/mandates.h"
 #include "services/folders/backup.h"
 
 namespace circula::cli::connector {
 namespace {
+
+// Contains the address of the host at which this home last published for the id.
+std::string host_note(const Home& home, const std::string& id) { return home.path("hosts/" + id); }
+
+// A nightly job that has lost its --to would otherwise succeed, and reach nobody.
+Result<void> check_not_hosted(const Home& home, const std::string& id) {
+  const auto host = read_text(host_note(home, id));
+  if (!host) return {};
+  return error(
+      Code::E_USAGE,
+      UserMessage("this home publishes {} at a host; add --to {}, or delete {} to use your own store", id,
+                  *host, host_note(home, id)));
+}
+
+// The host reports this only to its operator.
+void warn_without_mandate(Names& names, const std::string& seller, const std::string& product) {
+  const auto mandates = delivery_mandates(names.client(), seller);
+  const auto id = ledger::parse_object_name(product);
+  const auto now_s = billing_time(names);
+  if (!mandates || !id || !now_s) return;
+  Deal any;
+  any.contract.set_product(std::string(id->id.text()));
+  if (!mandate_for(*mandates, any, *now_s))
+    names.client().context().warn(
+        tr("warning: the host cannot deliver {} until you grant it a mandate; see docs/guides/folders.md\n",
+           short_id(product)));
+}
 
 Result<ledger::KeyHandle> publishing_key(NodeClient& client, const Home& home, const Arguments& arguments) {
   CIRCULA_TRY(auto key, active_key(client, home, arguments, {"cdo", "officer", "system"}));
@@ -73,7 +102,10 @@ Result<folders::Revised> revise_hosted_folder(Shell& shell, Names& names, const 
   }
   CIRCULA_TRY(auto host,
               HostClient::make(arguments.text("to"), revising.chain_id, revising.folder, revising.key));
-  return host.publish(revising, prover_of(names.client()), seller, shell.terminal());
+  CIRCULA_TRY(auto revised, host.publish(revising, prover_of(names.client()), seller, shell.terminal()));
+  CIRCULA_TRY(write_text(host_note(installed.home, target.id), arguments.text("to")));
+  if (!shell.json()) warn_without_mandate(names, seller, target.id);
+  return revised;
 }
 
 std::string folder_text(const folders::FolderId& id) {
@@ -115,6 +147,7 @@ Result<folders::Pruned> prune_at_host(Shell& shell, Names& names, const Installa
 Result<folders::Pruned> prune_in_store(Shell& shell, Names& names, const Installation& installed,
                                        const PublishTarget& target, std::uint32_t before,
                                        const Arguments& arguments) {
+  CIRCULA_TRY(check_not_hosted(installed.home, target.id));
   CIRCULA_TRY(service::check_own_store(installed.config.store));
   CIRCULA_TRY(const auto seller, arguments.has("seller") ? names.organisation(arguments.text("seller"))
                                                          : installed.home.settings.oid);
@@ -138,6 +171,7 @@ Result<folders::Pruned> prune_in_store(Shell& shell, Names& names, const Install
 Result<folders::Revised> revise_own_folder(Names& names, const Config& config, folders::Source source,
                                            const PublishTarget& target, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, names.client().context().home());
+  CIRCULA_TRY(check_not_hosted(home, target.id));
   CIRCULA_TRY(service::check_own_store(config.store));
   CIRCULA_TRY(folders::check_restored(config.store));
   folders::FolderStores stores(config.store, {});
@@ -164,6 +198,7 @@ Result<int> publish_folder(Shell& shell, const Arguments& arguments) {
                          ? tr("{} Published revision {} for {}\n", mark, statement.n, folder)
                          : tr("{} Nothing has changed since revision {} for {}\n", mark, statement.n, folder);
   text += tr("  Files: {}; bytes: {}\n", statement.files, statement.size_bytes);
+  text += tr("  Store: {}\n", arguments.text("to", installed.config.store));
   if (!skipped.empty())
     text += tr("  Skipped names that start with a dot: {}, such as {}\n", skipped.size(),
                quoted_text(skipped.front()));
@@ -203,6 +238,13 @@ Result<int> copy_connector_store(Shell& shell, const Arguments& arguments, bool 
                tr("{} Copied the connector's store to {}\n  New files: {}; bytes: {}\n",
                   copied.damaged.empty() ? terminal.good() : terminal.attention(), to, copied.files,
                   copied.size_bytes));
+  if (boost::json::object unused; is_restore && !shell.json()) {
+    CIRCULA_TRY(const auto restored, list_folders(config, "", unused));
+    if (!restored.empty())
+      terminal.complain(
+          restored + tr("If a folder had later revisions, recover their statements before you publish again; "
+                        "see docs/reference/folders.md.\n"));
+  }
   for (const std::string& path : copied.damaged)
     terminal.complain(tr("warning: {} is damaged, and was not copied; publish its file again\n", path));
   return copied.damaged.empty() ? 0 : exit_code(Code::E_DIGEST);

@@ -193,7 +193,8 @@ class FolderDownload {
       const std::uint32_t delivered = delivered_revision(deal_, chain_, milestone);
       if (delivered == 0 || delivered > statement.n || deal_.delivered_file(milestone) == nullptr) continue;
       is_acknowledged = acknowledge(names_, deal_, recipient_.key(), milestone);
-      text += acceptance_advice(shell_, deal_, milestone);
+      if (const std::string advice = acceptance_advice(shell_, deal_, milestone); !advice.empty())
+        text += tr("  Milestone {} has delivered revision {}.\n", milestone, delivered) + advice;
     }
     shell_.answer("folder_download",
                   {{"subject", deal_.id},
@@ -223,8 +224,7 @@ class FolderDownload {
 Result<int> download_folder(Shell& shell, Names& names, Recipient& recipient, boost::json::object access,
                             const Arguments& arguments) {
   const Deal& deal = recipient.deal();
-  std::string directory = arguments.text("output", short_id(deal.id));
-  while (directory.size() > 1 && directory.ends_with('/')) directory.pop_back();
+  const std::string directory = arguments.text("output", short_id(deal.id));
   if (directory == "-") return error(Code::E_USAGE, "this deal delivers a folder; give -o a directory");
   const auto is_personal = is_personal_title(names.client(), deal.title, deal.title_version);
   if (is_personal && *is_personal) ::mkdir(directory.c_str(), S_IRWXU);

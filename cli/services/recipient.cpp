@@ -180,6 +180,7 @@ Error connector_refusal(const node::HttpReply& reply) {
                                                   "the provider, and pass another with --connector",
                                                   reply.status));
   Error refusal = error_of_problem(reply.status, reply.body);
+  if (refusal.code == Code::E_EXPIRED) refusal.code = Code::E_NOT_FOUND;  // its advice is about drafts
   if (refusal.code == Code::E_UNAVAILABLE || refusal.code == Code::E_QUOTA || refusal.code == Code::E_SESSION)
     refusal.detail = UserMessage("{}; try again, or contact the provider", refusal.detail);
   return refusal;

@@ -45,7 +45,9 @@ Result<std::size_t> check_mirrored_files(const std::string& directory, const fol
     CIRCULA_TRY(const auto digest, is_file ? plain_digest(directory + "/" + file.path) : crypto::Digest());
     if (!is_file || digest != file.sha256)
       return ledger::proof_error(
-          UserMessage("{} is missing, or differs from the revision", quoted_text(file.path)));
+          UserMessage("{} is missing, or differs from the revision; delete your changed copy, and run "
+                      "`circula download` again",
+                      quoted_text(file.path)));
   }
   return std::ranges::count_if(tree, [](const auto& one) { return one.second.kind != Kind::kDirectory; }) -
          files.size();

@@ -307,7 +307,9 @@ Result<void> Courier::add_delivery(const Deal& deal, std::uint32_t n, const Cons
           "--consumer-process folder`",
           deal.id, n, process_);
   }
-  if (consignment.complete) {
+  if (!consignment.complete) {
+    round.started_periods.insert(deal.id);
+  } else {
     *body.mutable_complete() = *consignment.complete;
     step.bodies.push_back(ledger::serialise_canonical(body));
     if (is_folder) {
@@ -433,7 +435,9 @@ Result<void> Courier::submit(Uplink& uplink, const RecordInput& record, std::vec
     }
     ++delivered_;
     node::log_event(node::LogLevel::kInfo,
-                    record.type == ledger::kRecordDelivery ? "delivered" : "metering_started",
+                    record.type != ledger::kRecordDelivery             ? "metering_started"
+                    : round.started_periods.contains(step.contract.id) ? "period_started"
+                                                                       : "delivered",
                     {{"contract", step.contract.id}, {"milestone", step.contract.milestone}});
   }
   return {};

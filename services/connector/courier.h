@@ -48,6 +48,7 @@ class Courier {
     std::vector<Problem> problems = {};
     std::map<std::string, Deal> deals = {};
     std::vector<std::pair<Job, crypto::Digest>> files = {};  // of `deliveries`
+    std::set<std::string> started_periods = {};              // by contract
     std::set<crypto::Digest> complete_revisions = {};
     std::map<std::string, Mandates> mandates = {};     // by seller
     std::map<std::string, UserMessage> remedies = {};  // for refused deliveries, by contract

@@ -57,9 +57,11 @@ std::optional<std::string> listing_of(const folders::FileList& files, std::strin
     const std::string_view rest = std::string_view(file->path).substr(directory.size());
     const std::string_view name = rest.substr(0, rest.find('/'));
     if (std::exchange(previous, name) == name) continue;
+    // pyarrow recognises a partition such as day=8 only if the link does not encode it.
+    const std::string link = boost::replace_all_copy(percent_encoded(name), "%3D", "=");
     // A name cannot contain any other character that is special in HTML.
-    items += fmt::format("<li><a href=\"{0}{2}\">{1}{2}</a>\n", percent_encoded(name),
-                         boost::replace_all_copy(std::string(name), "&", "&amp;"), name == rest ? "" : "/");
+    const std::string label = boost::replace_all_copy(std::string(name), "&", "&amp;");
+    items += fmt::format("<li><a href=\"{0}{2}\">{1}{2}</a>\n", link, label, name == rest ? "" : "/");
   }
   if (items.empty()) return std::nullopt;
   return "<!DOCTYPE html>\n<meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">"

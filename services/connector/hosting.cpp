@@ -5,6 +5,7 @@
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "node/runtime/clock.h"
+#include "node/runtime/event_log.h"
 #include "services/connector/affected.h"
 
 namespace circula::cli::connector {
@@ -18,15 +19,22 @@ constexpr std::size_t kUploadBodyBytesMax = folders::kSumsBytesMax + 65'536;
 constexpr std::size_t kUploadBodies = 8;
 constexpr Seconds kStatementSkewSeconds = 300;
 
+// A seller must not learn the addresses of the nodes or the paths of the store, so such details go to the log.
+Error for_seller(const Error& failure) {
+  const Code code = failure.code;
+  if (code != Code::E_DISK_FULL && code != Code::E_CONNECT && code != Code::E_TIMEOUT &&
+      code != Code::E_FILE && code != Code::E_TRUST)
+    return failure;
+  node::log_event(node::LogLevel::kError, "upload_failed",
+                  {{"code", ledger::name(code)}, {"detail", failure.detail.text()}});
+  return code == Code::E_DISK_FULL
+             ? error(code, "the host's disk is full; tell the exchange, and try again later")
+             : error(Code::E_UNAVAILABLE, "the connector cannot reach the ledger or its store");
+}
+
 node::Response hosting_response(const Result<boost::json::object>& answer, const std::string& trace) {
   if (answer) return node::Response::json(200, boost::json::serialize(*answer));
-  // A seller must not learn the addresses of the nodes or the paths of the store.
-  const Code code = answer.error().code;
-  const bool is_ours =
-      code == Code::E_CONNECT || code == Code::E_TIMEOUT || code == Code::E_FILE || code == Code::E_TRUST;
-  const Error refusal = is_ours
-                            ? error(Code::E_UNAVAILABLE, "the connector cannot reach the ledger or its store")
-                            : answer.error();
+  const Error refusal = for_seller(answer.error());
   node::Response response = node::Response::problem(refusal, trace);
   response.headers.emplace_back("Circula-Code", ledger::name(refusal.code));
   return response;

@@ -11,7 +11,7 @@ Result<Mandates> delivery_mandates(NodeClient& client, const std::string& seller
   Mandates mandates;
   for (auto& [id, mandate, view] : listed) {
     const ledger::proto::MandateTerms& terms = mandate.terms();
-    if (terms.principal() == seller && terms.agent() == agent &&
+    if (terms.principal() == seller && (agent.empty() || terms.agent() == agent) &&
         std::ranges::count(terms.record_types(), ledger::proto::MANDATE_TYPE_DELIVERY) != 0)
       mandates.emplace(id, std::move(mandate));
   }
@@ -30,7 +30,7 @@ Result<std::string> mandate_for(const Mandates& mandates, const Deal& deal, ledg
   }
   return error(Code::E_DELEGATION,
                UserMessage("no mandate from {} covers this delivery; the seller must grant one "
-                           "with `circula submit delegate grant`, or deliver by hand",
+                           "with `circula draft delegate grant`, or deliver by hand",
                            deal.provider));
 }
 

@@ -8,8 +8,9 @@ namespace circula::cli::connector {
 
 using Mandates = std::map<std::string, ledger::proto::MandateState>;  // by id
 
+// Without `agent`, those of every agent.
 [[nodiscard]] Result<Mandates> delivery_mandates(NodeClient& client, const std::string& seller,
-                                                 const std::string& agent);
+                                                 const std::string& agent = {});
 // The id of one that covers the contract. E_DELEGATION.
 [[nodiscard]] Result<std::string> mandate_for(const Mandates& mandates, const Deal& deal,
                                               ledger::Seconds now_s);

@@ -215,7 +215,10 @@ Result<Copied> restore(const std::string& backup, const std::string& store) {
   if (!exists(backup + "/" + kBackupMarker))
     return error(Code::E_FILE, UserMessage("{} is not a complete backup of a connector's store", backup));
   CIRCULA_TRY(service::check_own_store(store));
-  CIRCULA_TRY([[maybe_unused]] const auto lock, ledger::DirectoryLock::take(ledger::system_disk(), store));
+  const auto lock = ledger::DirectoryLock::take(ledger::system_disk(), store);
+  if (!lock && lock.error().code == Code::E_STORAGE_LOCKED)
+    return error(Code::E_FILE, UserMessage("the store {} is in use; stop the connector first", store));
+  if (!lock) return lock.error();
   if (check_restored(store)) {
     ledger::system_disk().unlink(store + "/" + kRestoringMarker + ".new");
     CIRCULA_TRY(const bool is_empty, has_no_files(store));

@@ -23,7 +23,9 @@ class Mirror {
     std::uint64_t kept_bytes = 0;
   };
 
-  explicit Mirror(std::string directory) : directory_(std::move(directory)) {}
+  explicit Mirror(std::string directory) : directory_(std::move(directory)) {
+    while (directory_.size() > 1 && directory_.ends_with('/')) directory_.pop_back();
+  }
 
   [[nodiscard]] const std::string& directory() const { return directory_; }
   // These are paths in .circula/.
