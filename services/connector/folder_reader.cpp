@@ -122,11 +122,8 @@ Result<std::optional<node::Response>> FolderReader::respond(const node::Request&
   if (path == folders::kSumsName)
     return document_response("text/plain; charset=utf-8", folders::format_sums(*files));
   if (const folders::Entry* file = folders::find_entry(*files, path)) {
-    Parcel parcel{path.substr(path.rfind('/') + 1),
-                  file->sha256,
-                  file->size_bytes,
-                  file->modified_s,
-                  {{"revision", n}, {"path", path}}};
+    // rclone would take a name for the whole path, and silently skip the files of subdirectories.
+    Parcel parcel{"", file->sha256, file->size_bytes, file->modified_s, {{"revision", n}, {"path", path}}};
     parcel.open = [store = offered.store, stored = folders::StoredFile{file->sha256, file->size_bytes}] {
       return store->contents().open(stored);
     };

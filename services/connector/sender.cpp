@@ -54,7 +54,8 @@ std::optional<node::ByteRange> describe(const node::Request& request, const Parc
                                   fmt::format("bytes {}-{}/{}", wanted->begin, wanted->end - 1, size));
   }
   response.content_type = "application/octet-stream";
-  response.headers.emplace_back("Content-Disposition", service::attachment_named(parcel.name));
+  response.headers.emplace_back("Content-Disposition",
+                                parcel.name.empty() ? "attachment" : service::attachment_named(parcel.name));
   return wanted.value_or(node::ByteRange{0, size});
 }
 

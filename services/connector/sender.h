@@ -13,7 +13,7 @@ namespace circula::cli::connector {
 
 // A file to send.
 struct Parcel {
-  std::string name;
+  std::string name;         // empty if the URL alone names it
   crypto::Digest digest{};  // its entity tag
   std::uint64_t size_bytes = 0;
   std::optional<Seconds> modified_s = {};
