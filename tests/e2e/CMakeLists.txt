@@ -26,7 +26,8 @@ function(circula_story name label interpreter file timeout)
   set_tests_properties(e2e.${name} PROPERTIES LABELS ${label},unsanitized TIMEOUT ${timeout})
   set(tests e2e.${name})
   # The part `service-sanitizers`. Only `ctest -C Sanitized` runs these, because they need another preset's binary.
-  if(name MATCHES "^(connector|portal)_" AND NOT label STREQUAL soak)
+  # The leak sanitizer cannot run under strace, which connector_kills uses.
+  if(name MATCHES "^(connector|portal)_" AND NOT label STREQUAL soak AND NOT name STREQUAL connector_kills)
     foreach(preset asan tsan)
       add_test(NAME ${preset}.${name} CONFIGURATIONS Sanitized
                COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/sanitized.py ${CMAKE_SOURCE_DIR}/build/${preset}/bin/circula
@@ -96,7 +97,8 @@ if(TARGET circula_verifier)
 endif()
 circula_story(reverse_proxy integrations python3 reverse_proxy.py 600)
 circula_story(gateway_usage integrations python3 gateway_usage.py 600)
-foreach(subject address deals downloads gateway nodes publications service tables)
+foreach(subject address bucket deals downloads folder_copies folder_store folders gateway hosting kills nodes
+                publications service subscriptions tables)
   circula_story(connector_${subject} integrations python3 connector_${subject}.py 900)
 endforeach()
 foreach(subject applications documents limits mail proxy robots site site_limits site_store store threads)

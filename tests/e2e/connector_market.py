@@ -46,10 +46,10 @@ class Reply(NamedTuple):
         return f"{self.status} {self.headers.get('Circula-Code', '')}".strip()
 
 
-def ask(port: int, target: str, token: str = "", method: str = "GET", **headers: str) -> Reply:
+def ask(port: int, target: str, token: str = "", method: str = "GET", body: bytes = b"", **headers: str) -> Reply:
     sent = {name.replace("_", "-"): value for name, value in headers.items()}
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as connection:
-        connection.request(method, target, headers=sent | bearer(token))
+        connection.request(method, target, body or None, sent | bearer(token))
         reply = connection.getresponse()
         return Reply(reply.status, reply.headers, reply.read())
 
@@ -71,6 +71,12 @@ def sha256(path: Path) -> str:
 
 def base64url(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).decode().rstrip("=")
+
+
+def signed_jwt(signer: KeyFile, typ: str, claims: dict[str, Any], alg: str = "EdDSA") -> str:
+    header = {"alg": alg, "typ": typ, "kid": signer.public.hex()}
+    text = ".".join(base64url(json.dumps(part).encode()) for part in (header, claims))
+    return f"{text}.{base64url(signer.sign(text.encode()))}"
 
 
 class Seller:
@@ -104,11 +110,14 @@ class Seller:
         self.market.certify(asset)
         return asset
 
-    def offer(self, *asset_options: object) -> Offer:
+    def product(self, asset: str, unit: str = "file") -> str:
+        inputs = "--input", asset, "--process", self.document(), "--unit", unit
+        return self.market.submit("provider", "product", "--title", "Routes", "--kind", "dataset", *inputs)
+
+    def offer(self, *asset_options: object, unit: str = "file") -> Offer:
         """A product at 100.00."""
         asset = self.asset(*asset_options)
-        inputs = "--input", asset, "--process", self.document()
-        product = self.market.submit("provider", "product", "--title", "Routes", "--kind", "dataset", *inputs)
+        product = self.product(asset, unit)
         self.market.certify(product)
         steps = [{"split": {"payees": [{"party": "@provider", "share_ppm": 1_000_000}]}}]
         terms = {"rounding": "largest_remainder", "steps": steps}
@@ -123,8 +132,8 @@ class Seller:
         listing = self.market.list_api()
         return Offer(self.fields(listing)["product"], listing)
 
-    def contract(self, offer: Offer, *terms: object, budget: str = "", funded: bool = True) -> str:
-        placing = f"order place {offer.listing} --purpose research --open-until 2027-01-01"
+    def contract(self, offer: Offer, *terms: object, budget: str = "", funded: bool = True, quantity: int = 1) -> str:
+        placing = f"order place {offer.listing} --purpose research --open-until 2027-01-01 --quantity {quantity}"
         order = self.market.submit("buyer", *placing.split(), *(["--budget", budget] if budget else []))
         self.market.submit("provider", "order", "accept", order)
         signing = f"contract sign {order} --acts download,query --acceptance-days 5 --forum @arbitrator --text"
@@ -133,6 +142,10 @@ class Seller:
         if funded:
             self.fund(contract)
         return contract
+
+    def license(self, title: str) -> str:
+        terms = "--licensee @buyer --acts download --purposes research --to 2027-01-01"
+        return self.market.agree(["provider", "buyer"], "licence", "grant", title, *terms.split())
 
     def fund(self, contract: str, milestone: int = 1) -> None:
         self.market.submit("buyer", "hold", "place", contract, "--milestone", milestone, "--expires", "2026-12-01")
@@ -170,11 +183,15 @@ class Seller:
 
     def token(self, deal: str, who: str = "buyer", key: str = "cdo", alg: str = "EdDSA", **claims: object) -> str:
         """Signed by OpenSSL as the reference specifies, so that any claim can be wrong."""
-        signer, now = KeyFile(self.homes / who / f"keys/{key}.pem"), int(time.time())
-        header = {"alg": alg, "typ": "circula-access+jwt", "kid": signer.public.hex()}
+        now = int(time.time())
         body = {"aud": self.chain_id, "sub": deal, "scope": "access", "iat": now, "exp": now + 3600} | claims
-        text = ".".join(base64url(json.dumps(part).encode()) for part in (header, body))
-        return f"{text}.{base64url(signer.sign(text.encode()))}"
+        return signed_jwt(self.key(who, key), "circula-access+jwt", body, alg)
+
+    def key(self, who: str, name: str) -> KeyFile:
+        return KeyFile(self.homes / who / f"keys/{name}.pem")
+
+    def oid(self, who: str) -> str:
+        return json.loads((self.homes / who / "settings.json").read_text())["oid"]
 
 
 class Connector:
@@ -198,11 +215,11 @@ class Connector:
         files = f"-addext subjectAltName=IP:{TLS_HOST} -out fullchain.pem -keyout key.pem"
         subprocess.run(f"{request} {files}".split(), cwd=self.home, check=True, capture_output=True)
 
-    def configure(self, *lines: str) -> None:
+    def configure(self, *lines: str, log_level: str = "debug") -> None:
         own = [f'listen.http = "{self.host}:{self.port}"', f'listen.operator = "127.0.0.1:{self.operator_port}"']
         if self.certificate:
             own.append(f'http = {{origin = "{self.origin}", certificate = "fullchain.pem", private_key = "key.pem"}}')
-        (self.home / "connector.toml").write_text("\n".join([*own, 'log.level = "debug"', *lines, ""]))
+        (self.home / "connector.toml").write_text("\n".join([*own, f'log.level = "{log_level}"', *lines, ""]))
 
     def publish(self, file: Path, target: str, *options: object) -> Any:
         words = "connector", "publish", file, "--for", target, *options, "--json", "--quiet"
@@ -256,6 +273,11 @@ class Connector:
 
     def await_problem(self, kind: str, subject: str) -> None:
         eventually(f"the connector reports {kind}", lambda: (kind, subject) in self.problems())
+
+    def problem_detail(self, kind: str, subject: str) -> str:
+        self.await_problem(kind, subject)
+        listed = json.loads(ask(self.operator_port, "/v1/problems").body)["problems"]
+        return next(one["detail"] for one in listed if (one["kind"], one["subject"]) == (kind, subject))
 
     def metric(self, name: str) -> float:
         found = re.search(rf"^circula_connector_{name} (.*)", ask(self.operator_port, "/metrics").body.decode(), re.M)

@@ -3,10 +3,11 @@
 import unittest
 from urllib.parse import urlsplit
 
-from connector_market import ConnectorTest, sha256
+from connector_market import sha256
+from folder_market import FolderTest, read_tree
 
 
-class Story(ConnectorTest):
+class Story(FolderTest):
     def test_a_buyer_pays_and_gets_the_file_until_a_freeze(self) -> None:
         offer, file = self.seller.offer(), self.seller.file("buses.csv", b"route,stop\n12,Harbour\n")
         self.assertEqual(self.connector.publish(file, offer.product)["digest"], sha256(file))
@@ -27,6 +28,13 @@ class Story(ConnectorTest):
         self.connector.await_access(key, "403 E_FROZEN")
         self.connector.stop()
         self.seller.command("regulator", "audit")
+
+    def test_a_buyer_downloads_a_folder_and_verifies_it(self) -> None:
+        tree, copy = {"stops.csv": b"Harbour\n", "2026/03.csv": b"12,Harbour\n"}, self.seller.folder()
+        _, contract, _ = self.sell_folder(tree)
+        result = self.update(contract, copy)
+        self.assertEqual((result["revision"], result["recorded"], result["acknowledged"]), (1, True, True))
+        self.assertEqual((read_tree(copy), self.verified(copy)), (tree, (1, True)))
 
 
 if __name__ == "__main__":

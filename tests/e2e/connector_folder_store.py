@@ -1,0 +1,131 @@
+#!/usr/bin/env python3
+"""The upkeep of a store with folders: pruning, backup and restore, a full disk, damage, and the store of 0.4.0."""
+import json
+import os
+import shutil
+import unittest
+from pathlib import Path
+
+from connector_market import await_value, tool
+from folder_market import MIB, FolderTest, call, digest_of, read_tree, refusal, write_tree
+from upgrade import RULES_4_RELEASE, unpack
+
+TREES = [{"kept.csv": b"kept", "daily.csv": b"day %d" % day} for day in (1, 2, 3)]
+
+
+class Store(FolderTest):
+    def command(self, *words: object) -> dict[str, object]:
+        return call(self.connector.home, "connector", *words)
+
+    def refused(self, *words: object) -> str:
+        return refusal(self.connector.home, "connector", *words)
+
+    def test_pruning_deletes_only_files_that_no_other_revision_uses(self) -> None:
+        asset, licence, reader = self.license_folder(*TREES)
+        self.update(licence, copy := self.seller.folder(), "--revision", 1)
+        self.publish({"other.csv": b"day 2"}, self.seller.asset())
+        pruned = self.command("prune", "--for", asset, "--before", 3)
+        self.assertEqual((pruned["revisions"], int(pruned["size_bytes"])), (2, len(b"day 1")))
+        self.assertEqual(self.stored_digests(), set(map(digest_of, (b"kept", b"day 2", b"day 3"))))
+        await_value(lambda: [one["n"] for one in reader.folder()["revisions"]], [3])
+        for path, status in ("kept.csv", 410), ("", 410), (".sha256sums", 410), (".revision", 200):
+            self.assertEqual([reader.get(n, path).status for n in (1, 2)], [status] * 2, path)
+        self.assertIn("pruned", self.refused_update(licence, copy, "--revision", 2))
+        self.update(licence, copy)
+        self.assertEqual((read_tree(copy), self.downloaded(licence)), (TREES[2], TREES[2]))
+
+        self.assertEqual(self.publish(TREES[0], asset)["revision"], 4)  # its file must be stored again
+        reader.await_revisions(1, 4)
+        self.assertEqual(reader.tree(4), TREES[0])
+
+    def test_pruning_protects_the_revision_of_a_buyer(self) -> None:
+        offer, contract, reader = self.sell_folder(TREES[0])
+        self.publish(TREES[1], offer.product)
+        pruning = "prune", "--for", offer.product, "--before", 2
+        self.assertIn(contract[:9], self.refused(*pruning, "--yes"))
+        self.market.submit("buyer", "acceptance", "accept", contract)
+        self.assertIn("--yes", self.refused(*pruning))
+        self.assertEqual(reader.tree(1), TREES[0])
+        self.command(*pruning, "--yes")
+        await_value(lambda: reader.get(1, "daily.csv").status, 410)
+
+    def test_a_backup_restores_folders_files_and_revocations(self) -> None:
+        asset, licence, reader = self.license_folder(*TREES[:2])
+        single = self.seller.asset()
+        self.connector.publish(self.seller.file("single.csv", b"single"), single)
+        self.market.run("buyer", "token", licence, "--revoke-before", "now", "--connector", self.origin)
+        backup = self.seller.folder() / "backup"
+        self.command("backup", backup)
+
+        def copies() -> dict[str, tuple[int, int]]:
+            return {file.name: (file.stat().st_ino, file.stat().st_ctime_ns) for file in backup.rglob("files/*")}
+
+        before = copies()
+        self.publish(TREES[2], asset)
+        self.command("prune", "--for", asset, "--before", 2)
+        self.command("backup", backup)
+        self.assertEqual(copies().keys() ^ before.keys(), {digest_of(b"day 1"), digest_of(b"day 3")})
+        self.assertEqual(copies()[digest_of(b"kept")], before[digest_of(b"kept")])
+
+        self.connector.stop()
+        self.assertIn("empty", self.refused("restore", backup))
+        shutil.rmtree(self.connector.store)
+        self.command("restore", backup)
+        self.connector.start()
+        self.assertEqual(self.connector.access(reader.token), "401 E_SESSION")
+        self.assertEqual([self.downloaded(licence, "--revision", n) for n in (2, 3)], TREES[1:])
+        self.assertEqual(self.download(self.seller.license(single), "--connector", self.origin).read_bytes(), b"single")
+        self.assertEqual(self.publish(TREES[0], asset)["revision"], 4)
+
+    def test_a_damaged_file_is_neither_backed_up_nor_restored(self) -> None:
+        self.publish(TREES[0], self.seller.asset())
+        self.command("backup", backup := self.seller.folder() / "backup")
+        self.substitute(b"day 1", b"day 0")
+        self.assertEqual(self.damaged_in_copy("backup", second := self.seller.folder()), [digest_of(b"day 1")])
+        self.assertEqual([file.read_bytes() for file in second.rglob("files/*")], [b"kept"])
+        shutil.rmtree(self.connector.store)
+        [copy] = backup.rglob(digest_of(b"day 1"))
+        copy.unlink()
+        copy.write_bytes(b"day 0")
+        self.assertEqual(self.damaged_in_copy("restore", backup), [digest_of(b"day 1")])
+        self.assertEqual(self.stored_digests(), {digest_of(b"kept")})
+
+    def test_a_lost_file_is_reported_and_publishing_again_repairs_it(self) -> None:
+        offer, _, reader = self.sell_folder(TREES[0])
+        self.stored(f"files/{digest_of(b'day 1')}").unlink()
+        self.assertEqual(reader.get(1, "daily.csv").outcome, "503 E_UNAVAILABLE")
+        self.assertEqual([kind for kind, _ in self.connector.problems()], ["damaged_store"])
+        self.assertTrue(self.publish(TREES[0], offer.product)["unchanged"])
+        self.assertEqual(reader.tree(1), TREES[0])
+        await_value(self.connector.problems, [])
+
+    def test_a_full_disk_creates_no_revision(self) -> None:
+        self.use_small_disk(self.connector.store, 4)
+        asset, _, reader = self.license_folder(TREES[0])
+        filler, larger = self.connector.store / "filler", TREES[1] | {"large.bin": os.urandom(MIB)}
+        write_tree(self.source, larger)
+        # Space for a part of the large file; then for it but not for the documents.
+        for free_bytes in MIB // 2, MIB + 4096:
+            filler.unlink(missing_ok=True)
+            filler.write_bytes(bytes(shutil.disk_usage(self.connector.store).free - free_bytes))
+            self.assertIn("No space left", self.refused("publish", self.source, "--for", asset))
+            self.assertEqual((self.listed(), reader.tree("latest")), ({asset: 1}, TREES[0]))
+        filler.unlink()
+        self.publish(larger, asset)
+        reader.await_revisions(1, 2)
+        self.assertTrue(reader.tree(2) == larger)
+
+    @unittest.skipUnless(RULES_4_RELEASE.exists(), "needs ../shared/released")
+    def test_the_store_and_the_clients_of_0_4_0_keep_working(self) -> None:
+        released, offer = unpack(RULES_4_RELEASE, self.seller.directory), self.seller.offer()
+        file = self.seller.file("buses.csv", b"route,stop\n")
+        tool(released, "connector", "publish", file, "--for", offer.product, "--home", self.connector.home)
+        contract, before = self.seller.contract(offer), read_tree(self.connector.store)
+        self.license_folder(TREES[0])
+        saved = tool(released, "download", contract, "-o", self.seller.folder(), "--json", "--home", self.buyer)
+        self.assertEqual(Path(json.loads(saved)["file"]).read_bytes(), file.read_bytes())
+        self.assertLessEqual(before.items(), read_tree(self.connector.store).items())
+
+
+if __name__ == "__main__":
+    unittest.main()
