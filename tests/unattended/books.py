@@ -12,12 +12,15 @@ from processes import Machine
 from services import Feed
 
 FILE_PRICE_MINOR, CALL_PRICE_MINOR, MONTHLY_BUDGET_MINOR, VENDOR_PERCENT = 100_00, 10, 300_00, 30
+MONTH_PRICE_MINOR = 50_00  # of a folder
 
 
 class Books:
     def __init__(self) -> None:
         self.deposits_minor: Counter[str] = Counter()  # by buyer
         self.buyers: dict[str, str] = {}  # by contract
+        self.sellers: dict[str, str] = {}  # by contract, for folders
+        self.subscribed: set[tuple[str, int]] = set()  # the milestones of these contracts
         self.paid: set[str] = set()  # contracts for a file
         self.received: set[str] = set()
         self.calls: Counter[tuple[str, int]] = Counter()  # successful ones, by contract and milestone
@@ -53,13 +56,15 @@ class Books:
         self.expect("paid orders without a download", self.paid - self.received, set())
         owed = {(contract, 1): FILE_PRICE_MINOR for contract in self.received}
         owed |= {month: calls * CALL_PRICE_MINOR for month, calls in self.calls.items() if month[1] < open_milestone}
+        owed |= dict.fromkeys(self.subscribed, MONTH_PRICE_MINOR)
         sales = feed.database.rows("SELECT contract, milestone, sum(net_minor) FROM sales GROUP BY 1, 2")
         self.expect("settlements", {(sale["contract"], sale["milestone"]): sale["sum"] for sale in sales}, owed)
         balances = self.deposits_minor.copy()
         balances.subtract({self.buyers[contract]: MONTHLY_BUDGET_MINOR for contract, _ in self.calls})
         for (contract, _), amount in owed.items():
             share = amount * VENDOR_PERCENT // 100
-            balances.update({self.buyers[contract]: -amount, vendor: share, seller: amount - share})
+            payee = self.sellers.get(contract, seller)
+            balances.update({self.buyers[contract]: -amount, vendor: share, payee: amount - share})
         for owner, balance in balances.items():
             statement = chain.regulator.run(f"statement --account --org {owner} --exchange {chain.exchange.oid}")
             self.expect(f"balance of {owner}", sum(int(line["amount_minor"]) for line in statement["lines"]), balance)

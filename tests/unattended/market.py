@@ -31,7 +31,7 @@ class Subscription:
 
 
 class Market:
-    def __init__(self, chain: Consortium, books: Books, months: list[str]) -> None:
+    def __init__(self, chain: Consortium, books: Books, months: list[str], sells_folders: bool) -> None:
         """Takes two notice periods. The API is sold for `months`."""
         self.chain, self.books, self.months, self.exchange = chain, books, months, chain.exchange
         self.feed, self.portal = Feed(chain), Portal(chain)
@@ -47,12 +47,15 @@ class Market:
             books.deposits_minor[buyer.oid] += 100_000_00
 
         self.data = self.seller.file(os.urandom(100_000).hex())
-        file, api = self.register_products()
+        folder_sellers = [self.seller, chain.admit("studio", "provider")] if sells_folders else []
+        file, api, *folders = self.register_products(folder_sellers)
+        self.folder_products = dict(zip(folder_sellers, folders))
         self.gateway = Gateway(chain.machine, api)
-        self.connector = Connector(chain, self.seller, api, self.gateway)
+        self.connector = Connector(chain, "connector", self.seller, 8490, self.gateway.connector_settings(api))
         self.connector.publish(self.data, file)
-        self.file_listing = self.list_product(file, "--price", yuan(FILE_PRICE_MINOR))
-        api_listing = self.list_product(api, "--tariff", self.seller.file(f"up_to,price\n,{yuan(CALL_PRICE_MINOR)}"))
+        self.file_listing = self.list_product(self.seller, file, "--price", yuan(FILE_PRICE_MINOR))
+        tariff = self.seller.file(f"up_to,price\n,{yuan(CALL_PRICE_MINOR)}")
+        api_listing = self.list_product(self.seller, api, "--tariff", tariff)
         self.subscriptions = [self.subscribe(buyer, api_listing) for buyer in self.buyers]
         self.purchases: list[Iterator[None]] = []
         self.orders = 0
@@ -61,28 +64,31 @@ class Market:
             self.advance_purchases()
         self.await_running_totals()
 
-    def register_products(self) -> list[str]:
+    def register_products(self, folder_sellers: list[Party]) -> list[str]:
         regulator, seller = self.chain.regulator, self.seller
         regulator.submit(f"attest credential {self.assessor.oid} --for compliance --document", regulator.file())
-        asset = seller.submit("asset --title Sensors --content", self.data)
-        self.certify(asset)
-        products = [
-            seller.submit(f"product --title Traffic-{kind} --kind {kind} --input {asset} --process", seller.file())
-            for kind in ("dataset", "api")
-        ]
-        self.certify(*products)
-        return products
+        sources = {party: party.file() for party in folder_sellers} | {seller: self.data}
+        assets = {party: party.submit("asset --title Sensors --content", data) for party, data in sources.items()}
+        self.certify({asset: party for party, asset in assets.items()})
+        wanted = [(seller, f"Traffic-{kind} --kind {kind}") for kind in ("dataset", "api")]
+        wanted += [(party, f"Trips-{party.name} --kind dataset --unit month") for party in folder_sellers]
+        products = {
+            party.submit(f"product --title {details} --input {assets[party]} --process", party.file()): party
+            for party, details in wanted
+        }
+        self.certify(products)
+        return list(products)
 
-    def certify(self, *titles: str) -> None:
-        for title in titles:
+    def certify(self, holders: dict[str, Party]) -> None:
+        for title in holders:
             self.chain.registrar.submit(f"certify notice {title}")
         self.chain.pass_time(clock.now() + NOTICE_PERIOD)
-        terms = f"--through {clock.day(1000)} --holders {self.seller.oid}=1000000"
-        for title in titles:
+        for title, holder in holders.items():
+            terms = f"--through {clock.day(1000)} --holders {holder.oid}=1000000"
             self.chain.registrar.submit(f"certify issue {title} {terms}")
 
-    def list_product(self, product: str, *price: object) -> str:
-        seller, assessor = self.seller, self.assessor
+    def list_product(self, seller: Party, product: str, *price: object) -> str:
+        assessor = self.assessor
         seller.approve(assessor.request_signatures(f"attest compliance {product} --document", assessor.file()))
         shares = (seller, 100 - VENDOR_PERCENT), (self.vendor, VENDOR_PERCENT)
         payees = [{"party": party.oid, "share_ppm": percent * 10_000} for party, percent in shares]

@@ -8,6 +8,7 @@ import calendars
 import clock
 from books import Books
 from consortium import Consortium
+from folders import Folders
 from incidents import Event
 from market import Market
 from network import Authority
@@ -19,12 +20,20 @@ BEGAN = time.monotonic()
 
 def play(market: Market, calendar: dict[str, Event]) -> None:
     customer = SiteCustomer(market)
+    folders = Folders(market) if market.folder_products else None
     for day, event in calendar.items():
         print(f"{time.monotonic() - BEGAN:4.0f} s  {day}  {event.__name__.replace('_', ' ')}")
         market.gateway.rotate()
-        market.chain.pass_time(clock.at(f"{day} 09:00"))
+        morning = clock.at(f"{day} 09:00")
+        if folders:
+            folders.pass_nights(morning)
+        market.chain.pass_time(morning)
+        if folders:
+            folders.catch_up()
         event(market)
         market.await_health()
+    if folders:
+        folders.check()
     market.finish_purchases()
     customer.come_back()
     market.pass_hour()
@@ -49,7 +58,7 @@ def main(directory: Path, calendar: dict[str, Event]) -> None:
     }
     months = sorted({day[:7] for day in calendar})
     with Machine(directory, Authority(directory / "certificates", expiries)) as machine:
-        market = Market(Consortium(machine), Books(), months)
+        market = Market(Consortium(machine), Books(), months, sells_folders=calendar is calendars.QUARTER)
         try:
             play(market, calendar)
             close_books(market)

@@ -25,22 +25,23 @@ class Service(Process):
     """In a home that has only a system key. It listens on `port`, and for its operator on the next one."""
 
     url: str
+    program: str
 
     def __init__(self, chain: Consortium, name: str, owner: Party, port: int, settings: str) -> None:
         self.home = owner.create_service_home(chain.machine.directory / name)
         self.operator_url = f"http://{HOST}:{port + 1}"
         listen = f'listen = {{http = "{HOST}:{port}", operator = "{HOST}:{port + 1}"}}'
-        (self.home / f"{name}.toml").write_text(f"nodes = {json.dumps(chain.urls)}\n{listen}\n{settings}")
-        super().__init__(chain.machine, name, circula, name, "run", "--home", self.home)
+        (self.home / f"{self.program}.toml").write_text(f"nodes = {json.dumps(chain.urls)}\n{listen}\n{settings}")
+        super().__init__(chain.machine, name, circula, self.program, "run", "--home", self.home)
         self.await_ready(self.url)
 
     def metric(self, name: str) -> float:
         metrics = ask(f"{self.operator_url}/metrics").body.decode()
-        return float(re.findall(rf"(?m)^circula_{self.name}_{name} (.*)", metrics)[0])
+        return float(re.findall(rf"(?m)^circula_{self.program}_{name} (.*)", metrics)[0])
 
 
 class Portal(Service):
-    url = f"https://{HOST}:9480"
+    url, program = f"https://{HOST}:9480", "portal"
 
     def __init__(self, chain: Consortium) -> None:
         self.authority, self.mail = chain.machine.authority, MailServer(chain.machine.directory)
@@ -91,6 +92,9 @@ class Gateway(Nginx):
         )
         super().__init__(machine, "gateway", site)
 
+    def connector_settings(self, product: str) -> str:
+        return f'[[apis]]\nfor = "{product}"\nurl = "{self.url}"\nlogs = ["{self.calls_log}*"]\n'
+
     def rotate(self, *changes: tuple[str, str]) -> None:
         """Runs logrotate with the guide's rules, after applying `changes` to them."""
         [rules] = re.findall(r"```logrotate\n(.*?)```", (ROOT / "docs/guides/gateway.md").read_text(), re.S)
@@ -107,15 +111,17 @@ class Gateway(Nginx):
 
 
 class Connector(Service):
-    url = f"https://{HOST}:8490"
+    program = "connector"
 
-    def __init__(self, chain: Consortium, seller: Party, product: str, gateway: Gateway) -> None:
-        http = f'[http]\norigin = "{self.url}"\n{chain.machine.authority.settings("connector")}'
-        api = f'[[apis]]\nfor = "{product}"\nurl = "{gateway.url}"\nlogs = ["{gateway.calls_log}*"]\n'
-        super().__init__(chain, "connector", seller, 8490, http + api)
+    def __init__(self, chain: Consortium, name: str, owner: Party, port: int, settings: str) -> None:
+        self.url = f"https://{HOST}:{port}"
+        http = f'[http]\norigin = "{self.url}"\n{chain.machine.authority.settings(name)}'
+        super().__init__(chain, name, owner, port, http + settings)
 
-    def publish(self, file: Path, product: str) -> None:
-        command = [circula, "connector", "publish", file, "--for", product, "--home", self.home, "--quiet"]
+    def publish(self, path: Path, product: str, home: Path | None = None, *options: str) -> None:
+        """From another home, it uploads."""
+        place = ["--home", home, "--to", self.url] if home else ["--home", self.home]
+        command = [circula, "connector", "publish", path, "--for", product, *place, *options, "--quiet"]
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
 
     def problems(self, **wanted: str) -> list[Any]:

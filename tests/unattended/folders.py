@@ -1,0 +1,109 @@
+"""Two folders that grow every night and are sold by subscription: one on the seller's connector, and one hosted."""
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import clock
+from books import MONTH_PRICE_MINOR
+from clock import wait_until
+from folder_market import Tree, read_tree
+from market import Market, yuan
+from parties import Party
+from portal_market import Key
+from services import Connector
+
+MONTHS = 4  # the snapshot, and 3 periods
+CURE = timedelta(days=10)
+
+
+class DailyFolder:
+    """The buyer never accepts a period, and the seller signs nothing after the contract."""
+
+    def __init__(self, market: Market, seller: Party, buyer: Party, connector: Connector, home: Path | None) -> None:
+        self.market, self.seller, self.buyer, self.connector, self.home = market, seller, buyer, connector, home
+        self.product, self.source, self.copy = market.folder_products[seller], seller.new_path(""), buyer.new_path("")
+        self.source.mkdir()
+        self.readable: Tree = {}
+        self.ends: list[datetime] = []  # of each period
+
+    def subscribe(self) -> None:
+        market = self.market
+        listing = market.list_product(self.seller, self.product, "--price", yuan(MONTH_PRICE_MINOR))
+        parties = {party.oid: party for party in (self.seller, self.buyer, market.exchange)}
+        while (purchase := self.buyer.run(f"buy {listing} --purpose research --months {MONTHS}"))[
+            "status"
+        ] == "waiting":
+            for actor in purchase["waiting_for"]["actors"]:
+                parties[actor].run("", *purchase["waiting_for"]["command"])
+        self.contract = purchase["contract"]
+        market.books.buyers[self.contract], market.books.sellers[self.contract] = self.buyer.oid, self.seller.oid
+        market.books.subscribed |= {(self.contract, n) for n in range(1, MONTHS + 1)}
+        periods = market.chain.fields(f"contract/{self.contract}")["milestones"][1:]
+        self.ends = [datetime.fromtimestamp(int(period["due_s"]), clock.CHINA) - CURE for period in periods]
+        self.catch_up()
+
+    def export(self, *options: str) -> None:
+        """Adds the day's file, replaces another, and keeps the last 30 days."""
+        for name in clock.day(), "latest":
+            (self.source / f"{name}.csv").write_text(f"trips of {clock.day()}\n")
+        (self.source / f"{clock.day(-30)}.csv").unlink(missing_ok=True)
+        self.connector.publish(self.source, self.product, self.home, *options)
+        if not self.ends or clock.now() < self.ends[-1]:
+            self.readable = read_tree(self.source)
+
+    def catch_up(self) -> None:
+        """The buyer updates its copy, and the exchange settles the milestones that silence has accepted."""
+        market, now = self.market, clock.now()
+        for n in range(1, 2 + sum(end <= now for end in self.ends)):
+            wait_until(
+                f"the connector completes milestone {n} of {self.contract}",
+                lambda: market.status(self.contract, n) not in ("funded", "delivering"),
+            )
+        wait_until(
+            f"the subscriber of {self.contract} has its newest revision",
+            lambda: self.buyer.run(f"download {self.contract} -o", self.copy) and read_tree(self.copy) == self.readable,
+        )
+        for n, milestone in enumerate(market.chain.fields(f"contract/{self.contract}")["milestones"], 1):
+            if milestone["status"] in ("delivered", "accepted") and int(milestone["accept_until_s"]) < now.timestamp():
+                settling = f"settle {self.contract} --milestone {n} --amount {yuan(MONTH_PRICE_MINOR)} --invoice"
+                market.exchange.submit(settling, market.exchange.file())
+
+    def check(self) -> None:
+        verified = self.buyer.run("verify", self.copy)
+        self.market.books.expect(f"the last revision of {self.contract} is recorded", verified["recorded"], True)
+
+
+class Folders:
+    def __init__(self, market: Market) -> None:
+        chain, (seller, studio) = market.chain, market.folder_products
+        self.chain, self.host = chain, Connector(chain, "host", chain.exchange, 8590, "[hosting]\nenabled = true\n")
+        own = DailyFolder(market, seller, market.buyers[0], market.connector, None)
+        hosted = DailyFolder(market, studio, market.buyers[1], self.host, studio.home)
+        self.all = own, hosted
+        limits = f"--each 1000.00 --total 1000.00 --through {clock.day(365)} --products {hosted.product}"
+        chain.exchange.approve(
+            studio.request_signatures(f"delegate grant {chain.exchange.oid} --types delivery {limits}")
+        )
+        nightly = studio.create_service_home(chain.machine.directory / "nightly")
+        own.export()
+        hosted.export("--publisher", Key(nightly / "keys/nightly.pem").public)
+        hosted.home = nightly
+        for folder in self.all:
+            folder.subscribe()
+
+    def pass_nights(self, until: datetime) -> None:
+        """Both sellers publish at 03:00."""
+        for days in range((until.date() - clock.now().date()).days, -1, -1):
+            if (night := until.replace(hour=3) - timedelta(days)) > clock.now():
+                self.chain.pass_time(night)
+                for folder in self.all:
+                    folder.export()
+
+    def catch_up(self) -> None:
+        for folder in self.all:
+            folder.catch_up()
+        wait_until("the host lists no problem", lambda: not self.host.problems())
+        self.host.await_ready(self.host.url)
+
+    def check(self) -> None:
+        for folder in self.all:
+            folder.check()
