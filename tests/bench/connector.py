@@ -90,15 +90,19 @@ def status_of(connector: Connector, token: str, name: str) -> int:
         return download.status
 
 
+def nginx_site(connector: Connector, port: int, root: Path) -> str:
+    """With the connector's host and certificate."""
+    keys = f"ssl_certificate {connector.certificate}; ssl_certificate_key {connector.home}/key.pem;"
+    tls = f" ssl; ssl_protocols TLSv1.3; {keys}" if connector.certificate else ";"
+    return f"sendfile on; tcp_nopush on; autoindex on; server {{ listen {connector.host}:{port}{tls} root {root}; }}"
+
+
 def measure_files(seller: Seller, file: Path, tls: bool, rounds: int) -> None:
     connector, offer, port, size = Connector(seller, tls), seller.offer(), free_port(), file.stat().st_size
     connector.publish(file, offer.product)
     tokens = [seller.token(seller.contract(offer)) for _ in range(DEALS)]
-    keys = f"ssl_certificate {connector.certificate}; ssl_certificate_key {connector.home}/key.pem;"
-    listen = f"listen {connector.host}:{port}" + (f" ssl; ssl_protocols TLSv1.3; {keys}" if tls else ";")
-    site = f"sendfile on; tcp_nopush on; server {{ {listen} root {file.parent}; }}"
     label = "with TLS" if tls else "without TLS"
-    with running(connector), nginx(seller.folder(), site):
+    with running(connector), nginx(seller.folder(), nginx_site(connector, port, file.parent)):
         for token in tokens:
             await_value(lambda: status_of(connector, token, file.name), 200)
         options = ["-H", f"Authorization: Bearer {tokens[0]}", *(["--cacert", connector.certificate] if tls else [])]
