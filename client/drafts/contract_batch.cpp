@@ -84,7 +84,7 @@ Result<void> try_as_agent(Names& names, const DraftingOptions& options, const Re
   for (ContractStep& step : steps) {
     ContractStep first = step;
     first.bodies.resize(std::min<std::size_t>(first.bodies.size(), 1));
-    const auto tried = send_steps(names, options, record, {&first, 1}, BatchPass::kDryRun);
+    auto tried = send_steps(names, options, record, {&first, 1}, BatchPass::kDryRun);
     if (!tried && ledger::outcome_row(tried.error().code).retryable) return tried;
     step.refusal = tried ? first.refusal : tried.error();
   }

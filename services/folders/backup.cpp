@@ -136,7 +136,7 @@ class StoreCopy {
     ledger::DiskCalls& disk = ledger::system_disk();
     CIRCULA_TRY(ledger::create_directory(disk, directory));
     disk.unlink(target + ".new");
-    const auto done = content ? copy_checked(*content, file, target + ".new") : content.error();
+    auto done = content ? copy_checked(*content, file, target + ".new") : content.error();
     if (!done) {
       disk.unlink(target + ".new");
       if (done.error().code != Code::E_DIGEST) return done;
