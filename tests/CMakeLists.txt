@@ -1,5 +1,5 @@
 # A test's label starts with the part of scripts/test that runs it: quick, ci, older-rules, searches, processes,
-# integrations, unattended or faults. A test without a label belongs to `processes`. Two other labels exist:
+# integrations, folders, unattended or faults. A test without a label belongs to `processes`. Two other labels exist:
 #   sanitized  replaces the label, in a sanitizer build, of the tests in the part `sanitizers`
 #   soak       takes minutes, or judges speed: runs in scripts/soak
 # The suffix ",unsanitized" marks a test that is too slow under a sanitizer, or incompatible with one. It is not a
