@@ -30,13 +30,18 @@ export {
   type ConnectorClient,
   type DataAccess,
   type DataFile,
+  type DataFolder,
   downloadLink,
   fetchAccess,
   fileUrl,
   revokeTokens,
 } from "./connector/client.ts";
 export { listEntitlements } from "./connector/entitlements.ts";
+export { fetchRevision, folderLink, type Revision } from "./connector/folder.ts";
+export { fetchHosting, type HostClient, type Hosting, publishRevision } from "./connector/hosting.ts";
+export { type FolderList, hashFolder, type LocalFolder } from "./connector/local_folder.ts";
 export { accessToken, type Recipient, tokenLifetimes } from "./connector/token.ts";
+export { uploadFolder } from "./connector/upload.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
 export {
   type Cutoff,

@@ -20,7 +20,7 @@ export interface LedgerNode {
 
 export interface Question {
   method?: "POST" | "DELETE";
-  body?: Uint8Array | object;
+  body?: Uint8Array | Blob | object;
 }
 
 const answerBytesMax = 64 * 1024 * 1024;
@@ -88,15 +88,15 @@ async function requestOnce(node: LedgerNode, path: string, { method, body }: Que
   refuseCredentials(node.url);
   if (/,\s*https?:/i.test(node.url))
     throw new LedgerError("E_USAGE", `"${node.url}" lists several nodes; choose one with connect()`, "url");
-  const isBytes = body instanceof Uint8Array;
+  const bytes = body instanceof Uint8Array ? new Uint8Array(body) : body instanceof Blob ? body : undefined;
   const headers = new Headers(node.fetchOptions?.headers);
   headers.set("Accept", "application/json, */*");
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
-  if (body) headers.set("Content-Type", isBytes ? "application/octet-stream" : "application/json");
+  if (body) headers.set("Content-Type", bytes ? "application/octet-stream" : "application/json");
   const response = await reached(node, () =>
     fetchWithRetries(new URL(path, node.url), {
       method: method ?? "GET",
-      body: isBytes ? new Uint8Array(body) : body ? JSON.stringify(body) : null,
+      body: bytes ?? (body ? JSON.stringify(body) : null),
       redirect: "error",
       credentials: "omit",
       cache: "no-store",

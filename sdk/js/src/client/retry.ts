@@ -16,7 +16,7 @@ export async function fetchWithRetries(url: string | URL, request: RequestInit =
   }
 }
 
-function delay(milliseconds: number, signal: RequestInit["signal"]): Promise<void> {
+export function delay(milliseconds: number, signal: RequestInit["signal"]): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const abort = () => {

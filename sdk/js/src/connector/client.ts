@@ -1,9 +1,10 @@
 // Requests to a connector. Each one signs its own short-lived token.
 import { nowSeconds } from "../client/jwt.ts";
-import { ask, type LedgerNode, NodeProblem, type Question } from "../client/node.ts";
-import { toHex } from "../crypto/bytes.ts";
+import { ask, type LedgerNode, type Question } from "../client/node.ts";
 import { LedgerError } from "../values/problem.ts";
 import { connectorOrigin } from "./address.ts";
+import { atConnector, noConnector } from "./request.ts";
+import { isCount } from "./statement.ts";
 import { type Recipient, signToken, tokenLifetimes } from "./token.ts";
 
 export interface ConnectorClient extends Recipient, Pick<LedgerNode, "signal"> {
@@ -22,16 +23,33 @@ export interface DataFile {
   readonly salt?: string;
 }
 
+export interface DataFolder {
+  /** The id for which it is published. */
+  readonly for: string;
+  readonly version: number;
+  /** The range of revisions that the token may read. */
+  readonly first: number;
+  readonly newest: number;
+  /** The newest 100 that are not pruned, newest first. */
+  readonly revisions: readonly {
+    readonly n: number;
+    readonly time_s: string;
+    readonly files: number;
+    readonly size_bytes: string;
+  }[];
+}
+
 /** As reported by the connector, unverified. */
 export interface DataAccess {
   readonly subject: string;
   readonly files: readonly DataFile[];
+  readonly folder?: DataFolder;
   /** Only a metered API has `remaining_calls`. */
   readonly api?: { readonly url: string; readonly remaining_calls?: string };
 }
 
 /** Long enough for a clock that is a few minutes behind the connector's. */
-const requestSeconds = tokenLifetimes.revoke;
+export const requestSeconds = tokenLifetimes.revoke;
 
 const matches = (value: unknown, pattern: RegExp) => typeof value === "string" && pattern.test(value);
 const decimal = /^\d{1,20}$/;
@@ -47,32 +65,26 @@ const isFile = (file: Partial<DataFile> | null) =>
 const isApi = ({ url, remaining_calls = "0" }: NonNullable<DataAccess["api"]>) =>
   matches(url, /^https?:\/\//) && URL.canParse(url) && matches(remaining_calls, decimal);
 
-const noConnector = (url: string) =>
-  new LedgerError(
-    "E_CONNECT",
-    `no valid response from a connector at ${connectorOrigin(url)}; check the address, or ask the provider`,
-  );
+const isRevision = (revision: Partial<DataFolder["revisions"][number]> | null) =>
+  isCount(revision?.n) &&
+  isCount(revision?.files) &&
+  matches(revision?.time_s, decimal) &&
+  matches(revision?.size_bytes, decimal);
 
-function askConnector<Answer>(
-  { url, chainId, signal }: ConnectorClient,
-  token: string,
-  path: string,
-  question?: Question,
-): Promise<Answer | null> {
-  // A connector requires the header from a page that was opened from disk.
-  const fetchOptions = { headers: { "Circula-Chain": toHex(chainId) } };
-  const server = { url: connectorOrigin(url), token, fetchOptions, ...(signal && { signal }) };
-  return ask<Answer | null>(server, path, question).catch((fault) => {
-    throw fault instanceof LedgerError && !(fault instanceof NodeProblem) ? noConnector(url) : fault;
-  });
-}
+const isFolder = ({ first, newest, revisions }: DataFolder) =>
+  isCount(first) && isCount(newest) && Array.isArray(revisions) && revisions.every(isRevision);
 
-/** The files and the API that are available now. Throws the connector's refusal as a NodeProblem, or E_CONNECT. */
+const isAccess = ({ files, api, folder }: DataAccess) =>
+  Array.isArray(files) && files.every(isFile) && (!api || isApi(api)) && (!folder || isFolder(folder));
+
+const askConnector = <Answer>(client: ConnectorClient, token: string, path: string, question?: Question) =>
+  atConnector(client, token, (server) => ask<Answer | null>(server, path, question));
+
+/** The files, the folder and the API that are available now. Throws the connector's refusal as a NodeProblem, or E_CONNECT. */
 export async function fetchAccess(client: ConnectorClient): Promise<DataAccess> {
   const token = await signToken(client, "access", requestSeconds);
   const access = await askConnector<DataAccess>(client, token, "/v1/access");
-  if (Array.isArray(access?.files) && access.files.every(isFile) && (!access.api || isApi(access.api)))
-    return access;
+  if (access && isAccess(access)) return access;
   throw noConnector(client.url);
 }
 

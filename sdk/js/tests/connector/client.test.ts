@@ -53,6 +53,11 @@ it.each([
   { files: [{ ...file, milestone: "../1" }] },
   { files: [{ ...file, size_bytes: "many" }] },
   { files: [{ ...file, name: "\ud800" }] },
+  { files: [], folder: { first: 1, newest: "../1", revisions: [] } },
+  {
+    files: [],
+    folder: { first: 1, newest: 1, revisions: [{ n: 1, files: 1, time_s: "now", size_bytes: "1" }] },
+  },
   { files: [], api: { url: "javascript:alert(1)" } },
 ])("refuses the response %j", async (body) => {
   respond(() => body);

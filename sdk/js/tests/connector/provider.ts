@@ -70,6 +70,22 @@ export async function startConnector({ directory }: Rehearsal, member: string, s
   const [http, operator] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const config = join(directory, "homes", member, "connector.toml");
   writeFileSync(config, `[listen]\nhttp = "${http}"\noperator = "${operator}"\n${settings}`);
+  const run = () => runConnector(directory, member, `http://${operator}`);
+  let running = await run();
+  return {
+    url: `http://${http}`,
+    operator: `http://${operator}`,
+    pid: () => running.pid,
+    stop: () => running.stop(),
+    kill: () => running.stop("SIGKILL"),
+    /** Starts it again, at the same address. */
+    async start() {
+      running = await run();
+    },
+  };
+}
+
+async function runConnector(directory: string, member: string, operator: string) {
   const child = spawn(program, ["connector", "run", "--home", `homes/${member}`], {
     cwd: directory,
     stdio: ["ignore", "ignore", "pipe"],
@@ -80,14 +96,14 @@ export async function startConnector({ directory }: Rehearsal, member: string, s
   });
   const ended = once(child, "close");
   const isReady = async () =>
-    child.exitCode !== null || (await fetch(`http://${operator}/readyz`).catch(() => undefined))?.ok;
-  const stop = async () => {
-    child.kill();
+    child.exitCode !== null || (await fetch(`${operator}/readyz`).catch(() => undefined))?.ok;
+  const stop = async (signal?: NodeJS.Signals) => {
+    child.kill(signal);
     await ended;
   };
   try {
     await vi.waitUntil(isReady, { timeout: 100_000 });
-    if (child.exitCode === null) return { url: `http://${http}`, operator: `http://${operator}`, stop };
+    if (child.exitCode === null) return { pid: child.pid, stop };
   } catch {
     await stop();
   }
