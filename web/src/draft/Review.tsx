@@ -33,6 +33,7 @@ import { isReadable, Records } from "./review/Records.tsx";
 import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
 import { SampleSplit } from "./SampleSplit.tsx";
+import { SubscriptionNote } from "./SubscriptionNote.tsx";
 import { words } from "./words.ts";
 
 export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
@@ -94,6 +95,7 @@ export function Review(props: Props) {
         {record && <RecordDocuments record={record} chosen={props.chosen} />}
         {record && <KeyName record={record} names={names} />}
         {record && <PriceUnit record={record} />}
+        {record && <SubscriptionNote record={record} />}
         {outcome && <Consequences outcome={outcome} />}
         {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
         {isReceived && record && outcome && isAccepted(outcome) && (

@@ -116,7 +116,7 @@ function Group({ inputs, values, prefix, context, onChange }: GroupProps) {
             onChange={(to) => change({ [selectorOf(input)]: to })}
           />
         )}
-        {Assistant && <Assistant by={context.by} path={path} onFill={change} />}
+        {Assistant && <Assistant by={context.by} path={path} values={values} onFill={change} />}
         <Entry
           key={path}
           input={input}

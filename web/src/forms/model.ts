@@ -67,6 +67,7 @@ export interface Traits {
 export interface AssistantProps {
   readonly by: string;
   readonly path: string;
+  readonly values: Values;
   readonly onFill: (values: Values) => void;
 }
 

@@ -1,5 +1,5 @@
 // One buyer accepts every default of the web UI, and another those of `circula buy`. The ledger must hold the same terms.
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -58,13 +58,13 @@ describe.skipIf(!program || !chromiumPath)(
     }
 
     beforeAll(async () => {
-      market = rehearse("--clock", "scripted", "--time", "2026-03-02T07:00:00+08:00");
+      market = rehearse("--clock", "scripted", "--time", "2026-01-30T07:00:00+08:00");
       writeFileSync(join(market.directory, "data.csv"), "road\n");
       writeFileSync(join(market.directory, "tariff.csv"), "up_to,price\n,0.01\n");
       for (const member of ["buyer", "merchant"])
         call(
           "bank",
-          `submit funds-in @${member} --amount 900.00 --reference ${member} --value-date 2026-03-01`,
+          `submit funds-in @${member} --amount 900.00 --reference ${member} --value-date 2026-01-29`,
         );
       browser = await startBrowser();
       ({ page } = await newPerson(browser, market, "buyer", (fault) => complaints.push(fault)));
@@ -78,7 +78,7 @@ describe.skipIf(!program || !chromiumPath)(
     test.each([
       ["file", "data.csv --price 100", ""],
       ["api", "https://api.example.com/roads --price 100", ""],
-      ["tariff", "https://api.example.com/weather --tariff tariff.csv", " --budget 100 --monthly 2026-03"],
+      ["tariff", "https://api.example.com/weather --tariff tariff.csv", " --budget 100 --monthly 2026-01"],
     ] as const)("the forms and `buy` agree: %s", async (kind, offer, budget) => {
       const { listing } = complete("provider", `sell ${offer} --title ${kind} --purposes research`);
       const bought = termsOf(complete("merchant", `buy ${listing}${budget}`).order);
@@ -98,6 +98,43 @@ describe.skipIf(!program || !chromiumPath)(
       await signUnchanged(`${call("buyer", `show ${order}`).fields.contract}/hold/1`);
       expect(termsOf(order)).toEqual(bought);
     });
+
+    // The months count from 31 January, which February and April lack.
+    test.each([
+      { months: 4, period: 1, snapshot: 1, options: "" },
+      { months: 8, period: 2, snapshot: 3, options: " --period-months 2 --snapshot-months 3" },
+      { months: 1, period: 1, snapshot: 1, options: "" },
+    ])(
+      "the forms and `buy` agree on a subscription of $months months",
+      async ({ months, period, snapshot, options }) => {
+        const folder = `trips-${months}`;
+        mkdirSync(join(market.directory, folder));
+        writeFileSync(join(market.directory, folder, "trips.csv"), folder);
+        const sell = `sell ${folder} --title ${folder} --price 10.01 --per month --purposes research`;
+        const { listing } = complete("provider", sell);
+        const buy = `buy ${listing} --months ${months}${options}`;
+        const bought = termsOf(complete("merchant", buy).order);
+        expect(bought.signed.milestones).toHaveLength(1 + Math.ceil((months - snapshot) / period));
+
+        await openPage(page, `#/listing/${listing}/order?quantity=${months}`);
+        await page.getByText(months > 1 ? "The buyer can leave" : "No updates are included").waitFor();
+        const order = (await submitOrder(page)).replace("#/deal/", "");
+        call("provider", `submit order accept ${order}`);
+        await openPage(page, `#/tasks/${order}/sign_contract`);
+        if (options) {
+          await page.getByLabel("Length of a period").selectOption(String(period));
+          await page.getByLabel("Price of the snapshot").selectOption(String(snapshot));
+        }
+        await review(page);
+        await page.locator(".draft").getByText("The snapshot is the newest revision").waitFor();
+        await confirm(page);
+        const { waiting_for } = call("buyer", buy);
+        expect.soft(waiting_for.same_terms).toBe(true);
+        for (const member of ["provider", "exchange-a"]) call(member, waiting_for.command.join(" "));
+        complete("buyer", buy);
+        expect(termsOf(order)).toEqual(bought);
+      },
+    );
 
     test("the help quotes the defaults", () => {
       const help = (...command: string[]) => market.run("help", ...command).replaceAll(/\s+/g, " ");

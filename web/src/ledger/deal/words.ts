@@ -23,6 +23,18 @@ export const words = inBothLanguages(
         file: `file${s}`,
       };
     },
+    subscription: {
+      title: "Subscription",
+      snapshot: "Snapshot",
+      updatesTo: (day: string) => `Updates to ${day}`,
+      snapshotCosts: (price: string) =>
+        `The snapshot is the newest revision at delivery, and costs ${price}.`,
+      updates: (periods: number, day: string) =>
+        `Updates follow until ${day}, in ${periods} ${periods === 1 ? "period" : "periods"}. Each is funded and accepted separately.`,
+      noUpdates: "No updates are included. They require more months than the snapshot costs.",
+      leaving:
+        "The buyer can leave by releasing the holds of periods that have not started, and keeps its revisions until the licence ends.",
+    },
     disputed: "In dispute",
     you: "you",
     youFirst: "You",
@@ -38,6 +50,15 @@ export const words = inBothLanguages(
       month: "个月",
       file: "份",
     }),
+    subscription: {
+      title: "订阅",
+      snapshot: "快照",
+      updatesTo: (day) => `更新至${day}`,
+      snapshotCosts: (price) => `快照即交付时的最新修订版，价格为${price}。`,
+      updates: (periods, day) => `此后持续更新至${day}，共 ${periods} 期，每期分别预留款项和验收。`,
+      noUpdates: "不含更新。订购月数须多于快照折合的月数，才包含更新。",
+      leaving: "买方可释放尚未开始的各期预留款项以退订，已获得的修订版可使用至许可期满。",
+    },
     disputed: "争议中",
     you: "您",
     youFirst: "您",

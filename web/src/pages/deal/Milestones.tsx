@@ -7,6 +7,9 @@ import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
+import { deliversFolder } from "../../ledger/deal/folder_delivery.ts";
+import { isSubscription, periodEnd } from "../../ledger/deal/subscription.ts";
+import { words as dealWords } from "../../ledger/deal/words.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { loadDuties } from "../../ledger/security/duties.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -21,6 +24,17 @@ import { words } from "./words.ts";
 
 type Row = Milestone & { readonly number: number };
 
+/** Until the first delivery, the ledger does not show whether the seller publishes a folder. */
+const subscribes = ({ unit, licence, metering, histories }: Deal) =>
+  !metering &&
+  isSubscription(unit, licence?.fields.terms?.modes) &&
+  deliversFolder(histories.at(-1)) !== false;
+
+function periodName({ number, due_s }: Row, { contract }: Deal): string {
+  const say = dealWords().subscription;
+  return number === 1 ? say.snapshot : say.updatesTo(lastValid(periodEnd(due_s, contract?.fields.cure_days)));
+}
+
 export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   const { currency, total_minor } = deal.terms;
   const say = words();
@@ -29,7 +43,10 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   const tasksOf = (row: Row) =>
     deal.tasks.filter(({ id, milestone }) => milestone === row.number || id === disputeOf(row)?.id);
   const columns: Column<Row>[] = [
-    textColumn(say.number, ({ number }) => String(number)),
+    {
+      ...textColumn<Row>(say.number, ({ number }) => String(number)),
+      ...(subscribes(deal) && { title: say.milestone, show: (row: Row) => periodName(row, deal) }),
+    },
     {
       title: deal.metering ? words().month : say.deliveryDue,
       show: (row) => (deal.metering ? monthOf(row) : row.due_s === "0" ? "—" : lastValid(row.due_s)),

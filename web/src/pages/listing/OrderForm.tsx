@@ -14,8 +14,11 @@ import { UserText } from "../../components/UserText.tsx";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { usePrincipal } from "../../forms/use_principal.tsx";
+import { offeredModes } from "../../ledger/deal/modes.ts";
 import { unitName } from "../../ledger/deal/quantity.ts";
+import { SubscriptionSchedule } from "../../ledger/deal/SubscriptionSchedule.tsx";
 import { endOfDayAfter } from "../../ledger/deal/schedule.ts";
+import { isSubscription, standardTerms } from "../../ledger/deal/subscription.ts";
 import { maxQuantity, priceOf } from "../../ledger/listing_price.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { callsWithin } from "../../ledger/metering/tariff.ts";
@@ -68,6 +71,14 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
     : priceOf({ offer }, BigInt(quantity ?? 0));
   const lacksBudget = tariff && total === 0n;
   const purposes = purposeChoices(page);
+  const subscribes = !tariff && isSubscription(product.unit, offeredModes({ ...page, ordered: product }));
+  const startS = endOfDayAfter(page.nowMs, 0);
+  const schedule = subscribes && quantity && (
+    <SubscriptionSchedule
+      milestones={standardTerms({ months: quantity, totalMinor: total, startS }).milestones}
+      currency={offer.currency}
+    />
+  );
 
   const review = () => {
     setShowsErrors(true);
@@ -120,6 +131,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
   return (
     <>
       <PageHeader context={say.newOrder} title={<UserText text={product.title ?? id} />} />
+      {place && schedule}
       {place ? (
         <DraftToSign
           by={buyer}
@@ -148,7 +160,9 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                 ])}
               />
               {budgetField ?? numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
-              {numberField("days", say.days, maxDays, say.daysHint)}
+              {schedule}
+              {/* A subscription's months count from the order's end, so a shorter order would lose updates. */}
+              {!subscribes && numberField("days", say.days, maxDays, say.daysHint)}
               <Facts
                 rows={[
                   [say.seller, <Organisations of={page.sellers} />],

@@ -16,17 +16,18 @@ const saltFileBytes = 1024;
 
 interface Props {
   readonly of: Shape<"DeliveryComplete">;
+  readonly isFolder: boolean | undefined;
   /** Called after each check, with an empty text for a match. */
   readonly onWarning: (text: string) => void;
 }
 
 /** The ledger stores only a delivery's digest, so the buyer compares it with the file or address received. */
-export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarning }: Props) {
+export function Delivered({ of: { content, endpoint, size_bytes, rows }, isFolder, onWarning }: Props) {
   const say = words().delivery;
   const [salt, setSalt] = useState("");
   return (
     <>
-      <h3>{content ? say.file : say.access}</h3>
+      <h3>{isFolder ? say.folder : content ? say.file : say.access}</h3>
       <p class="quiet">{say.where}</p>
       <Facts
         rows={[
@@ -36,7 +37,8 @@ export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarni
       />
       {endpoint?.salted && <p class="quiet">{say.salted}</p>}
       {content?.salted && <SaltField onSalt={setSalt} />}
-      {content?.digest && (salt || !content.salted) && (
+      {isFolder && <p class="quiet">{say.folderCheck}</p>}
+      {content?.digest && !isFolder && (salt || !content.salted) && (
         <FileCheck
           salt={salt}
           label={say.checkFile}

@@ -16,14 +16,18 @@ export interface Entry extends BatchEntry {
 }
 
 function specOf(
-  { kind, fixed, shared = [], each = [], more = [] }: TaskResponse,
+  { kind, fixed, shared = [], each = [], more = [], assistants }: TaskResponse,
   by: string,
   { currency, amountMinor, ordered, usage }: Item,
 ): FormSpec {
   const required = [...shared, ...each];
   const say = words().hints;
   const hints = {
-    "sign.licence.to_s": ordered?.unit === "month" ? say.orderedTerm : say.defaultTerm,
+    "sign.licence.to_s": assistants
+      ? say.subscribedTerm
+      : ordered?.unit === "month"
+        ? say.orderedTerm
+        : say.defaultTerm,
     "accept.score_ppm": say.score,
     "reject.score_ppm": say.score,
     "sign.licence.purposes": say.purposes,
@@ -41,9 +45,11 @@ function specOf(
     only,
     required: required.filter((path) => path !== "sign.text"),
   });
-  const inputs = spec.inputs.map((input) =>
-    more.includes(input.path) ? { ...input, required: false, prominent: false } : input,
-  );
+  const inputs = spec.inputs.map((input) => {
+    const Assistant = assistants?.[input.path];
+    if (Assistant) return { ...input, Assistant };
+    return more.includes(input.path) ? { ...input, required: false, prominent: false } : input;
+  });
   return { ...spec, inputs: amountMinor === "0" ? inputs.map(withoutAmounts) : inputs };
 }
 

@@ -4,6 +4,7 @@ import type { Shape } from "circula";
 import { imported } from "../../../components/lazy.tsx";
 import { hasTariff } from "../../../forms/kinds/metering.ts";
 import type { DisputeFields } from "../../../ledger/deal/disputed.ts";
+import { deliversFolder } from "../../../ledger/deal/folder_delivery.ts";
 import { orderedProduct } from "../../../ledger/deal/quantity.ts";
 import { historyOf } from "../../../ledger/history.ts";
 import { titleSubject } from "../../../ledger/names.ts";
@@ -57,6 +58,7 @@ export interface Item extends Task {
   readonly usage?: Shape<"UsageState"> | undefined;
   /** The milestone's latest delivery. */
   readonly delivery?: Shape<"DeliveryComplete"> | undefined;
+  readonly isFolder?: boolean | undefined;
   /** No other organisation must sign the order's acceptance, so the contract can follow in the same review. */
   readonly acceptsAlone?: boolean;
   /** The balance of the account that a hold debits. */
@@ -144,7 +146,7 @@ async function extrasOf(
   if (next.action === "accept") {
     const history = await historyOf<{ n?: number; complete?: Shape<"DeliveryComplete"> }>(subject, signal);
     const latest = history?.rows.findLast(({ fields }) => fields.complete && fields.n === next.milestone);
-    return { delivery: latest?.fields.complete };
+    return { delivery: latest?.fields.complete, isFolder: deliversFolder(history) };
   }
   if (next.action !== "deliver" && next.action !== "resume") return {};
   return { licence: await subjectFields(subject.replace("contract", "licence"), signal) };

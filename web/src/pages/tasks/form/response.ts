@@ -1,5 +1,5 @@
 import type { FormKind } from "../../../forms/catalogue.ts";
-import type { Values } from "../../../forms/model.ts";
+import type { Input, Values } from "../../../forms/model.ts";
 import type { Item } from "./items.ts";
 import type { words } from "./words.ts";
 
@@ -18,6 +18,7 @@ export interface TaskResponse {
   readonly each?: readonly string[];
   /** Optional inputs, which a batch omits. */
   readonly more?: readonly string[];
+  readonly assistants?: Readonly<Record<string, NonNullable<Input["Assistant"]>>>;
 }
 
 export type Responder = (item: Item) => TaskResponse[];

@@ -2,7 +2,9 @@
 
 import { plainAmount, requiredAmount } from "circula";
 import standard from "../../../../../definitions/contract_defaults.json";
+import { offeredModes } from "../../../ledger/deal/modes.ts";
 import { holdExpiry } from "../../../ledger/deal/schedule.ts";
+import { isSubscription, subscriptionStart } from "../../../ledger/deal/subscription.ts";
 import { dayMs, isoDay, isoMoment } from "../../../time.ts";
 import { clearingResponders } from "./clearing_responses.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
@@ -10,6 +12,7 @@ import { operationResponders } from "./operation_responses.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 import { securityResponders } from "./security_responses.ts";
 import { sharingResponders } from "./sharing_responses.ts";
+import { scheduleAssistant, subscriptionValues } from "./subscription_form.tsx";
 
 /** The last day of a term that starts today. A term from 31 January ends with February. */
 function lastDayAfter(months: number, nowMs: number): string {
@@ -18,17 +21,9 @@ function lastDayAfter(months: number, nowMs: number): string {
   return isoDay(Math.min(Date.UTC(year, month, today.getUTCDate() - 1), Date.UTC(year, month + 1, 0)));
 }
 
-function offeredModes({ details, ordered, isMetered }: Item): readonly string[] {
-  if (isMetered) return [standard.modes.tariff];
-  if (details?.modes?.length) return details.modes;
-  // A file would hand over the data that such a product keeps hidden, so the seller must choose.
-  if (ordered?.kind === "privacy_compute") return [];
-  return [standard.modes[ordered?.kind === "api" ? "api" : "file"]];
-}
-
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
-const amount = (item: Item) =>
-  plainAmount(item.agreedMinor ?? requiredAmount(item, "amountMinor"), item.currency);
+const amountMinor = (item: Item) => item.agreedMinor ?? requiredAmount(item, "amountMinor");
+const amount = (item: Item) => plainAmount(amountMinor(item), item.currency);
 
 const releasePledge: Responder = ({ id }) => [
   { name: "releasePledge", kind: "pledge release", fixed: { "release.pledge": id } },
@@ -44,6 +39,12 @@ function contractTerms(item: Item, name: "sign" | "acceptAndSign"): TaskResponse
   );
   // Delivery must be due before the licence ends, even if that is after one month.
   const due_s = isoDay(months ? item.nowMs + 7 * dayMs : lastMs);
+  const subscription = order &&
+    isSubscription(item.ordered?.unit, offeredModes(item)) && {
+      months: order.quantity,
+      totalMinor: amountMinor(item),
+      startS: subscriptionStart(Number(order.open_until_s), item.nowMs),
+    };
   const paths = (...names: string[]) => names.map((name) => `sign.${name}`);
   return {
     name,
@@ -57,7 +58,11 @@ function contractTerms(item: Item, name: "sign" | "acceptAndSign"): TaskResponse
       "sign.licence.to_s": months
         ? lastDayAfter(months, item.nowMs)
         : isoDay(lastMs + (standard.licence_days - standard.order_days) * dayMs),
+      ...(subscription && subscriptionValues(subscription, item.currency)),
     },
+    ...(subscription && {
+      assistants: { "sign.milestones": scheduleAssistant(subscription, item.currency) },
+    }),
     each: paths(
       "text",
       "milestones",

@@ -20,6 +20,7 @@ export function useChecks() {
         {item.delivery && (
           <Delivered
             of={item.delivery}
+            isFolder={item.isFolder}
             onWarning={(text) => setWarnings((all) => ({ ...all, [itemKey(item)]: text }))}
           />
         )}

@@ -33,9 +33,12 @@ export const words = inBothLanguages(
     assessorForm: "Form for the assessor",
     findAssessor: "Find an assessor",
     listedTerms: "View the listing and its terms",
+    periodMonths: "Length of a period",
+    snapshotMonths: "Price of the snapshot",
 
     hints: {
       orderedTerm: "The default covers the months ordered, counted from today.",
+      subscribedTerm: "The default is 30 days after the last period is due, or one year without periods.",
       defaultTerm: "The order specifies no term. The default is about one year.",
       score: "Rate the delivery from 0 to 100%. The score is recorded, but does not affect the payment.",
       purposes: "The buyer named no purpose. Ask the buyer, and select at least one.",
@@ -54,6 +57,9 @@ export const words = inBothLanguages(
       salted: "The delivery has a salted digest, so this page cannot check it.",
       saltHint:
         "The digest of personal data is salted. To check the file, choose the salt file that came with it.",
+      folder: "Delivered folder",
+      folderCheck:
+        "The ledger records the digest of a revision, not of one file. Get data shows whether a revision is recorded, and the digest of each file.",
       checkFile: "Check the received file",
       checkFileHint: "The file is not uploaded.",
       fileMatches: "This file matches the recorded delivery.",
@@ -186,9 +192,12 @@ export const words = inBothLanguages(
     assessorForm: "供评估机构填写的表单",
     findAssessor: "查找评估机构",
     listedTerms: "查看挂牌及其条款",
+    periodMonths: "每期时长",
+    snapshotMonths: "快照折合月数",
 
     hints: {
       orderedTerm: "默认按订购月数自今日起算。",
+      subscribedTerm: "默认为最后一期交付期限后 30 天；没有更新期的，默认一年。",
       defaultTerm: "订单未约定期限，默认约一年。",
       score: "请按 0 至 100% 为本次交付评分。评分仅作记录，不影响付款。",
       purposes: "买方未指定用途。请与买方确认后至少选择一项。",
@@ -206,6 +215,9 @@ export const words = inBothLanguages(
       rows: "数据条数",
       salted: "交付摘要已加盐，无法在本页比对。",
       saltHint: "个人信息的摘要已加盐。如需比对文件，请选择随文件收到的盐值文件。",
+      folder: "交付的文件夹",
+      folderCheck:
+        "账本记录的是修订版的摘要，而非单个文件的摘要。“获取数据”面板显示修订版是否已记入账本，以及各文件的摘要。",
       checkFile: "比对收到的文件",
       checkFileHint: "文件不会上传。",
       fileMatches: "此文件与交付记录一致。",
