@@ -74,4 +74,15 @@ export function count(number: bigint | number | string): string {
   return String(BigInt(number)).replaceAll(/\B(?=(\d{3})+$)/g, ",");
 }
 
+/** "3 KiB" or "1.5 GiB" */
+export function byteSize(bytes: number): string {
+  const [unit, size] =
+    bytes < 2 ** 20
+      ? ["KiB", Math.ceil(bytes / 1024)]
+      : bytes < 2 ** 30
+        ? ["MiB", bytes / 2 ** 20]
+        : ["GiB", bytes / 2 ** 30];
+  return `${size.toLocaleString(locale(), { maximumFractionDigits: 1 })}\u00a0${unit}`;
+}
+
 export const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);

@@ -14,30 +14,49 @@ import { isEmbedded } from "../browser.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
-import { curlExample } from "./curl.ts";
-import { copy, LinkCreated, NewKey, type NewKeyFacts, Started, startDownload } from "./results.tsx";
+import { curlExample, rcloneExample } from "./curl.ts";
+import {
+  copy,
+  FileFacts,
+  LinkCreated,
+  NewKey,
+  type NewKeyFacts,
+  Started,
+  startDownload,
+} from "./results.tsx";
 import { accessRows } from "./rows.tsx";
 import { useConnector } from "./use_connector.tsx";
+import { useFolder } from "./use_folder.tsx";
 import { words } from "./words.ts";
 
 interface Props {
   readonly of: Shape<"Entitlement">;
   readonly url: string;
   readonly address: ComponentChildren;
+  /** Only a contract shows this before the connector is asked. */
+  readonly isFolder: boolean | undefined;
 }
 
 const lifetimeDays = [1, 7, 30, 90, 365];
 const daySeconds = 86_400;
 
-export function Actions({ of: entitlement, url, address }: Props) {
+export function Actions({ of: entitlement, url, address, isFolder }: Props) {
   const say = words();
-  const { run, isBusy, notice, setNotice } = useConnector(url, entitlement.id);
+  const connector = useConnector(url, entitlement.id);
+  const { run, isBusy, notice, setNotice } = connector;
+  const folder = useFolder(url, entitlement.id, connector);
   const [days, setDays] = useState(90);
   const [newKey, setNewKey] = useState<NewKeyFacts>();
 
-  const withLink = (milestone: number, use: (file: DataFile, link: string) => Promise<ComponentChildren>) =>
+  const withLink = (
+    milestone: number,
+    use: (file: DataFile, link: string) => Promise<ComponentChildren>,
+    ifFolder: typeof folder.show,
+  ) =>
     run(async (client) => {
-      const file = (await fetchAccess(client)).files.find((one) => one.milestone === milestone);
+      const access = await fetchAccess(client);
+      const file = access.files.find((one) => one.milestone === milestone);
+      if (!file && access.folder) return ifFolder(client, access.folder);
       return file ? (
         use(file, await downloadLink(client, file))
       ) : (
@@ -46,10 +65,16 @@ export function Actions({ of: entitlement, url, address }: Props) {
     }, true);
   const download = async (file: DataFile, link: string) => {
     startDownload(link);
-    return <Started file={file} link={link} />;
+    return (
+      <Started link={link}>
+        <FileFacts file={file} />
+      </Started>
+    );
   };
   const copyLink = async (file: DataFile, link: string) => (
-    <LinkCreated file={file} link={link} createdMs={Date.now()} isCopied={await copy(link)} />
+    <LinkCreated link={link} createdMs={Date.now()} isCopied={await copy(link)}>
+      <FileFacts file={file} />
+    </LinkCreated>
   );
   const createKey = async (client: ConnectorClient, keyFile: string) => {
     const access = await fetchAccess(client);
@@ -57,7 +82,9 @@ export function Actions({ of: entitlement, url, address }: Props) {
     const key = await accessToken(client, days * daySeconds);
     const expiresS = issuedS + days * daySeconds;
     const remaining = access.api?.remaining_calls;
-    setNewKey({ key, keyFile, issuedS, expiresS, remaining, example: curlExample(url, access, key) });
+    const example =
+      curlExample(url, access, key) ?? (access.folder && rcloneExample(url, entitlement.id, key));
+    setNewKey({ key, keyFile, issuedS, expiresS, remaining, example });
     return null;
   };
   // Sparing the key on display lets a program switch keys without downtime.
@@ -90,16 +117,26 @@ export function Actions({ of: entitlement, url, address }: Props) {
   const fileRows = fileNumbers.map((milestone) => {
     const buttons = (
       <div class="actions">
-        <Button icon={Download} disabled={isBusy} onClick={() => withLink(milestone, download)}>
+        <Button icon={Download} disabled={isBusy} onClick={() => withLink(milestone, download, folder.show)}>
           {say.download}
         </Button>
-        <Button icon={Link} disabled={isBusy} onClick={() => withLink(milestone, copyLink)}>
+        <Button
+          icon={Link}
+          disabled={isBusy}
+          onClick={() => withLink(milestone, copyLink, folder.linkNewest)}
+        >
           {say.copyLink}
         </Button>
       </div>
     );
     return [fileNumbers.some((number) => number > 1) ? say.fileOf(milestone) : say.file, buttons] as const;
   });
+  const folderButton = allowed && (
+    <Button icon={Download} disabled={isBusy} onClick={folder.open}>
+      {say.getFiles}
+    </Button>
+  );
+  const dataRows = isFolder || folder.view ? [[say.folder, folderButton] as const] : fileRows;
   const keyButtons = (
     <div class="actions">
       {(allowed || entitlement.api.allowed) && (
@@ -126,11 +163,12 @@ export function Actions({ of: entitlement, url, address }: Props) {
   return (
     <>
       <Facts
-        rows={[[say.connector, address], ...accessRows(entitlement), ...fileRows, [say.apiKeys, keyButtons]]}
+        rows={[[say.connector, address], ...accessRows(entitlement), ...dataRows, [say.apiKeys, keyButtons]]}
       />
-      {fileRows.length > 0 && isEmbedded() && <p class="quiet">{say.embedded}</p>}
+      {allowed && isEmbedded() && <p class="quiet">{say.embedded}</p>}
       {notice}
       {newKey && <NewKey key={newKey.key} of={newKey} onDone={dismissKey} />}
+      {allowed && folder.view}
     </>
   );
 }

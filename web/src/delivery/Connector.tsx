@@ -8,7 +8,11 @@ import { accessRows, type PanelProps } from "./rows.tsx";
 import { words } from "./words.ts";
 
 /** An entered address is not stored, because other local files can write to this page's storage. */
-export function Connector({ of: entitlement, proven }: PanelProps) {
+export function Connector({
+  of: entitlement,
+  proven,
+  isFolder,
+}: PanelProps & { isFolder: boolean | undefined }) {
   const say = words();
   const [url, setUrl] = useState(proven);
   const [isEditing, setEditing] = useState(false);
@@ -48,5 +52,5 @@ export function Connector({ of: entitlement, proven }: PanelProps) {
       <div class="quiet">{url === proven ? say.proven : say.entered}</div>
     </>
   );
-  return <Actions of={entitlement} url={url} address={address} />;
+  return <Actions of={entitlement} url={url} address={address} isFolder={isFolder} />;
 }

@@ -1,12 +1,14 @@
 // The node's report decides what the panel offers. The connector is contacted only when the user presses a button.
 
-import { type Answer, findConnector } from "circula";
+import { type Answer, findConnector, type LedgerNode } from "circula";
 import { useEffect } from "preact/hooks";
 import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { canSignHere } from "../connection.ts";
+import { deliversFolder } from "../ledger/deal/folder_delivery.ts";
+import { historyOf } from "../ledger/history.ts";
 import { unless } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
@@ -22,6 +24,14 @@ const refreshMs = 5000;
 async function loadEntitlement(subject: string, signal: AbortSignal) {
   const path = `/v1/entitlements?of=${subjectKey(subject)}`;
   return (await unless("E_NO_ROUTE")(ask<Answer<"listEntitlements">>(path, { signal })))?.entitlements[0];
+}
+
+async function loadDelivery(node: LedgerNode, policy: string, subject: string) {
+  const [url, history] = await Promise.all([
+    findConnector(node, policy, subject),
+    canSignHere && subject.startsWith("ct-") ? historyOf(subjectKey(subject), node.signal) : undefined,
+  ]);
+  return { url, isFolder: deliversFolder(history) };
 }
 
 interface Props {
@@ -51,10 +61,14 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
         <FromProofs
           key={`${subject} ${modes.map(({ milestones }) => milestones)}`}
           first={subjectKey(subject)}
-          compute={async (node, policy) => ({ url: await findConnector(node, policy, subject) })}
+          compute={(node, policy) => loadDelivery(node, policy, subject)}
         >
-          {({ url }) =>
-            canSignHere ? <Connector of={value} proven={url} /> : <Commands of={value} proven={url} />
+          {({ url, isFolder }) =>
+            canSignHere ? (
+              <Connector of={value} proven={url} isFolder={isFolder} />
+            ) : (
+              <Commands of={value} proven={url} />
+            )
           }
         </FromProofs>
       )}

@@ -1,6 +1,7 @@
 // The results of the panel's buttons.
 import { type DataFile, tokenLifetimes } from "circula";
 import { Copy } from "lucide-preact";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
@@ -22,7 +23,7 @@ export const copy = (text: string) =>
     () => false,
   );
 
-function FileFacts({ file: { name, size_bytes, salt } }: { file: DataFile }) {
+export function FileFacts({ file: { name, size_bytes, salt } }: { file: DataFile }) {
   const say = words();
   return (
     <>
@@ -42,29 +43,29 @@ function FileFacts({ file: { name, size_bytes, salt } }: { file: DataFile }) {
   );
 }
 
-export function Started({ file, link }: { file: DataFile; link: string }) {
+export function Started({ link, children }: { link: string; children: ComponentChildren }) {
   const say = words();
   // A browser may block the tab if the connector was slow to respond.
   const retry = <Button onClick={() => startDownload(link)}>{say.retry}</Button>;
   return (
     <Banner tone="valid" title={say.started} actions={retry}>
-      <FileFacts file={file} />
+      {children}
     </Banner>
   );
 }
 
 interface LinkProps {
-  readonly file: DataFile;
   readonly link: string;
   readonly createdMs: number;
   readonly isCopied: boolean;
+  readonly children?: ComponentChildren;
 }
 
-export function LinkCreated({ file, link, createdMs, isCopied }: LinkProps) {
+export function LinkCreated({ link, createdMs, isCopied, children }: LinkProps) {
   const say = words();
   return (
     <Banner tone="valid" title={isCopied ? say.linkCopied : say.linkCreated}>
-      <FileFacts file={file} />
+      {children}
       <p>{say.linkWarning(moment(createdMs + tokenLifetimes.link * 1000))}</p>
       {!isCopied && [<p>{say.notCopied}</p>, <pre class="secret">{link}</pre>]}
     </Banner>

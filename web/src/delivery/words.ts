@@ -30,6 +30,26 @@ export const words = inBothLanguages(
     linkWarning: (end: string) => `Anyone who has this link can download the data until ${end}.`,
     noFile: "The connector has no file for you yet. Ask the provider to publish it.",
 
+    folder: "Folder",
+    getFiles: "Get files",
+    revision: "Revision",
+    recorded: {
+      title: "Recorded on the ledger",
+      why: "Proofs show that the seller signed this list of files, and that a delivery commits to it.",
+    },
+    unrecorded: {
+      title: "Signed by the seller, not yet recorded",
+      why: "Proofs show that the seller signed this list of files. No delivery on the ledger commits to it.",
+    },
+    openFolder: "Open folder",
+    filesOf: (n: number) => `Files of revision ${n}`,
+    downloadFile: (path: string) => `Download ${path}`,
+    filesUnchecked:
+      "The browser does not check downloaded files. Compare their SHA-256 with this list, or use the command circula download.",
+    rclone: "Keep a copy up to date with rclone",
+    rcloneHow:
+      "Replace API_KEY with a key from Create API key. The command deletes any other files in its target directory.",
+
     apiKeys: "API keys",
     lifetime: "Lifetime of the key",
     validFor: (days: number) => `Valid for ${days} ${days === 1 ? "day" : "days"}`,
@@ -76,6 +96,7 @@ export const words = inBothLanguages(
       `No connector responds at ${host}. Check the address and your connection, or ask the provider.`,
     refusals: {
       E_SESSION: "The connector rejected the token",
+      E_PROOF: "The connector's data does not match the proofs",
       E_UNAVAILABLE: "The connector is temporarily unavailable",
     },
     refused: "Access refused",
@@ -87,6 +108,7 @@ export const words = inBothLanguages(
       E_KEY_REVOKED: "Sign in with an active key.",
       E_KEY_EXPIRED: "Sign in with an active key.",
       E_EXCEEDS_HOLD: "Calls resume with the next funded month.",
+      E_PROOF: "Reject the delivery before its deadline unless the seller corrects this.",
       E_SESSION: "Check this computer's clock, then try again.",
       E_UNAVAILABLE: "Try again shortly, or contact the provider.",
     },
@@ -117,6 +139,24 @@ export const words = inBothLanguages(
     linkCreated: "链接已生成",
     linkWarning: (end) => `在${end} 之前，任何持有此链接的人都可以下载数据。`,
     noFile: "连接器中尚无可供您下载的文件，请联系提供方发布。",
+
+    folder: "文件夹",
+    getFiles: "获取文件",
+    revision: "修订版",
+    recorded: {
+      title: "已记入账本",
+      why: "经证明，此文件清单由卖方签署，且已由账本上的交付记录确定。",
+    },
+    unrecorded: {
+      title: "卖方已签署，尚未记入账本",
+      why: "经证明，此文件清单由卖方签署，但账本上尚无对应的交付记录。",
+    },
+    openFolder: "打开文件夹",
+    filesOf: (n) => `修订版 ${n} 的文件`,
+    downloadFile: (path) => `下载 ${path}`,
+    filesUnchecked: "浏览器不会校验下载的文件。请将其 SHA-256 与此清单比对，或使用 circula download 命令。",
+    rclone: "用 rclone 保持同步",
+    rcloneHow: "请将 API_KEY 替换为通过“创建 API 密钥”获得的密钥。该命令会删除目标目录中的其他文件。",
 
     apiKeys: "API 密钥",
     lifetime: "密钥有效期",
@@ -154,7 +194,11 @@ export const words = inBothLanguages(
     embedded: "如当前应用不允许下载，请复制链接，在浏览器中打开。",
     unreachable: "无法连接到连接器",
     unreachableWhy: (host) => `${host} 上没有连接器响应。请检查地址和网络，或联系提供方。`,
-    refusals: { E_SESSION: "连接器拒绝了访问令牌", E_UNAVAILABLE: "连接器暂时不可用" },
+    refusals: {
+      E_SESSION: "连接器拒绝了访问令牌",
+      E_PROOF: "连接器的数据与证明不一致",
+      E_UNAVAILABLE: "连接器暂时不可用",
+    },
     refused: "访问被拒绝",
     remedies: {
       E_FROZEN: "监管机构解除命令后即可恢复访问。验收期不因冻结而中止，尚未收到数据的，请及时拒收。",
@@ -163,6 +207,7 @@ export const words = inBothLanguages(
       E_KEY_REVOKED: "请使用有效的密钥登录。",
       E_KEY_EXPIRED: "请使用有效的密钥登录。",
       E_EXCEEDS_HOLD: "下一个已预留款项的月份开始后即可继续调用。",
+      E_PROOF: "请勿使用这些文件，并联系卖方。如卖方未更正，请在期限前拒收。",
       E_SESSION: "请检查本机时钟后重试。",
       E_UNAVAILABLE: "请稍后重试，或联系提供方。",
     },

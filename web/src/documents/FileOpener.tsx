@@ -1,5 +1,6 @@
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { byteSize } from "../amount.ts";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PlainText } from "../components/PlainText.tsx";
@@ -7,7 +8,6 @@ import { Problem } from "../components/Problem.tsx";
 import { escaped } from "../components/visible_text.ts";
 import { downloadFile } from "../download.ts";
 import { useAttempt } from "../identity/use_attempt.ts";
-import { locale } from "../language.ts";
 import { fault } from "./fault.ts";
 import { isPlainText } from "./fields.ts";
 import { words } from "./words.ts";
@@ -17,11 +17,6 @@ interface Props {
   readonly size: number;
   /** Returns the file once it has matched its digest. */
   readonly load: () => Promise<File>;
-}
-
-function sizeText(bytes: number): string {
-  const [unit, size] = bytes < 2 ** 20 ? ["KiB", Math.ceil(bytes / 1024)] : ["MiB", bytes / 2 ** 20];
-  return `${size.toLocaleString(locale(), { maximumFractionDigits: 1 })}\u00a0${unit}`;
 }
 
 export async function textOf(file: File): Promise<string> {
@@ -51,7 +46,7 @@ export function FileOpener({ name, size, load }: Props) {
         <Button kind="link" icon={Download} disabled={isBusy} onClick={() => attempt(save)}>
           <bdi class="user-text">{escaped(name)}</bdi>
         </Button>
-        <span class="quiet">{sizeText(size)}</span>
+        <span class="quiet">{byteSize(size)}</span>
         {isPlainText(name, size) && (
           <Button kind="link" disabled={isBusy} onClick={() => attempt(toggle)}>
             {text === undefined ? say.read : say.hide}

@@ -30,7 +30,7 @@ export interface Period {
 /** `subject` is a key such as "right/as-7k2m…/H". Undefined when there is none. */
 export function historyOf<Fields = object>(
   subject: string,
-  signal: AbortSignal,
+  signal: AbortSignal | undefined,
   period?: Period,
 ): Promise<History<Fields> | undefined> {
   return allRows<HistoryRow<Fields>>("history", subject, signal, period);
@@ -49,7 +49,7 @@ export async function postingTimes(
 async function allRows<Row>(
   route: "history" | "lines",
   subject: string,
-  signal: AbortSignal,
+  signal: AbortSignal | undefined,
   period?: Period,
 ): Promise<{ subject: string; rows: Row[] } | undefined> {
   const rows: Row[] = [];
