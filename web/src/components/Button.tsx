@@ -35,11 +35,13 @@ export const PrintButton = () => (
 interface FileProps extends Pick<Props, "kind" | "children">, ControlProps {
   readonly accept?: string;
   readonly multiple?: boolean;
+  /** Chooses a directory, and yields all files in it. */
+  readonly isFolder?: boolean;
   readonly onFiles: (files: [File, ...File[]]) => void;
 }
 
 /** Replaces the native file control, whose text is in the browser's language rather than the page's. */
-export function FileButton({ kind, children, onFiles, ...input }: FileProps) {
+export function FileButton({ kind, children, isFolder, onFiles, ...input }: FileProps) {
   const choose = (control: HTMLInputElement) => {
     const [first, ...rest] = control.files ?? [];
     control.value = ""; // so that the same file can be chosen again
@@ -51,6 +53,7 @@ export function FileButton({ kind, children, onFiles, ...input }: FileProps) {
         type="file"
         class="visually-hidden"
         onChange={(event) => choose(event.currentTarget)}
+        {...(isFolder && { webkitdirectory: true })}
         {...input}
       />
       <Paperclip />

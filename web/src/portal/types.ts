@@ -19,6 +19,8 @@ export interface PortalIdentity {
   readonly bank_accounts: readonly Readonly<Record<"currency" | "bank" | "holder" | "number", string>>[];
   /** Present if the portal serves the web UI and keeps accounts. */
   readonly site?: { readonly scheme: SignatureScheme };
+  /** The origin of the connector with which the exchange hosts folders. Empty or absent without one. */
+  readonly hosting?: string;
   readonly admits: boolean;
   readonly channels: readonly ChannelKind[];
   /** Absent in release 0.4.0, which reads an upload's name and salt only from the query. */

@@ -12,6 +12,8 @@ export interface PortalOptions {
   readonly operator?: string;
   /** The table [mail] of portal.toml. */
   readonly mail?: Readonly<Record<string, string>>;
+  /** The origin of the exchange's hosting connector. */
+  readonly hosting?: string;
   /** Further tables, such as [identity]. */
   readonly settings?: string;
   /** By default, node 1 is restarted with this portal in its status, which ends its sessions. At most one can be. */
@@ -28,7 +30,7 @@ export interface TestPortal {
 /** Served pages use a listed portal, and the signing app pins it during setup. */
 export async function startPortal(
   { directory, run }: Pick<Rehearsal, "directory" | "run">,
-  { operator = "exchange-a", mail, settings = "", isListed = true }: PortalOptions = {},
+  { operator = "exchange-a", mail, hosting, settings = "", isListed = true }: PortalOptions = {},
 ): Promise<TestPortal> {
   const [http, metrics] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const url = `http://${http}`;
@@ -38,6 +40,7 @@ export async function startPortal(
     ...Object.entries(values).map(([key, value]) => `${key} = ${JSON.stringify(value)}`),
   ];
   const lines = [
+    ...(hosting ? [`hosting = "${hosting}"`] : []),
     ...table("listen", { http, operator: metrics }),
     // All browsers of a test share one address.
     ...(settings.includes("[limits]") ? [] : table("limits", { requests_per_minute: 60_000 })),

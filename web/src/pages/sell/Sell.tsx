@@ -28,6 +28,7 @@ import { words } from "./words.ts";
 
 const Application = lazy(() => import("./forms/Application.tsx"));
 const RegistrarThread = withPortal(() => import("./RegistrarThread.tsx"));
+const HostedData = withPortal(() => import("./HostedData.tsx"));
 const refreshMs = 3000;
 
 /** `?stage=` opens a form out of turn: to apply again, to change a split or to list at a second exchange. */
@@ -122,6 +123,9 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
       {progress && turn === "registrar" && <RegistrarThread title={progress.title} />}
       {progress && turn === "ended" && <Ended {...progress} />}
       {id && turn === "done" && <OnSale id={id} oid={seller.oid} />}
+      {progress?.state === "certified" && list === "products" && turn !== "seller" && (
+        <HostedData {...{ flow, progress }} />
+      )}
     </>
   );
 }

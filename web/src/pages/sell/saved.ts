@@ -1,6 +1,7 @@
 // The parts of an application that are signed later. They stay in this browser, because a portal's operator could read them.
 import type { Audience } from "../../documents/fields.ts";
 import type { Values } from "../../forms/model.ts";
+import type { Uploaded } from "../../hosting/Upload.tsx";
 import type { Seller } from "./progress.ts";
 
 export type PartName = "data" | "basis" | "product" | "assessment" | "listing" | "split";
@@ -9,6 +10,7 @@ export type Entries = Readonly<Partial<Record<PartName, Values>>>;
 export interface Saved {
   readonly entries: Entries;
   readonly audiences: ReadonlyMap<File, Audience | undefined>;
+  readonly uploaded?: Uploaded | undefined;
 }
 
 type Digest = { readonly digest?: string };

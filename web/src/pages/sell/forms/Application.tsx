@@ -12,14 +12,18 @@ import { FormFields } from "../../../forms/FormFields.tsx";
 import type { Errors, Values } from "../../../forms/model.ts";
 import { audiences, remainingErrors, typedReferences } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
+import { deliveryMandate, mandateState } from "../../../hosting/mandate.ts";
+import { words as hostingWords } from "../../../hosting/words.ts";
 import { loadAssessors } from "../../../ledger/assessments/assessors.ts";
 import { TitleName } from "../../../ledger/NameLinks.tsx";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
 import type { Flow } from "../flow.ts";
+import { hostFor } from "../hostable.ts";
 import { isSignable, type Stage } from "../progress.ts";
 import { type Description, type Entries, forget, type PartName, save, savedKey } from "../saved.ts";
 import { basisPart, dataPart } from "./data.tsx";
+import { FirstRevision, publishFirst, useHosting } from "./hosting.tsx";
 import { listingPart } from "./listing.tsx";
 import { afterFirst, type Context, type Part } from "./part.ts";
 import { assessmentPart, productPart } from "./product.tsx";
@@ -61,13 +65,19 @@ interface Props {
 
 async function loadChoices({ flow: { seller, progress }, stage }: Props, signal: AbortSignal) {
   const isAssessed = seller.terms.compliance_required && (await hasPortal());
-  const [sources, derived, assessors] = await Promise.all([
+  const [sources, derived, assessors, host] = await Promise.all([
     stage === "product" ? loadSources(seller, signal) : [],
     stage === "product" && progress ? loadDerived(seller.oid, progress.title.id, signal) : [],
     isAssessed ? loadAssessors("compliance", signal) : [],
+    stage === "split" ? undefined : hostFor(seller, progress?.title, signal),
   ]);
+  const lacksMandate =
+    host &&
+    progress &&
+    stage === "listing" &&
+    (await mandateState(host, seller, progress.title.id, signal)) === "missing";
   const choices = assessors.map(({ id, name }) => [id, name] as const);
-  return { sources, derived, assessors: choices, hasPortal: await hasPortal() };
+  return { sources, derived, assessors: choices, hasPortal: await hasPortal(), host, lacksMandate };
 }
 
 export default function Application(props: Props) {
@@ -81,7 +91,7 @@ export default function Application(props: Props) {
 
 type Choices = Awaited<ReturnType<typeof loadChoices>>;
 
-function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choices) {
+function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choices }: Props & Choices) {
   const { seller, progress, key: ownKey } = flow;
   const say = words();
   const id = progress?.title.id;
@@ -102,7 +112,11 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
     [chosenIds.join()],
   );
   const sale = loaded.value;
-  const parts = partsFor({ seller, stage, progress, sale, chosen, ...choices }, edits);
+  const { uploaded, ...hosting } = useHosting(host, seller.oid, edits, saved?.uploaded);
+  const toPublish = stage === "listing" && host && id && uploaded && { host, id, uploaded };
+  const [isPublishing, setPublishing] = useState(false);
+  const canHost = host !== undefined;
+  const parts = partsFor({ seller, stage, progress, sale, chosen, canHost, uploaded, ...choices }, edits);
   // A listing refers to its agreement, which therefore comes first.
   const inSigningOrder = (stage === "listing" ? parts.toReversed() : parts).filter(({ isDue }) => isDue);
 
@@ -115,7 +129,12 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
       const [first, ...rest] = inSigningOrder.flatMap(({ name }) => readings.get(name)?.record ?? []);
       const key = isRegistering ? savedKey(seller, descriptionIn(first)) : undefined;
       const isSaved = !key || parts.every(({ isDue }) => isDue) || (await save(key, toSave()));
-      if (first) setDraft({ records: [first, ...rest.map(afterFirst)], key, isSaved });
+      if (toPublish && ownKey) await save(ownKey, toSave());
+      const mandate =
+        toPublish && lacksMandate
+          ? [deliveryMandate(toPublish.host, seller, toPublish.id, sale?.currency)]
+          : [];
+      if (first) setDraft({ records: [first, ...rest.map(afterFirst), ...mandate], key, isSaved });
     }
     setBusy(false);
   }
@@ -128,7 +147,7 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
     const files = kept
       .flatMap(({ values }) => Object.values(values))
       .filter((value) => value instanceof File);
-    return { entries, audiences: new Map(files.map((file) => [file, audiences.get(file)])) };
+    return { entries, uploaded, audiences: new Map(files.map((file) => [file, audiences.get(file)])) };
   }
   const [isResuming, setResuming] = useState(saved && progress?.turn === "seller" && derived.length === 0);
   useEffect(() => void (isResuming && sale && review().then(() => setResuming(false))), [!sale]);
@@ -138,9 +157,12 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
     stage === "product" && progress?.turn === "seller" && !choices.sources.some((one) => one.id === id);
   if (!isHolder || isUnusable)
     return <Banner tone="info">{isHolder ? say.notUsable : say.holdersOnly}</Banner>;
+  if (isPublishing) return <Banner tone="pending" title={hostingWords().publishing} />;
   if (draft) {
     const finish = async (created: Uint8Array | undefined) => {
-      if (saved && ownKey && ownKey !== draft.key) await forget(ownKey);
+      setPublishing(Boolean(toPublish));
+      const isComplete = !toPublish || (await publishFirst(toPublish.host, toPublish.id, toPublish.uploaded));
+      if (isComplete && (saved || toPublish) && ownKey && ownKey !== draft.key) await forget(ownKey);
       const kind = stage === "data" ? "asset" : "product";
       onSigned(isRegistering && created ? objectText(kind, created) : (id ?? ""));
     };
@@ -149,6 +171,7 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
       <>
         {!draft.isSaved && <Banner tone="warning">{say.cannotSave}</Banner>}
         {stage === "data" && parts[0]?.notes?.(parts[0].values)}
+        {toPublish && <FirstRevision of={toPublish.uploaded} />}
         <DraftToSign
           entered={inSigningOrder.map(({ spec, values }) => typedReferences(spec.inputs, values))}
           by={seller.oid}
@@ -176,13 +199,17 @@ function Questions({ flow, stage, onSigned, derived, ...choices }: Props & Choic
   };
   const products = listed(derived.map((product) => <TitleName id={product.id} page="sell" />));
   return (
-    <Form submit={formWords().review} onSubmit={review} isBusy={isBusy || !sale}>
-      {derived.length > 0 && <Banner tone="info">{say.derived(products)}</Banner>}
-      {!isResuming && parts.map(section)}
-      <Answer of={loaded} isPart>
-        {() => parts.some(({ isDue }) => !isDue) && <p class="quiet">{say.signedLater}</p>}
-      </Answer>
-    </Form>
+    <>
+      {!isResuming && hosting.section}
+      <Form submit={formWords().review} onSubmit={review} isBusy={isBusy || !sale || hosting.isUploading}>
+        {derived.length > 0 && <Banner tone="info">{say.derived(products)}</Banner>}
+        {!isResuming && parts.map(section)}
+        <Answer of={loaded} isPart>
+          {() => parts.some(({ isDue }) => !isDue) && <p class="quiet">{say.signedLater}</p>}
+        </Answer>
+        {hosting.isUploading && <p class="quiet">{hostingWords().stillUploading}</p>}
+      </Form>
+    </>
   );
 }
 

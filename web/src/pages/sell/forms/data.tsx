@@ -18,13 +18,18 @@ export const personalInformation = (rules: number) => (rules >= 3 ? {} : { choic
 
 export const registersOnly = () => ({ only: { kind: "flag", caption: words().registerOnly } }) as const;
 
-export function dataPart({ seller }: Context): Part {
+export function dataPart({ seller, canHost, uploaded }: Context): Part {
   const say = words();
   const hasBasis = seller.rules >= 2;
-  const spec = withQuestions(formSpec(hasBasis ? "title apply" : "asset", { by: seller.oid }), {
+  const fixed = uploaded && {
+    "description.content": uploaded.digest,
+    "description.size_bytes": String(uploaded.bytes),
+    api_address: "",
+  };
+  const spec = withQuestions(formSpec(hasBasis ? "title apply" : "asset", { by: seller.oid, fixed }), {
     "description.title": { caption: say.dataName },
     "description.summary": { caption: say.description, required: true },
-    "description.content": { caption: say.dataFile },
+    "description.content": { caption: say.dataFile, ...(canHost && { hint: say.ownFileHint }) },
     api_address: {},
     ...(hasBasis && {
       basis: { caption: say.origin, required: true, source: { list: () => Object.entries(say.origins) } },
@@ -46,7 +51,10 @@ export function dataPart({ seller }: Context): Part {
         ? { errors: { "description.rights_claimed": say.needsUse } }
         : readForm(spec, values);
     },
-    notes: ({ "description.content": file }) => file instanceof File && <Duplicates {...{ file, seller }} />,
+    notes: ({ "description.content": file }) => {
+      const content = uploaded?.digest ?? (file instanceof File && file);
+      return content && <Duplicates {...{ content, seller }} />;
+    },
   };
 }
 
@@ -56,10 +64,10 @@ export function basisPart({ seller, earlier }: Context): Part | undefined {
   return { spec, defaults: {}, read: (values) => readForm(spec, values) };
 }
 
-async function duplicatesOf(file: File, { oid, nowMs }: Seller, signal: AbortSignal) {
+async function duplicatesOf(content: File | string, { oid, nowMs }: Seller, signal: AbortSignal) {
   const [digest, titles] = await Promise.all([
     // The form itself reports an unreadable file.
-    cachedDigest(file).catch(() => ""),
+    content instanceof File ? cachedDigest(content).catch(() => "") : content,
     loadApplications(oid, "asset", signal),
   ]);
   return titles
@@ -67,9 +75,9 @@ async function duplicatesOf(file: File, { oid, nowMs }: Seller, signal: AbortSig
     .filter((title) => ["applied", "notice", "certified"].includes(stateOf(title, nowMs)));
 }
 
-/** Since rules 2, the ledger accepts a second application for the same file. */
-function Duplicates({ file, seller }: { file: File; seller: Seller }) {
-  const { value: titles = [] } = useLoaded((signal) => duplicatesOf(file, seller, signal), [file]);
+/** Since rules 2, the ledger accepts a second application for the same file or digest. */
+function Duplicates({ content, seller }: { content: File | string; seller: Seller }) {
+  const { value: titles = [] } = useLoaded((signal) => duplicatesOf(content, seller, signal), [content]);
   const links = listed(titles.map(({ id }) => <TitleName id={id} page="sell" />));
   return titles.length > 0 && <Banner tone="warning">{words().duplicate(links)}</Banner>;
 }

@@ -27,7 +27,7 @@ export const priceIn = (rules: number, { free, "list.metered": isMetered, ...val
   free || isMetered ? undefined : textOf(values[offerPath(rules, "price_minor")]);
 
 export function listingPart(context: Context): Part | undefined {
-  const { seller, stage, progress, chosen, sale, earlier } = context;
+  const { seller, stage, progress, chosen, sale, earlier, uploaded } = context;
   if (!sale) return undefined;
   const { currency, current } = sale;
   const say = words();
@@ -56,7 +56,7 @@ export function listingPart(context: Context): Part | undefined {
     [path("purposes")]: { caption: say.purposes, hint: say.purposesHint },
     text: { ...typedDocument(context, path("offer")), caption: say.termsText, hint: say.termsTextHint },
     [path("offer")]: { caption: say.terms, hint: say.termsHint },
-    ...(hasDetails && { "list.details.modes": {}, "list.connector": {} }),
+    ...(hasDetails && { "list.details.modes": {}, "list.connector": { when: () => !uploaded } }),
   });
   // An earlier request saves retyping, but its version and dates may be out of date.
   const request = product && unsignedBy(seller, product.id, "listing");

@@ -5,6 +5,7 @@ import type { NewRecord } from "../../../draft/new_record.ts";
 import { customInput } from "../../../forms/inputs.ts";
 import type { Choice, Errors, Input, InputSet, Values } from "../../../forms/model.ts";
 import { textOf } from "../../../forms/values.ts";
+import type { Uploaded } from "../../../hosting/Upload.tsx";
 import type { Progress, Seller, Stage } from "../progress.ts";
 import type { Entries } from "../saved.ts";
 import type { Sale } from "./sale.ts";
@@ -16,6 +17,9 @@ export interface Context {
   readonly stage: Stage;
   readonly progress: Progress | undefined;
   readonly hasPortal: boolean;
+  readonly canHost: boolean;
+  /** The data, if the exchange hosts it. */
+  readonly uploaded: Uploaded | undefined;
   readonly assessors: readonly Choice[];
   readonly sources: readonly Source[];
   /** Those of `sources` that the product uses. */

@@ -44,7 +44,7 @@ export function productPart(context: Context): Part {
     },
     [path("title")]: { caption: say.productName },
     [path("kind")]: {},
-    [path("unit")]: {},
+    [path("unit")]: { hint: say.unitHint },
     text: { ...typedDocument(context, path("process")), caption: say.processText, hint: say.processTextHint },
     [path("process")]: { caption: say.process, hint: say.processHint },
     [path("schema")]: {},

@@ -19,6 +19,7 @@ export const words = inBothLanguages(
 
     dataName: "Name of the data",
     dataFile: "Data file",
+    ownFileHint: "Needed only if you do not use hosted delivery.",
     origin: "Origin of the data",
     origins: {
       own: "Produced or collected by the applicant",
@@ -39,6 +40,7 @@ export const words = inBothLanguages(
     derived: (products: Part): Part => ["You have already made products from this data: ", products],
     notUsable: "To make a product from this data, you need a share of its right to use, or a licence.",
     productName: "Product name",
+    unitHint: "To sell a subscription to a folder's updates, choose the month.",
     sourceHint: (most: number) =>
       `Select up to ${most} certified assets or products that you hold or license.`,
     licensed: "licensed",
@@ -125,6 +127,7 @@ export const words = inBothLanguages(
 
     dataName: "数据名称",
     dataFile: "数据文件",
+    ownFileHint: "仅在不使用托管交付时需要。",
     origin: "数据取得方式",
     origins: {
       own: "自行生成或采集",
@@ -144,6 +147,7 @@ export const words = inBothLanguages(
     derived: (products) => ["本机构已使用该数据创建产品：", products],
     notUsable: "使用该数据创建产品，须享有其数据使用权份额或取得许可。",
     productName: "产品名称",
+    unitHint: "如以订阅方式出售文件夹的更新，请选择按月计价。",
     sourceHint: (most) => `请选择本机构持有或已获许可、且已取得登记凭证的数据或产品，最多 ${most} 项。`,
     licensed: "已获许可",
     process: "加工说明文件",

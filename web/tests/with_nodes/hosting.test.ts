@@ -1,0 +1,292 @@
+// A seller without a server, its hosting exchange and a subscriber. Each test continues from the one before it.
+// CIRCULA_UPLOAD_MIB sets the size of the large file, and prints the memory that its upload takes.
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { askText, openSession } from "circula";
+import type { Browser, Download, Page, Route } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
+import {
+  type Connector,
+  type Market,
+  openMarket,
+  startConnector,
+} from "../../../sdk/js/tests/connector/provider.ts";
+import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { idleLimit } from "../idle.ts";
+import { browserProcesses, watchMemory } from "./memory.ts";
+import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { startPortal, type TestPortal } from "./portal.ts";
+import { continueSelling, fillOffer, reviewAndSign, textFile } from "./selling.ts";
+import { confirm, signFromInbox } from "./signing.ts";
+import { openPage } from "./tasks.ts";
+
+const { CIRCULA_UPLOAD_MIB: measuredMiB, CIRCULA_SCREENSHOTS: screenshots } = process.env;
+const largeBytes = Number(measuredMiB ?? 13) * 2 ** 20;
+const partBytes = 4 * 2 ** 20;
+const oddName = "2026/客流 #1 100%.csv";
+
+// Hashing changes only figures, which do not count as activity.
+if (measuredMiB) idleLimit.ms = waitMs;
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const shows = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+
+/** The download starts in a new tab. */
+async function download(page: Page, button: string) {
+  const started: Download[] = [];
+  page.once("download", (one) => started.push(one));
+  page.context().once("page", (tab) => tab.once("download", (one) => started.push(one)));
+  await press(page, button);
+  const file = await vi.waitFor(() => started[0] ?? expect.fail("no download"), { timeout: waitMs });
+  return [file.suggestedFilename(), readFileSync(await file.path(), "utf8")];
+}
+
+/** Runs `start`, and returns the first request for the part at this offset, unsent. */
+async function stopAt(page: Page, offset: number, start: () => Promise<unknown>): Promise<Route> {
+  const held: Route[] = [];
+  const part = new RegExp(`&offset=${offset}$`);
+  await page.route(part, (route) => (held.length > 0 ? route.continue() : held.push(route)));
+  await start();
+  return vi.waitFor(() => held[0] ?? expect.fail("no such part"), { timeout: waitMs });
+}
+
+async function drop(page: Page, path: string): Promise<void> {
+  const zone = page.locator(".drop-zone");
+  await zone.scrollIntoViewIfNeeded();
+  const { x, y } = (await zone.boundingBox()) ?? expect.fail("no drop zone");
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [path], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await session.send("Input.dispatchDragEvent", { type, x: x + 10, y: y + 10, data });
+}
+
+async function inspect(page: Page, name: string): Promise<void> {
+  await page.setViewportSize({ width: 390, height: 800 });
+  expect(await barriers(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  if (screenshots) await page.screenshot({ path: join(screenshots, `hosting-${name}.png`), fullPage: true });
+}
+
+describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
+  let market: Market;
+  let connector: Connector;
+  let portal: TestPortal;
+  let browser: Browser;
+  let seller: Page;
+  let buyer: Page;
+  let folder: string;
+  let asset: string;
+  let product: string;
+  let contract: string;
+  const errors: string[] = [];
+
+  const signIn = async (member: string, options?: PersonOptions) =>
+    (await newPerson(browser, market, member, (error) => errors.push(error), options)).page;
+  const call = (member: string, command: string) =>
+    JSON.parse(market.cli(member, `${command} --yes --json --quiet`));
+  const chooseFolder = () => seller.getByLabel("上传文件夹").setInputFiles(folder);
+
+  function write(path: string, text: string): void {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+
+  /** The connector learns of a revision or a delivery within seconds. */
+  const showsAfterRefresh = (text: string) =>
+    vi.waitFor(
+      async () => {
+        await press(buyer, "获取文件");
+        await buyer.getByText(text).waitFor({ timeout: 3000 });
+      },
+      { timeout: waitMs },
+    );
+
+  beforeAll(async () => {
+    market = openMarket();
+    folder = join(market.directory, "trips");
+    for (const path of [oddName, "large.bin", ".DS_Store"]) write(path, "north,12\n");
+    write("empty.csv", "");
+    truncateSync(join(folder, "large.bin"), largeBytes);
+    connector = await startConnector(
+      market,
+      "exchange-a",
+      "[hosting]\nenabled = true\nquota_mib = 4096\nfile_mib = 4096\n",
+    );
+    portal = await startPortal(market, { hosting: connector.url });
+    browser = await startBrowser();
+    seller = await signIn("provider", { locale: "zh-CN" });
+    seller.on("dialog", (dialog) => dialog.accept());
+  }, slowMachineMs);
+  afterEach(() => expect(errors).toEqual([]));
+  afterAll(async () => {
+    await browser?.close();
+    await connector?.stop();
+    await portal?.stop();
+    market?.end();
+  }, slowMachineMs);
+
+  test("the application refuses a bad name, and offers no hosting for personal data", async () => {
+    await openPage(seller, "#/sell");
+    await seller.getByLabel("上传文件", { exact: true }).setInputFiles(textFile("nul.csv", "north"));
+    await shows(seller, "不允许使用此路径");
+    await press(seller, "取消");
+    await seller.getByLabel("个人信息", { exact: true }).first().selectOption("personal");
+    await shows(seller, "不能托管");
+    expect(await seller.getByLabel("上传文件夹").count()).toBe(0);
+    await openPage(seller, "#/sell");
+    await seller.getByLabel("上传文件夹").waitFor();
+    await inspect(seller, "application");
+  });
+
+  test("the upload resumes after a reload and a killed connector", {
+    timeout: 2 * slowMachineMs,
+  }, async () => {
+    const offsets: number[] = [];
+    seller.on("response", (response) => {
+      const [, offset] = new RegExp(`size=${largeBytes}&offset=(\\d+)`).exec(response.url()) ?? [];
+      if (offset && response.ok()) offsets.push(Number(offset));
+    });
+    let processes = await browserProcesses(browser);
+    const watchers = {
+      browser: watchMemory(() => processes),
+      connector: watchMemory(() => [connector.pid()]),
+    };
+
+    await stopAt(seller, partBytes, chooseFolder);
+    await seller.reload();
+    processes = await browserProcesses(browser);
+    const held = await stopAt(seller, 2 * partBytes, async () => {
+      await chooseFolder();
+      await submitKeys(seller, [join(market.directory, "homes/provider/keys/cdo.pem")]);
+    });
+    expect(await seller.getByRole("button", { name: "核对", exact: true }).isDisabled()).toBe(true);
+    await connector.kill();
+    await held.continue();
+    await shows(seller, "恢复后将自动续传");
+    // Removing a route can strand requests in flight, so this waits for the pause between attempts.
+    await seller.unrouteAll({ behavior: "ignoreErrors" });
+    await connector.start();
+    await shows(seller, "数据已上传");
+
+    const memory = Object.entries(watchers).map(([name, stop]) => ({ name, ...stop() }));
+    expect(offsets).toEqual(
+      Array.from({ length: Math.ceil(largeBytes / partBytes) }, (_, at) => at * partBytes),
+    );
+    await shows(seller, "已跳过：.DS_Store");
+    for (const { name, idle, peak } of measuredMiB ? memory : []) {
+      process.stdout.write(`${name}: ${idle} MB when idle, ${peak} MB at the peak\n`);
+      expect.soft(peak - idle, name).toBeLessThan(200);
+    }
+  });
+
+  test("the asset has the digest of the list, and the total size", async () => {
+    await seller.getByLabel("数据名称").fill("客流");
+    await seller.getByLabel("说明", { exact: true }).first().fill("各站客流");
+    await seller.getByLabel("计价单位").selectOption("month");
+    await seller.getByLabel("数据交易机构", { exact: true }).selectOption(market.oid("exchange-a"));
+    await fillOffer(seller, "100");
+    await reviewAndSign(seller);
+    await seller.waitForURL(/#\/sell\/as-/);
+    asset = seller.url().split("/").at(-1) ?? "";
+    const list = `sha256sum '${oddName}' empty.csv large.bin | sha256sum`;
+    const digest = execFileSync("sh", ["-c", list], { cwd: folder, encoding: "utf8" }).slice(0, 64);
+    expect(call("provider", `show ${asset}`).fields.description).toMatchObject({
+      content: { digest },
+      size_bytes: String(largeBytes + 9),
+    });
+  });
+
+  test("one confirmation signs the listing, the mandate and revision 1, and the exchange approves once", async () => {
+    market.certify(asset);
+    product = market.certify(await continueSelling(seller));
+    await continueSelling(seller, async () => {
+      await shows(seller, "确认后将同时签署并发布");
+      await seller.locator(".draft .confirmation").waitFor();
+      await inspect(seller, "listing");
+    });
+    await shows(seller, "修订版 1：3 个文件");
+    await shows(seller, "签署授权委托后即开始交付");
+
+    const exchange = await signIn("exchange-a");
+    onTestFinished(() => exchange.close());
+    await signFromInbox(exchange);
+    expect(market.cli("exchange-a", "tasks --json")).not.toContain("ap-");
+  });
+
+  test("a funded order is delivered, and the buyer downloads a file", async () => {
+    call("bank", "submit funds-in @buyer --amount 300.00 --reference T-1 --value-date 2026-06-01");
+    for (;;) {
+      const { waiting_for, ...bought } = call("buyer", `buy ${product} --months 3`);
+      contract = bought.contract;
+      if (!waiting_for) break;
+      for (const member of ["provider", "exchange-a"])
+        if (waiting_for.actors.includes(market.oid(member))) call(member, waiting_for.command.join(" "));
+    }
+    buyer = await signIn("buyer", { locale: "zh-CN" });
+    await openPage(buyer, `#/deal/${contract}`);
+    for (const name of ["快照", "更新至2026年7月1日", "更新至2026年8月1日"])
+      await buyer.getByRole("cell", { name, exact: true }).waitFor();
+    await press(buyer, "获取文件");
+    await buyer.getByText("已记入账本", { exact: true }).waitFor();
+    expect(await download(buyer, `下载 ${oddName}`)).toEqual(["客流 #1 100%.csv", "north,12\n"]);
+
+    const [tab] = await Promise.all([buyer.context().waitForEvent("page"), press(buyer, "打开文件夹")]);
+    await tab.getByRole("link", { name: "large.bin" }).waitFor();
+    await tab.close();
+  });
+
+  test("unchanged data creates no revision, and changed data revision 2", async () => {
+    await openPage(seller, `#/sell/${product}`);
+    await chooseFolder();
+    await press(seller, "发布修订版");
+    await shows(seller, "数据与修订版 1 相同");
+    write(oddName, "south,34\n");
+    await chooseFolder();
+    await press(seller, "发布修订版");
+    await shows(seller, "修订版 2：3 个文件");
+    await inspect(seller, "revisions");
+
+    await showsAfterRefresh("修订版 2 的文件");
+    await shows(buyer, "卖方已签署，尚未记入账本");
+    expect((await download(buyer, `下载 ${oddName}`))[1]).toBe("south,34\n");
+    await buyer.getByText("用 rclone 保持同步").click();
+    await inspect(buyer, "folder");
+    await buyer.getByLabel("修订版", { exact: true }).selectOption("1");
+    await buyer.getByText("已记入账本", { exact: true }).waitFor();
+    expect((await download(buyer, `下载 ${oddName}`))[1]).toBe("north,12\n");
+  });
+
+  test("a shrink needs a confirmation, and a folder of one file downloads with one click", async () => {
+    market.write("only.csv", "north,1\n");
+    await drop(seller, join(market.directory, "only.csv"));
+    await press(seller, "发布修订版");
+    await press(seller, "仍然发布");
+    await shows(seller, "修订版 3 已发布");
+    await showsAfterRefresh("修订版 3 的文件");
+    await openPage(buyer, `#/deal/${contract}`);
+    expect(await download(buyer, "获取文件")).toEqual(["only.csv", "north,1\n"]);
+  });
+
+  test("the rclone example of a new API key copies the newest revision", async () => {
+    await press(buyer, "创建 API 密钥");
+    const example = await buyer.locator("pre", { hasText: "Bearer eyJ" }).innerText();
+    execFileSync("sh", ["-c", `${example} --config ""`], { cwd: market.directory });
+    expect(readFileSync(join(market.directory, contract.slice(0, 9), "only.csv"), "utf8")).toBe("north,1\n");
+  });
+
+  test("the product's page asks for a new mandate after a revocation", async () => {
+    const session = await openSession(
+      { url: market.url },
+      (await market.signer("provider")).seed,
+      market.chainId,
+    );
+    const related = await askText(session, `/v1/related?kind=mandate&to=org/${market.oid("provider")}`);
+    call("provider", `submit delegate revoke ${/md-\w{26}/.exec(related)}`);
+    await openPage(seller, `#/sell/${product}`);
+    await press(seller, "授权交付");
+    await confirm(seller);
+    await shows(seller, "签署授权委托后即开始交付");
+  });
+});
