@@ -220,6 +220,7 @@ class Identity(PortalTest):
         (self.portal.home / "logo.png").write_bytes(logo)
         self.portal.configure(
             'public_node = "https://ledger.example.org"',
+            'hosting = "https://data.example.org"',
             'bank_accounts = [{currency = "CNY", bank = "Harbour Bank", holder = "Exchange", number = "4711"}]',
             '[identity]\nname = "海港数据交易所"\nname_en = "Harbour <Exchange>"\nlogo = "logo.png"',
             'invitation_en = "Join us"\nphone = "0592 123"\nemail = "desk@exchange.example"',
@@ -234,6 +235,7 @@ class Identity(PortalTest):
                 "operator": oid,
                 "chain_id": self.seller.chain_id,
                 "node": "https://ledger.example.org",
+                "hosting": "https://data.example.org",
                 "policy": (self.market.net / "policy.txt").read_text(),
                 "app_sha256": sha256(application),
                 "name": {"zh": "海港数据交易所", "en": "Harbour <Exchange>"},
