@@ -58,7 +58,7 @@ Result<std::string> sign_statement(const Statement& statement, const ledger::Key
                              {"files", statement.files},
                              {"bytes", statement.size_bytes},
                              {"iat", statement.time_s},
-                             {"jti", crypto::to_hex(crypto::random_fixed<ledger::ShortId>().view())}};
+                             {"jti", crypto::to_hex(crypto::random_fixed<crypto::ShortId>().view())}};
   if (statement.previous) claims["previous"] = crypto::to_hex(statement.previous->view());
   const Labels& labels = statement.labels;
   if (labels.milestone != 0) claims["milestone"] = labels.milestone;
