@@ -126,7 +126,11 @@ class Copies(FolderTest):
     def test_a_dishonest_connector_changes_nothing_outside_the_staging_directory(self) -> None:
         _, licence, reader = self.license_folder(FIRST)
         self.update(licence, self.copy)
-        mock, first, own = self.mock_connector(), reader.content(1, ".revision"), self.seller.key("provider", "cdo")
+        mock, first, own = (
+            self.mock_connector(),
+            reader.content(1, ".revision"),
+            self.seller.key_file("provider", "cdo"),
+        )
 
         def revision(tree: Tree = SECOND, signer: object = own, **claims: object) -> Tree:
             return tree | {".sha256sums": sums_of(tree), ".revision": statement_after(first, tree, signer, **claims)}
@@ -149,8 +153,8 @@ class Copies(FolderTest):
             "another chain": revision(aud="00" * 32),
             "another asset": revision(sub=self.seller.asset()),
             "another version": revision(version=1),
-            "the exchange's key": revision(signer=self.seller.key("exchange-a", "cdo")),
-            "the seller's finance key": revision(signer=self.seller.key("provider", "finance")),
+            "the exchange's key": revision(signer=self.seller.key_file("exchange-a", "cdo")),
+            "the seller's finance key": revision(signer=self.seller.key_file("provider", "finance")),
             "no signature": revision() | {".revision": revision()[".revision"].rpartition(b".")[0] + b"."},
         }
         before = protected()
@@ -165,7 +169,7 @@ class Copies(FolderTest):
 
     def test_a_connector_cannot_replace_the_recorded_revision(self) -> None:
         _, contract, reader = self.sell_folder(FIRST)
-        mock, signer = self.mock_connector(), self.seller.key("provider", "cdo")
+        mock, signer = self.mock_connector(), self.seller.key_file("provider", "cdo")
         first = claims_of(reader.content(1, ".revision"))
         other = statement_after(b"", SECOND, signer, **{name: first[name] for name in ("aud", "sub", "version", "iat")})
         mock.revisions[1] = SECOND | {".sha256sums": sums_of(SECOND), ".revision": other}

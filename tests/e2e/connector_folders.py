@@ -207,7 +207,7 @@ class Routes(FolderTest):
         self.seller.unfreeze(order)
         key = self.seller.new_key("buyer")
         leaked = Reader(self.connector, self.seller.token(contract, key=key))
-        await_stop(leaked, "403 E_KEY_", "buyer", "key", "revoke", self.seller.key("buyer", key).public.hex())
+        await_stop(leaked, "403 E_KEY_", "buyer", "key", "revoke", self.seller.key_file("buyer", key).public.hex())
         await_stop(reader, "403 E_(RECALLED|FROZEN)", "regulator", "recall", offer.product, *grounds)
 
     def test_downloads_beyond_the_limit_wait_for_a_place(self) -> None:

@@ -162,7 +162,7 @@ class Uploads(HostingTest):
     def test_a_seller_does_not_continue_a_statement_that_its_host_has_signed(self) -> None:
         self.publish(FIRST, self.product)
         forger = self.uploader(self.product)
-        forger.signer = self.seller.key("exchange-a", "cdo")
+        forger.signer = self.seller.key_file("exchange-a", "cdo")
         forged = forger.statement(FIRST)
         self.assertIn(forger.commit(forged, FIRST).status, range(400, 500))
         self.connector.stop()
@@ -235,7 +235,10 @@ class Uploads(HostingTest):
         for n, tree in (3, SECOND), (4, FIRST | {"c.csv": b"third"}):
             self.assertEqual(self.publish(tree, self.product, "--key", nightly)["revision"], n)
 
-        named, other_key = self.uploader(self.product, key=nightly), self.seller.key("provider", other).public.hex()
+        named, other_key = (
+            self.uploader(self.product, key=nightly),
+            self.seller.key_file("provider", other).public.hex(),
+        )
         self.assertEqual(claims_of(named.state()["statement"].encode())["publisher"], named.signer.public.hex())
         self.assertEqual(named.commit(named.statement(SECOND, publisher=other_key), SECOND).outcome, "403 E_ROLE")
         self.assertEqual(named.ask("DELETE", "/v1/revisions?version=1&before=2").outcome, "403 E_ROLE")

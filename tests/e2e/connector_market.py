@@ -185,9 +185,9 @@ class Seller:
         """Signed by OpenSSL as the reference specifies, so that any claim can be wrong."""
         now = int(time.time())
         body = {"aud": self.chain_id, "sub": deal, "scope": "access", "iat": now, "exp": now + 3600} | claims
-        return signed_jwt(self.key(who, key), "circula-access+jwt", body, alg)
+        return signed_jwt(self.key_file(who, key), "circula-access+jwt", body, alg)
 
-    def key(self, who: str, name: str) -> KeyFile:
+    def key_file(self, who: str, name: str) -> KeyFile:
         return KeyFile(self.homes / who / f"keys/{name}.pem")
 
     def oid(self, who: str) -> str:

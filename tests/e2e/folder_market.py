@@ -146,7 +146,7 @@ class Uploader:
         /,
         **claims: Any,
     ) -> None:
-        self.host, self.signer, self.claims = host, seller.key(who, key), {"aud": seller.chain_id, "sub": product}
+        self.host, self.signer, self.claims = host, seller.key_file(who, key), {"aud": seller.chain_id, "sub": product}
         self.token = seller.token(
             product or seller.oid(who), who, key, **{"scope": "publish", "host": host.origin} | claims
         )

@@ -66,9 +66,6 @@ class Key:
 class Members(Seller):
     """Adds organisations, and deals whose documents the test chooses."""
 
-    def oid(self, who: str) -> str:
-        return json.loads((self.homes / who / "settings.json").read_text())["oid"]
-
     def key(self, who: str, name: str = "officer") -> Key:
         return Key(self.homes / who / f"keys/{name}.pem")
 
