@@ -89,6 +89,7 @@ class StoreCopy {
                                                                                 : Result<void>());
     }
     CIRCULA_TRY(drop_pruned(existing, source));
+    CIRCULA_TRY(find_lost_files());
     return copied_;
   }
 
@@ -140,7 +141,7 @@ class StoreCopy {
     if (!done) {
       disk.unlink(target + ".new");
       if (done.error().code != Code::E_DIGEST) return done;
-      copied_.damaged.push_back(source);
+      copied_.damaged.insert(source);
       return {};
     }
     const ledger::Descriptor copy(disk, disk.open(target + ".new", O_RDONLY));
@@ -150,6 +151,25 @@ class StoreCopy {
     ++copied_.files;
     copied_.size_bytes += file.size_bytes;
     return ledger::sync_directory(disk, directory);
+  }
+
+  // A file that has vanished from the store is in no inventory. Reading every earlier list would take too long.
+  Result<void> find_lost_files() {
+    FolderStores copies(to_, {});
+    CIRCULA_TRY(const auto sellers, copies.sellers());
+    for (const std::string& seller : sellers) {
+      FolderStore& copy = copies.of(seller);
+      CIRCULA_TRY(const auto ids, copy.ids());
+      for (const FolderId& id : ids) {
+        CIRCULA_TRY(const auto folder, copy.folder(id));
+        CIRCULA_TRY(const auto files, copy.files(folder->chain.all().back()));
+        for (const Entry& file : files) {
+          const std::string path = "/files/" + crypto::to_hex(file.sha256.view());
+          if (!exists(copy.directory() + path)) copied_.damaged.insert(stores_.of(seller).directory() + path);
+        }
+      }
+    }
+    return {};
   }
 
   // Only what no revision of the copy uses. A file that the store has merely lost must stay.

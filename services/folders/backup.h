@@ -10,7 +10,7 @@ namespace circula::cli::folders {
 
 struct Copied {
   std::uint64_t files = 0, size_bytes = 0;  // of the data that the target lacked
-  std::vector<std::string> damaged = {};    // paths that were not copied
+  std::set<std::string> damaged = {};       // paths that were not copied
 };
 
 [[nodiscard]] Result<Copied> back_up(const std::string& store, const BucketConfig& bucket,

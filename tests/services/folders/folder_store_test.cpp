@@ -79,6 +79,13 @@ TEST_F(Revisions, lose_only_their_own_files_when_pruned_and_so_does_the_backup) 
   EXPECT_FALSE(restore(scratch / "backup", scratch / "restored"));
 }
 
+TEST_F(Revisions, are_not_backed_up_silently_without_a_lost_file) {
+  publish({{"a", "one"}, {"b", "two"}});
+  std::filesystem::remove(stored("one"));
+  EXPECT_THAT(back_up(scratch / "store", {}, scratch / "backup").value().damaged,
+              ::testing::ElementsAre(stored("one")));
+}
+
 TEST_F(Revisions, stay_in_a_backup_that_the_store_contradicts) {
   publish({{"a", "one"}});
   ASSERT_TRUE(back_up(scratch / "store", {}, scratch / "backup"));
