@@ -24,6 +24,7 @@
 #include "ledger/members/quorum.h"
 #include "ledger/members/suspension.h"
 #include "ledger/state/entry_values.h"
+#include "ledger/trade/buy.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -104,17 +105,45 @@ bool binds_reviewed_state(const Rules& rules, const proto::Expectation& expected
          expected.subject().starts_with(kReviewedPrefix);
 }
 
+// A digest does not show which of its facts differs, so this names the one that changed last.
+UserMessage latest_reviewed_change(const Execution& execution, BlockState& state) {
+  SubjectKey latest;
+  std::uint64_t latest_entry = 0;
+  for (const auto& [key, description] : execution.reviewed()) {
+    const SubjectPtr subject = state.subject(key);
+    if (!subject || subject->newest_entry < latest_entry) continue;
+    latest = key;
+    latest_entry = subject->newest_entry;
+  }
+  if (latest.starts_with("counter/"))
+    return "sales have advanced a tier or total of the agreement since this draft was created";
+  if (latest.starts_with("usage/")) return "the seller has submitted a count since this draft was created";
+  if (latest.starts_with("hold/")) return "the delivery has progressed since this draft was created";
+  if (latest.empty()) return "the title, agreement or deal has changed since this draft was created";
+  return UserMessage("{} has changed since this draft was created", shown_key(latest));
+}
+
+Error outdated_draft(const Execution& execution, BlockState& state) {
+  return error(Code::E_CONFLICT,
+               latest_reviewed_change(execution, state).followed_by("review it, and create a new draft"),
+               "expects");
+}
+
 // A dry run reports a missing digest instead of failing, as it does a missing signature.
-Result<void> check_reviewed_state(const Execution& execution, const proto::Record& record, DryRun* dry) {
+Result<void> check_reviewed_state(const Execution& execution, BlockState& state, const proto::Record& record,
+                                  DryRun* dry) {
   bool is_bound = false;
   for (const proto::Expectation& expected : record.expects()) {
     if (!binds_reviewed_state(execution.rules(), expected)) continue;
-    if (expected.subject() != reviewed_key(execution.reviewed()))
-      return error(Code::E_CONFLICT,
-                   "the title, agreement or deal has changed since this draft was created; review it, and "
-                   "create a new draft",
-                   "expects");
     is_bound = true;
+    if (expected.subject() == reviewed_key(execution.reviewed())) continue;
+    // Nodes store the text of an outcome, and audits compare it.
+    if (dry != nullptr || execution.rules().has(Feature::kLastingDrafts))
+      return outdated_draft(execution, state);
+    return error(Code::E_CONFLICT,
+                 "the title, agreement or deal has changed since this draft was created; review it, and "
+                 "create a new draft",
+                 "expects");
   }
   const auto is_authors = [&](const Signer& signer) { return signer.oid == execution.author_oid(); };
   if (is_bound || execution.reviewed().empty() || std::ranges::all_of(execution.signers(), is_authors))
@@ -127,6 +156,9 @@ Result<void> check_reviewed_state(const Execution& execution, const proto::Recor
 // Runs after all other checks, so that a record cannot use expectations to probe another signer's policy.
 Result<void> apply_controls(Execution& execution, BlockState& state, const proto::Record& record,
                             const std::optional<Agency>& agency, DryRun* dry) {
+  if (is_buy(record)) {
+    CIRCULA_TRY(check_policies_of_offer(execution, state));
+  }
   const PolicyCheck policies(execution, state, record, agency ? agency->party.agent() : std::string_view());
   if (agency) charge_mandate(execution, *agency);
   if (!policies.has_policies()) return {};
@@ -323,7 +355,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
                    "expects");
     }
   }
-  CIRCULA_TRY(check_reviewed_state(execution, fields, dry));
+  CIRCULA_TRY(check_reviewed_state(execution, state_, fields, dry));
   return apply_controls(execution, state_, fields, agency, dry);
 }
 
@@ -423,6 +455,19 @@ DryRun BlockRun::dry_record(const SignedRecord& record, bool explains) {
     execution.commit();
   }
   return result;
+}
+
+Result<void> BlockRun::check_draft_current(const SignedRecord& draft, const std::string& reader) {
+  Execution execution = begin(&draft, time_ms_, true);
+  Result<void> done;
+  DryRun run{};
+  if (contain("draft", [&] { done = run_rule(execution, draft, nullptr, &run); })) return {};
+  // Its signatures are not checked, so the outcome is only for a party. A seizure's custodian could probe a balance.
+  if (std::ranges::count(execution.requirements(), reader, &Requirement::oid) == 0 ||
+      std::ranges::count(execution.touched_of_parties(), SubjectKind::kSeizure, kind_of) != 0)
+    return {};
+  if (!run.missing_expectation.empty()) return outdated_draft(execution, state_);
+  return !done && done.error().code == Code::E_CONFLICT ? done : Result<void>();
 }
 
 BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, proto::IndexedEntry& row) {

@@ -30,6 +30,9 @@ class BlockRun {
   // As record(), but shows what happened instead of keeping it in the log.
   [[nodiscard]] DryRun dry_record(const SignedRecord& record, bool explains);
 
+  // E_CONFLICT if the draft is outdated, and `reader` must sign it. Keeps nothing.
+  [[nodiscard]] Result<void> check_draft_current(const SignedRecord& draft, const std::string& reader);
+
   [[nodiscard]] const crypto::CompactRange& log() const { return log_; }
   [[nodiscard]] std::vector<RecordOutcome> take_outcomes() { return std::move(outcomes_); }
   [[nodiscard]] std::vector<ContainedFault> take_faults() { return std::move(faults_); }

@@ -60,6 +60,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/bill.h"
+#include "ledger/trade/buy.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/exclusivity.h"
@@ -67,6 +68,7 @@
 #include "ledger/trade/hold.h"
 #include "ledger/trade/lending.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/offer.h"
 #include "ledger/trade/purchased_licence.h"
 #include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement.h"
@@ -130,6 +132,8 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kSuspensionFamily, Feature::kLocalSuspensions},
     {&kSeizureNoticeFamily, Feature::kSeizureNotice},
     {&kFirmLicenceFamily, Feature::kFirmExclusivity},
+    {&kOfferFamily, Feature::kStandingOffers},
+    {&kBuyFamily, Feature::kStandingOffers},
 };
 
 template <std::uint16_t version>
@@ -145,6 +149,7 @@ constexpr auto families_of_rules() {
 constexpr auto kFamilies2 = families_of_rules<2>();
 constexpr auto kFamilies3 = families_of_rules<3>();
 constexpr auto kFamilies4 = families_of_rules<4>();
+constexpr auto kFamilies5 = families_of_rules<5>();
 
 constexpr Rules make_rules(std::uint16_t version, std::span<const Family* const> families) {
   Limits limits;
@@ -161,9 +166,10 @@ constexpr Rules kRules1 = make_rules(1, kFamilies1);
 constexpr Rules kRules2 = make_rules(2, kFamilies2);
 constexpr Rules kRules3 = make_rules(3, kFamilies3);
 constexpr Rules kRules4 = make_rules(4, kFamilies4);
-constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3, &kRules4};
+constexpr Rules kRules5 = make_rules(5, kFamilies5);
+constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3, &kRules4, &kRules5};
 constexpr RuleBook kBook{kAllRules};
-static_assert(kRules4.number() == kNewestRules && kVersions.rules == kNewestRules);
+static_assert(kRules5.number() == kNewestRules && kVersions.rules == kNewestRules);
 
 }  // namespace
 

@@ -1,6 +1,8 @@
 #include "ledger/tasks.h"
 
 #include "crypto/try.h"
+#include "ledger/approvals/approval.pb.h"
+#include "ledger/block_run.h"
 #include "ledger/chain_context.h"
 #include "ledger/members/outage.h"
 
@@ -19,6 +21,21 @@ std::optional<TaskList> run_task_rules(const Rules& rules, const SubjectKey& key
   });
   if (fault) return std::nullopt;
   return list;
+}
+
+// An outdated draft can never succeed, so its requester gets the only task.
+void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, TaskList& list) {
+  proto::ApprovalState approval;
+  if (list.type != proto::ApprovalState::descriptor() || list.tasks.empty() ||
+      !approval.ParseFromString(list.fields))
+    return;
+  const ByteView bytes = crypto::as_bytes(approval.draft());
+  SignedRecord draft{bytes, {}, crypto::leaf_hash(bytes)};
+  if (!draft.fields.ParseFromString(approval.draft())) return;
+  const auto current =
+      BlockRun(state, chain, {}, 0, chain.time_ms).check_draft_current(draft, approval.requester());
+  if (!current)
+    list.tasks = {{.action = "redraft", .actors = {approval.requester()}, .cause = current.error()}};
 }
 
 }  // namespace
@@ -48,6 +65,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
                                              const std::string& candidate, const RuleBook& book) try {
   BlockState state(std::move(read));
   CIRCULA_TRY(const auto chain, read_current_context(state, genesis, book, time_ms));
+  state.changes().secret = NodeSecret();  // for the dry runs of drafts
   std::vector<SubjectTasks> found;
   for (const SubjectKey& key : keys) {
     const SubjectPtr subject = state.subject(key);
@@ -58,6 +76,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
       found.push_back({*subject, {}, {}, true});
       continue;
     }
+    replace_tasks_of_void_draft(state, chain, *list);
     for (Duty& duty : list->duties) duty.due_s = response_deadline(execution, duty.due_s);
     found.push_back({*subject, std::move(list->tasks), std::move(list->duties)});
     found.back().subject.fields = std::move(list->fields);

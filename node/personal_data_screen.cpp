@@ -30,14 +30,16 @@ bool lacks_salt(const google::protobuf::Message& message) {
   return attest != nullptr && attest->has_basis() && !attest->document().salted();
 }
 
-PersonalDataSigns personal_data_signs(const ledger::proto::Record& record) {
+PersonalDataSigns personal_data_signs(const ledger::proto::Record& record,
+                                      std::uint32_t rules = ledger::kNewestRules) {
   using google::protobuf::FieldDescriptor;
   PersonalDataSigns signs;
   const api::MessagePtr body = api::body_message(record.type(), record.version(), record.body());
   if (!body) return signs;
-  const auto scan = [&signs](const FieldDescriptor& field, const std::string& value) {
+  const auto scan = [&](const FieldDescriptor& field, const std::string& value) {
     if (field.type() != FieldDescriptor::TYPE_STRING || !signs.field.empty()) return;
-    const auto found = ledger::find_personal_data(value);
+    const auto found = field.name() == "business_contact" ? ledger::find_card_number(value)
+                                                          : ledger::find_personal_data(rules, value);
     if (!found || api::is_organisation(field, value)) return;
     signs.field = field.name();
     signs.pattern = found->pattern;
@@ -71,7 +73,8 @@ ledger::Error not_stored(std::size_t position, const PersonalDataSigns& signs) {
 
 bool may_contain_personal_data(const ledger::Envelope& envelope) {
   return std::ranges::any_of(envelope.records(), [](const ledger::SignedRecord& record) {
-    const PersonalDataSigns signs = personal_data_signs(record.fields);
+    // The chain may have rules with the first scan, which finds the most.
+    const PersonalDataSigns signs = personal_data_signs(record.fields, 1);
     return signs.any() || signs_in_draft(signs.draft).any();
   });
 }

@@ -159,6 +159,14 @@ Result<void> add_exposed_payees(const RevenueAgreement& terms, const RevenueAgre
   return {};
 }
 
+// The number of tiers or totals that the value has used up; empty for none.
+std::string stage_reached(const CounterExposure& counter, std::int64_t value) {
+  const auto is_used_up = [&](const std::optional<std::int64_t>& end) { return end && value >= *end; };
+  const auto stage = std::ranges::count_if(counter.tiers, is_used_up, &Tier::upto_minor) +
+                     (is_used_up(counter.total_minor) ? 1 : 0);
+  return stage == 0 ? "" : std::to_string(stage);
+}
+
 }  // namespace
 
 Result<std::set<std::string>> payees_of_shared_counters(Execution& execution, const RevenueAgreement& next,
@@ -191,8 +199,17 @@ void bind_shared_counters(Execution& execution, const RevenueAgreement& previous
     const RevenueCounterKey key{
         next.id, counter.id,
         counter.total_minor ? "" : tier_period_key(counter.period, next.effective_from_s)};
-    for (const IncomeOrigin origin : {IncomeOrigin::kPosted, IncomeOrigin::kReported})
-      execution.bind(execution.revision_of(subject_of(key, origin)));
+    // A payee that the old version omits could lose its best tier to a sham sale that pays it nothing.
+    const bool binds_stage = execution.rules().has(Feature::kLastingDrafts) &&
+                             std::ranges::any_of(unchanged, [&](const CounterExposure& old) {
+                               return old.id == counter.id && old.payees == counter.payees;
+                             });
+    for (const IncomeOrigin origin : {IncomeOrigin::kPosted, IncomeOrigin::kReported}) {
+      const SubjectKey subject = subject_of(key, origin);
+      execution.bind(
+          binds_stage ? Revision{subject, stage_reached(counter, LedgerBook(execution, origin).counter(key))}
+                      : execution.revision_of(subject));
+    }
   }
 }
 

@@ -220,7 +220,8 @@ Result<void> give_approval(Execution& execution, const proto::ApprovalGive& body
 
 Result<void> decline_approval(Execution& execution, const proto::ApprovalDecline& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "declining requires a reason", "decline.reason");
-  CIRCULA_TRY(check_text(body.reason(), kDeclineReasonBytesMax, "decline.reason"));
+  CIRCULA_TRY(
+      check_text(execution.rules().number(), body.reason(), kDeclineReasonBytesMax, "decline.reason"));
   CIRCULA_TRY(auto approval, find_open_approval(execution, body.approval(), "decline.approval"));
   const Signer& author = execution.signers().at(0);
   if (!awaited_organisations(approval).contains(author.oid))

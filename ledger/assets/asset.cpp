@@ -113,7 +113,7 @@ Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDesc
     return error(Code::E_FORMAT, "the asset requires a name", "description.title");
   if (auto good = check_name(rules, description.title(), kTitleBytesMax, "description.title"); !good)
     return good;
-  if (auto good = check_text(description.summary(), kSummaryBytesMax, "description.summary"); !good)
+  if (auto good = check_text(rules, description.summary(), kSummaryBytesMax, "description.summary"); !good)
     return good;
   if (auto good = check_codes(rules, description); !good) return good;
   if (description.grade() < 1 || description.grade() > kGradeCore)

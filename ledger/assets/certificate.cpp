@@ -100,9 +100,10 @@ Result<void> check_applicant(Execution& execution, const Registered& subject, co
                field);
 }
 
-Result<void> check_reason(int reason, const std::string& note, const std::string& field) {
+Result<void> check_reason(std::uint32_t rules, int reason, const std::string& note,
+                          const std::string& field) {
   if (reason == 0) return error(Code::E_FORMAT, "a reason is required", field + ".reason");
-  return check_text(note, kNoteBytesMax, field + ".note");
+  return check_text(rules, note, kNoteBytesMax, field + ".note");
 }
 
 }  // namespace
@@ -462,7 +463,8 @@ void release_holders(Execution& execution, const ShortId& subject) {
 namespace {
 
 Result<void> refuse(Execution& execution, const proto::CertifyRefuse& body) {
-  if (auto good = check_reason(body.reason(), body.note(), "refuse"); !good) return good;
+  if (auto good = check_reason(execution.rules().number(), body.reason(), body.note(), "refuse"); !good)
+    return good;
   auto subject = find_registered(execution, body.subject(), "refuse.subject");
   if (!subject) return subject.error();
   if (const auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
@@ -497,7 +499,8 @@ Result<void> require_neutral_revocation(Execution& execution, const Registered& 
 }
 
 Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
-  if (auto good = check_reason(body.reason(), body.note(), "revoke"); !good) return good;
+  if (auto good = check_reason(execution.rules().number(), body.reason(), body.note(), "revoke"); !good)
+    return good;
   if (!body.has_document())
     return error(Code::E_FORMAT, "revocation requires the digest of a ruling, order or other evidence",
                  "revoke.document");

@@ -39,11 +39,11 @@ bool has_part(Execution& execution, const proto::TitleState& title, const ShortI
   });
 }
 
-Result<void> check_said(const std::string& note, const proto::DataDigest& evidence, bool has_evidence,
-                        const std::string& field) {
+Result<void> check_said(std::uint32_t rules, const std::string& note, const proto::DataDigest& evidence,
+                        bool has_evidence, const std::string& field) {
   if (note.empty() && !has_evidence)
     return error(Code::E_FORMAT, "a note or evidence is required", field + ".note");
-  if (auto good = check_text(note, kObjectionNoteMax, field + ".note"); !good) return good;
+  if (auto good = check_text(rules, note, kObjectionNoteMax, field + ".note"); !good) return good;
   return has_evidence ? check_data_digest(evidence, field + ".evidence") : Result<void>();
 }
 
@@ -70,7 +70,10 @@ Result<void> check_not_heard(Execution& execution, const proto::TitleState& titl
 Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
   if (body.ground() == proto::OBJECTION_GROUND_UNSPECIFIED)
     return error(Code::E_FORMAT, "an objection requires a ground", "open.ground");
-  if (auto good = check_said(body.note(), body.evidence(), body.has_evidence(), "open"); !good) return good;
+  if (auto good =
+          check_said(execution.rules().number(), body.note(), body.evidence(), body.has_evidence(), "open");
+      !good)
+    return good;
   const auto subject = find_registered(execution, body.subject(), "open.subject");
   if (!subject) return subject.error();
   const std::string& objector = execution.author_oid();
@@ -123,7 +126,10 @@ Result<Open> find_open(Execution& execution, const std::string& id, const std::s
 }
 
 Result<void> reply(Execution& execution, const proto::ObjectionReply& body) {
-  if (auto good = check_said(body.note(), body.evidence(), body.has_evidence(), "reply"); !good) return good;
+  if (auto good =
+          check_said(execution.rules().number(), body.note(), body.evidence(), body.has_evidence(), "reply");
+      !good)
+    return good;
   auto found = find_open(execution, body.objection(), "reply.objection");
   if (!found) return found.error();
   const std::string& author = execution.author_oid();
@@ -224,7 +230,9 @@ void uphold(Execution& execution, const Open& open, const proto::ObjectionResolv
 
 Result<void> resolve(Execution& execution, const proto::ObjectionResolve& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "the decision requires a reason", "resolve.reason");
-  if (auto good = check_text(body.reason(), kObjectionNoteMax, "resolve.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kObjectionNoteMax, "resolve.reason");
+      !good)
+    return good;
   if (body.upheld() && !body.has_document())
     return error(Code::E_FORMAT, "upholding an objection requires the digest of the ruling or case file",
                  "resolve.document");

@@ -165,7 +165,9 @@ void mark_reversed_freeze(Execution& execution, const proto::RegOrderState& orde
 
 Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "unfreeze.reason");
-  if (auto good = check_text(body.reason(), kOrderReasonMax, "unfreeze.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kOrderReasonMax, "unfreeze.reason");
+      !good)
+    return good;
   auto state = execution.find_object<proto::RegOrderState>(body.reg_order(), "unfreeze.reg_order");
   if (!state) return state.error();
   if (auto signed_by = require_lifter(execution, *state); !signed_by) return signed_by;
@@ -218,7 +220,9 @@ const Family kRegOrderFamily = {"regulator's order",
 Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
   if (body.reason().empty())
     return error(Code::E_FORMAT, "a regulatory order requires a reason", "freeze.reason");
-  if (auto good = check_text(body.reason(), kOrderReasonMax, "freeze.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kOrderReasonMax, "freeze.reason");
+      !good)
+    return good;
   if (auto good = check_data_digest(body.document(), "freeze.document"); !good) return good;
   const auto place = place_of(execution, body);
   if (!place) return place.error();

@@ -312,14 +312,15 @@ void name_voucher(Execution& execution, const std::string& number, const ShortId
   execution.change(voucher_key(number), kEffectVoucherNamed, voucher, voucher);
 }
 
-Result<void> check_remarks(const google::protobuf::RepeatedPtrField<std::string>& remarks,
+Result<void> check_remarks(std::uint32_t rules,
+                           const google::protobuf::RepeatedPtrField<std::string>& remarks,
                            const std::string& field) {
   if (remarks.size() > kRemarksMax)
     return error(Code::E_LIMIT, UserMessage("at most 16 remarks are allowed, not {}", remarks.size()), field);
   for (int item = 0; item < remarks.size(); ++item) {
     const std::string at = field + "[" + std::to_string(item) + "]";
     if (remarks[item].empty()) return error(Code::E_FORMAT, "the remark must not be empty", at);
-    if (auto good = check_text(remarks[item], kRemarkBytesMax, at); !good) return good;
+    if (auto good = check_text(rules, remarks[item], kRemarkBytesMax, at); !good) return good;
   }
   return {};
 }

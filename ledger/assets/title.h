@@ -85,7 +85,8 @@ void take_from_data(Execution& execution, const std::string& data, const ShortId
 [[nodiscard]] Result<void> check_national_no(Execution& execution, const std::string& number,
                                              const ShortId& subject, const std::string& field);
 void name_voucher(Execution& execution, const std::string& number, const ShortId& subject);
-[[nodiscard]] Result<void> check_remarks(const google::protobuf::RepeatedPtrField<std::string>& remarks,
+[[nodiscard]] Result<void> check_remarks(std::uint32_t rules,
+                                         const google::protobuf::RepeatedPtrField<std::string>& remarks,
                                          const std::string& field);
 
 // False once the application is accepted or deemed accepted.

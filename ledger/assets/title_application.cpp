@@ -80,7 +80,7 @@ Result<void> check_form(const Execution& execution, const proto::TitleApplicatio
       return error(Code::E_FORMAT, UserMessage("{} cannot be both an applicant and a partner", partner),
                    "partners");
   }
-  return check_text(body.restrictions(), kRestrictionsBytesMax, "restrictions");
+  return check_text(execution.rules().number(), body.restrictions(), kRestrictionsBytesMax, "restrictions");
 }
 
 Result<void> require_all(Execution& execution, const proto::TitleApplication& body) {

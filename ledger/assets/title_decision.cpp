@@ -50,7 +50,9 @@ Result<void> accept(Execution& execution, const proto::TitleAcceptance& body) {
 
 Result<void> extend(Execution& execution, const proto::TitleExtension& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "extend.reason");
-  if (auto good = check_text(body.reason(), kDecisionReasonMax, "extend.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kDecisionReasonMax, "extend.reason");
+      !good)
+    return good;
   auto examined = find_examined(execution, body.subject(), "extend.subject");
   if (!examined) return examined.error();
   proto::TitleState& title = examined->title;
@@ -68,14 +70,19 @@ Result<void> extend(Execution& execution, const proto::TitleExtension& body) {
 }
 
 Result<void> notice(Execution& execution, const proto::TitleNotice& body) {
-  if (auto good = check_text(body.waived_because(), kDecisionReasonMax, "notice.waived_because"); !good)
+  if (auto good = check_text(execution.rules().number(), body.waived_because(), kDecisionReasonMax,
+                             "notice.waived_because");
+      !good)
     return good;
   return open_notice(execution, body.subject(), !body.waived_because().empty(), "notice.subject");
 }
 
 Result<void> issue(Execution& execution, const proto::TitleIssue& body) {
-  if (auto good = check_text(body.beside_because(), kDecisionReasonMax, "beside_because"); !good) return good;
-  if (auto good = check_remarks(body.remarks(), "remarks"); !good) return good;
+  if (auto good =
+          check_text(execution.rules().number(), body.beside_because(), kDecisionReasonMax, "beside_because");
+      !good)
+    return good;
+  if (auto good = check_remarks(execution.rules().number(), body.remarks(), "remarks"); !good) return good;
   if (!body.national_no().empty()) {
     const auto subject = find_registered(execution, body.issue().subject(), "issue.subject");
     if (!subject) return subject.error();
@@ -87,7 +94,8 @@ Result<void> issue(Execution& execution, const proto::TitleIssue& body) {
 }
 
 Result<void> note(Execution& execution, const proto::TitleNotes& body) {
-  if (auto good = check_remarks(body.remarks(), "note.remarks"); !good) return good;
+  if (auto good = check_remarks(execution.rules().number(), body.remarks(), "note.remarks"); !good)
+    return good;
   const auto subject = find_certified(execution, body.subject(), "note.subject");
   if (!subject) return subject.error();
   if (auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();

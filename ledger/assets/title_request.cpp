@@ -154,7 +154,10 @@ Result<void> check_unused(const Registered& subject, const std::string& field) {
 }
 
 Result<void> ask_deregistration(Execution& execution, const proto::TitleDeregistration& body) {
-  if (auto good = check_text(body.reason(), kRequestReasonMax, "deregister.reason"); !good) return good;
+  if (auto good =
+          check_text(execution.rules().number(), body.reason(), kRequestReasonMax, "deregister.reason");
+      !good)
+    return good;
   const auto subject = find_certified(execution, body.subject(), "deregister.subject");
   if (!subject) return subject.error();
   if (auto signed_by = require_title_holders(execution, *subject, Speaks::kAll, "deregister.subject");
@@ -343,7 +346,9 @@ Result<void> ask_registrar(Execution& execution, const Registered& subject, prot
 }
 
 Result<void> answer_request(Execution& execution, const proto::TitleAnswer& body) {
-  if (auto good = check_text(body.reason(), kRequestReasonMax, "answer.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kRequestReasonMax, "answer.reason");
+      !good)
+    return good;
   if (body.refused() && body.reason().empty())
     return error(Code::E_FORMAT, "a refusal requires a reason", "answer.reason");
   auto waiting = find_waiting(execution, body.title_request(), "answer.title_request");

@@ -196,7 +196,7 @@ Result<void> store_attestation(Execution& execution, const AttestationRule& rule
 
 Result<void> issue_attestation(Execution& execution, const AttestationRule& rule, const proto::Attest& body) {
   CIRCULA_TRY(check_data_digest(body.document(), "document"));
-  CIRCULA_TRY(check_text(body.note(), kAttestTextBytesMax, "note"));
+  CIRCULA_TRY(check_text(execution.rules().number(), body.note(), kAttestTextBytesMax, "note"));
   if (rule.check_claim != nullptr) {
     CIRCULA_TRY(rule.check_claim(body));
   }
@@ -266,7 +266,8 @@ Result<void> revoke_attestation(Execution& execution, const AttestationRule& rul
     return error(Code::E_FORMAT, "a revocation has no dates, document or note", "revoke");
   if (body.revoke().reason().empty())
     return error(Code::E_FORMAT, "a revocation requires a reason", "revoke.reason");
-  CIRCULA_TRY(check_text(body.revoke().reason(), kAttestTextBytesMax, "revoke.reason"));
+  CIRCULA_TRY(
+      check_text(execution.rules().number(), body.revoke().reason(), kAttestTextBytesMax, "revoke.reason"));
   CIRCULA_TRY(execution.require(execution.author_oid(), kExecutive, "author"));
   CIRCULA_TRY(check_attestation_scope(execution, rule, body.scope()));
   const SubjectKey key = attested_key(rule.kind, body.scope());

@@ -9,6 +9,7 @@
 #include "ledger/members/identity.pb.h"
 #include "ledger/metering/usage.h"
 #include "ledger/trade/bill.h"
+#include "ledger/trade/buy.h"
 #include "ledger/trade/hold.h"
 
 namespace circula::ledger {
@@ -23,16 +24,16 @@ class BillAudit final : public AuditRule {
     each_effect(entry, {"tariff/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.seq != 0) report(fmt::format("{} changed after it was published", key));
     });
-    std::optional<proto::BillState> bill;
+    std::map<std::string, std::optional<proto::BillState>> bills;  // a termination can end two months
     each_effect(entry, {"usage/"}, [&](const SubjectKey& key, const Effect&) { open_[milestone_in(key)]; });
     each_effect(entry, {"bill/"}, [&](const SubjectKey& key, const Effect& effect) {
-      bill = read_effect<proto::BillState>(effect);
+      const auto& bill = bills[milestone_in(key)] = read_effect<proto::BillState>(effect);
       open_[milestone_in(key)].billed_minor = bill->amount_minor();
       if (!changes_subject(entry, "usage/" + milestone_in(key)) && !changes_subject(entry, "dispute/"))
         report(fmt::format("{} was written without a count or a dispute", key));
     });
     each_effect(entry, {"usage/"}, [&](const SubjectKey& key, const Effect&) {
-      if (!is_billed_correctly(entry, open_[milestone_in(key)], bill))
+      if (!is_billed_correctly(entry, key, open_[milestone_in(key)], bills[milestone_in(key)]))
         report(fmt::format("the bill for {} does not follow from the tariff and the counts", key));
     });
     if (open_.empty()) return;
@@ -79,16 +80,35 @@ class BillAudit final : public AuditRule {
     return (micros - beyond * previous + kMicrosPerMinor / 2) / kMicrosPerMinor;
   }
 
-  static bool is_billed_correctly(const AuditedEntry& entry, Billing& billing,
-                                  const std::optional<proto::BillState>& bill) {
-    proto::Usage body;
-    if (entry.record == nullptr) return false;
+  // A termination acts as the seller's final count of its running total.
+  static std::optional<proto::UsageCount> count_of(const AuditedEntry& entry, const SubjectKey& key,
+                                                   const Billing& billing) {
     const proto::Record& record = entry.record->fields;
-    if (record.type() != kRecordUsage || !body.ParseFromString(record.body())) return false;
-    const proto::UsageCount& count = body.count();
+    if (proto::Usage body; record.type() == kRecordUsage && body.ParseFromString(record.body()))
+      return body.count();
+    proto::Contract body;
+    if (record.type() != kRecordContract || !entry.state->rules.has(Feature::kBilledTerminations) ||
+        !body.ParseFromString(record.body()) || !body.has_terminate() || !billing.running_units)
+      return std::nullopt;
+    proto::UsageCount count;
+    count.set_contract(body.terminate().contract());
+    if (const auto n = crypto::u64_from_decimal(key.substr(key.rfind('/') + 1)))
+      count.set_milestone(static_cast<std::uint32_t>(*n));
+    count.set_units(*billing.running_units);
+    count.set_final(true);
+    return count;
+  }
+
+  static bool is_billed_correctly(const AuditedEntry& entry, const SubjectKey& key, Billing& billing,
+                                  const std::optional<proto::BillState>& bill) {
+    const auto counted = entry.record != nullptr ? count_of(entry, key, billing) : std::nullopt;
+    if (!counted) return false;
+    const proto::Record& record = entry.record->fields;
+    const proto::UsageCount& count = *counted;
     const std::string id = id_in_field(count.contract());
     const auto contract = stored<proto::ContractState>(entry, contract_key(id));
-    const std::string side = record.on_behalf().empty()
+    const std::string side = record.type() != kRecordUsage ? contract.seller()
+                             : record.on_behalf().empty()
                                  ? stored<proto::KeyState>(entry, key_key(id_in_field(record.author()))).oid()
                                  : record.on_behalf();
     if (!count.final()) {

@@ -18,6 +18,7 @@
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/position.pb.h"
+#include "ledger/trade/buy.h"
 #include "ledger/trade/contract_exchange.h"
 
 namespace circula::ledger {
@@ -136,6 +137,7 @@ class ControlsAudit final : public AuditRule {
   // The contract of a usage count; empty for other records.
   static proto::ContractState counted_contract(const AuditedEntry& entry) {
     proto::ContractState contract;
+    if (entry.record->fields.type() == kRecordContract) return contract;  // a termination also ends a count
     each_effect(entry, {"usage/"}, [&](const SubjectKey& key, const Effect&) {
       contract = stored<proto::ContractState>(entry, contract_key(id_in_key(key)));
     });
@@ -178,7 +180,7 @@ class ControlsAudit final : public AuditRule {
     if (may_be_postponed(entry, std::prev(next)->first)) return true;
     const proto::PolicyTerms& policy = std::prev(next)->second;
     return std::ranges::all_of(policy.approval_rules(), [&](const proto::PolicyRule& rule) {
-      if (rule.record_type() != entry.record->fields.type()) return true;
+      if (!acts_as(entry.record->fields, rule.record_type())) return true;
       if (keys[proto::KEY_USAGE_OFFICER] >= rule.officer_keys() &&
           keys[proto::KEY_USAGE_CDO] >= rule.cdo_keys() &&
           keys[proto::KEY_USAGE_FINANCE] >= rule.finance_keys())

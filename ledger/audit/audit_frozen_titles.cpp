@@ -9,7 +9,7 @@
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
-#include "ledger/audit/audit_effects.h"
+#include "ledger/audit/audit_stored_subject.h"
 #include "ledger/audit/audit_table.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
@@ -61,6 +61,16 @@ bool unwinds_a_sale(const Effect& effect) {
          effect.type == effect_number::kDeliveryTerminated;
 }
 
+// From rules 5, silence does not accept a frozen delivery. It still accepts a count.
+bool accepts_undownloadable(const AuditedEntry& entry, const SubjectKey& key, const Effect& effect) {
+  if (effect.type != effect_number::kMilestonesDeemed || entry.state == nullptr ||
+      !entry.state->rules.has(Feature::kFrozenAcceptance))
+    return false;
+  const auto contract = StoredSubject<proto::ContractState>(entry, key).fields;
+  return std::ranges::count(contract.milestones(), proto::MILESTONE_TRIGGER_USAGE,
+                            &proto::MilestoneState::trigger) == 0;
+}
+
 // While a regulator's order stands on a title, or on all titles to its data, no right to it moves, it gets no certificate,
 // and nothing of it is listed, ordered, delivered or settled. When the order says so, nor is what is made of it.
 // A recall lets sales be unwound. Seizures are checked by I30.
@@ -85,7 +95,7 @@ class FrozenTitles final : public AuditRule {
         order = order_on(id_in_key(key));
       } else if (effect.type == effect_number::kCertificateIssued) {
         order = order_on(id_in_field(read_effect<proto::CertificateIssued>(effect).asset()));
-      } else if (moves_a_sale(effect)) {
+      } else if (moves_a_sale(effect) || accepts_undownloadable(entry, key, effect)) {
         order = order_on_sale(sold_[key], unwinds_a_sale(effect));
       }
       if (!order.empty())

@@ -225,6 +225,7 @@ class GatesRule final : public AuditRule {
                                                   entry.time_s()};
         });
     entry.each<proto::ContractSigned>(kEffectContractSigned, [&](const auto& key, const auto& made) {
+      if (id_in_field(made.sign().order()) == id_in_key(key)) deals_.erase(order_key(id_in_key(key)));
       deals_[key].total_minor = made.sign().total_minor();
       gates.provide(deals_[key]);
     });

@@ -15,6 +15,7 @@
 #include "ledger/audit/audit_duties.h"
 #include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
+#include "ledger/audit/audit_offers.h"
 #include "ledger/audit/audit_operations.h"
 #include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
@@ -198,6 +199,7 @@ AuditRules audit_rules() {
   rules.push_back(make_clearing_rule());
   rules.push_back(make_operations_rule());
   rules.push_back(make_safeguards_rule());
+  rules.push_back(make_offers_rule());
   return rules;
 }
 

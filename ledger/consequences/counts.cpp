@@ -48,10 +48,27 @@ void add_count(RecordChanges& changes, const Changed<proto::UsageState>& usage) 
   if (count.final()) changes.add(kIrreversible, "final_count", key);
 }
 
+void add_forfeited_calls(RecordChanges& changes, const Changed<proto::ContractState>& contract) {
+  for (int at = 0; at < std::min(contract.before.milestones_size(), contract.after.milestones_size()); ++at) {
+    if (contract.before.milestones(at).status() != proto::CONTRACT_STATUS_DELIVERING ||
+        contract.after.milestones(at).status() != proto::CONTRACT_STATUS_TERMINATED)
+      continue;
+    const SubjectKey key = usage_key(first_id_in(contract.key), static_cast<std::uint32_t>(at + 1));
+    const auto usage = changes.now.read<proto::UsageState>(key);
+    if (!usage || usage->seller_count().cost_minor() == 0) continue;
+    changes.add(kUnusual, "calls_forfeited", key,
+                {{"currency", usage->currency()},
+                 {"month", usage->month()},
+                 {"units", std::to_string(usage->seller_count().units())},
+                 {"cost_minor", std::to_string(usage->seller_count().cost_minor())}});
+  }
+}
+
 }  // namespace
 
 void find_counts(RecordChanges& changes) {
   for (const auto& usage : changes.of<proto::UsageState>()) add_count(changes, usage);
+  for (const auto& contract : changes.of<proto::ContractState>()) add_forfeited_calls(changes, contract);
 }
 
 }  // namespace circula::ledger

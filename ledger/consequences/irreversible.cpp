@@ -10,8 +10,10 @@
 #include "ledger/controls/mandate.pb.h"
 #include "ledger/disputes/dispute.pb.h"
 #include "ledger/duties/recall.pb.h"
+#include "ledger/format/json_view.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/pledges/pledge.h"
@@ -19,7 +21,9 @@
 #include "ledger/sharing/share.pb.h"
 #include "ledger/trade/firm_licence.h"
 #include "ledger/trade/lending.pb.h"
+#include "ledger/trade/milestone.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/offer.pb.h"
 
 namespace circula::ledger {
 namespace {
@@ -111,10 +115,36 @@ void add_burdens(RecordChanges& changes) {
   }
 }
 
+// A purchase's record does not contain its terms, so the review needs them here.
+void add_contracts(RecordChanges& changes) {
+  for (const auto& [key, is_new, before, after] : changes.of<proto::ContractState>()) {
+    if (!is_new) continue;
+    if (!LiveContract{changes.record, after}.is_purchase()) {
+      changes.add(kIrreversible, "contract", key);
+      continue;
+    }
+    const auto licence = changes.now.must_read<proto::LicenceState>(licence_key(changes.record));
+    changes.add(kIrreversible, "purchase", key,
+                {{"seller", after.seller()},
+                 {"licence", json_view(licence.terms())},
+                 {"acceptance_days", after.acceptance_days()},
+                 {"forum", after.forum()}});
+  }
+}
+
+// Mandates are private, so the buyer is told of the possibility.
+void add_judging_hosts(RecordChanges& changes) {
+  if (!changes.now.rules().has(Feature::kArbitratingHosts)) return;
+  for (const auto& [key, is_new, before, after] : changes.of<proto::ContractState>()) {
+    if (is_new && !after.exchange().empty() && are_affiliated(changes.now, after.exchange(), after.forum()))
+      changes.add(kUnusual, "host_is_forum", key, {{"exchange", after.exchange()}, {"forum", after.forum()}});
+  }
+}
+
 }  // namespace
 
 void find_irreversible(RecordChanges& changes) {
-  add_created<proto::ContractState>(changes, "contract");
+  add_contracts(changes);
   add_created<proto::EventState>(changes, "payment");
   add_created<proto::PayoutState>(changes, "payout");
   add_created<proto::PledgeState>(changes, "pledge");
@@ -130,6 +160,10 @@ void find_irreversible(RecordChanges& changes) {
   add_acceptances(changes);
   add_endings(changes);
   add_burdens(changes);
+  add_judging_hosts(changes);
+  for (const auto& offer : changes.of<proto::OfferState>()) {
+    if (offer.after.withdrawn_at_s() == 0) changes.add(kIrreversible, "offer", offer.key);
+  }
   for (const auto& [key, is_new, before, after] : changes.of<proto::RightState>()) {
     if (!before.holders().empty() && !after.holders().empty()) changes.add(kIrreversible, "transfer", key);
   }

@@ -58,15 +58,20 @@ proto::AgentState agents_of_deal(Execution& execution, const ShortId& deal) {
 }
 
 Result<void> check_no_conflict(Execution& execution, const MandatedDeal& deal,
-                               const proto::MandateTerms& terms,
-                               const std::set<std::string>& counterparties) {
+                               const proto::MandateTerms& terms, const std::set<std::string>& counterparties,
+                               std::uint32_t record_type) {
   for (const std::string& oid : counterparties) {
     if (oid != terms.principal() && are_affiliated(execution, terms.agent(), oid))
       return beyond_mandate(terms, "the agent is not independent of the other side");
   }
+  const auto agent = execution.must_read<proto::OrgState>(org_key(terms.agent()));
+  // An exchange that starts alone is its own arbitrator. A delivery fixes no terms, and the buyer can reject it.
+  const bool is_host = execution.rules().has(Feature::kArbitratingHosts) &&
+                       record_type == mandated_record(proto::MANDATE_TYPE_DELIVERY) &&
+                       terms.principal() == deal.seller && has_kind(agent, proto::ORG_KIND_EXCHANGE);
   // A purchase order has no forum yet, so any arbitrator could later rule on it.
-  if (has_kind(execution.must_read<proto::OrgState>(org_key(terms.agent())), proto::ORG_KIND_ARBITRATOR) ||
-      (!deal.forum.empty() && are_affiliated(execution, terms.agent(), deal.forum)))
+  if (!is_host && (has_kind(agent, proto::ORG_KIND_ARBITRATOR) ||
+                   (!deal.forum.empty() && are_affiliated(execution, terms.agent(), deal.forum))))
     return beyond_mandate(terms, "the agent is an arbitrator, or is related to the contract's forum");
   if (!deal.approver.empty() && are_affiliated(execution, terms.agent(), deal.approver))
     return beyond_mandate(terms, "the agent is related to the exchange, which represents the other payees");
@@ -110,7 +115,7 @@ Result<MandatedDeal> deal_within_mandate(Execution& execution, const proto::Reco
                  UserMessage("no mandate covers important data; {} must sign for itself", terms.principal()),
                  "delegation");
   CIRCULA_TRY(check_mandate_limits(mandate, deal));
-  CIRCULA_TRY(check_no_conflict(execution, deal, terms, others));
+  CIRCULA_TRY(check_no_conflict(execution, deal, terms, others, record.type()));
   return deal;
 }
 

@@ -10,6 +10,7 @@
 #include "ledger/metering/usage.h"
 #include "ledger/money/payout_accounts.h"
 #include "ledger/pledges/pledge.h"
+#include "ledger/trade/buy.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 
@@ -59,7 +60,38 @@ proto::PolicyTerms terms_for(const proto::Record& record, const std::string& oid
   return terms;
 }
 
+std::optional<proto::PolicyState> policy_in_force(Execution& execution, BlockState& state,
+                                                  std::string_view oid) {
+  const SubjectPtr subject = state.subject(policy_key(oid));
+  if (!subject) return std::nullopt;
+  proto::PolicyState policy;
+  policy.ParseFromString(subject->fields);
+  return current_policy(execution, std::move(policy));
+}
+
 }  // namespace
+
+Result<void> check_policies_of_offer(Execution& execution, BlockState& state) {
+  const auto order = execution.must_read<proto::OrderState>(order_key(execution.new_id()));
+  const auto offer = execution.must_read<proto::OfferState>(offer_key(short_id(order.listing())));
+  std::set<std::string> signers(offer.holders().begin(), offer.holders().end());
+  signers.insert(order.exchange());
+  signers.erase(order.buyer());
+  for (const std::string& oid : signers) {
+    const auto policy = policy_in_force(execution, state, oid);
+    if (!policy) continue;
+    const Stake stake = stake_of(execution);
+    const bool accepts_orders = std::ranges::count(offer.holders(), oid) != 0;
+    for (const proto::PolicyRule& rule : policy->current().approval_rules()) {
+      if ((rule.record_type() == kRecordContract || (accepts_orders && rule.record_type() == kRecordOrder)) &&
+          reaches_thresholds(stake, rule, policy->current().currency()))
+        return error(Code::E_POLICY,
+                     "the seller or the exchange must approve this sale; place a purchase order instead",
+                     "body.buy.listing");
+    }
+  }
+  return {};
+}
 
 Error policy_refusal(const Requirement& unmet) {
   const auto* keys = std::ranges::find(kPolicyUsages, unmet.usages, &PolicyUsage::usages);
@@ -72,7 +104,7 @@ Error policy_refusal(const Requirement& unmet) {
 
 PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::Record& record,
                          std::string_view agent)
-    : execution_(execution), type_(record.type()) {
+    : execution_(execution), record_(record) {
   if (!execution.rules().has(Feature::kApprovalPolicies)) return;
   for (const Signer& signer : execution.signers()) load(state, signer.oid);
   if (!agent.empty()) load(state, agent);
@@ -86,18 +118,14 @@ PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::R
 }
 
 void PolicyCheck::load(BlockState& state, std::string_view oid) {
-  const SubjectPtr subject = state.subject(policy_key(oid));
-  if (!subject) return;
-  proto::PolicyState policy;
-  policy.ParseFromString(subject->fields);
-  policies_.emplace(oid, current_policy(execution_, std::move(policy)));
+  if (auto policy = policy_in_force(execution_, state, oid)) policies_.emplace(oid, *std::move(policy));
 }
 
 void PolicyCheck::add_requirements(const std::string& oid, const proto::PolicyTerms& terms) {
   for (const PolicyUsage& one : kPolicyUsages) {
     std::uint32_t needed = 0;
     for (const proto::PolicyRule& rule : terms.approval_rules()) {
-      if (rule.record_type() == type_ && reaches_thresholds(stake_, rule, terms.currency()))
+      if (acts_as(record_, rule.record_type()) && reaches_thresholds(stake_, rule, terms.currency()))
         needed = std::max(needed, (rule.*one.keys)());
     }
     const auto given = std::ranges::count_if(signers_, [&](const Signer& signer) {
@@ -132,7 +160,7 @@ Result<void> PolicyCheck::enforce() const {
   for (const auto& [oid, policy] : policies_) {
     if (std::ranges::count(requirements_, oid, &Requirement::oid) == 0) continue;
     proto::PolicyMet effect;
-    effect.set_record_type(type_);
+    effect.set_record_type(record_.type());
     effect.set_subject(stake_.subject);
     effect.set_currency(stake_.currency);
     effect.set_amount_minor(stake_.amount_minor);

@@ -13,6 +13,10 @@ namespace circula::ledger {
 // REQUIRES: `unmet` comes from PolicyCheck::requirements().
 [[nodiscard]] Error policy_refusal(const Requirement& unmet);
 
+// For a purchase that has passed its rule: E_POLICY if a signer of the offer would have needed further approvals for
+// this sale, which a standing signature cannot give.
+[[nodiscard]] Result<void> check_policies_of_offer(Execution& execution, BlockState& state);
+
 class PolicyCheck {
  public:
   // `agent` owns the author's key if the record uses a mandate, and is empty otherwise. Requires the same as
@@ -31,7 +35,7 @@ class PolicyCheck {
   void add_requirements(const std::string& oid, const proto::PolicyTerms& terms);
 
   Execution& execution_;
-  std::uint32_t type_;
+  const proto::Record& record_;
   std::map<std::string, proto::PolicyState> policies_;
   std::vector<Signer> signers_;  // with each key's real owner
   Stake stake_;

@@ -6,6 +6,7 @@
 #include "ledger/members/identity.pb.h"
 #include "ledger/members/outage.h"
 #include "ledger/state/registry.h"
+#include "ledger/trade/buy.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -36,12 +37,15 @@ bool is_exempt_from_stops(const proto::Record& record) {
 
 Result<void> check_not_stopped(const ChainContext& chain, const proto::Record& record,
                                std::uint64_t time_ms) {
-  const std::uint64_t until_ms = stopped_until_ms(chain.stops, record.type(), time_ms);
-  if (until_ms == 0 || (chain.rules.has(Feature::kStopExemptions) && is_exempt_from_stops(record))) return {};
-  return error(Code::E_STOPPED,
-               UserMessage("the members have stopped records of type {} until {}", record.type(),
-                           format_time_ms(until_ms)),
-               "type");
+  for (const proto::Stop& stop : chain.stops.stops()) {
+    if (time_ms >= stop.until_ms() || !acts_as(record, stop.type())) continue;
+    if (chain.rules.has(Feature::kStopExemptions) && is_exempt_from_stops(record)) return {};
+    return error(Code::E_STOPPED,
+                 UserMessage("the members have stopped records of type {} until {}", stop.type(),
+                             format_time_ms(stop.until_ms())),
+                 "type");
+  }
+  return {};
 }
 
 Result<void> check_stop(Execution& execution, const proto::StopChange& change) {

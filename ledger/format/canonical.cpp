@@ -125,7 +125,11 @@ class WireReader {
 
 // Everything that was added to a released message which members write. Earlier rules must reject it as they always did.
 constexpr std::pair<std::string_view, Feature> kAddedToMessages[] = {
-    {"ORG_KIND_NODE_OPERATOR", Feature::kNodeOperators}, {"outage_after_ms", Feature::kOutageGrace}};
+    {"ORG_KIND_NODE_OPERATOR", Feature::kNodeOperators},
+    {"outage_after_ms", Feature::kOutageGrace},
+    {"category_name", Feature::kOwnWords},
+    {"price_unit", Feature::kOwnWords},
+    {"business_contact", Feature::kOwnWords}};
 
 // `described` is a field or an enum value, or null.
 bool is_known_to(std::uint32_t rules, const auto* described) {

@@ -18,8 +18,8 @@ namespace circula::ledger {
 
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
 // The rules of a new production chain, and the newest that are approved for one.
-inline constexpr std::uint32_t kProductionRules = 4;
-inline constexpr std::uint32_t kNewestRules = 4;  // that this program has
+inline constexpr std::uint32_t kProductionRules = 5;
+inline constexpr std::uint32_t kNewestRules = 5;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
 class Genesis {

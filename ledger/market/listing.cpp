@@ -56,6 +56,10 @@ Result<void> check_price(proto::PricingModel model, std::int64_t price_minor, co
     if (price_minor == 0) return {};
     return error(Code::E_AMOUNT, "a listing with a tariff cannot have a fixed price", field);
   }
+  if (model == proto::PRICING_MODEL_NEGOTIATED) {
+    if (price_minor == 0) return {};
+    return error(Code::E_AMOUNT, "a listing with a price on request cannot have a fixed price", field);
+  }
   if (price_minor >= 1 && price_minor <= kAmountMax) return {};
   return error(Code::E_AMOUNT, UserMessage("the price must be 1 to {} minor units", kAmountMax), field);
 }
@@ -74,7 +78,8 @@ Result<void> check_purposes(const proto::ListingOpen& body) {
 }
 
 // What the body alone decides.
-Result<void> check_form(const CodeBook& codes, const proto::ListingOpen& body, const proto::Tariff* tariff) {
+Result<void> check_form(const Execution& execution, const proto::ListingOpen& body,
+                        const proto::Tariff* tariff) {
   if (tariff != nullptr) {
     CIRCULA_TRY(check_tariff(*tariff, "list.tariff"));
     if (body.model() != proto::PRICING_MODEL_TIERED)
@@ -82,9 +87,13 @@ Result<void> check_form(const CodeBook& codes, const proto::ListingOpen& body, c
                    "list.model");
   }
   if (tariff == nullptr && body.model() != proto::PRICING_MODEL_FIXED &&
-      body.model() != proto::PRICING_MODEL_FREE)
-    return error(Code::E_FORMAT, "the pricing model must be fixed or free", "list.model");
-  if (auto good = codes.check_currency(body.currency(), "list.currency"); !good) return good;
+      body.model() != proto::PRICING_MODEL_FREE) {
+    if (!execution.rules().has(Feature::kPriceOnRequest))
+      return error(Code::E_FORMAT, "the pricing model must be fixed or free", "list.model");
+    if (body.model() != proto::PRICING_MODEL_NEGOTIATED)
+      return error(Code::E_FORMAT, "the pricing model must be fixed, free or negotiated", "list.model");
+  }
+  if (auto good = execution.codes().check_currency(body.currency(), "list.currency"); !good) return good;
   if (auto good = check_price(body.model(), body.price_minor(), "list.price_minor"); !good) return good;
   if (auto good = check_purposes(body); !good) return good;
   if (auto good = check_data_digest(body.offer(), "list.offer"); !good) return good;
@@ -111,18 +120,6 @@ Result<void> require_both(Execution& execution, const std::string& product, cons
                           std::uint32_t grade, const std::string& field) {
   if (auto signed_by = require_exchange(execution, exchange, grade, field); !signed_by) return signed_by;
   return require_operators(execution, product, grade, kExecutive, field);
-}
-
-// The exchange when it is the author, else the seller's side.
-Result<void> require_either(Execution& execution, const proto::ListingState& listing,
-                            const std::string& field) {
-  if (execution.author_oid() == listing.exchange() ||
-      (execution.rules().has(Feature::kReplacedExchanges) &&
-       execution.author_oid() == exchange_in_charge(execution, listing.exchange())))
-    return execution.require(execution.author_oid(), kExecutive, field);
-  const auto product = execution.find_object<proto::ProductState>(listing.product(), field);
-  if (!product) return product.error();
-  return require_operators(execution, listing.product(), product->grade(), kExecutive, field);
 }
 
 // --- What must hold
@@ -223,6 +220,9 @@ void write_status(Execution& execution, const SubjectKey& key, proto::ListingSta
 }
 
 void write_next_price(Execution& execution, const ShortId& id, proto::ListingState& listing) {
+  // Under an offer, nobody reviews a sale at a price that one side has restored from a kept draft.
+  if (execution.rules().has(Feature::kStandingOffers) && execution.exists(offer_key(id)))
+    execution.bind({listing_key(id), std::to_string(listing.price_version())});
   listing.set_price_version(listing.price_version() + 1);
   proto::ListingPriced effect;
   effect.set_price_version(listing.price_version());
@@ -231,7 +231,7 @@ void write_next_price(Execution& execution, const ShortId& id, proto::ListingSta
 }
 
 Result<void> list(Execution& execution, const proto::ListingOpen& body, const proto::Tariff* tariff) {
-  CIRCULA_TRY(check_form(execution.codes(), body, tariff));
+  CIRCULA_TRY(check_form(execution, body, tariff));
   const auto product = execution.find_object<proto::ProductState>(body.product(), "list.product");
   if (!product) return product.error();
   if (body.product_version() < 1 || body.product_version() > product->versions())
@@ -284,10 +284,13 @@ Result<void> price(Execution& execution, const proto::ListingPrice& body) {
 }
 
 Result<void> suspend(Execution& execution, const proto::ListingSuspend& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "suspend.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kReasonBytesMax, "suspend.reason");
+      !good)
+    return good;
   auto listing = execution.find_object<proto::ListingState>(body.listing(), "suspend.listing");
   if (!listing) return listing.error();
-  if (auto signed_by = require_either(execution, *listing, "suspend.listing"); !signed_by) return signed_by;
+  if (auto signed_by = require_either_side(execution, *listing, "suspend.listing"); !signed_by)
+    return signed_by;
   if (listing->status() != proto::LISTING_STATUS_LISTED || !is_live(*listing, execution.time_s()))
     return error(Code::E_STATE, "the listing is already suspended or has ended", "suspend.listing");
   write_status(execution, listing_key(short_id(body.listing())), *std::move(listing),
@@ -320,10 +323,13 @@ Result<void> resume(Execution& execution, const proto::ListingResume& body) {
 }
 
 Result<void> delist(Execution& execution, const proto::ListingDelist& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "delist.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kReasonBytesMax, "delist.reason");
+      !good)
+    return good;
   const auto listing = execution.find_object<proto::ListingState>(body.listing(), "delist.listing");
   if (!listing) return listing.error();
-  if (auto signed_by = require_either(execution, *listing, "delist.listing"); !signed_by) return signed_by;
+  if (auto signed_by = require_either_side(execution, *listing, "delist.listing"); !signed_by)
+    return signed_by;
   if (!is_live(*listing, execution.time_s()))
     return error(Code::E_STATE, "the listing has ended", "delist.listing");
   const SubjectKey key = listing_key(short_id(body.listing()));
@@ -415,6 +421,17 @@ Result<proto::ListingState> listing_to_change(Execution& execution, const std::s
   CIRCULA_TRY(require_both(execution, listing.product(), listing.exchange(), product.grade(), field));
   if (!is_live(listing, execution.time_s())) return error(Code::E_STATE, "the listing has ended", field);
   return listing;
+}
+
+Result<void> require_either_side(Execution& execution, const proto::ListingState& listing,
+                                 const std::string& field) {
+  if (execution.author_oid() == listing.exchange() ||
+      (execution.rules().has(Feature::kReplacedExchanges) &&
+       execution.author_oid() == exchange_in_charge(execution, listing.exchange())))
+    return execution.require(execution.author_oid(), kExecutive, field);
+  const auto product = execution.find_object<proto::ProductState>(listing.product(), field);
+  if (!product) return product.error();
+  return require_operators(execution, listing.product(), product->grade(), kExecutive, field);
 }
 
 Result<void> check_purpose(const std::string& code, const std::string& field) {

@@ -43,6 +43,10 @@ inline constexpr std::uint16_t kDueListingOver = 1501;
 [[nodiscard]] Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,
                                                             const std::string& field);
 
+// The signature of the exchange if it is the author, and otherwise that of the seller's side.
+[[nodiscard]] Result<void> require_either_side(Execution& execution, const proto::ListingState& listing,
+                                               const std::string& field);
+
 // unique/listing/...: refers to the latest listing of a product at an exchange.
 [[nodiscard]] SubjectKey latest_listing_key(const std::string& product, const std::string& exchange);
 

@@ -78,6 +78,8 @@ Result<void> check_total(const proto::ListingState& listing, const proto::OrderP
                     amount_text(1, listing.currency()), amount_text(kAmountMax, listing.currency())),
         "place.total_minor");
   }
+  if (listing.model() == proto::PRICING_MODEL_NEGOTIATED)
+    return check_amount(body.total_minor(), "place.total_minor");
   const Wide total = static_cast<Wide>(listing.price_minor()) * body.quantity();
   if (total <= kAmountMax && total == body.total_minor()) return {};
   return error(Code::E_AMOUNT,
@@ -112,37 +114,46 @@ proto::OrderState placed(const proto::OrderPlace& body, const proto::ListingStat
   return state;
 }
 
-Result<void> place(Execution& execution, const proto::OrderPlace& body) {
-  const std::string& buyer = execution.author_oid();
-  if (auto good = check_form(body); !good) return good;
-  auto listing = execution.find_object<proto::ListingState>(body.listing(), "place.listing");
-  if (!listing) return listing.error();
-  const auto product = execution.find_object<proto::ProductState>(listing->product(), "place.listing");
-  if (!product) return product.error();
-  if (auto signed_by = require_buyer(execution, buyer, product->grade()); !signed_by) return signed_by;
-  if (!takes_orders(*listing, execution.time_s()))
+// Makes `listing` free if the order is, so the caller must not store it.
+Result<void> check_placing(Execution& execution, const proto::OrderPlace& body,
+                           proto::ListingState& listing) {
+  if (!takes_orders(listing, execution.time_s()))
     return error(Code::E_STATE, "the listing is not open for purchase orders", "place.listing");
-  if (auto good = check_saleable(execution, *listing, "place.listing"); !good) return good;
-  if (body.price_version() != listing->price_version())
-    return error(Code::E_PRICE_CHANGED,
-                 UserMessage("the current price version is {}, not {}", listing->price_version(),
-                             body.price_version()),
-                 "place.price_version");
-  CIRCULA_TRY(apply_operation_terms(execution, body, *listing));
-  if (auto good = check_purpose_of(*listing, body.purpose()); !good) return good;
-  if (auto good = check_buyer(execution, *listing, buyer); !good) return good;
-  if (auto good = check_total(*listing, body); !good) return good;
-  if (body.open_until_s() <= execution.time_s() || body.open_until_s() > kTimeMax)
-    return error(Code::E_TERMS, "the purchase order must expire in the future, and by the year 9999",
-                 "place.open_until_s");
+  CIRCULA_TRY(check_saleable(execution, listing, "place.listing"));
+  if (body.price_version() != listing.price_version())
+    return error(
+        Code::E_PRICE_CHANGED,
+        UserMessage("the current price version is {}, not {}", listing.price_version(), body.price_version()),
+        "place.price_version");
+  CIRCULA_TRY(apply_operation_terms(execution, body, listing));
+  CIRCULA_TRY(check_purpose_of(listing, body.purpose()));
+  CIRCULA_TRY(check_buyer(execution, listing, execution.author_oid()));
+  CIRCULA_TRY(check_total(listing, body));
+  if (body.open_until_s() > execution.time_s() && body.open_until_s() <= kTimeMax) return {};
+  return error(Code::E_TERMS, "the purchase order must expire in the future, and by the year 9999",
+               "place.open_until_s");
+}
 
+Result<void> write_placed(Execution& execution, const proto::OrderPlace& body,
+                          const proto::OrderState& order) {
   const SubjectKey key = order_key(execution.new_id());
   if (execution.exists(key)) return error(Code::E_DUPLICATE, UserMessage("{} already exists", key));
   proto::OrderPlaced effect;
   *effect.mutable_place() = body;
-  effect.set_buyer(buyer);
-  execution.change(key, kEffectPlaced, effect, placed(body, *listing, buyer));
+  effect.set_buyer(order.buyer());
+  execution.change(key, kEffectPlaced, effect, order);
   return {};
+}
+
+Result<void> place(Execution& execution, const proto::OrderPlace& body) {
+  const std::string& buyer = execution.author_oid();
+  CIRCULA_TRY(check_form(body));
+  CIRCULA_TRY(auto listing, execution.find_object<proto::ListingState>(body.listing(), "place.listing"));
+  CIRCULA_TRY(const auto product,
+              execution.find_object<proto::ProductState>(listing.product(), "place.listing"));
+  CIRCULA_TRY(require_buyer(execution, buyer, product.grade()));
+  CIRCULA_TRY(check_placing(execution, body, listing));
+  return write_placed(execution, body, placed(body, listing, buyer));
 }
 
 Result<void> check_open(const Execution& execution, const proto::OrderState& order,
@@ -157,9 +168,7 @@ Result<void> require_sellers(Execution& execution, const proto::OrderState& orde
   return require_operators(execution, order.product(), product->grade(), kBusiness, field);
 }
 
-// The seller of what was ordered, who is the author.
-Result<void> check_seller(Execution& execution, const proto::OrderState& order) {
-  const std::string& seller = execution.author_oid();
+Result<void> check_seller(Execution& execution, const proto::OrderState& order, const std::string& seller) {
   const proto::RightState sellers =
       right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, seller) == 0)
@@ -189,7 +198,7 @@ Result<void> accept(Execution& execution, const proto::OrderAccept& body) {
   if (auto signed_by = require_sellers(execution, *order, "accept.order"); !signed_by) return signed_by;
   if (auto good = check_open(execution, *order, "accept.order"); !good) return good;
   CIRCULA_TRY(check_acceptable(execution, *order, *listing));
-  CIRCULA_TRY(check_seller(execution, *order));
+  CIRCULA_TRY(check_seller(execution, *order, execution.author_oid()));
   CIRCULA_TRY(
       execution.permit(Action::kProvide, ordered_from(*order, execution.author_oid()), "accept.order"));
   order->set_seller(execution.author_oid());
@@ -201,7 +210,9 @@ Result<void> accept(Execution& execution, const proto::OrderAccept& body) {
 }
 
 Result<void> reject(Execution& execution, const proto::OrderReject& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "reject.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kReasonBytesMax, "reject.reason");
+      !good)
+    return good;
   auto order = execution.find_object<proto::OrderState>(body.order(), "reject.order");
   if (!order) return order.error();
   if (auto signed_by = require_sellers(execution, *order, "reject.order"); !signed_by) return signed_by;
@@ -308,6 +319,19 @@ const Family kOrderFamily = {"order",
 Target ordered_from(const proto::OrderState& order, const std::string& seller) {
   return Target::at_version(short_id(order.product()), order.product_version())
       .provided(seller, order.buyer(), {order.purpose()});
+}
+
+Result<proto::OrderState> write_offered_order(Execution& execution, const proto::OrderPlace& body,
+                                              proto::ListingState listing, const std::string& seller) {
+  CIRCULA_TRY(check_placing(execution, body, listing));
+  proto::OrderState order = placed(body, listing, execution.author_oid());
+  CIRCULA_TRY(check_seller(execution, order, seller));
+  CIRCULA_TRY(execution.permit(Action::kProvide, ordered_from(order, seller), "place.listing"));
+  order.set_seller(seller);
+  order.set_status(proto::ORDER_STATUS_CONTRACTED);
+  order.set_contract(std::string(execution.new_id().text()));
+  CIRCULA_TRY(write_placed(execution, body, order));
+  return order;
 }
 
 bool can_be_contracted(const proto::OrderState& order, std::int64_t time_s) {

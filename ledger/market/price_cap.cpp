@@ -46,6 +46,9 @@ Result<void> check_operated_listing(Execution& execution, const ShortId& id,
                                     const proto::ListingState& listing, const std::string& field) {
   const auto operated = operated_product(execution, short_id(listing.product()));
   if (!operated) return {};
+  if (listing.model() == proto::PRICING_MODEL_NEGOTIATED)
+    return error(Code::E_PRICE_GUIDE,
+                 "the product is subject to a price cap, so its listing must state a price", field);
   CIRCULA_TRY(
       check_operation_currency(execution, short_id(listing.product()), listing.currency(), "list.currency"));
   const proto::OperationState operation = operation_of(execution, operated->operation_id());

@@ -285,7 +285,9 @@ Result<void> vote(Execution& execution, const proto::GovernVote& body) {
 }
 
 Result<void> veto(Execution& execution, const proto::GovernVeto& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "veto.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kReasonBytesMax, "veto.reason");
+      !good)
+    return good;
   auto decision = open_decision(execution, body.decision(), "veto.decision");
   if (!decision) return decision.error();
   if (auto put = put_veto(execution, *decision, body.reason()); !put) return put;

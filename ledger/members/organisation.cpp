@@ -193,7 +193,7 @@ Result<void> overrule_suspension(Execution& execution, const std::string& oid, c
 // the exchange could be there first, and lift it when it likes.
 Result<void> change_standing(Execution& execution, const std::string& oid, bool suspend,
                              const std::string& reason, const std::string& field) {
-  if (auto good = check_text(reason, kReasonBytesMax, field); !good) return good;
+  if (auto good = check_text(execution.rules().number(), reason, kReasonBytesMax, field); !good) return good;
   const auto target = execution.read<proto::OrgState>(org_key(oid));
   if (!target) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), field);
   if (auto allowed = check_authority(execution, *target); !allowed) return allowed;

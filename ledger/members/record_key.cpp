@@ -160,7 +160,9 @@ bool may_take_the_last(Execution& execution, const std::string& oid, const proto
 }
 
 Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "revoke.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kReasonBytesMax, "revoke.reason");
+      !good)
+    return good;
   if (body.compromised_since_s() < 0 || body.compromised_since_s() > execution.time_s()) {
     return error(Code::E_TIME, "the time of compromise must be between 1970 and now",
                  "revoke.compromised_since_s");

@@ -101,16 +101,8 @@ Result<void> bill_reading(Execution& execution, MeteredMonth& month, const proto
     CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(month.contract.id, month.n),
                                  "count.units"));
   }
-  proto::BillState bill;
-  bill.set_amount_minor(reading.cost_minor());
-  bill.set_priced_by(basis);
-  proto::BilledUsage& metered = *bill.mutable_metered();
-  metered.set_month(month.counts.month());
-  metered.set_units(reading.units());
-  if (reading.has_log()) *metered.mutable_log() = reading.log();
-  metered.set_listing(month.counts.listing());
-  metered.set_price_version(month.counts.price_version());
-  return write_bill(execution, month.contract, month.n, std::move(bill), month.open_items);
+  return write_bill(execution, month.contract, month.n, counted_bill(month.counts, reading, basis),
+                    month.open_items);
 }
 
 Result<void> start_month(Execution& execution, MeteredMonth& month) {
@@ -146,11 +138,7 @@ Result<void> complete_month(Execution& execution, MeteredMonth& month) {
     return error(Code::E_STATE,
                  "metering has not started; the seller must first submit a count that is not final",
                  "count.final");
-  milestone.set_status(proto::CONTRACT_STATUS_DELIVERED);
-  milestone.set_delivered_at_s(execution.time_s());
-  milestone.set_accept_until_s(execution.time_s() + month.contract.state.acceptance_days() * kSecondsPerDay);
-  milestone.set_cure_until_s(0);
-  month.counts.set_remaining_units(0);
+  end_counting(execution, month.contract, milestone, month.counts);
   CIRCULA_TRY(bill_reading(execution, month, month.counts.seller_count(), proto::BILL_BASIS_SELLER_COUNT));
   proto::MonthCounted effect;
   effect.set_n(month.n);
@@ -217,7 +205,10 @@ Result<void> apply_usage(Execution& execution, const proto::Usage& record) {
   CIRCULA_TRY(require_counting_side(execution, contract.state));
   CIRCULA_TRY(auto* milestone, find_milestone(contract, body.milestone(), "count.milestone"));
   CIRCULA_TRY(check_takes_counts(*milestone));
-  CIRCULA_TRY(check_count_time(*milestone, body.final(), execution.time_s()));
+  // Only a termination completes a month before its end.
+  if (milestone->status() != proto::CONTRACT_STATUS_DELIVERED) {
+    CIRCULA_TRY(check_count_time(*milestone, body.final(), execution.time_s()));
+  }
 
   MeteredMonth month{contract, body.milestone(), *milestone};
   month.counts = counts_of_month(execution, month);

@@ -8,13 +8,13 @@
 
 #include "ledger/metering/usage.pb.h"
 #include "ledger/state/registry.h"
+#include "ledger/trade/bill.h"
 
 namespace circula::ledger {
 
 extern const Family kUsageFamily;
 
 inline constexpr std::uint16_t kRecordUsage = 21;
-inline constexpr std::uint16_t kEffectUsageCounted = 2101;
 inline constexpr std::uint16_t kEffectMonthCounted = 2103;
 
 }  // namespace circula::ledger

@@ -13,8 +13,8 @@
 namespace circula::ledger {
 namespace {
 
-Result<void> check_correction(const proto::DepositCorrection& body) {
-  if (auto good = check_text(body.reason(), kReasonBytesMax, "correct.reason"); !good) return good;
+Result<void> check_correction(std::uint32_t rules, const proto::DepositCorrection& body) {
+  if (auto good = check_text(rules, body.reason(), kReasonBytesMax, "correct.reason"); !good) return good;
   if (!body.oid().empty()) return check_amount(body.amount_minor(), "correct.amount_minor");
   if (body.amount_minor() == 0 && !body.guarantee_fund()) return {};
   return error(
@@ -26,7 +26,7 @@ Result<void> check_correction(const proto::DepositCorrection& body) {
 // The bank in charge has the money now, whoever made the mistake: what is spent it pays itself, and is owed
 // it.
 Result<void> correct(Execution& execution, const proto::DepositCorrection& body) {
-  if (auto good = check_correction(body); !good) return good;
+  if (auto good = check_correction(execution.rules().number(), body); !good) return good;
   auto deposit = execution.find_object<proto::DepositState>(body.deposit(), "correct.deposit");
   if (!deposit && deposit.error().code == Code::E_NOT_FOUND) {
     return error(Code::E_NOT_FOUND,

@@ -269,7 +269,7 @@ Result<void> withdraw_resources(Execution& execution, const std::vector<proto::O
 
 Result<void> end_operation(Execution& execution, const proto::OperationEnd& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "end.reason");
-  CIRCULA_TRY(check_text(body.reason(), kOperationReasonBytesMax, "end.reason"));
+  CIRCULA_TRY(check_text(execution.rules().number(), body.reason(), kOperationReasonBytesMax, "end.reason"));
   CIRCULA_TRY(auto operation,
               execution.find_object<proto::OperationState>(body.operation_id(), "end.operation_id"));
   const std::string& author = execution.author_oid();

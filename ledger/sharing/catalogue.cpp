@@ -23,7 +23,7 @@ bool has_sharing_attribute(const proto::CatalogueContent& content) {
 // Validates the content, and returns the key of the author's entry with its code.
 Result<SubjectKey> key_for_content(const Execution& execution, const proto::CatalogueContent& content,
                                    const std::string& operation) {
-  const std::vector<Error> faults = catalogue_content_faults(content);
+  const std::vector<Error> faults = catalogue_content_faults(content, execution.rules().number());
   if (faults.empty()) return catalogue_key(catalogue_entry_id(execution.author_oid(), content.code()));
   Error first = faults.front();
   first.field = first.field.empty() ? operation : operation + "." + first.field;
@@ -154,7 +154,7 @@ Result<void> publish_catalogue_entry(Execution& execution, const proto::Catalogu
 }
 
 Result<void> return_catalogue_entry(Execution& execution, const proto::CatalogueReturn& body) {
-  CIRCULA_TRY(check_sharing_text(body.reason(), "return.reason"));
+  CIRCULA_TRY(check_sharing_text(execution.rules().number(), body.reason(), "return.reason"));
   CIRCULA_TRY(auto entry, review_catalogue_entry(execution, body.catalogue(), body.revision(), "return"));
   entry.mutable_review()->set_reason(body.reason());
   execution.change(catalogue_key(short_id(body.catalogue())), kEffectCatalogue, entry, entry);

@@ -13,7 +13,8 @@
 namespace circula::ledger {
 namespace {
 
-Result<void> check_catalogue_list(const google::protobuf::RepeatedPtrField<std::string>& names,
+Result<void> check_catalogue_list(std::uint32_t rules,
+                                  const google::protobuf::RepeatedPtrField<std::string>& names,
                                   std::size_t bytes_max, const std::string& field) {
   if (names.size() > kCatalogueListMax)
     return error(Code::E_LIMIT,
@@ -21,7 +22,7 @@ Result<void> check_catalogue_list(const google::protobuf::RepeatedPtrField<std::
   std::set<std::string_view> seen;
   for (const std::string& name : names) {
     const std::string path = fmt::format("{}[{}]", field, seen.size());
-    CIRCULA_TRY(check_name(name, bytes_max, path));
+    CIRCULA_TRY(check_name(rules, name, bytes_max, path));
     if (!seen.insert(name).second)
       return error(Code::E_FORMAT, UserMessage("duplicate value \"{}\"", name), path);
   }
@@ -46,17 +47,17 @@ Result<void> check_catalogue_personal(const proto::CatalogueContent& content) {
                "personal_information");
 }
 
-Result<void> check_catalogue_grounds(const std::string& text, bool is_required, const char* rule,
-                                     const char* field) {
+Result<void> check_catalogue_grounds(std::uint32_t rules, const std::string& text, bool is_required,
+                                     const char* rule, const char* field) {
   if (is_required ? text.find_first_not_of(' ') == std::string::npos : !text.empty())
     return error(Code::E_FORMAT, rule, field);
-  return check_text(text, kCatalogueGroundsBytesMax, field);
+  return check_text(rules, text, kCatalogueGroundsBytesMax, field);
 }
 
 // Many government sites are served without TLS.
-Result<void> check_landing_page(std::string link) {
+Result<void> check_landing_page(std::uint32_t rules, std::string link) {
   if (link.starts_with("http://")) link.insert(link.find(':'), 1, 's');
-  return check_web_link(link, "landing_page");
+  return check_web_link(rules, link, "landing_page");
 }
 
 Result<void> check_catalogue_size(std::size_t bytes) {
@@ -82,29 +83,29 @@ Result<void> check_sharing_modes(const google::protobuf::RepeatedField<int>& mod
   return error(Code::E_FORMAT, "list at least one value, in ascending order and without duplicates", field);
 }
 
-std::vector<Error> catalogue_content_faults(const proto::CatalogueContent& content) {
+std::vector<Error> catalogue_content_faults(const proto::CatalogueContent& content, std::uint32_t rules) {
   std::vector<Error> faults;
   const auto collect = [&faults](const Result<void>& checked) {
     if (!checked) faults.push_back(checked.error());
   };
   collect(check_name(content.code(), kCatalogueCodeBytesMax, "code"));
-  collect(check_name(content.name(), kCatalogueNameBytesMax, "name"));
-  collect(check_text(content.summary(), kCatalogueSummaryBytesMax, "summary"));
-  collect(check_catalogue_list(content.data_items(), kCatalogueItemBytesMax, "data_items"));
-  collect(check_catalogue_list(content.keywords(), kCatalogueKeywordBytesMax, "keywords"));
-  collect(check_text(content.format(), kCatalogueLabelBytesMax, "format"));
+  collect(check_name(rules, content.name(), kCatalogueNameBytesMax, "name"));
+  collect(check_text(rules, content.summary(), kCatalogueSummaryBytesMax, "summary"));
+  collect(check_catalogue_list(rules, content.data_items(), kCatalogueItemBytesMax, "data_items"));
+  collect(check_catalogue_list(rules, content.keywords(), kCatalogueKeywordBytesMax, "keywords"));
+  collect(check_text(rules, content.format(), kCatalogueLabelBytesMax, "format"));
   if (is_shareable(content) || !content.modes().empty())
     collect(check_sharing_modes(content.modes(), "modes"));
   collect(check_catalogue_grade(content));
   collect(check_catalogue_personal(content));
   collect(check_catalogue_grounds(
-      content.conditions(), content.attribute() == proto::SHARING_ATTRIBUTE_CONDITIONAL,
+      rules, content.conditions(), content.attribute() == proto::SHARING_ATTRIBUTE_CONDITIONAL,
       "conditions are required with the attribute conditional, and not allowed otherwise", "conditions"));
   collect(check_catalogue_grounds(
-      content.legal_basis(), content.attribute() == proto::SHARING_ATTRIBUTE_NOT_SHARED,
+      rules, content.legal_basis(), content.attribute() == proto::SHARING_ATTRIBUTE_NOT_SHARED,
       "a legal basis is required with the attribute not_shared, and not allowed otherwise", "legal_basis"));
-  collect(check_landing_page(content.landing_page()));
-  collect(check_text(content.coverage(), kCatalogueLabelBytesMax, "coverage"));
+  collect(check_landing_page(rules, content.landing_page()));
+  collect(check_text(rules, content.coverage(), kCatalogueLabelBytesMax, "coverage"));
   collect(check_catalogue_size(content.ByteSizeLong()));
   return faults;
 }

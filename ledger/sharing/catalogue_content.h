@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ledger/sharing/catalogue.pb.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::ledger {
@@ -20,7 +21,8 @@ inline constexpr int kCatalogueListMax = 64;                     // data items, 
 [[nodiscard]] ObjectId catalogue_entry_id(std::string_view provider, std::string_view code);
 
 // All faults, in field order. Their fields are relative to the content; a fault of its total size has none.
-[[nodiscard]] std::vector<Error> catalogue_content_faults(const proto::CatalogueContent& content);
+[[nodiscard]] std::vector<Error> catalogue_content_faults(
+    const proto::CatalogueContent& content, std::uint32_t rules = first_rules(Feature::kSharing));
 
 [[nodiscard]] inline bool is_shareable(const proto::CatalogueContent& content) {
   return content.attribute() == proto::SHARING_ATTRIBUTE_UNCONDITIONAL ||

@@ -46,7 +46,8 @@ void start_answer_period(Execution& execution, proto::ShareState& share) {
 
 Result<void> request_share(Execution& execution, const proto::ShareRequest& body) {
   CIRCULA_TRY(check_data_digest(body.basis(), "request.basis"));
-  CIRCULA_TRY(check_sharing_text(body.scenario(), "request.scenario", kShareScenarioBytesMax));
+  CIRCULA_TRY(check_sharing_text(execution.rules().number(), body.scenario(), "request.scenario",
+                                 kShareScenarioBytesMax));
   const std::string& receiver = execution.author_oid();
   CIRCULA_TRY(regulator_of_department(execution, receiver, "author"));
   CIRCULA_TRY(execution.require(receiver, kCdo, "author"));
@@ -324,7 +325,7 @@ Result<void> update_share(Execution& execution, const std::string& operation, co
                           ShareAuthor allowed,
                           Result<void> (*update)(Execution&, const Body&, proto::ShareState&)) {
   if constexpr (requires { body.reason(); }) {
-    CIRCULA_TRY(check_sharing_text(body.reason(), operation + ".reason"));
+    CIRCULA_TRY(check_sharing_text(execution.rules().number(), body.reason(), operation + ".reason"));
   }
   const std::string field = operation + ".share";
   CIRCULA_TRY(auto share, execution.find_object<proto::ShareState>(body.share(), field));

@@ -34,10 +34,11 @@ bool oversees_department(Execution& execution, const std::string& oid, const std
          execution.exists(org_key(department));
 }
 
-Result<void> check_sharing_text(const std::string& text, const std::string& field, std::size_t bytes_max) {
+Result<void> check_sharing_text(std::uint32_t rules, const std::string& text, const std::string& field,
+                                std::size_t bytes_max) {
   if (text.find_first_not_of(' ') == std::string::npos)
     return error(Code::E_FORMAT, "this operation requires an explanation", field);
-  return check_text(text, bytes_max, field);
+  return check_text(rules, text, bytes_max, field);
 }
 
 }  // namespace circula::ledger

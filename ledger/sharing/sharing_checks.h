@@ -18,7 +18,7 @@ namespace circula::ledger {
                                        const std::string& department);
 
 // E_FORMAT, E_PI_FIELD.
-[[nodiscard]] Result<void> check_sharing_text(const std::string& text, const std::string& field,
-                                              std::size_t bytes_max = 500);
+[[nodiscard]] Result<void> check_sharing_text(std::uint32_t rules, const std::string& text,
+                                              const std::string& field, std::size_t bytes_max = 500);
 
 }  // namespace circula::ledger

@@ -26,7 +26,8 @@ struct Task {
   std::uint32_t milestone = 0;
   Result<void> permitted = {};  // an error while the action is blocked, for example by a guard
   std::map<std::string_view, std::string> scope =
-      {};  // of the attestation to issue, by field, as users write it
+      {};                           // of the attestation to issue, by field, as users write it
+  std::optional<Error> cause = {};  // the failure that the action repairs
 };
 
 struct Duty {

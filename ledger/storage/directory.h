@@ -25,7 +25,7 @@ struct Versions {
 };
 
 // The newest that this program knows.
-inline constexpr Versions kVersions{.format = 1, .rules = 4};
+inline constexpr Versions kVersions{.format = 1, .rules = 5};
 
 // Holds the directory until it is destroyed.
 class DirectoryLock {

@@ -109,6 +109,10 @@ void deem(Execution& execution, const SubjectKey& key) {
     if (answers_end(contract.state) == before) return;  // a record has written it down with its own effect
     proto::AcceptanceExtended extended;
     extended.set_accept_until_s(execution.chain().outage.grace_until_s());
+    for (const std::uint64_t end_ms : answers_end(contract.state)) {
+      if (execution.rules().has(Feature::kFrozenAcceptance) && !before.contains(end_ms))
+        extended.set_accept_until_s(static_cast<std::int64_t>(end_ms / 1000));
+    }
     return execution.change(key, kEffectAcceptanceExtended, extended, contract.state);
   }
   OpenItems open_items;

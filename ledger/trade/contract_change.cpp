@@ -13,6 +13,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/outage.h"
+#include "ledger/trade/bill.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/exclusivity.h"
@@ -33,6 +34,9 @@ bool is_same(const proto::Milestone& milestone, const proto::MilestoneState& sta
 // What has money, a delivery or an end stays; the rest is written anew.
 Result<void> check_amendment(Execution& execution, const proto::ContractAmend& body,
                              const LiveContract& contract) {
+  if (contract.is_purchase())
+    return error(Code::E_STATE, "a purchase under a standing offer cannot be amended; place a purchase order",
+                 "amend.contract");
   if (contract.is_free() != (body.total_minor() == 0))
     return error(Code::E_TERMS, "an amendment cannot switch a contract between free and paid",
                  "amend.total_minor");
@@ -123,6 +127,11 @@ bool recalling_regulator_signed(Execution& execution, const LiveContract& contra
          });
 }
 
+Result<void> require_other_side(Execution& execution, const proto::ContractState& state) {
+  return execution.require(execution.author_oid() == state.seller() ? state.buyer() : state.seller(),
+                           kExecutive, "terminate.contract");
+}
+
 Result<void> check_termination(Execution& execution, const LiveContract& contract) {
   const proto::ContractState& state = contract.state;
   if (both_signed(execution, state)) {
@@ -145,9 +154,9 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
   const bool failed = std::ranges::any_of(state.milestones(), [&](const proto::MilestoneState& each) {
     return was_failed(execution, each, contract, author, execution.time_s());
   });
-  if (failed || recalling_regulator_signed(execution, contract)) return {};
-  return execution.require(author == state.seller() ? state.buyer() : state.seller(), kExecutive,
-                           "terminate.contract");
+  // In a purchase, this replaces the release of holds, which either side can do alone.
+  if (failed || contract.is_purchase() || recalling_regulator_signed(execution, contract)) return {};
+  return require_other_side(execution, state);
 }
 
 bool any_accepted(const proto::ContractState& contract) {
@@ -163,9 +172,22 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone, const
   if (is_untouched(milestone) || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return true;
   if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED)
     return all_three_signed(execution, contract.state) || recalling_regulator_signed(execution, contract);
+  // Under a recall, silence no longer accepts it.
+  if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED &&
+      execution.rules().has(Feature::kFrozenAcceptance))
+    return recalling_regulator_signed(execution, contract);
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING) return false;
   return both_signed(execution, contract.state) || is_by_sellers_regulator(execution, contract.state) ||
          was_failed(execution, milestone, contract, execution.author_oid(), execution.time_s());
+}
+
+// Recalled data cannot be settled, so its calls are forfeited.
+bool is_billed_on_ending(Execution& execution, const proto::MilestoneState& milestone,
+                         const LiveContract& contract) {
+  return execution.rules().has(Feature::kBilledTerminations) && is_metered(milestone) &&
+         milestone.status() == proto::CONTRACT_STATUS_DELIVERING &&
+         (both_signed(execution, contract.state) || is_by_sellers_regulator(execution, contract.state)) &&
+         recalls_of(execution, contract).empty();
 }
 
 // The buyer could otherwise keep a signed termination until the seller has started to deliver, or until a rejection or
@@ -310,13 +332,18 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD_VOIDED, contract->id);
   proto::ContractTerminated effect;
   Result<void> restricted;
-  bool ends_accepted = false;
+  bool ends_accepted = false, has_billed = false;
   for (int item = 0; item < contract->state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract->state.mutable_milestones(item);
     if (!can_end(execution, milestone, *contract)) continue;
     const auto n = static_cast<std::uint32_t>(item + 1);
     if (auto permitted = permit_ending(execution, *contract, n); !permitted) {
       restricted = std::move(permitted);
+      continue;
+    }
+    if (is_billed_on_ending(execution, milestone, *contract)) {
+      bill_running_month(execution, *contract, n, postings);
+      has_billed = true;
       continue;
     }
     CIRCULA_TRY(check_unchanged_since_draft(execution, *contract, n));
@@ -327,8 +354,12 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
     milestone.set_status(proto::CONTRACT_STATUS_TERMINATED);
     effect.add_milestones(n);
   }
-  if (effect.milestones().empty()) {
+  if (effect.milestones().empty() && !has_billed) {
     if (!restricted) return restricted;
+    if (contract->is_purchase() && !both_signed(execution, contract->state) &&
+        std::ranges::count(contract->state.milestones(), proto::CONTRACT_STATUS_DELIVERING,
+                           &proto::MilestoneState::status) != 0)
+      return require_other_side(execution, contract->state);
     if (both_signed(execution, contract->state) && any_accepted(contract->state))
       return execution.require(exchange_of(execution, contract->state), kExecutive, "terminate.contract");
     return error(Code::E_STATE, "no milestone remains that can be terminated", "terminate.contract");

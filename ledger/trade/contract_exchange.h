@@ -8,8 +8,10 @@
 // Terminating ends what is not delivered. Both sides may at any time; one alone when the other has failed it:
 // a rejected delivery was not cured in time, or a date has passed and nothing was delivered, or paid in. With
 // the exchange both sides end what is accepted, too, so that there is a way out when it cannot be settled.
+// Either side of a purchase under a standing offer ends the milestones that have not started.
 #pragma once
 
+#include "ledger/market/order.pb.h"
 #include "ledger/trade/milestone.h"
 
 namespace circula::ledger {
@@ -21,6 +23,19 @@ inline constexpr std::uint16_t kEffectContractTerminated = 1705;
 [[nodiscard]] Result<void> sign_contract(Execution& execution, const proto::ContractSign& body);
 [[nodiscard]] Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body);
 [[nodiscard]] Result<void> terminate_contract(Execution& execution, const proto::ContractTerminate& body);
+
+// For a purchase under a standing offer: runs the checks of `sign` but those of the signatures, and stores the contract
+// as funded. The caller places the holds and adjusts the open items.
+[[nodiscard]] Result<LiveContract> write_funded_contract(Execution& execution,
+                                                         const proto::ContractSign& body,
+                                                         const proto::OrderState& order);
+// E_DIGEST, E_TERMS. `field` contains all three.
+[[nodiscard]] Result<void> check_contract_periods(const proto::DataDigest& text,
+                                                  std::uint32_t acceptance_days, std::uint32_t cure_days,
+                                                  const std::string& field);
+// E_NOT_FOUND, E_ROLE.
+[[nodiscard]] Result<void> check_forum(Execution& execution, const std::string& oid,
+                                       const std::string& field);
 
 // A milestone's deadline, as moved by the cure period after the last freeze on the product, and by an outage.
 [[nodiscard]] std::int64_t milestone_deadline(Execution& execution, const LiveContract& contract,

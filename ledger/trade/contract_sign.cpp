@@ -28,15 +28,7 @@ namespace circula::ledger {
 namespace {
 
 Result<void> check_form(const Rules& rules, const proto::ContractSign& body) {
-  if (auto good = check_data_digest(body.text(), "sign.text"); !good) return good;
-  if (body.acceptance_days() < 1 || body.acceptance_days() > kAcceptanceDaysMax)
-    return error(Code::E_TERMS,
-                 UserMessage("the acceptance period must be 1 to 90 days, not {}", body.acceptance_days()),
-                 "sign.acceptance_days");
-  if (body.cure_days() > kCureDaysMax)
-    return error(Code::E_TERMS,
-                 UserMessage("the cure period must be at most 90 days, not {}", body.cure_days()),
-                 "sign.cure_days");
+  CIRCULA_TRY(check_contract_periods(body.text(), body.acceptance_days(), body.cure_days(), "sign"));
   return check_schedule(rules, body.milestones(), body.total_minor(), true, "sign");
 }
 
@@ -62,11 +54,7 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
     return error(Code::E_TERMS, "the due date must be in the future and within the licence period",
                  "sign.milestones[" + std::to_string(milestone.n() - 1) + "].due_s");
   }
-  const auto forum = execution.read<proto::OrgState>(org_key(body.forum()));
-  if (!forum)
-    return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", body.forum()), "sign.forum");
-  if (has_kind(*forum, proto::ORG_KIND_ARBITRATOR)) return {};
-  return error(Code::E_ROLE, "the dispute forum must be an arbitrator", "sign.forum");
+  return check_forum(execution, body.forum(), "sign.forum");
 }
 
 Result<void> check_metering(Execution& execution, const proto::ContractSign& body,
@@ -77,6 +65,16 @@ Result<void> check_metering(Execution& execution, const proto::ContractSign& bod
   if (!metered || std::ranges::count(body.licence().modes(), int{proto::DELIVERY_MODE_API}) != 0) return {};
   return error(Code::E_TERMS, "the licence of a metered contract must allow the delivery mode api",
                "sign.licence.modes");
+}
+
+Result<void> check_payable(Execution& execution, const proto::OrderState& order) {
+  if (order.total_minor() == 0) return {};
+  for (const std::string* oid : {&order.seller(), &order.buyer()}) {
+    CIRCULA_TRY(require_trading_account(execution, *oid, {order.exchange(), order.currency()}, "sign.order"));
+  }
+  CIRCULA_TRY(settlement_bank(execution, order.exchange(), order.currency(), "sign.order"));
+  CIRCULA_TRY(trade_code(execution, order.exchange(), "sign.order"));
+  return {};
 }
 
 Result<void> check_parties(Execution& execution, const proto::OrderState& order) {
@@ -93,14 +91,7 @@ Result<void> check_parties(Execution& execution, const proto::OrderState& order)
   if (auto signed_by = require_each(execution, {order.exchange()}, kExecutive, "sign.order", Code::E_POLICY);
       !signed_by)
     return signed_by;
-  if (order.total_minor() == 0) return {};
-  for (const std::string* oid : {&order.seller(), &order.buyer()}) {
-    CIRCULA_TRY(require_trading_account(execution, *oid, {order.exchange(), order.currency()}, "sign.order"));
-  }
-  if (auto bank = settlement_bank(execution, order.exchange(), order.currency(), "sign.order"); !bank)
-    return bank.error();
-  if (auto code = trade_code(execution, order.exchange(), "sign.order"); !code) return code.error();
-  return {};
+  return check_payable(execution, order);
 }
 
 // The agreements that will share the income, with the versions in force now. Of a deal for nothing none.
@@ -172,32 +163,24 @@ proto::LicenceState licence_of(const ShortId& contract, const proto::ContractSig
   return licence;
 }
 
-}  // namespace
-
-Result<void> sign_contract(Execution& execution, const proto::ContractSign& body) {
-  CIRCULA_TRY(check_form(execution.rules(), body));
-  if (auto good = check_licence_terms(execution, body.licence(), "sign.licence"); !good) return good;
-  auto order = execution.find_object<proto::OrderState>(body.order(), "sign.order");
-  if (!order) return order.error();
-  if (auto good = check_parties(execution, *order); !good) return good;
-  if (!can_be_contracted(*order, execution.time_s()))
-    return error(
-        Code::E_STATE,
-        UserMessage("the purchase order must be accepted and unused, and the contract signed before {}",
-                    format_time(order->open_until_s())),
-        "sign.order");
-  if (auto good = check_terms(execution, body, *order); !good) return good;
-  CIRCULA_TRY(check_metering(execution, body, *order));
-  const ShortId id = execution.new_id();
-  proto::ContractState state = opened(execution, body, *order);
-  if (auto good = pin_cascade(execution, *order, state); !good) return good;
-
+// Checks the terms, and binds the agreements that will share the income.
+Result<proto::ContractState> open_contract(Execution& execution, const proto::ContractSign& body,
+                                           const proto::OrderState& order) {
+  CIRCULA_TRY(check_terms(execution, body, order));
+  CIRCULA_TRY(check_metering(execution, body, order));
+  proto::ContractState state = opened(execution, body, order);
+  CIRCULA_TRY(pin_cascade(execution, order, state));
   for (const std::string& agreement : state.agreements())
     adjust_open_contracts(execution, short_id(agreement), 1);
-  pin_versions(execution, id, {state.agreements(), state.versions()});
-  mark_contracted(execution, short_id(body.order()), *order, id);
-  CIRCULA_TRY(check_public_licence(execution, *order, body.licence()));
-  const proto::LicenceState licence = licence_of(id, body, *order);
+  pin_versions(execution, execution.new_id(), {state.agreements(), state.versions()});
+  return state;
+}
+
+Result<void> write_signed(Execution& execution, const proto::ContractSign& body,
+                          const proto::OrderState& order, const proto::ContractState& state) {
+  const ShortId id = execution.new_id();
+  CIRCULA_TRY(check_public_licence(execution, order, body.licence()));
+  const proto::LicenceState licence = licence_of(id, body, order);
   CIRCULA_TRY(permit_licensed_sale(execution, licence, "sign.licence"));
   grant_licence(execution, id, licence);
   index_purchase(execution, licence);
@@ -211,8 +194,62 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
   *effect.mutable_agreements() = state.agreements();
   *effect.mutable_versions() = state.versions();
   execution.change(contract_key(id), kEffectContractSigned, effect, state);
+  return {};
+}
+
+}  // namespace
+
+Result<void> check_contract_periods(const proto::DataDigest& text, std::uint32_t acceptance_days,
+                                    std::uint32_t cure_days, const std::string& field) {
+  CIRCULA_TRY(check_data_digest(text, field + ".text"));
+  if (acceptance_days < 1 || acceptance_days > kAcceptanceDaysMax)
+    return error(Code::E_TERMS,
+                 UserMessage("the acceptance period must be 1 to 90 days, not {}", acceptance_days),
+                 field + ".acceptance_days");
+  if (cure_days <= kCureDaysMax) return {};
+  return error(Code::E_TERMS, UserMessage("the cure period must be at most 90 days, not {}", cure_days),
+               field + ".cure_days");
+}
+
+Result<void> check_forum(Execution& execution, const std::string& oid, const std::string& field) {
+  const auto forum = execution.read<proto::OrgState>(org_key(oid));
+  if (!forum) return error(Code::E_NOT_FOUND, UserMessage("unknown organisation {}", oid), field);
+  if (has_kind(*forum, proto::ORG_KIND_ARBITRATOR)) return {};
+  return error(Code::E_ROLE, "the dispute forum must be an arbitrator", field);
+}
+
+Result<void> sign_contract(Execution& execution, const proto::ContractSign& body) {
+  CIRCULA_TRY(check_form(execution.rules(), body));
+  if (auto good = check_licence_terms(execution, body.licence(), "sign.licence"); !good) return good;
+  auto order = execution.find_object<proto::OrderState>(body.order(), "sign.order");
+  if (!order) return order.error();
+  if (auto good = check_parties(execution, *order); !good) return good;
+  if (!can_be_contracted(*order, execution.time_s()))
+    return error(
+        Code::E_STATE,
+        UserMessage("the purchase order must be accepted and unused, and the contract signed before {}",
+                    format_time(order->open_until_s())),
+        "sign.order");
+  CIRCULA_TRY(const auto state, open_contract(execution, body, *order));
+  mark_contracted(execution, short_id(body.order()), *order, execution.new_id());
+  CIRCULA_TRY(write_signed(execution, body, *order, state));
   adjust_open_items(execution, {{state.seller(), 1}, {state.buyer(), 1}});
   return {};
+}
+
+Result<LiveContract> write_funded_contract(Execution& execution, const proto::ContractSign& body,
+                                           const proto::OrderState& order) {
+  CIRCULA_TRY(check_form(execution.rules(), body));
+  CIRCULA_TRY(check_licence_terms(execution, body.licence(), "sign.licence"));
+  CIRCULA_TRY(check_payable(execution, order));
+  CIRCULA_TRY(auto state, open_contract(execution, body, order));
+  if (state.total_minor() != 0) {
+    state.set_status(proto::CONTRACT_STATUS_FUNDED);
+    for (proto::MilestoneState& milestone : *state.mutable_milestones())
+      milestone.set_status(proto::CONTRACT_STATUS_FUNDED);
+  }
+  CIRCULA_TRY(write_signed(execution, body, order, state));
+  return LiveContract{execution.new_id(), std::move(state)};
 }
 
 }  // namespace circula::ledger

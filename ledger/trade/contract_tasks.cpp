@@ -66,7 +66,7 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
   if (is_metered(milestone) && needs_hold) schedule_month_funding(execution, state, milestone, task);
   if (is_metered(milestone) && !needs_hold) {
     add_counting_task(execution, milestone, std::move(task), list);
-  } else if (!milestone.rejected() || execution.time_s() < due_s) {
+  } else if (needs_hold ? !contract.is_purchase() : !milestone.rejected() || execution.time_s() < due_s) {
     list.add(std::move(task));
   }
   if (is_final_count_overdue(execution, milestone, contract) &&
@@ -83,6 +83,18 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
             .actors = std::move(sides),
             .optional = true,
             .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {})});
+}
+
+// Routine sales need no clerk, so the exchange steps in only if the seller keeps the other payees waiting.
+void add_purchase_settlement(Execution& execution, const LiveContract& contract,
+                             const proto::MilestoneState& milestone, TaskList& list) {
+  constexpr Seconds kSellersTime = 30 * kSecondsPerDay;
+  Task task{.action = "settle",
+            .actors = {contract.state.seller()},
+            .permitted = permit_settlement(execution, contract, {})};
+  if (execution.time_s() >= milestone.accepted_at_s() + kSellersTime)
+    task.actors.push_back(exchange_of(execution, contract.state));
+  list.add(std::move(task));
 }
 
 void add_milestone_tasks(Execution& execution, const LiveContract& contract, std::uint32_t n,
@@ -103,6 +115,8 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract, std
               .actors = {state.buyer()},
               .due_ms = ledger_ms(milestone.accept_until_s()),
               .otherwise = "delivery_accepted"});
+  } else if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED && contract.is_purchase()) {
+    add_purchase_settlement(execution, contract, milestone, list);
   } else if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED) {
     const std::uint64_t due_ms = ledger_ms(settlement_deadline(execution, milestone.accepted_at_s()));
     const auto permitted = permit_settlement(execution, contract, {});

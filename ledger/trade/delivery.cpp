@@ -48,6 +48,23 @@ void write(Execution& execution, LiveContract& contract, std::uint16_t effect_ty
   adjust_open_items(execution, open_items);
 }
 
+// A purchase's later milestones are the periods of a subscription. Without this check, its seller could pin and collect
+// all their holds on the first day.
+Result<void> check_period_over(const Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  if (!contract.is_purchase() || n < 2) return {};
+  const Seconds end_s = contract.state.milestones(static_cast<int>(n) - 1).due_s() -
+                        contract.state.cure_days() * kSecondsPerDay;
+  if (execution.time_s() >= end_s) return {};
+  return error(Code::E_TOO_SOON,
+               UserMessage("the period of milestone {} lasts until {}", n, format_time(end_s)), "milestone");
+}
+
+Result<void> check_period_begun(const Execution& execution, const DeliveryOf& about) {
+  if (about.contract.is_purchase() && about.n > 1 && about.contract.state.milestones(0).delivered_at_s() == 0)
+    return wrong_state("the snapshot must be delivered before any period");
+  return check_period_over(execution, about.contract, about.n - 1);
+}
+
 Result<void> start(Execution& execution, DeliveryOf& about, const proto::DeliveryStart& body) {
   if (body.mode() == proto::DELIVERY_MODE_UNSPECIFIED)
     return error(Code::E_FORMAT, "the delivery requires a mode", "start.mode");
@@ -71,6 +88,7 @@ Result<void> start(Execution& execution, DeliveryOf& about, const proto::Deliver
   if (auto good = check_delivery(execution, about.contract.id, body.mode(), "start.mode"); !good) return good;
   if (!again) {
     CIRCULA_TRY(check_buyer_can_receive(execution, about.contract, "contract"));
+    CIRCULA_TRY(check_period_begun(execution, about));
   }
 
   if (hold && !hold->pinned()) pin_hold(execution, about.contract.id, about.n, *hold);
@@ -118,6 +136,7 @@ Result<void> complete(Execution& execution, DeliveryOf& about, const proto::Deli
   }
   if (auto good = check_delivery(execution, about.contract.id, milestone.mode(), "milestone"); !good)
     return good;
+  CIRCULA_TRY(check_period_over(execution, about.contract, about.n));
   const std::int64_t until_s = execution.time_s() + about.contract.state.acceptance_days() * kSecondsPerDay;
   milestone.set_status(proto::CONTRACT_STATUS_DELIVERED);
   milestone.set_delivered_at_s(execution.time_s());

@@ -25,8 +25,18 @@ std::int64_t earliest_expiry(const proto::ContractState& contract) {
   return last_due_s + (contract.acceptance_days() + kHoldSlackDays) * kSecondsPerDay;
 }
 
+// Otherwise a buyer could take its money back, and keep the price and the open contract for nothing.
+Result<void> check_not_prepaid(const LiveContract& contract, const std::string& field) {
+  if (!contract.is_purchase()) return {};
+  return error(Code::E_STATE,
+               "a purchase under a standing offer is funded only once; to get the money back, terminate the "
+               "contract",
+               field);
+}
+
 Result<void> check_place(Execution& execution, const proto::HoldPlace& body, const LiveContract& contract,
                          const proto::MilestoneState& milestone) {
+  CIRCULA_TRY(check_not_prepaid(contract, "place.contract"));
   if (contract.is_free())
     return error(Code::E_AMOUNT, "the contract is free of charge, so there is nothing to pay",
                  "place.contract");
@@ -51,6 +61,28 @@ Result<void> check_place(Execution& execution, const proto::HoldPlace& body, con
                "place.expires_s");
 }
 
+Result<void> write_hold(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                        std::int64_t expires_s, Postings& postings) {
+  const SubjectKey key = hold_key(contract.id, n);
+  const std::int64_t amount_minor = contract.state.milestones(static_cast<int>(n) - 1).amount_minor();
+  CIRCULA_TRY(take_or_name_move(execution, postings, contract.state.buyer(), amount_minor, key,
+                                "place.amount_minor"));
+  proto::HoldState state;
+  state.set_buyer(contract.state.buyer());
+  state.set_exchange(contract.state.exchange());
+  state.set_currency(contract.state.currency());
+  state.set_amount_minor(amount_minor);
+  state.set_expires_s(expires_s);
+  state.set_status(proto::HOLD_STATUS_LIVE);
+  proto::HoldPlaced effect;
+  effect.set_amount_minor(amount_minor);
+  effect.set_expires_s(expires_s);
+  effect.set_exchange(state.exchange());
+  effect.set_currency(state.currency());
+  execution.change(key, kEffectHoldPlaced, effect, state);
+  return {};
+}
+
 Result<void> place(Execution& execution, const proto::HoldPlace& body) {
   auto contract = live_contract(execution, body.contract(), "place.contract");
   if (!contract) return contract.error();
@@ -62,22 +94,8 @@ Result<void> place(Execution& execution, const proto::HoldPlace& body) {
   CIRCULA_TRY(permit_on_contract(execution, Action::kPlaceHold, contract->id, "place.contract"));
   if (auto good = check_place(execution, body, *contract, **milestone); !good) return good;
 
-  const SubjectKey key = hold_key(contract->id, body.milestone());
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD, contract->id);
-  CIRCULA_TRY(take_or_name_move(execution, postings, buyer, body.amount_minor(), key, "place.amount_minor"));
-  proto::HoldState state;
-  state.set_buyer(buyer);
-  state.set_exchange(contract->state.exchange());
-  state.set_currency(contract->state.currency());
-  state.set_amount_minor(body.amount_minor());
-  state.set_expires_s(body.expires_s());
-  state.set_status(proto::HOLD_STATUS_LIVE);
-  proto::HoldPlaced effect;
-  effect.set_amount_minor(body.amount_minor());
-  effect.set_expires_s(body.expires_s());
-  effect.set_exchange(state.exchange());
-  effect.set_currency(state.currency());
-  execution.change(key, kEffectHoldPlaced, effect, state);
+  CIRCULA_TRY(write_hold(execution, *contract, body.milestone(), body.expires_s(), postings));
 
   OpenItems open_items;
   (*milestone)->set_status(proto::CONTRACT_STATUS_FUNDED);
@@ -119,6 +137,7 @@ Result<void> release(Execution& execution, const proto::HoldRelease& body) {
   if ((*milestone)->status() != proto::CONTRACT_STATUS_FUNDED)
     return error(Code::E_DELIVERED, "the hold cannot be released because delivery has started",
                  "release.milestone");
+  CIRCULA_TRY(check_not_prepaid(*contract, "release.contract"));
   CIRCULA_TRY(permit_on_contract(execution, Action::kReleaseHold, contract->id, "release.contract"));
   CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, body.milestone()),
                                "release.milestone"));
@@ -192,6 +211,21 @@ const Family kHoldFamily = {"hold",
                             kHoldDueRules,
                             {},
                             task_rule<proto::HoldState, is_open_hold>};
+
+Result<void> hold_all_milestones(Execution& execution, const LiveContract& contract, OpenItems& open_items,
+                                 const std::string& field) {
+  CIRCULA_TRY(permit_on_contract(execution, Action::kPlaceHold, contract.id, field));
+  // Never written: it makes the error name the whole shortfall.
+  Postings trial(execution, contract.venue(), proto::MONEY_CAUSE_HOLD, contract.id);
+  CIRCULA_TRY(
+      take_or_name_move(execution, trial, contract.state.buyer(), contract.state.total_minor(), {}, field));
+  Postings postings(execution, contract.venue(), proto::MONEY_CAUSE_HOLD, contract.id);
+  const std::int64_t expires_s = earliest_expiry(contract.state);
+  for (int n = 1; n <= contract.state.milestones_size(); ++n) {
+    CIRCULA_TRY(write_hold(execution, contract, static_cast<std::uint32_t>(n), expires_s, postings));
+  }
+  return postings.write(open_items);
+}
 
 std::optional<proto::HoldState> live_hold(Execution& execution, const ShortId& contract,
                                           std::uint32_t milestone) {

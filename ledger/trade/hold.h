@@ -26,6 +26,10 @@ inline constexpr std::int64_t kHoldSlackDays = 5;
 // Due work: the time of a hold is over.
 inline constexpr std::uint16_t kDueHoldExpires = 1901;
 
+// Places the holds of a contract that this entry has stored as funded: E_FROZEN, E_CLAWBACK, E_FUNDS.
+[[nodiscard]] Result<void> hold_all_milestones(Execution& execution, const LiveContract& contract,
+                                               OpenItems& open_items, const std::string& field);
+
 // The live hold of a milestone, as it counts at ledger time.
 [[nodiscard]] std::optional<proto::HoldState> live_hold(Execution& execution, const ShortId& contract,
                                                         std::uint32_t milestone);

@@ -252,7 +252,9 @@ Result<void> require_side(Execution& execution, const std::string& id, const pro
 
 Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "revoke.reason");
-  if (auto good = check_text(body.reason(), kEndReasonMax, "revoke.reason"); !good) return good;
+  if (auto good = check_text(execution.rules().number(), body.reason(), kEndReasonMax, "revoke.reason");
+      !good)
+    return good;
   const auto state = execution.find_object<proto::GrantState>(body.grant(), "revoke.grant");
   if (!state) return state.error();
   const auto subject = find_registered(execution, state->subject(), "revoke.grant");

@@ -5,9 +5,11 @@
 
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/pins.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/members/outage.h"
 #include "ledger/members/successors.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
 
 namespace circula::ledger {
 namespace {
@@ -45,6 +47,21 @@ void release_parties(Execution& execution, const LiveContract& contract, OpenIte
     terminate_licence(execution, contract.id);
 }
 
+// A freeze stops downloads, so the buyer gets the whole period again after it. While it lasts, the deadline only sets
+// the time of the next check. A count can be contested without a download.
+std::int64_t acceptance_end_after_freeze(Execution& execution, const LiveContract& contract,
+                                         const proto::MilestoneState& milestone) {
+  const std::int64_t until_s = milestone.accept_until_s();
+  if (!execution.rules().has(Feature::kFrozenAcceptance) || until_s > execution.time_s() ||
+      is_metered(milestone))
+    return until_s;
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+  const Target sold = Target::at_version(short_id(licence.product()), licence.product_version());
+  const std::int64_t from_s =
+      standing_orders(execution, sold).empty() ? last_lifting(execution, sold) : execution.time_s();
+  return std::max(until_s, from_s + contract.state.acceptance_days() * kSecondsPerDay);
+}
+
 }  // namespace
 
 bool has_ended(const proto::MilestoneState& milestone) {
@@ -65,13 +82,14 @@ void accept_milestone(const LiveContract& contract, proto::MilestoneState& miles
   milestone.set_deemed(deemed);
 }
 
-std::vector<std::uint32_t> deem_accepted(const Execution& execution, LiveContract& contract) {
+std::vector<std::uint32_t> deem_accepted(Execution& execution, LiveContract& contract) {
   std::vector<std::uint32_t> accepted;
   for (int item = 0; item < contract.state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract.state.mutable_milestones(item);
     if (milestone.status() != proto::CONTRACT_STATUS_DELIVERED) continue;
     milestone.set_accept_until_s(
         response_deadline(execution, milestone.accept_until_s(), milestone.delivered_at_s()));
+    milestone.set_accept_until_s(acceptance_end_after_freeze(execution, contract, milestone));
     if (milestone.accept_until_s() > execution.time_s()) continue;
     accept_milestone(contract, milestone, milestone.accept_until_s(), true);
     accepted.push_back(static_cast<std::uint32_t>(item + 1));

@@ -29,6 +29,8 @@ struct LiveContract {
   proto::ContractState state;
 
   [[nodiscard]] bool is_free() const { return state.total_minor() == 0; }
+  // Whether it was bought under a standing offer.
+  [[nodiscard]] bool is_purchase() const { return state.order() == id.text(); }
   [[nodiscard]] Venue venue() const { return {state.exchange(), state.currency()}; }
 };
 
@@ -47,8 +49,9 @@ struct LiveContract {
 
 void accept_milestone(const LiveContract& contract, proto::MilestoneState& milestone, std::int64_t at_s,
                       bool deemed);
-// Accepts the deliveries that nobody has judged in time, and returns their numbers. Applies an outage's grace period.
-std::vector<std::uint32_t> deem_accepted(const Execution& execution, LiveContract& contract);
+// Accepts the deliveries that nobody has judged in time, and returns their numbers. Extends the period after an outage
+// or a freeze.
+std::vector<std::uint32_t> deem_accepted(Execution& execution, LiveContract& contract);
 
 // Writes the contract after an effect. With its last milestone it ends: its agreements and parties are free,
 // and a licence that nothing was accepted under is terminated.

@@ -55,7 +55,7 @@ std::optional<Veto> purchase_guard(Execution& execution, const Target& target) {
 Result<void> end_by_agreement(Execution& execution, const proto::LicenceEnd& body) {
   const std::string field = "end.contract";
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "end.reason");
-  CIRCULA_TRY(check_text(body.reason(), kLicenceEndReasonMax, "end.reason"));
+  CIRCULA_TRY(check_text(execution.rules().number(), body.reason(), kLicenceEndReasonMax, "end.reason"));
   CIRCULA_TRY(const auto licence, execution.find_object<proto::LicenceState>(body.contract(), field));
   CIRCULA_TRY(execution.require(licence.licensee(), kExecutive, field));
   CIRCULA_TRY(execution.require(licence.licensor(), kExecutive, field));

@@ -18,9 +18,10 @@ namespace {
 
 constexpr std::uint32_t kExchangeWorkingDays = 3;
 
-// Who may settle is who signs: the exchange, or the seller when the exchange was too slow.
-Result<void> check_signature(Execution& execution, const proto::ContractState& contract,
+// The exchange can always settle. The seller can settle a purchase, and any other contract once the exchange is late.
+Result<void> check_signature(Execution& execution, const LiveContract& live,
                              const proto::MilestoneState& milestone) {
+  const proto::ContractState& contract = live.state;
   const std::string exchange = exchange_of(execution, contract);
   const bool by_seller =
       execution.author_oid() == contract.seller() && !execution.has_signed(exchange, kFinance);
@@ -28,7 +29,7 @@ Result<void> check_signature(Execution& execution, const proto::ContractState& c
   CIRCULA_TRY(execution.require(contract.seller(), kBusiness, "contract"));
   if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};  // said below, as to everybody
   const std::int64_t from_s = settlement_deadline(execution, milestone.accepted_at_s());
-  if (execution.time_s() >= from_s) return {};
+  if (live.is_purchase() || execution.time_s() >= from_s) return {};
   return error(Code::E_POLICY,
                UserMessage("only exchange {} can settle now; the seller can settle from {}", exchange,
                            format_time(from_s)),
@@ -116,7 +117,7 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   auto found = find_milestone(*contract, body.milestone(), "milestone");
   if (!found) return found.error();
   proto::MilestoneState& milestone = **found;
-  if (auto good = check_signature(execution, contract->state, milestone); !good) return good;
+  if (auto good = check_signature(execution, *contract, milestone); !good) return good;
   CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, body.milestone()),
                                "milestone"));
   if (auto good = check_state(execution, body, contract->state, milestone); !good) return good;

@@ -226,3 +226,19 @@ CIRCULA_FEATURE(kReviewedState, 4, "[Outdated drafts](common.md#reviewed-state)"
                 "Detected by their creation time", "Also detected by a digest of the state that was reviewed")
 CIRCULA_FEATURE(kFairShares, 4, "A block's [limits on effects and deadlines](common.md#shares-of-a-block)",
                 "One member can use them up", "Each other member keeps a share")
+CIRCULA_FEATURE(kStandingOffers, 5, "[Standing offers](trade.md#standing-offers)",
+                "None", "A buyer signs alone, and the seller can settle its purchase once it is accepted")
+CIRCULA_FEATURE(kPriceOnRequest, 5, "[Pricing models](market.md#listing)",
+                "A listing has a price or a tariff, or is free", "Also a price on request")
+CIRCULA_FEATURE(kOwnWords, 5, "[Listing details](market.md#listing-details)",
+                "A category is a code", "Also the seller's own category, unit of price and business contact")
+CIRCULA_FEATURE(kBilledTerminations, 5, "[Terminating](trade.md#contract-terminate) a started metered month",
+                "Forfeits its calls", "Bills the seller's last count")
+CIRCULA_FEATURE(kFrozenAcceptance, 5, "[The acceptance period](rights.md#deadlines-after-a-freeze) during a freeze",
+                "Continues", "Starts again when the freeze is lifted")
+CIRCULA_FEATURE(kArbitratingHosts, 5, "An exchange that is an arbitrator, or related to the forum, as an [agent](controls.md#acting-as-an-agent)",
+                "Cannot act", "Can deliver for a seller")
+CIRCULA_FEATURE(kLastingDrafts, 5, "A sale while a change of tiers or totals [awaits signatures](common.md#reviewed-state)",
+                "Voids the draft", "Voids it only by reaching another tier or the total, or if the payees change")
+CIRCULA_FEATURE(kOrdinaryText, 5, "[The scan for personal data](common.md#personal-data-in-text)",
+                "Also refuses some quantities, links, file names and company mailboxes", "Accepts these")

@@ -1,8 +1,10 @@
 #include "ledger/values/pi_scan.h"
 
+#include <algorithm>
 #include <array>
 #include <string>
 
+#include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
 
 namespace circula::ledger {
@@ -12,6 +14,17 @@ constexpr std::size_t kIdentityCardDigits = 17;  // before the check character
 constexpr std::size_t kCardDigitsMin = 16;
 constexpr std::size_t kCardDigitsMax = 19;
 constexpr std::size_t kCardGroupDigits = 4;
+
+// Not 人, 行 or 号, with which the words after a telephone number often begin.
+constexpr std::string_view kQuantityUnits[] = {"条", "元",    "字节",  "次",      "笔",   "个",  "万",
+                                               "亿", "bytes", "calls", "records", "rows", "yuan"};
+constexpr std::string_view kFileExtensions[] = {".csv", ".gif", ".jpeg", ".jpg",  ".json", ".pdf",
+                                                ".png", ".svg", ".txt",  ".webp", ".xlsx"};
+constexpr std::string_view kDepartments[] = {"bd",   "business",  "contact", "data",  "git",     "info",
+                                             "kefu", "marketing", "office",  "sales", "service", "support"};
+constexpr std::string_view kExampleDomains[] = {"example.com", "example.net", "example.org"};
+
+enum class Sought : std::uint8_t { kVersion1, kVersion2, kCards };
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool is_letter(char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); }
@@ -74,17 +87,20 @@ std::string_view without_country_code(std::string_view digits, std::size_t natio
 
 class Scan {
  public:
-  explicit Scan(std::string_view text) : text_(text) {}
+  Scan(std::string_view text, Sought sought) : text_(text), sought_(sought) {}
 
   [[nodiscard]] std::optional<PersonalDataFound> run() const {
     for (std::size_t at = 0; at < text_.size(); ++at) {
       if (is_digit(text_[at]) && (at == 0 || !is_digit(text_[at - 1]))) {
         const std::string_view group = group_at(at);
         if (identity_card(at, group)) return PersonalDataFound{PersonalData::kIdentityCard, at};
-        if (mobile_number(at, group)) return PersonalDataFound{PersonalData::kMobileNumber, at};
-        if (bank_card(at, group)) return PersonalDataFound{PersonalData::kBankCard, at};
+        if (sought_ != Sought::kCards && mobile_number(at, group) && !is_ordinary_number(at, group))
+          return PersonalDataFound{PersonalData::kMobileNumber, at};
+        if (bank_card(at, group) && !is_ordinary_number(at, group))
+          return PersonalDataFound{PersonalData::kBankCard, at};
       }
-      if (is_local_part(text_[at]) && (at == 0 || !is_local_part(text_[at - 1])) && email(at)) {
+      if (sought_ != Sought::kCards && is_local_part(text_[at]) &&
+          (at == 0 || !is_local_part(text_[at - 1])) && email(at) && !is_ordinary_address(at)) {
         return PersonalDataFound{PersonalData::kEmailAddress, at};
       }
     }
@@ -190,12 +206,53 @@ class Scan {
     return false;
   }
 
+  [[nodiscard]] bool is_in_link_path(std::size_t at) const {
+    const std::size_t scheme = text_.substr(0, at).rfind("://");
+    if (scheme == std::string_view::npos) return false;
+    const std::string_view before = text_.substr(scheme + 3, at - scheme - 3);
+    return before.find('/') != std::string_view::npos && std::ranges::none_of(before, [](char c) {
+             return c == ' ' || c == '?' || c == '#' || static_cast<unsigned char>(c) >= 0x80;
+           });
+  }
+
+  [[nodiscard]] bool is_ordinary_number(std::size_t at, std::string_view group) const {
+    constexpr std::size_t kMobileDigits = 11;
+    if (sought_ != Sought::kVersion2 || group.size() < kMobileDigits) return false;
+    std::string_view after = text_.substr(at + group.size());
+    if (after.starts_with(' ')) after.remove_prefix(1);
+    const auto follows = [&](std::string_view unit) { return after.starts_with(unit); };
+    return (std::ranges::any_of(kQuantityUnits, follows) && !follows("个人")) || is_in_link_path(at);
+  }
+
+  // REQUIRES: email(at).
+  [[nodiscard]] bool is_ordinary_address(std::size_t at) const {
+    if (sought_ != Sought::kVersion2) return false;
+    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
+    std::string name, domain;
+    for (; byte(at) != '@'; ++at) name += lower(byte(at));
+    for (++at; is_domain(byte(at)); ++at) domain += lower(byte(at));
+    if (domain.ends_with('.')) domain.pop_back();  // of the sentence
+    return std::ranges::count(kDepartments, name) != 0 || std::ranges::count(kExampleDomains, domain) != 0 ||
+           std::ranges::any_of(kFileExtensions, [&](std::string_view end) { return domain.ends_with(end); });
+  }
+
   std::string_view text_;
+  Sought sought_;
 };
 
 }  // namespace
 
-std::optional<PersonalDataFound> find_personal_data(std::string_view text) { return Scan(text).run(); }
+std::optional<PersonalDataFound> find_personal_data(std::string_view text) {
+  return Scan(text, Sought::kVersion1).run();
+}
+
+std::optional<PersonalDataFound> find_personal_data(std::uint32_t rules, std::string_view text) {
+  return Scan(text, has_feature(rules, Feature::kOrdinaryText) ? Sought::kVersion2 : Sought::kVersion1).run();
+}
+
+std::optional<PersonalDataFound> find_card_number(std::string_view text) {
+  return Scan(text, Sought::kCards).run();
+}
 
 std::string_view to_string(PersonalData pattern) {
   switch (pattern) {

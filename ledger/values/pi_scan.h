@@ -30,6 +30,15 @@
 //                  before it and two or more letters right after it that end the run or are followed by `.`
 //                  or `-`.
 //
+// Version 2 (Feature::kOrdinaryText) passes over these findings. An identity card is always found.
+//
+//   quantity       A mobile number or bank card in one group, followed by at most one space and a unit.
+//   link           The same in the path of a link: after `://` and a `/`, with no space, byte from 0x80 on, `?`
+//                  or `#` since the `://`.
+//   file name      An e-mail address whose domain ends in the extension of an image or a data file.
+//   mailbox        An e-mail address whose local part names a department, or whose domain is reserved for
+//                  examples. Letters match in either case.
+//
 // The finding is the one with the smallest offset of its first byte; at one offset the order above decides.
 #pragma once
 
@@ -48,7 +57,10 @@ struct PersonalDataFound {
   friend bool operator==(const PersonalDataFound&, const PersonalDataFound&) = default;
 };
 
-[[nodiscard]] std::optional<PersonalDataFound> find_personal_data(std::string_view text);
+[[nodiscard]] std::optional<PersonalDataFound> find_personal_data(std::string_view text);  // version 1
+[[nodiscard]] std::optional<PersonalDataFound> find_personal_data(std::uint32_t rules, std::string_view text);
+// For a field that is meant for a business contact: finds only identity cards and bank cards.
+[[nodiscard]] std::optional<PersonalDataFound> find_card_number(std::string_view text);
 [[nodiscard]] std::string_view to_string(PersonalData pattern);
 
 }  // namespace circula::ledger

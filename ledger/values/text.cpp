@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 
+#include "crypto/try.h"
 #include "crypto/utf8.h"
 #include "ledger/values/pi_scan.h"
 #include "ledger/values/rule_fault.h"
@@ -30,6 +31,35 @@ std::string code_point_name(char32_t code_point) {
     name += kDigits[code_point >> shift & 0xf];
   }
   return name;
+}
+
+Result<void> refuse_finding(const std::optional<PersonalDataFound>& found, std::string_view field) {
+  if (!found) return {};
+  return error(Code::E_PI_FIELD,
+               UserMessage("the text appears to contain personal information ({}) at byte {}",
+                           to_string(found->pattern), found->offset),
+               std::string(field));
+}
+
+// REQUIRES: well-formed UTF-8.
+Result<void> check_legible(std::string_view text, std::string_view field) {
+  if (text.empty()) return error(Code::E_FORMAT, "a name is required", std::string(field));
+  if (text.starts_with(' ') || text.ends_with(' ') || text.find("  ") != std::string_view::npos)
+    return error(Code::E_FORMAT, "the name must not have leading, trailing or repeated spaces",
+                 std::string(field));
+  char32_t before = 0;
+  for (std::size_t offset = 0; offset < text.size();) {
+    const auto point = must(crypto::decode_code_point(text, offset));
+    const char32_t value = point.value;
+    if (is_unseen(value, before))
+      return error(Code::E_FORMAT,
+                   UserMessage("the name contains the invisible character {} at byte {}",
+                               code_point_name(value), offset),
+                   std::string(field));
+    before = value;
+    offset += point.length;
+  }
+  return {};
 }
 
 }  // namespace
@@ -63,36 +93,32 @@ Result<void> check_plain_text(std::string_view text, std::size_t bytes_max, std:
   return {};
 }
 
+Result<void> check_text(std::uint32_t rules, std::string_view text, std::size_t bytes_max,
+                        std::string_view field) {
+  CIRCULA_TRY(check_plain_text(text, bytes_max, field));
+  return refuse_finding(find_personal_data(rules, text), field);
+}
+
 Result<void> check_text(std::string_view text, std::size_t bytes_max, std::string_view field) {
-  if (auto plain = check_plain_text(text, bytes_max, field); !plain) return plain;
-  if (const auto found = find_personal_data(text)) {
-    return error(Code::E_PI_FIELD,
-                 UserMessage("the text appears to contain personal information ({}) at byte {}",
-                             to_string(found->pattern), found->offset),
-                 std::string(field));
-  }
-  return {};
+  CIRCULA_TRY(check_plain_text(text, bytes_max, field));
+  return refuse_finding(find_personal_data(text), field);
+}
+
+Result<void> check_name(std::uint32_t rules, std::string_view text, std::size_t bytes_max,
+                        std::string_view field) {
+  CIRCULA_TRY(check_text(rules, text, bytes_max, field));
+  return has_feature(rules, Feature::kStrictNames) ? check_legible(text, field) : Result<void>();
 }
 
 Result<void> check_name(std::string_view text, std::size_t bytes_max, std::string_view field) {
-  if (auto good = check_text(text, bytes_max, field); !good) return good;
-  if (text.empty()) return error(Code::E_FORMAT, "a name is required", std::string(field));
-  if (text.starts_with(' ') || text.ends_with(' ') || text.find("  ") != std::string_view::npos)
-    return error(Code::E_FORMAT, "the name must not have leading, trailing or repeated spaces",
-                 std::string(field));
-  char32_t before = 0;
-  for (std::size_t offset = 0; offset < text.size();) {
-    const auto point = must(crypto::decode_code_point(text, offset));
-    const char32_t value = point.value;
-    if (is_unseen(value, before))
-      return error(Code::E_FORMAT,
-                   UserMessage("the name contains the invisible character {} at byte {}",
-                               code_point_name(value), offset),
-                   std::string(field));
-    before = value;
-    offset += point.length;
-  }
-  return {};
+  CIRCULA_TRY(check_text(text, bytes_max, field));
+  return check_legible(text, field);
+}
+
+Result<void> check_contact(std::string_view text, std::size_t bytes_max, std::string_view field) {
+  CIRCULA_TRY(check_plain_text(text, bytes_max, field));
+  CIRCULA_TRY(refuse_finding(find_card_number(text), field));
+  return check_legible(text, field);
 }
 
 std::string shown_text(std::string_view text) {

@@ -26,17 +26,22 @@ inline constexpr std::size_t kReasonBytesMax = 200;  // of who refuses, suspends
                                             std::string_view field);
 
 // The whole rule of txt(n): E_FORMAT as above, then E_PI_FIELD. The empty text passes.
+[[nodiscard]] Result<void> check_text(std::uint32_t rules, std::string_view text, std::size_t bytes_max,
+                                      std::string_view field);
+// The same with the first version of the scan, for codes.
 [[nodiscard]] Result<void> check_text(std::string_view text, std::size_t bytes_max, std::string_view field);
 
 // A name by which people tell things apart: the whole rule of txt(n), not empty, without code points that show
 // nothing (but for what joins the parts of an emoji), and no blank but single spaces inside. E_FORMAT, E_PI_FIELD.
-[[nodiscard]] Result<void> check_name(std::string_view text, std::size_t bytes_max, std::string_view field);
 // Rules 1 take any text for the name of an organisation and the title of what is traded.
-[[nodiscard]] inline Result<void> check_name(std::uint32_t rules, std::string_view text,
-                                             std::size_t bytes_max, std::string_view field) {
-  return has_feature(rules, Feature::kStrictNames) ? check_name(text, bytes_max, field)
-                                                   : check_text(text, bytes_max, field);
-}
+[[nodiscard]] Result<void> check_name(std::uint32_t rules, std::string_view text, std::size_t bytes_max,
+                                      std::string_view field);
+// The same with the first version of the scan.
+[[nodiscard]] Result<void> check_name(std::string_view text, std::size_t bytes_max, std::string_view field);
+
+// A name that can contain a telephone number or an e-mail address.
+[[nodiscard]] Result<void> check_contact(std::string_view text, std::size_t bytes_max,
+                                         std::string_view field);
 
 // The text with a question mark for every refused code point and every byte that is no UTF-8: for messages
 // that repeat what somebody else wrote, which must not move the cursor of a terminal nor begin a line of its

@@ -46,7 +46,7 @@ bool starts_with_link_character(std::string_view rest) {
 
 }  // namespace
 
-Result<void> check_web_link(std::string_view link, const std::string& field) {
+Result<void> check_web_link(std::uint32_t rules, std::string_view link, const std::string& field) {
   if (link.empty()) return {};
   CIRCULA_TRY(check_plain_text(link, kWebLinkBytesMax, field));
   constexpr std::string_view kScheme = "https://";
@@ -61,7 +61,7 @@ Result<void> check_web_link(std::string_view link, const std::string& field) {
       return error(Code::E_FORMAT,
                    UserMessage("the link has an invalid character at byte {}; percent-encode it", at), field);
   }
-  return check_text(link, kWebLinkBytesMax, field);
+  return check_text(rules, link, kWebLinkBytesMax, field);
 }
 
 }  // namespace circula::ledger

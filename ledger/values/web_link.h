@@ -7,6 +7,7 @@
 // credentials. The rest contains no spaces, quotes, angle brackets or backslashes. Nodes never fetch a link.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,11 @@
 namespace circula::ledger {
 
 // At most 500 bytes: E_FORMAT, E_PI_FIELD. The empty text passes.
-[[nodiscard]] Result<void> check_web_link(std::string_view link, const std::string& field);
+[[nodiscard]] Result<void> check_web_link(std::uint32_t rules, std::string_view link,
+                                          const std::string& field);
+// The same under rules 1.
+[[nodiscard]] inline Result<void> check_web_link(std::string_view link, const std::string& field) {
+  return check_web_link(1, link, field);
+}
 
 }  // namespace circula::ledger

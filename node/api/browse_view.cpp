@@ -27,6 +27,7 @@ std::string facet_word(int value) {
 // A band is named after its exclusive lower bound, in currency units.
 std::string price_band(const ledger::proto::ListingState& listing) {
   if (listing.model() == ledger::proto::PRICING_MODEL_TIERED) return "metered";
+  if (listing.model() == ledger::proto::PRICING_MODEL_NEGOTIATED) return "on_request";
   if (listing.price_minor() == 0) return "0";
   std::int64_t unit_minor = 1, low = 0;
   for (unsigned left = ledger::currency_decimals(listing.currency()).value_or(0); left > 0; --left)
@@ -53,7 +54,8 @@ Result<std::optional<BrowseCard>> listing_card(const Backend& backend, const Lis
   card.set_owner(product.maker);
   card.set_from_s(listing->from_s());
   card.set_to_s(listing->to_s());
-  card.set_currency(listing->currency());
+  // Prices sort by currency first, so a price on request comes last in both directions.
+  card.set_currency(listing->model() == proto::PRICING_MODEL_NEGOTIATED ? "~" : listing->currency());
   card.set_price_minor(listing->price_minor());
   card.set_version(ledger::product_key(ledger::short_id(listing->product()), listing->product_version()));
   add_facet(card, "category", details.category());

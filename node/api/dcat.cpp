@@ -120,6 +120,10 @@ json::array odrl_duties(const DcatListing& listed) {
   }
   if (duties.empty() && listed.state.price_minor() != 0)
     duties.push_back(odrl_payment(listed, ledger::format_amount(listed.state.price_minor(), currency)));
+  // Without a duty, the offer would appear to be free.
+  if (listed.state.model() == ledger::proto::PRICING_MODEL_NEGOTIATED)
+    duties.push_back(
+        json::object{{"@type", "odrl:Duty"}, {"odrl:action", json::object{{"value", "odrl:compensate"}}}});
   return duties;
 }
 

@@ -42,6 +42,7 @@ std::string ListingSearch::folded_details(const ledger::proto::ListingState& lis
   namespace proto = ledger::proto;
   std::string text =
       details.description() + " " + details.coverage() + labelled("categories", details.category());
+  if (details.has_category_name()) text += " " + details.category_name();
   for (const std::string& item : details.data_items()) text += " " + item;
   for (const std::string& purpose : listing.purposes()) text += labelled("purposes", purpose);
   const auto add_term = [&](const google::protobuf::EnumDescriptor* type, int value) {

@@ -60,7 +60,8 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
   if (query.actor.empty()) return {views::Name(views::kWithTasks)};
   const bool is_application = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
   if (is_application && !is_of_kind(backend, query.actor, proto::ORG_KIND_REGISTRAR)) return {query.actor};
-  if (kind == SubjectKind::kAttestation) return {query.actor};  // its tasks are for the clients that it names
+  // Their tasks are for the organisations that they name.
+  if (kind == SubjectKind::kAttestation || kind == SubjectKind::kOffer) return {query.actor};
   if (is_public) return {views::Name(views::kWithTasks)};
   return private_lists(backend, query.actor, kind);
 }
@@ -132,6 +133,7 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
     for (const auto& [field, value] : task.scope) scope[field] = value;
   }
   if (!task.permitted) view["blocked"] = refusal_view(task.permitted.error());
+  if (task.cause) view["cause"] = refusal_view(*task.cause);
   return view;
 }
 

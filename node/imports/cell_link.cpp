@@ -28,18 +28,18 @@ std::string percent_encoded(char c) { return fmt::format("%{:02X}", static_cast<
 
 }  // namespace
 
-std::optional<LinkFault> link_fault(const std::string& link, bool allows_http) {
+std::optional<LinkFault> link_fault(const std::string& link, bool allows_http, std::uint32_t rules) {
   std::string secure = link;
   if (allows_http && link.starts_with(kHttp)) secure.replace(0, kHttp.size(), kHttps);
-  if (ledger::check_web_link(secure, {})) return std::nullopt;
+  if (ledger::check_web_link(rules, secure, {})) return std::nullopt;
   if (!secure.starts_with(kHttps)) return LinkFault{"link_scheme"};
   const std::size_t path = origin_size(secure);
-  if (!ledger::check_web_link(secure.substr(0, path), {})) return LinkFault{"link_host"};
+  if (!ledger::check_web_link(rules, secure.substr(0, path), {})) return LinkFault{"link_host"};
   for (std::size_t at = path; at < secure.size(); ++at) {
     if (needs_percent_encoding(std::string_view(secure).substr(at)))
       return LinkFault{"link_character", secure.substr(at, 1)};
   }
-  return LinkFault{ledger::find_personal_data(secure) ? "link_personal_data" : "link_size"};
+  return LinkFault{ledger::find_personal_data(rules, secure) ? "link_personal_data" : "link_size"};
 }
 
 std::string ascii_link(std::string_view link) {

@@ -13,7 +13,8 @@ struct LinkFault {
 };
 
 // A catalogue entry's page may use http://, but a listing's links may not.
-[[nodiscard]] std::optional<LinkFault> link_fault(const std::string& link, bool allows_http);
+[[nodiscard]] std::optional<LinkFault> link_fault(const std::string& link, bool allows_http,
+                                                  std::uint32_t rules);
 
 // Browsers display links with their non-ASCII characters decoded. This encodes them again.
 [[nodiscard]] std::string ascii_link(std::string_view link);

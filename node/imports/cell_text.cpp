@@ -191,11 +191,11 @@ std::string shortened(std::string_view text, std::size_t bytes_max) {
   return std::string(text.substr(0, end)).append(kEllipsis);
 }
 
-Redaction redact(std::string& text) {
+Redaction redact(std::string& text, std::uint32_t rules) {
   // Each scan reads the whole text, so a text with more findings than this loses its remainder.
   constexpr int kFindingsMax = 32;
   Redaction done;
-  for (int count = 1; const auto found = ledger::find_personal_data(text); ++count) {
+  for (int count = 1; const auto found = ledger::find_personal_data(rules, text); ++count) {
     const std::size_t length = finding_length(std::string_view(text).substr(found->offset), found->pattern);
     if (done.first.empty()) done.first = text.substr(found->offset, length);
     done.has_cut = count == kFindingsMax && found->offset + length < text.size();

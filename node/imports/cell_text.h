@@ -38,6 +38,6 @@ struct Redaction {
   bool has_cut = false;  // there were too many findings, so the end of the text is gone
 };
 // Replaces the personal data that the ledger would refuse with asterisks, and removes the links to it.
-Redaction redact(std::string& text);
+Redaction redact(std::string& text, std::uint32_t rules);
 
 }  // namespace circula::node::imports

@@ -66,7 +66,7 @@ struct CellCheck {
                  is_chinese && !request.applies("shorten") ? "too_long_chinese" : ""});
   }
   void remove_personal_data(std::string& text) const {
-    const Redaction done = redact(text);
+    const Redaction done = redact(text, rules);
     if (!done.first.empty()) add_fixable({"", "personal_data", done.first, "", "redact"});
     if (done.has_cut && request.applies("redact")) note("cut", done.first);
   }
@@ -92,7 +92,8 @@ Value read_prose(const CellCheck& cell, const std::string& given) {
     cell.note_too_long(text);
     text = shortened(text, cell.column.bytes);
     // The cut can leave digits that resemble a phone number.
-    if (const Redaction done = redact(text); !done.first.empty() && cell.request.applies("shorten"))
+    if (const Redaction done = redact(text, cell.rules);
+        !done.first.empty() && cell.request.applies("shorten"))
       cell.note("personal_data", done.first);
   }
   return Value(text);
@@ -204,7 +205,7 @@ Value read_industry(const CellCheck& cell, const std::string& text) {
 Value read_link(const CellCheck& cell, const std::string& text) {
   const bool allows_http = cell.column.type == "page";
   const std::string link = ascii_link(text);
-  const auto fault = link_fault(link, allows_http);
+  const auto fault = link_fault(link, allows_http, cell.rules);
   if (!fault) {
     if (link != text) cell.note("encoded", text, link);
     return Value(link);
@@ -214,7 +215,7 @@ Value read_link(const CellCheck& cell, const std::string& text) {
     return nullptr;
   }
   const std::string repaired = repaired_link(link, allows_http);
-  const bool is_repaired = !link_fault(repaired, allows_http);
+  const bool is_repaired = !link_fault(repaired, allows_http, cell.rules);
   cell.add_fixable(
       {"", "link", text, is_repaired ? repaired : "", "links", is_repaired ? "" : "link_omitted"});
   return is_repaired ? Value(repaired) : Value();

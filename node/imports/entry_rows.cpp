@@ -31,7 +31,7 @@ void drop_former_grounds(const Row& row, proto::CatalogueContent& content) {
 
 // The columns are named after the fields.
 void check_entry(Row& row, const proto::CatalogueContent& content) {
-  for (const ledger::Error& fault : ledger::catalogue_content_faults(content)) {
+  for (const ledger::Error& fault : ledger::catalogue_content_faults(content, row.rules())) {
     const std::string column = fault.field.substr(0, fault.field.find('['));
     if (!column.empty() && !row.require(column)) continue;
     if (column == "conditions" || column == "legal_basis") {

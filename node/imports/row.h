@@ -33,6 +33,7 @@ class Row {
   }
   // The id of the object that has taken a unique/ key.
   [[nodiscard]] std::optional<ledger::ObjectId> taken_by(const ledger::SubjectKey& key) const;
+  [[nodiscard]] std::uint32_t rules() const { return rules_; }
   [[nodiscard]] bool has_feature(ledger::Feature feature) const {
     return ledger::has_feature(rules_, feature);
   }

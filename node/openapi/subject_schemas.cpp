@@ -51,6 +51,8 @@ Schemas subject_schemas() {
                                                 {may_have("subject", text()), may_have("payment", decimal()),
                                                  may_have("version", decimal()), may_have("client", text()),
                                                  may_have("recipient", text())})),
+                       may_have("cause", object({has("code", text()), has("detail", text()),
+                                                 may_have("message", named("UserMessage"))})),
                        may_have("blocked", object({has("code", text()), has("detail", text()),
                                                    may_have("message", named("UserMessage"))}))})},
       {"Duties", object("A page of duties and, for a title or recall, the recipients of its data",

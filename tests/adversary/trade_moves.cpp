@@ -7,6 +7,7 @@
 #include "ledger/trade/bill.pb.h"
 #include "ledger/trade/delivery.pb.h"
 #include "ledger/trade/hold.pb.h"
+#include "ledger/trade/offer.pb.h"
 #include "ledger/trade/settlement.pb.h"
 #include "tests/adversary/move.h"
 #include "tests/ledger/usage_records.h"
@@ -22,6 +23,8 @@ void listing_open(Turn& t, proto::ListingOpen& op) {
       static_cast<std::uint32_t>(t.world.draw.between(1, t.registration(t.id).versions())));
   op.set_price_minor(t.one_in(10) ? 0 : t.amount());
   op.set_model(op.price_minor() == 0 ? proto::PRICING_MODEL_FREE : proto::PRICING_MODEL_FIXED);
+  if (op.price_minor() == 0 && t.world.chain.ledger().rules().has(Feature::kPriceOnRequest) && t.one_in(2))
+    op.set_model(proto::PRICING_MODEL_NEGOTIATED);
   op.set_currency(t.currency());
   op.set_agreement(t.agreement_of(t.id));
   *op.mutable_offer() = t.new_digest();
@@ -63,6 +66,45 @@ void listing_open_2(Turn& t, proto::DetailedListingOpen& op) {
 void listing_describe(Turn& t, proto::ListingDescribe& op) {
   listing_change(t, op);
   op.mutable_details()->set_description(fmt::format("Edition {}", t.world.serial()));
+  if (t.world.chain.ledger().rules().has(Feature::kOwnWords) && t.one_in(2)) {
+    op.mutable_details()->set_business_contact("13800138000");
+    op.mutable_details()->set_price_unit("15000000000 rows");
+  }
+}
+
+void listing_offer(Turn& t, proto::OfferMake& op) {
+  const auto listing = t.read<proto::ListingState>("listing", t.id);
+  proto::OfferTerms& terms = *op.mutable_terms();
+  terms.set_seller(t.signer(t.among(t.holders(listing.product()))));
+  listing_change(t, op);
+  *terms.mutable_acts() = t.licence_terms().acts();
+  terms.add_modes(listing.model() == proto::PRICING_MODEL_TIERED ? proto::DELIVERY_MODE_API
+                                                                 : proto::DELIVERY_MODE_FILE);
+  terms.set_licence_days(365);
+  terms.set_forum(t.named({"arbitrator"}));
+  terms.set_delivery_days(10);
+  terms.set_acceptance_days(7);
+  terms.set_cure_days(10);
+  *terms.mutable_text() = t.new_digest();
+  terms.set_quantity_min(1);
+  terms.set_quantity_max(3);
+  if (!t.one_in(3)) return;
+  terms.set_period_months(1);
+  terms.set_snapshot_months(1);
+}
+
+void contract_buy(Turn& t, proto::ContractBuy& op) {
+  const auto listing = t.read<proto::ListingState>("listing", t.id);
+  t.signer(t.one_in(8) ? t.newcomer() : t.trader());
+  op.set_listing(t.id);
+  op.set_price_version(listing.price_version());
+  op.set_offer_version(t.read<proto::OfferState>("offer", t.id).version());
+  op.set_quantity(t.one_of({1U, 1U, 2U}));
+  op.set_purpose("research");
+  op.set_total_minor(listing.price_minor() * op.quantity());
+  if (listing.model() != proto::PRICING_MODEL_TIERED) return;
+  op.set_total_minor(t.amount());
+  op.set_first_month(month_key(t.in_days(t.one_of({0, 0, 28}))));
 }
 
 void order_place(Turn& t, proto::OrderPlace& op) {
@@ -71,7 +113,9 @@ void order_place(Turn& t, proto::OrderPlace& op) {
   op.set_listing(t.id);
   op.set_price_version(listing.price_version());
   op.set_quantity(1);
-  op.set_total_minor(listing.model() == proto::PRICING_MODEL_TIERED ? t.amount() : listing.price_minor());
+  const bool is_open =
+      listing.model() == proto::PRICING_MODEL_TIERED || listing.model() == proto::PRICING_MODEL_NEGOTIATED;
+  op.set_total_minor(is_open ? t.amount() : listing.price_minor());
   op.set_open_until_s(t.in_days(60));
   if (t.read<proto::OperatedState>("operated", listing.product()).operation_id().empty()) return;
   op.set_purpose(t.one_in(4) ? "public-interest" : "research");
@@ -234,6 +278,9 @@ Moves trade_moves() {
       {"LISTING 2 list", "product", 1, listing_open_2},
       {"LISTING 2 describe", "listing", 1, listing_describe},
       {"LISTING 2 price", "listing", 1, listing_tariff},
+      {"LISTING 3 offer", "listing", 1, listing_offer},
+      {"LISTING 3 withdraw", "offer", 1, listing_change<proto::OfferWithdraw>},
+      {"CONTRACT 2 buy", "offer", 3, contract_buy},
       {"ORDER 1 place", "listing", 2, order_place},
       {"ORDER 1 accept", "order", 1, order_answer<proto::OrderAccept>},
       {"ORDER 1 reject", "order", 1, order_answer<proto::OrderReject>},

@@ -222,7 +222,7 @@ proto::Record TestChain::record_of(const RecordSpec& spec, std::uint64_t number)
 
 std::vector<RecordSpec> TestChain::reviewed(std::vector<RecordSpec> records) {
   const auto may_bind = [](const RecordSpec& one) {
-    static const std::set<std::uint16_t> kTypes{11, 12, 13, 17, 25, 26, kRecordAttest};
+    static const std::set<std::uint16_t> kTypes{11, 12, 13, 15, 17, 25, 26, kRecordAttest};
     return one.binds_state && !one.signers.empty() && kTypes.contains(one.type);
   };
   if (ledger_->rules().has(Feature::kReviewedState) && std::ranges::any_of(records, may_bind)) {

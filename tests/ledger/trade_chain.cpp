@@ -104,7 +104,7 @@ RecordSpec TradeChain::product_spec(const std::string& owner, const ShortId& ass
   *description.mutable_process() = data_digest("process of " + title);
   description.set_grade(2);
   description.set_personal_information(proto::PERSONAL_INFORMATION_NONE);
-  description.set_unit(proto::PRODUCT_UNIT_FILE);
+  description.set_unit(unit_);
   return by_cdos(kProduct, product, {owner});
 }
 

@@ -66,6 +66,7 @@ class TradeChain : public DealChain {
   [[nodiscard]] RecordSpec order_accept_spec(const std::string& owner, const ShortId& order) const;
 
   // --- trade
+  void sell_by(proto::ProductUnit unit) { unit_ = unit; }
   // A product's certificate, all rights to one.
   void certify(const ShortId& product, const std::string& owner);
   // Throws unless every step is E_OK. The terms say how its income is shared.
@@ -113,6 +114,7 @@ class TradeChain : public DealChain {
   [[nodiscard]] std::string check_books(const std::string& exchange = "exchange");
 
  protected:
+  proto::ProductUnit unit_ = proto::PRODUCT_UNIT_FILE;
   std::string bank_ = "bank";  // whose word about money is
 
  private:

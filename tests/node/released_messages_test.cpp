@@ -65,6 +65,9 @@ constexpr Addition kAdditions[] = {
     {4, "SeizureState", "optional int64 notice_from_s = 4"},
     {4, "SeizureState", "optional int64 notice_ends_s = 5"},
     {4, "SeizureState", "optional string stopped_with = 6"},
+    {5, "ListingDetails", "optional string category_name = 10"},
+    {5, "ListingDetails", "optional string price_unit = 11"},
+    {5, "ListingDetails", "optional string business_contact = 12"},
 };
 
 template <class Described>

@@ -77,16 +77,16 @@ TEST(CellChanges, only_chinese_text_gets_the_size_of_its_characters) {
 TEST(CellChanges, redaction_leaves_no_broken_link) {
   expect_outcomes(
       "catalogue", "summary",
-      {{"Ask [a@example.org](mailto:a@example.org).", "Ask ***. ~personal_data"},
-       {"[Docs](https://a.example), [us](mailto:a@example.org?subject=x)",
+      {{"Ask [a@mail.example](mailto:a@mail.example).", "Ask ***. ~personal_data"},
+       {"[Docs](https://a.example), [us](mailto:a@mail.example?subject=x)",
         "[Docs](https://a.example), us ~personal_data"},
-       {"[Docs](https://a.example) (a@example.org)", "[Docs](https://a.example) (***) ~personal_data"},
+       {"[Docs](https://a.example) (a@mail.example)", "[Docs](https://a.example) (***) ~personal_data"},
        {"[Call](tel:+86-13800138000)", "Call ~personal_data"},
-       {R"(<a href="mailto:a@example.org">a@example.org</a>!)", "***! ~personal_data"},
-       {"mailto:a@example.org", "*** ~personal_data"}},
+       {R"(<a href="mailto:a@mail.example">a@mail.example</a>!)", "***! ~personal_data"},
+       {"mailto:a@mail.example", "*** ~personal_data"}},
       {"redact"});
   std::string many;
-  for (int count = 0; count < 40; ++count) many += "a@example.org ";
+  for (int count = 0; count < 40; ++count) many += "a@mail.example ";
   EXPECT_TRUE(cell_outcome("catalogue", "summary", json::value(many), {"redact"})
                   .ends_with("*** ~personal_data ~cut"));
 }
@@ -124,7 +124,7 @@ TEST(CellChanges, links_name_their_fault_and_are_repaired) {
       {"www.a.example/?u=http://b", "link_scheme", "https://www.a.example/?u=http://b ~link"},
       {"terms.pdf", "link_scheme", "null ~link_omitted"},
       {"https://10.0.0.7/", "link_host", "null ~link_omitted"},
-      {"https://a.example/?to=a@example.org", "link_personal_data", "null ~link_omitted"},
+      {"https://a.example/?to=a@mail.example", "link_personal_data", "null ~link_omitted"},
       {"https://a.example/" + std::string(500, 'x'), "link_size", "null ~link_omitted"}};
   for (const auto& [link, cause, repaired] : links) {
     expect_outcomes("products", "terms_url", {{link, "null !" + cause}});

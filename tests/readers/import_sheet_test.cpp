@@ -136,8 +136,8 @@ TEST(ImportSheet, lists_choices_and_links) {
 TEST(ImportSheet, fixes_keep_the_rest_of_a_text) {
   EXPECT_EQ(imports::shortened("道路车速", 11), "道路…");
   EXPECT_EQ(imports::shortened("道路车速", 12), "道路车速");
-  std::string text = "证件11010519491231002X，电话138-0013-8000，a.b@example.org. 2026";
-  EXPECT_EQ(imports::redact(text).first, "11010519491231002X");
+  std::string text = "证件11010519491231002X，电话138-0013-8000，a.b@mail.example. 2026";
+  EXPECT_EQ(imports::redact(text, ledger::kNewestRules).first, "11010519491231002X");
   EXPECT_EQ(text, "证件***，电话***，***. 2026");
 }
 

@@ -338,7 +338,7 @@ TEST_F(Attestations, validate_the_scope_and_the_claim) {
   EXPECT_EQ(assess(quality, [](auto& body) { body.clear_document(); }), "E_FORMAT");
   EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_scope()->set_year(2026); }), "E_FORMAT");
   EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_scope()->set_subject("short"); }), "E_FORMAT");
-  EXPECT_EQ(assess(quality, [](auto& body) { body.set_note("li@example.com"); }), "E_PI_FIELD");
+  EXPECT_EQ(assess(quality, [](auto& body) { body.set_note("li@mail.example"); }), "E_PI_FIELD");
   EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_quality()->set_accuracy_ppm(1'000'001); }),
             "E_LIMIT");
   for (const auto& scope : {title_scope(asset, 1), title_scope(product, 0), title_scope(product, 2)})

@@ -89,7 +89,7 @@ TEST_F(DetailedListings, every_field_is_checked_at_its_limit) {
   };
   refuses(Code::E_FORMAT, "description", [](auto& d) { *d.mutable_description() += "d"; });
   refuses(Code::E_FORMAT, "description", [](auto& d) { d.set_description(" "); });
-  refuses(Code::E_PI_FIELD, "description", [](auto& d) { d.set_description("Ask li@example.com"); });
+  refuses(Code::E_PI_FIELD, "description", [](auto& d) { d.set_description("Ask li@mail.example"); });
   refuses(Code::E_FORMAT, "category", [](auto& d) { d.set_category("Transport"); });
   refuses(Code::E_FORMAT, "coverage", [](auto& d) { *d.mutable_coverage() += "c"; });
   refuses(Code::E_LIMIT, "data_items", [](auto& d) { d.add_data_items("more"); });

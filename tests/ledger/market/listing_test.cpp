@@ -75,9 +75,8 @@ TEST_F(Listings, need_both_signatures) {
 TEST_F(Listings, keep_the_form_of_their_fields) {
   const auto is_malformed = [&](auto alter) { EXPECT_EQ(altered(alter), "E_FORMAT"); };
   is_malformed([](L& list) { list.clear_model(); });
-  for (const auto model :
-       {proto::PRICING_MODEL_PER_UNIT, proto::PRICING_MODEL_TIERED, proto::PRICING_MODEL_SUBSCRIPTION,
-        proto::PRICING_MODEL_NEGOTIATED, proto::PRICING_MODEL_AUCTION}) {
+  for (const auto model : {proto::PRICING_MODEL_PER_UNIT, proto::PRICING_MODEL_TIERED,
+                           proto::PRICING_MODEL_SUBSCRIPTION, proto::PRICING_MODEL_AUCTION}) {
     is_malformed([&](L& list) { list.set_model(model); });
   }
   is_malformed([](L& list) { list.set_purposes(0, "training"); });

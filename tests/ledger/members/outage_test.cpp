@@ -94,6 +94,7 @@ TEST_F(Outages, are_avoided_by_a_block_after_a_third_of_the_gap) {
 }
 
 TEST(IdleTime, is_no_outage_after_genesis_before_the_upgrade_or_on_a_scripted_clock) {
+  if (TestChain::usual_rules() > 4) GTEST_SKIP() << "the idle week before a further upgrade is an outage";
   TestChain founded({.rules = 4, .has_outages = true});
   founded.advance_ms(kDayMs);
   founded.execute({});

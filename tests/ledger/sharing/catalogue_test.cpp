@@ -35,7 +35,7 @@ TEST(CatalogueContent, reports_every_fault) {
   };
   EXPECT_EQ(faults("landing_page: 'http://example.com/a'"), "");
   EXPECT_EQ(
-      faults("code: '' summary: 'Ask li@example.com' keywords: ['a', 'a'] landing_page: 'javascript:a'"),
+      faults("code: '' summary: 'Ask li@mail.example' keywords: ['a', 'a'] landing_page: 'javascript:a'"),
       "E_FORMAT code;E_PI_FIELD summary;E_FORMAT keywords[1];E_FORMAT landing_page;");
   EXPECT_EQ(faults("attribute: 2"),
             "E_FORMAT modes;E_FORMAT grade;E_FORMAT personal_information;E_FORMAT conditions;");

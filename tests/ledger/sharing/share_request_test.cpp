@@ -101,7 +101,7 @@ TEST_F(SharingRequests, are_validated) {
   EXPECT_EQ(altered("", "department"), "E_REF");
   EXPECT_EQ(altered("catalogue: '0123456789abcdef'"), "E_NOT_FOUND");
   EXPECT_EQ(altered("scenario: ' '"), "E_FORMAT");
-  EXPECT_EQ(altered("scenario: 'Ask li@example.com'"), "E_PI_FIELD");
+  EXPECT_EQ(altered("scenario: 'Ask li@mail.example'"), "E_PI_FIELD");
   EXPECT_EQ(altered("terms { purposes: 'audit' }"), "E_FORMAT");
   EXPECT_EQ(altered("terms { modes: DELIVERY_MODE_TEE }"), "E_SCOPE_EXCEEDS");
   EXPECT_EQ(altered("terms { to_s: 1 }"), "E_TERMS");

@@ -69,6 +69,7 @@ class FairDeadlines : public ::testing::Test {
 };
 
 TEST_F(FairDeadlines, overtake_a_backlog_from_before_the_upgrade) {
+  if (TestChain::usual_rules() > 4) GTEST_SKIP() << "a further upgrade would clear the backlog";
   EXPECT_EQ(expired_after_block(), (Counts{{"buyer", 4}}));
   chain.upgrade_to(4);  // 2 blocks
   EXPECT_EQ(expired_after_block(), (Counts{{"buyer", 16}, {"merchant", 2}}));

@@ -57,7 +57,7 @@ TEST(WebLink, is_limited_and_contains_no_personal_information) {
   const std::string longest = "https://example.com/" + std::string(480, 'a');
   EXPECT_EQ(link_outcome(longest), Code::E_OK);
   EXPECT_EQ(link_outcome(longest + "a"), Code::E_FORMAT);
-  EXPECT_EQ(link_outcome("https://example.com/?to=li@example.com"), Code::E_PI_FIELD);
+  EXPECT_EQ(link_outcome("https://example.com/?to=li@mail.example"), Code::E_PI_FIELD);
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ import { FormError } from "../wire/message.ts";
 import { checkMember, finalityQuorum, isAscending, keysOf, precedes, voterCount } from "./configuration.ts";
 
 const format = 1;
-const newestRules = 4; // that this verifier knows
+const newestRules = 5; // that this verifier knows
 const originBytesMax = 128;
 const votersMax = 9;
 
