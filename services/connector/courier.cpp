@@ -22,6 +22,7 @@ namespace proto = ledger::proto;
 constexpr Seconds kMissingFileNotice = 3 * ledger::kSecondsPerDay;
 // A seller with thousands of open contracts polls less often, to stay within its budget at the node.
 constexpr std::uint64_t kRestPerListingMs = 10;
+constexpr int kNewestContracts = 32;
 // Calls wait for a new month to be started, so it ends the rest between rounds.
 constexpr std::chrono::milliseconds kCourierTick{200};
 
@@ -132,12 +133,39 @@ Courier::Courier(Site& site, std::function<bool()> may_deliver, std::string proc
 
 void Courier::poll() {
   const Seconds wall_month_s = ledger::month_around(wall_seconds()).from;
-  if (std::exchange(wall_month_s_, wall_month_s) == wall_month_s && node::mono_ms() < rest_until_ms_) return;
-  rest_until_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
+  if (std::exchange(wall_month_s_, wall_month_s) == wall_month_s && node::mono_ms() < rest_until_ms_) {
+    // The next whole round reports whatever fails here.
+    if (node::mono_ms() >= next_glance_ms_) (void)serve_newest_contracts();
+    return;
+  }
+  next_glance_ms_ = rest_until_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
   Round round;
   const auto done = work(round);
   site_.problems.report("courier", ProblemKind::kLedger, "", done);
   if (done) site_.problems.report("months", std::move(round.problems));
+}
+
+// A buyer is waiting, so a long rest must not delay the contracts that changed last.
+Result<void> Courier::serve_newest_contracts() {
+  next_glance_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
+  Round round;
+  CIRCULA_TRY(round.now_s, uplink_.now_s());
+  CIRCULA_TRY(const auto page,
+              uplink_.client.get(fmt::format("/v1/tasks?kind=contract&limit={}", kNewestContracts)));
+  std::vector<Job> jobs;
+  for (const boost::json::value& item : array_at(page, "subjects")) {
+    const std::string seller = text_at(object_at(object_in(item), "fields"), "seller");
+    if (!site_.serves(seller)) continue;
+    CIRCULA_TRY(add_job(seller, object_in(item), jobs, round));
+  }
+  if (!jobs.empty() && !has_newest_queued_.exchange(true)) {
+    deliverer_.post([this, jobs, now_s = round.now_s] {
+      has_newest_queued_ = false;
+      Round own{now_s};
+      (void)record_deliveries(jobs, own);
+    });
+  }
+  return submit(uplink_, count_record(), round.months, round);
 }
 
 Result<void> Courier::work(Round& round) {
@@ -213,37 +241,42 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
   return jobs;
 }
 
-// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
 Result<void> Courier::find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round) {
   CIRCULA_TRY(const auto subjects,
               uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + seller, "subjects"));
+  for (const boost::json::value& item : subjects) {
+    CIRCULA_TRY(add_job(seller, object_in(item), jobs, round));
+  }
+  return {};
+}
+
+// Leaves alone the products of which this connector knows nothing, and what a person has suspended.
+Result<void> Courier::add_job(const std::string& seller, const boost::json::object& subject,
+                              std::vector<Job>& jobs, Round& round) {
   const bool is_own = seller == site_.oid();
   const auto is_published = [&](const std::string& id) {
     return (is_own && site_.store.knows(id)) || site_.folders.of(seller).knows(id);
   };
-  for (const boost::json::value& item : subjects) {
-    const boost::json::object& subject = object_in(item);
-    Job job{seller, text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
-    const ApiConfig* api = is_own ? site_.config.api_for(job.title) : nullptr;
-    for (const boost::json::value& listed : array_at(subject, "tasks")) {
-      const boost::json::object& task = object_in(listed);
-      const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
-      const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
-      if (action != "start_metering" || api == nullptr) continue;
-      if (!is_metered_api(api))
-        round.problems.push_back(
-            {ProblemKind::kUncounted, job.contract,
-             error(Code::E_CONFIG,
-                   UserMessage("the API of {} has no logs to count; add the setting logs", job.title))});
-      // An earlier month had no service, so it stays the buyer's to release.
-      else if (ledger::month_around(round.now_s)
-                   .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
-        CIRCULA_TRY(add_month(round.months, job.contract, n));
-      }
+  Job job{seller, text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
+  const ApiConfig* api = is_own ? site_.config.api_for(job.title) : nullptr;
+  for (const boost::json::value& listed : array_at(subject, "tasks")) {
+    const boost::json::object& task = object_in(listed);
+    const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
+    const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
+    if (action != "start_metering" || api == nullptr) continue;
+    if (!is_metered_api(api))
+      round.problems.push_back(
+          {ProblemKind::kUncounted, job.contract,
+           error(Code::E_CONFIG,
+                 UserMessage("the API of {} has no logs to count; add the setting logs", job.title))});
+    // An earlier month had no service, so it stays the buyer's to release.
+    else if (ledger::month_around(round.now_s)
+                 .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
+      CIRCULA_TRY(add_month(round.months, job.contract, n));
     }
-    if (!job.milestones.empty() && (api != nullptr || is_published(job.title) || is_published(job.contract)))
-      jobs.push_back(std::move(job));
   }
+  if (!job.milestones.empty() && (api != nullptr || is_published(job.title) || is_published(job.contract)))
+    jobs.push_back(std::move(job));
   return {};
 }
 

@@ -55,9 +55,12 @@ class Courier {
   };
 
   void poll();
+  [[nodiscard]] Result<void> serve_newest_contracts();
   [[nodiscard]] Result<void> work(Round& round);
   [[nodiscard]] Result<std::vector<Job>> find_jobs(Round& round);
   [[nodiscard]] Result<void> find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round);
+  [[nodiscard]] Result<void> add_job(const std::string& seller, const boost::json::object& subject,
+                                     std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> find_new_months(Round& round);
   void deliver(const std::vector<Job>& jobs, Seconds now_s);
   [[nodiscard]] Result<void> record_deliveries(const std::vector<Job>& jobs, Round& round);
@@ -82,9 +85,9 @@ class Courier {
   Uplink uplink_, delivery_uplink_;
   std::map<std::string, Deal> deals_;  // of the previous round
   Seconds started_month_s_ = 0, wall_month_s_ = 0;
-  std::uint64_t rest_until_ms_ = 0;
+  std::uint64_t rest_until_ms_ = 0, next_glance_ms_ = 0;
   std::atomic<std::uint64_t>& delivered_;
-  std::atomic<bool> is_delivering_ = false;
+  std::atomic<bool> is_delivering_ = false, has_newest_queued_ = false;
   node::Worker deliverer_{"deliver"}, worker_;
 };
 
