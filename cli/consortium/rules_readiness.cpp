@@ -14,7 +14,7 @@ Result<std::uint64_t> parse_rules_number(const std::string& text) {
 }
 
 std::string first_release_of_rules(std::uint64_t number) {
-  constexpr const char* kFirstReleases[] = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"};
+  constexpr const char* kFirstReleases[] = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"};
   static_assert(std::size(kFirstReleases) == ledger::kNewestRules);
   return kFirstReleases[number - 1];
 }

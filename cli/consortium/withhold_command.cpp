@@ -31,11 +31,11 @@ constexpr std::size_t kOrderReferenceBytesMax = 200;
 
 // The fields in which members write freely. All others hold ids and codes.
 constexpr std::string_view kFreeTextFields[] = {
-    "bank_name",    "beside_because", "code",           "conditions",    "contact_url", "coverage",
-    "data_items",   "defect",         "description",    "ended_because", "format",      "keywords",
-    "landing_page", "legal_basis",    "lifted_because", "name",          "note",        "reason",
-    "remarks",      "response",       "restrictions",   "sample_url",    "scenario",    "summary",
-    "terms_url",    "title",          "waived_because"};
+    "bank_name",   "beside_because", "business_contact", "category_name", "code",           "conditions",
+    "contact_url", "coverage",       "data_items",       "defect",        "description",    "ended_because",
+    "format",      "keywords",       "landing_page",     "legal_basis",   "lifted_because", "name",
+    "note",        "price_unit",     "reason",           "remarks",       "response",       "restrictions",
+    "sample_url",  "scenario",       "summary",          "terms_url",     "title",          "waived_because"};
 
 // The items of a list are numbered from 1: content.keywords.2.
 void add_free_texts(const boost::json::value& value, const std::string& path, std::string_view name,

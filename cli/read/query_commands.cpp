@@ -153,6 +153,12 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     if (!details.empty())
       text +=
           fields_text(details, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
+    if (const auto offer = names.fields("offer/" + whole);
+        offer && signed_at(*offer, "withdrawn_at_s") == 0) {
+      (*object)["standing_offer"] = *offer;
+      text += tr("\nStanding offer\n") + fields_text(*offer, shell.terminal().width(), 0,
+                                                     currency_named(shown), names_for_people(names));
+    }
   }
   if (text_at(*object, "kind") == "share")
     text += reported_share(names, object_at(*object, "fields"), shell.terminal().width());

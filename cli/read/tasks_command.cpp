@@ -58,6 +58,8 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   }
   if (task.contains("otherwise"))
     text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
+  if (const boost::json::object& cause = object_at(task, "cause"); !cause.empty())
+    text += tr("    Cause: {}\n", quoted_text(translated(node::detail_at(cause))));
   if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
     text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
                         quoted_text(translated(node::detail_at(blocked))));

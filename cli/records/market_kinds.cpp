@@ -164,6 +164,13 @@ constexpr Field kDescribeFields[] = {
     {"--sample-url", "URL", "HTTPS link to sample data", "details.sample_url"},
     {"--terms-url", "URL", "HTTPS link to the offer document", "details.terms_url"},
     {"--contact-url", "URL", "HTTPS link to the seller's contact page", "details.contact_url"},
+    {"--business-contact", "TEXT",
+     "Telephone number or mailbox for buyers, which stays public permanently. Requires rules 5",
+     "details.business_contact", Form::kName},
+    {"--category-name", "TEXT", "Category in your own words. Requires rules 5", "details.category_name",
+     Form::kName},
+    {"--price-unit", "TEXT", "Unit of the price in your own words, such as \"1,000 calls\". Requires rules 5",
+     "details.price_unit", Form::kName},
 };
 constexpr auto kDetailFields = std::span(kDescribeFields).subspan<1>();
 
@@ -191,7 +198,7 @@ Result<void> add_listing_details(Making& making) {
 
 // The newest version, unless --version says another; what has no price is free.
 Result<void> complete_offer(Making& making) {
-  CIRCULA_TRY(at_most_one(making.arguments, {"--tariff", "--price", "--price-minor"}));
+  CIRCULA_TRY(at_most_one(making.arguments, {"--tariff", "--price", "--price-minor", "--on-request"}));
   if (making.arguments.has("tolerance-ppm") && !making.arguments.has("tariff"))
     return error(Code::E_USAGE, "--tolerance-ppm requires --tariff");
   CIRCULA_TRY(const auto product, read_subject<proto::ProductState>(
@@ -199,7 +206,7 @@ Result<void> complete_offer(Making& making) {
   if (!making.body.contains("product_version")) making.body["product_version"] = product.versions();
   CIRCULA_TRY(const auto price,
               making.body.contains("price_minor") ? amount_at(making.body, "price_minor") : 0);
-  making.body["model"] = price == 0 ? "free" : "fixed";
+  making.body["model"] = making.arguments.has("on-request") ? "negotiated" : price == 0 ? "free" : "fixed";
   return add_listing_details(making);
 }
 
@@ -232,6 +239,8 @@ Result<void> put_price(Making& making) {
   CIRCULA_TRY(const bool is_free, is_free_public_order(making, subject));
   if (is_free) making.body.emplace("total_minor", 0);
   CIRCULA_TRY(put_budget(making, listing.model() == proto::PRICING_MODEL_TIERED));
+  if (listing.model() == proto::PRICING_MODEL_NEGOTIATED && !making.body.contains("total_minor"))
+    return error(Code::E_USAGE, "the listing has a price on request; propose one, such as --total 5000.00");
   CIRCULA_TRY(const auto quantity, count_at(making.body, "quantity"));
   std::uint64_t total = 0;
   if (__builtin_mul_overflow(listing.price_minor(), quantity, &total) ||
@@ -283,6 +292,8 @@ constexpr Field kOfferFields[] = {
      kNeeded},
     {"--offer", "FILE", "Offer document; the ledger stores only its digest", "offer", Form::kFile, kNeeded},
     {"--price-minor", "N", "Unit price (default: free)", "price_minor", Form::kNumber},
+    {"--on-request", "", "State no price, so that each buyer proposes one. Requires rules 5", "",
+     Form::kFlag},
     {"--tariff", "FILE",
      "Charge per call, with the monthly tiers in this CSV file or workbook (columns: up_to, price). Requires "
      "rules 3"},
@@ -328,7 +339,9 @@ constexpr Field kPlaceFields[] = {
     {"--territory", "CODE", "Region of use, as a GB/T 2260 code", "territory"},
     {"--price-version", "N", "Require this version of the price (default: the current one)", "price_version",
      Form::kNumber},
-    {"--total-minor", "N", "Expected total (default: price times quantity)", "total_minor", Form::kNumber},
+    {"--total-minor", "N",
+     "Expected total (default: price times quantity), or your proposal for a price on request", "total_minor",
+     Form::kNumber},
 };
 constexpr Field kOrder = {"ORDER", "", "Purchase order id (or-…)", "order", Form::kObject, kNeeded};
 constexpr Field kOrderFields[] = {kOrder};

@@ -155,13 +155,13 @@ Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& ar
 
 std::span<const KindGroup> record_kinds() {
   static const std::array kGroups{
-      asset_kinds(),    title_kinds(),      certificate_kinds(), registrar_kinds(),
-      attest_kinds(),   security_kinds(),   licence_kinds(),     purchased_licence_kinds(),
-      pledge_kinds(),   share_kinds(),      operation_kinds(),   market_kinds(),
-      order_kinds(),    trade_kinds(),      metering_kinds(),    money_kinds(),
-      clearing_kinds(), income_kinds(),     dispute_kinds(),     member_kinds(),
-      control_kinds(),  regulation_kinds(), recall_kinds(),      govern_kinds(),
-      other_kinds()};
+      asset_kinds(),  title_kinds(),    certificate_kinds(), registrar_kinds(),
+      attest_kinds(), security_kinds(), licence_kinds(),     purchased_licence_kinds(),
+      pledge_kinds(), share_kinds(),    operation_kinds(),   market_kinds(),
+      offer_kinds(),  order_kinds(),    trade_kinds(),       metering_kinds(),
+      money_kinds(),  clearing_kinds(), income_kinds(),      dispute_kinds(),
+      member_kinds(), control_kinds(),  regulation_kinds(),  recall_kinds(),
+      govern_kinds(), other_kinds()};
   return kGroups;
 }
 

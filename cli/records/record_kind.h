@@ -88,6 +88,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup operation_kinds();
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();
+[[nodiscard]] KindGroup offer_kinds();
 [[nodiscard]] KindGroup metering_kinds();
 [[nodiscard]] KindGroup income_kinds();
 [[nodiscard]] KindGroup dispute_kinds();

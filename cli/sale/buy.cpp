@@ -1,15 +1,16 @@
-// circula buy: purchase order, its acceptance, contract and holds.
+// circula buy: a purchase under a standing offer, or a purchase order, its acceptance, contract and holds.
 #include <fmt/ranges.h>
 #include <algorithm>
 
 #include "cli/records/contract_defaults.h"
 #include "cli/records/deal_amount.h"
+#include "cli/records/offer_kinds.h"
+#include "cli/sale/offered_purchase.h"
 #include "cli/sale/purchase_dates.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
 #include "cli/sale/subscription_terms.h"
 #include "cli/summaries/summary.h"
-#include "client/drafts/approver.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
@@ -21,7 +22,6 @@
 #include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/assets/product.pb.h"
-#include "ledger/market/listing_details.pb.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/money/account.pb.h"
 
@@ -29,16 +29,11 @@ namespace circula::cli {
 namespace {
 
 namespace proto = ledger::proto;
+using ledger::SubscriptionPeriod;
 
 bool is_finished(proto::ContractStatus status) {
   return status == proto::CONTRACT_STATUS_SETTLED || status == proto::CONTRACT_STATUS_CLOSED ||
          status == proto::CONTRACT_STATUS_TERMINATED;
-}
-
-std::vector<std::string> mode_names(const google::protobuf::RepeatedField<int>& modes) {
-  std::vector<std::string> names;
-  for (const int mode : modes) names.push_back(enum_name(mode, proto::DeliveryMode_descriptor()));
-  return names;
 }
 
 std::string comma_list(const auto& texts) { return fmt::to_string(fmt::join(texts, ", ")); }
@@ -116,12 +111,14 @@ class Buying {
     currency_ = listing_->currency();
     CIRCULA_TRY(sellers_, run_.operators(product_));
     CIRCULA_TRY(find_order());
-    CIRCULA_TRY(order_.exists() ? check_order() : prepare_order());
-    if (contract_.exists()) {
-      CIRCULA_TRY(const auto licence, run_.read<proto::LicenceState>("licence/lc" + contract_.id.substr(2)));
-      modes_ = mode_names(licence.terms().modes());
+    if (!order_.exists()) {
+      CIRCULA_TRY(offered_, plan_offered_purchase(run_, arguments_, listing_));
+    }
+    if (offered_) {
+      order_.state.set_total_minor(offered_->total_minor);
     } else {
-      CIRCULA_TRY(prepare_contract());
+      CIRCULA_TRY(order_.exists() ? check_order() : prepare_order());
+      CIRCULA_TRY(contract_.exists() ? read_modes() : prepare_contract());
     }
     const std::int64_t needed = contract_.exists() ? unfunded_minor() : order_->total_minor();
     if (needed == 0) return {};
@@ -135,6 +132,7 @@ class Buying {
   }
 
   Result<void> advance() {
+    if (offered_) return buy_offered();
     for (const auto stage :
          {&Buying::place_order, &Buying::accept_order, &Buying::sign_contract, &Buying::fund}) {
       if (run_.is_waiting()) break;
@@ -148,10 +146,37 @@ class Buying {
                 {{"listing", tr("Listing"), listing_.id},
                  {"order", tr("Purchase order"), order_.id},
                  {"contract", tr("Contract"), contract_.id}},
-                run_.is_waiting() ? "" : conclusion());
+                run_.is_waiting() ? ""
+                : obtained_       ? obtained_->text
+                                  : conclusion(),
+                obtained_ ? boost::json::object{{has_files() ? "download" : "token", obtained_->object}}
+                          : boost::json::object());
   }
 
  private:
+  [[nodiscard]] bool has_files() const {
+    return std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") != 0;
+  }
+
+  Result<void> read_modes() {
+    CIRCULA_TRY(const auto licence, run_.read<proto::LicenceState>("licence/lc" + contract_.id.substr(2)));
+    modes_ = mode_names(licence.terms().modes());
+    return {};
+  }
+
+  Result<void> buy_offered() {
+    CIRCULA_TRY(const auto available, balance());
+    if (available < order_->total_minor()) return wait_for_deposit(order_->total_minor() - available);
+    CIRCULA_TRY(const auto id, run_.submit(buyer_, {"buy", tr("Buy"), offered_->record, {"/buy/listing"}}));
+    if (run_.is_waiting()) return {};
+    order_.id = "or" + id.substr(2);
+    CIRCULA_TRY(run_.load(contract_, "ct" + id.substr(2)));
+    CIRCULA_TRY(read_modes());
+    if (has_files() || std::ranges::count(modes_, "api") != 0)
+      obtained_ = obtain_purchase(buyer_.shell, contract_.id, has_files(), arguments_.text("output"));
+    return {};
+  }
+
   [[nodiscard]] std::string money(std::int64_t minor) const { return amount_text(minor, currency_); }
   // A free order for a public purpose is not metered.
   [[nodiscard]] bool is_metered() const {
@@ -207,9 +232,9 @@ class Buying {
 
   [[nodiscard]] Result<void> check_order() const {
     bool differs = arguments_.has("purpose") && arguments_.text("purpose") != order_->purpose();
-    if (arguments_.has("budget")) {
-      CIRCULA_TRY(const auto budget, amount_of_deal(run_.names(), order_.id, arguments_.text("budget")));
-      differs = differs || !std::cmp_equal(budget, order_->total_minor());
+    if (const std::string typed = arguments_.text("budget", arguments_.text("total")); !typed.empty()) {
+      CIRCULA_TRY(const auto total, amount_of_deal(run_.names(), order_.id, typed));
+      differs = differs || !std::cmp_equal(total, order_->total_minor());
     }
     CIRCULA_TRY(const auto months, arguments_.number("months", order_->quantity()));
     differs = differs || months != order_->quantity();
@@ -222,20 +247,14 @@ class Buying {
   }
 
   Result<void> prepare_order() {
-    const auto& purposes = listing_->purposes();
-    const std::string purpose = arguments_.text("purpose", purposes.size() == 1 ? purposes[0] : "");
-    if (!purposes.empty() && std::ranges::count(purposes, purpose) == 0)
-      return error(Code::E_USAGE,
-                   UserMessage("--purpose must be one of the listing's purposes: {}", comma_list(purposes)));
-    if (purpose.empty())
-      return error(Code::E_USAGE,
-                   "the purpose is missing; state how you will use the data, as in --purpose research");
+    CIRCULA_TRY(const auto purpose, chosen_purpose(listing_.state, arguments_.text("purpose")));
     const ledger::Seconds end = order_end(run_.now());
     CIRCULA_TRY(placing_,
                 buyer_.record("order place", record_arguments({{"LISTING", listing_.id},
                                                                {"purpose", purpose},
                                                                {"quantity", arguments_.text("months")},
                                                                {"budget", arguments_.text("budget")},
+                                                               {"total", arguments_.text("total")},
                                                                {"through", ledger::format_time(end)}})));
     // The review describes the record that is signed, even if the price has changed since the listing was read.
     proto::Order placed;
@@ -256,32 +275,11 @@ class Buying {
     return {};
   }
 
-  Result<std::vector<std::string>> offered_modes() const {
-    if (listing_->model() == proto::PRICING_MODEL_TIERED)
-      return std::vector{contract_default<std::string>("/modes/tariff")};
-    const auto details = run_.read<proto::ListingDetails>("listing_details/" + listing_.id);
-    if (!details && details.error().code != Code::E_NOT_FOUND) return details.error();
-    if (details && !details->modes().empty()) return mode_names(details->modes());
-    CIRCULA_TRY(const auto product, run_.read<proto::ProductState>("product/" + product_));
-    return std::vector{contract_default<std::string>(
-        product.kind() == proto::PRODUCT_KIND_API ? "/modes/api" : "/modes/file")};
-  }
-
   Result<std::string> forum() const {
-    if (arguments_.has("forum")) {
-      CIRCULA_TRY(auto oid, run_.names().oid(arguments_.text("forum")));
-      CIRCULA_TRY(run_.check_kind(oid, proto::ORG_KIND_ARBITRATOR, "--forum"));
-      return oid;
-    }
-    CIRCULA_TRY(const auto arbitrators, active_with_role(buyer_.client, "arbitrator"));
-    if (arbitrators.size() == 1) return arbitrators.front();
-    if (arbitrators.empty())
-      return error(
-          Code::E_NOT_FOUND,
-          "a contract requires an arbitrator, but the chain has none; ask the consortium to admit one");
-    return error(Code::E_USAGE,
-                 UserMessage("the chain has several arbitrators; use --forum to select one of {}",
-                             run_.described(arbitrators)));
+    if (!arguments_.has("forum")) return only_arbitrator(run_.names());
+    CIRCULA_TRY(auto oid, run_.names().oid(arguments_.text("forum")));
+    CIRCULA_TRY(run_.check_kind(oid, proto::ORG_KIND_ARBITRATOR, "--forum"));
+    return oid;
   }
 
   // Empty unless --months subscribes to more than the snapshot.
@@ -293,12 +291,11 @@ class Buying {
     }
     CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
                                         fmt::format("product/{}/{}", product_, listing_->product_version())));
-    if (version.description().unit() != proto::PRODUCT_UNIT_MONTH ||
-        std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") == 0)
+    if (version.description().unit() != proto::PRODUCT_UNIT_MONTH || !has_files())
       return error(Code::E_USAGE,
                    "--months requires a folder that is sold by the month; omit it for this product");
     CIRCULA_TRY(const auto months, subscription_months(arguments_));
-    return subscription_periods(months, order_->total_minor(), order_->open_until_s(), run_.now());
+    return ordered_periods(months, order_->total_minor(), order_->open_until_s(), run_.now());
   }
 
   // Replaces the single milestone, and returns the review's sentence.
@@ -327,7 +324,7 @@ class Buying {
                                ledger::month_key(run_.now())));
     if (!is_metered() && arguments_.has("monthly"))
       return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");
-    CIRCULA_TRY(modes_, offered_modes());
+    CIRCULA_TRY(modes_, listed_modes(run_.names(), listing_.id));
     CIRCULA_TRY(const auto periods, subscribed_periods());
     CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_->open_until_s(), run_.now(),
                                                  periods.empty() ? 0 : periods.back().due));
@@ -361,6 +358,7 @@ class Buying {
                            : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
                                 date_text(last_valid_text(dates.delivery_due)), days));
     if (!subscription.empty()) run_.plan(subscription);
+    plan_judging_host(run_, listing_->exchange(), arbitrator);
     run_.plan(arguments_.has("text")
                   ? tr("The contract document is {}.", quoted_text(arguments_.text("text")))
                   : tr("The listing's offer document, if any, applies."));
@@ -482,13 +480,15 @@ class Buying {
     const std::string id = short_id(contract_.id);
     if (is_finished(contract_->status()))
       return run_.advice(tr("This deal is complete. To buy the product a second time, use --again."));
-    if (contract_->status() == proto::CONTRACT_STATUS_ACCEPTED)
+    if (contract_->status() == proto::CONTRACT_STATUS_ACCEPTED) {
+      const bool is_purchase = order_.id.substr(2) == contract_.id.substr(2);
       return run_.advice(tr("The delivery is accepted. {} must now settle it with `circula submit settle`.",
-                            run_.described({contract_->exchange()})));
+                            run_.described({is_purchase ? contract_->seller() : contract_->exchange()})));
+    }
     std::string text;
     if (std::ranges::count(modes_, "api") != 0)
       text += run_.advice(tr("Create an API key:"), shell.next_command({"token", id}));
-    if (std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") != 0)
+    if (has_files())
       text += run_.advice(tr("Download the data once the seller has delivered it:"),
                           shell.next_command({"download", id}));
     if (is_metered()) return text;
@@ -507,6 +507,8 @@ class Buying {
   std::string product_, currency_;
   std::vector<std::string> sellers_, modes_;
   RecordInput placing_;
+  std::optional<OfferedPurchase> offered_;
+  std::optional<Shell::Answer> obtained_;
   Arguments terms_;  // of `contract sign`
 };
 

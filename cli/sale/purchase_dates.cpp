@@ -10,17 +10,20 @@
 #include "crypto/try.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/hold.h"
+#include "ledger/trade/subscription.h"
 
 namespace circula::cli {
-namespace {
 
+using ledger::end_of_day_after;
 using ledger::Seconds;
 
-Seconds end_of_day_after(Seconds time, std::int64_t days) {
-  return ledger::start_of_day(ledger::day_of(time) + 1) + days * ledger::kSecondsPerDay;
+int count_months(const ledger::Period& months) {
+  const ledger::CivilDate start = ledger::civil_date(ledger::day_of(months.from)),
+                          end = ledger::civil_date(ledger::day_of(months.to));
+  return (end.year - start.year) * 12 + static_cast<int>(end.month) - static_cast<int>(start.month);
 }
 
-Result<Seconds> end_of_months(const std::string& text, Seconds now) {
+Result<ledger::Period> typed_months(const std::string& text, Seconds now) {
   static const RE2 form(R"((\d{4}-\d\d)(?:\.\.(\d{4}-\d\d))?)");
   std::string from, to;
   RE2::FullMatch(text, form, &from, &to);
@@ -32,15 +35,11 @@ Result<Seconds> end_of_months(const std::string& text, Seconds now) {
   if (first->to <= now)
     return error(Code::E_USAGE, UserMessage("--monthly starts in {}, which has ended; start in {} or later",
                                             from, ledger::month_key(now)));
-  const ledger::CivilDate start = ledger::civil_date(ledger::day_of(first->from)),
-                          end = ledger::civil_date(ledger::day_of(last->to));
-  if ((end.year - start.year) * 12 + static_cast<int>(end.month) - static_cast<int>(start.month) >
-      ledger::kMilestonesMax)
+  const ledger::Period months{first->from, last->to};
+  if (count_months(months) > ledger::kMilestonesMax)
     return error(Code::E_USAGE, UserMessage("--monthly can name at most {} months", ledger::kMilestonesMax));
-  return last->to;
+  return months;
 }
-
-}  // namespace
 
 Seconds order_end(Seconds now) { return end_of_day_after(now, contract_default<int>("/order_days")); }
 
@@ -50,8 +49,8 @@ Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_e
   Seconds end = order_end + (contract_default<int>("/licence_days") - contract_default<int>("/order_days")) *
                                 ledger::kSecondsPerDay;
   if (arguments.has("monthly")) {
-    CIRCULA_TRY(end, end_of_months(arguments.text("monthly"), now));
-    earliest_end = end;
+    CIRCULA_TRY(const auto months, typed_months(arguments.text("monthly"), now));
+    earliest_end = end = months.to;
   }
   if (last_period_due != 0) {
     earliest_end = last_period_due;

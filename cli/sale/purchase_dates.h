@@ -22,4 +22,8 @@ struct ContractDates {
 [[nodiscard]] ledger::Seconds hold_end(ledger::Seconds latest_due, std::int64_t acceptance_days,
                                        ledger::Seconds now);
 
+// The value of --monthly. E_USAGE.
+[[nodiscard]] Result<ledger::Period> typed_months(const std::string& text, ledger::Seconds now);
+[[nodiscard]] int count_months(const ledger::Period& months);
+
 }  // namespace circula::cli

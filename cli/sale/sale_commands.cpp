@@ -10,6 +10,10 @@ constexpr Option kSellOptions[] = {
      Take::kValue, true},
     {"--title", "TEXT", "Name the product (required unless DATA is an id)"},
     {"--price", "AMOUNT", "Price in yuan, or 0 for a free product"},
+    {"--on-request", "", "State no price, so that each buyer proposes one. Requires rules 5", Take::kFlag},
+    {"--buy-now", "",
+     "Make a standing offer, so that any member can buy without your signature. Requires rules 5",
+     Take::kFlag},
     {"--per", "month", "Sell a subscription, at --price for each month"},
     {"--tariff", "FILE", "Charge per call instead, with the monthly tiers in this CSV file or workbook"},
     {"--share", "@ORG=PERCENT",
@@ -20,6 +24,7 @@ constexpr Option kSellOptions[] = {
     {"--description", "TEXT", "Describe the product for buyers (default: the title)"},
     {"--purposes", "CODES", "Permit only these purposes, such as research,traffic-planning", Take::kList},
     {"--offer", "FILE", "Offer document, whose digest goes to the ledger (default: none)"},
+    {"--forum", "@ORG", "Arbitrator of the standing offer (default: the chain's, if it has only one)"},
     {"--contact-url", "URL", "HTTPS link to the seller's contact page"},
     kWith,
     {"--again", "", "Apply again after a refusal, or propose terms that were declined", Take::kFlag},
@@ -28,6 +33,8 @@ constexpr Option kSellOptions[] = {
 constexpr Option kBuyOptions[] = {
     {"LISTING", "", "Id of a listing or product, or the product's exact title", Take::kValue, true},
     {"--purpose", "CODE", "Purpose of use, such as research (default: the listing's, if it has only one)"},
+    {"--total", "AMOUNT", "Propose this price, if the listing has a price on request"},
+    {"-o,--output", "FILE", "Under a standing offer, save the data under this name or in this directory"},
     {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},
     {"--monthly", "MONTHS", "Divide the budget equally among these months: 2026-03 or 2026-03..2026-05"},
     {"--months", "N",
@@ -55,9 +62,12 @@ const Command kSaleCommands[] = {
      "nothing.\n\nA file, folder or URL is declared to be your own data, of security grade 1 and without "
      "personal "
      "information. Register other data with `circula submit asset`, and pass its id. Requires rules 3."},
-    {"buy", "Place an order, sign its contract and reserve the money", kBuyOptions, &run_buy,
+    {"buy", "Buy a listed product, and reserve the money", kBuyOptions, &run_buy,
      "ls-6w4y8k --purpose research",
-     "You review the steps once. The command stops when it needs the seller, another signature or a deposit, "
+     "If the listing has a standing offer, you confirm once, and the command downloads the data or prints an "
+     "API "
+     "key. Otherwise, or with options that change the terms, it places an order and signs its contract.\n\n"
+     "The command stops when it needs the seller, another signature or a deposit, "
      "and prints who must act. Run it again to continue; it repeats nothing. It never accepts a "
      "delivery.\n\nAnybody can choose a title, so scripts should pass an id. Requires rules 3."},
 };

@@ -1,16 +1,18 @@
 // circula sell: asset, certificate, product, certificate, the connector's copy, revenue agreement and listing.
 #include <fmt/core.h>
-#include <unistd.h>
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 
 #include "cli/records/contract_defaults.h"
+#include "cli/records/offer_kinds.h"
 #include "cli/records/tariff_file.h"
 #include "cli/sale/revenue_split.h"
 #include "cli/sale/sale_commands.h"
 #include "cli/sale/sale_run.h"
-#include "cli/services/folder_commands.h"
+#include "cli/sale/sold_data.h"
 #include "client/files/local_file.h"
+#include "client/nodes/chain_feature.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
 #include "client/text/document_text.h"
@@ -22,8 +24,6 @@
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/format/canonical.h"
-#include "services/connector/config.h"
-#include "services/connector/publish.h"
 
 namespace circula::cli {
 namespace {
@@ -62,14 +62,15 @@ class Selling {
       CIRCULA_TRY(find_listing());
     }
     CIRCULA_TRY(prepare_publication());
+    CIRCULA_TRY(prepare_offer());
     plan();
     return {};
   }
 
   Result<void> advance() {
-    for (const auto stage :
-         {&Selling::register_asset, &Selling::certify_asset, &Selling::register_product,
-          &Selling::certify_product, &Selling::publish, &Selling::agree_shares, &Selling::list}) {
+    for (const auto stage : {&Selling::register_asset, &Selling::certify_asset, &Selling::register_product,
+                             &Selling::certify_product, &Selling::publish, &Selling::agree_shares,
+                             &Selling::list, &Selling::offer}) {
       if (run_.is_waiting()) break;
       CIRCULA_TRY((this->*stage)());
     }
@@ -79,6 +80,7 @@ class Selling {
   void answer() {
     std::vector<std::string> buy{"buy", listing_, "--purpose", example_purpose_};
     if (arguments_.has("per") && !is_api()) buy.insert(buy.end(), {"--months", "12"});
+    if (arguments_.has("on-request")) buy.insert(buy.end(), {"--total", "5000.00"});
     if (arguments_.has("tariff"))
       buy.insert(buy.end(), {"--budget", "500.00", "--monthly", ledger::month_key(run_.now())});
     const std::string conclusion =
@@ -132,17 +134,6 @@ class Selling {
                           record_arguments({{"title", title_}, {is_url_ ? "endpoint" : "content", data}}));
   }
 
-  // The asset's content is the folder's list of files.
-  Result<RecordInput> folder_application(const std::string& directory) {
-    CIRCULA_TRY(folder_, folders::Source::scan(directory, seller_.home.path("digests")));
-    const std::string list = seller_.home.path(fmt::format("digests/{}.sha256sums", ::getpid()));
-    CIRCULA_TRY(write_text(list, folders::format_sums(folder_->files)));
-    auto record = application(list);
-    std::remove(list.c_str());
-    if (record) record->body["description"].as_object()["size_bytes"] = folders::total_bytes(folder_->files);
-    return record;
-  }
-
   Result<std::string> product_unit() const {
     if (!product_.exists()) return arguments_.text("per", default_in("/units"));
     CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
@@ -154,7 +145,7 @@ class Selling {
     if (!arguments_.has("per")) return {};
     if (arguments_.text("per") != "month" || arguments_.has("tariff"))
       return error(Code::E_USAGE, "--per must be month, and requires --price");
-    if (!folder_ && !is_url_ && !application_.body.empty())
+    if (!data_.is_folder() && !is_url_ && !application_.body.empty())
       return error(Code::E_USAGE,
                    "a subscription delivers a folder; put the file into a directory, and sell that");
     CIRCULA_TRY(const auto unit, product_unit());
@@ -172,8 +163,9 @@ class Selling {
       return find_by_id(id);
     is_url_ = data.find("://") != std::string::npos;
     if (title_.empty()) return error(Code::E_USAGE, "the title is missing; name the product with --title");
-    CIRCULA_TRY(application_,
-                std::filesystem::is_directory(data) ? folder_application(data) : application(data));
+    CIRCULA_TRY(application_, std::filesystem::is_directory(data)
+                                  ? data_.scan_folder(std::bind_front(&Selling::application, this))
+                                  : application(data));
     proto::AssetDescription applied;
     CIRCULA_TRY(ledger::message_from_json(object_at(application_.body, "description"), applied));
     if (!is_url_ && applied.size_bytes() == 0)
@@ -186,7 +178,7 @@ class Selling {
       const bool is_same_title = description.title() == title_;
       // A subscription's folder keeps changing while its registration takes weeks.
       const bool is_same_data = description.content().digest() == applied.content().digest() ||
-                                (is_same_title && folder_ && arguments_.has("per"));
+                                (is_same_title && data_.is_folder() && arguments_.has("per"));
       if (is_same_data && is_same_title) candidates.push_back({asset});
       if (is_same_data == is_same_title || has_ended(asset.state)) continue;
       return error(Code::E_DUPLICATE,
@@ -229,6 +221,7 @@ class Selling {
   }
 
   Result<void> read_price() {
+    if (arguments_.has("on-request")) return {};
     if (arguments_.has("price")) {
       CIRCULA_TRY(price_minor_, parse_amount(arguments_.text("price"), currency_, /*allows_zero=*/true));
       return {};
@@ -286,6 +279,7 @@ class Selling {
       listed.set_tolerance_ppm(tariff_.tolerance_ppm());
     }
     if (found->state.price_minor() == price_minor_ &&
+        (found->state.model() == proto::PRICING_MODEL_NEGOTIATED) == arguments_.has("on-request") &&
         ledger::serialise_canonical(listed) == ledger::serialise_canonical(tariff_))
       return {};
     return error(Code::E_DUPLICATE,
@@ -294,16 +288,9 @@ class Selling {
                              listing_));
   }
 
-  // A file that the seller has published since then is never replaced.
   Result<void> prepare_publication() {
     if (application_.body.empty() || is_url_ || is_api() || product_->versions() > 1) return {};
-    CIRCULA_TRY(config_, connector::read_config(seller_.home, ""));
-    CIRCULA_TRY(const auto published,
-                folders::FolderStores(config_.store, {}).of(seller_.oid()).ids(product_.id));
-    needs_publication_ =
-        !product_.exists() || (!connector::Store(config_.store).knows(product_.id) && published.empty());
-    if (!needs_publication_ || folder_) return {};
-    return connector::check_file_name(std::filesystem::path(arguments_.text("DATA")).filename().string());
+    return data_.prepare(product_.id);
   }
 
   [[nodiscard]] std::string certificate_end() const {
@@ -325,13 +312,7 @@ class Selling {
       run_.plan(
           tr("As {}, publish each application and certify its applicant as the sole holder, through {}.",
              run_.described({registrar->oid()}), date_text(certificate_end())));
-    if (needs_publication_)
-      run_.plan(
-          folder_
-              ? tr("Sign the folder's first revision, and copy it into the connector's store, {}. Files: {}; "
-                   "skipped names that start with a dot: {}.",
-                   config_.store, folder_->files.size(), folder_->skipped.size())
-              : tr("Copy the file into the connector's store, {}, for delivery to buyers.", config_.store));
+    data_.plan();
     if (agreement_.empty()) {
       std::string shares;
       for (const RevenueSplit::Payee& payee : split_.payees)
@@ -346,13 +327,22 @@ class Selling {
              shares));
     }
     const std::string exchange = run_.described({exchange_});
-    if (arguments_.has("per"))
+    if (arguments_.has("on-request"))
+      run_.plan(tr("List {} at {} with a price on request.", title, exchange));
+    else if (arguments_.has("per"))
       run_.plan(tr("List {} at {} for {} a month.", title, exchange, amount_text(price_minor_, currency_)));
     else if (tariff_.tiers().empty())
       run_.plan(tr("List {} at {} for {}.", title, exchange, amount_text(price_minor_, currency_)));
     else
       run_.plan(tr("List {} at {} with a tariff. {}.", title, exchange,
                    summary_phrase("tariff", ledger::json_view(tariff_), {}, currency_)));
+    if (!forum_.empty())
+      run_.plan(tr(
+          "Let any member buy without your signature, including a competitor. Each gets a non-exclusive "
+          "licence for at least {} days. Permitted acts: {}. You deliver within {} days. Disputes go to {}.",
+          contract_default("/licence_days"),
+          summary_phrase("term", contract_default<boost::json::value>("/acts")),
+          contract_default("/offer/delivery_days"), run_.described({forum_})));
   }
 
   Result<std::string> no_document() const {
@@ -445,42 +435,13 @@ class Selling {
     return {};
   }
 
-  Result<void> publish() {
-    if (!needs_publication_) return {};
-    const std::string path = arguments_.text("DATA");
-    if (folder_) {
-      CIRCULA_TRY(connector::revise_own_folder(run_.names(), config_, *folder_, {product_.id}, {}));
-    } else {
-      CIRCULA_TRY(const auto publication, connector::plan_publication(run_.names(), path, {product_.id}));
-      CIRCULA_TRY(connector::Store(config_.store).publish(path, product_.id, publication));
-    }
-    if (Terminal& terminal = seller_.shell.terminal(); !seller_.shell.json())
-      terminal.note(terminal.good() + " " +
-                    (folder_ ? tr("Copy the folder into the connector's store")
-                             : tr("Copy the file into the connector's store")));
-    return {};
-  }
+  Result<void> publish() { return data_.publish(product_.id); }
 
-  // The seller's remaining part in delivery.
   [[nodiscard]] std::string delivery_advice() const {
-    Shell& shell = seller_.shell;
-    if (is_api())
-      return run_.advice(
-          tr("To authorise calls, add the API to connector.toml and run the connector. See "
-             "docs/guides/delivery.md."));
-    if (config_.store.empty())
-      return run_.advice(
-          tr("Unless you have done so, publish the file that buyers receive:"),
-          shell.next_command({"connector", "publish", "FILE", "--for", short_id(product_.id)}));
-    if (folder_)
-      return run_.advice(
-                 tr("Keep the connector running, so that it delivers the folder from {}:", config_.store),
-                 shell.next_command({"connector", "run"})) +
-             run_.advice(
-                 tr("After each change, publish the next revision:"),
-                 shell.next_command({"connector", "publish", folder_->path, "--for", short_id(product_.id)}));
-    return run_.advice(tr("Keep the connector running, so that it delivers the file from {}:", config_.store),
-                       shell.next_command({"connector", "run"}));
+    if (!is_api()) return data_.advice(product_.id);
+    return run_.advice(
+        tr("To authorise calls, add the API to connector.toml and run the connector. See "
+           "docs/guides/delivery.md."));
   }
 
   Result<void> agree_shares() {
@@ -507,11 +468,11 @@ class Selling {
 
   Result<void> list() {
     if (!listing_.empty()) return {};
-    CIRCULA_TRY(const auto offer, arguments_.has("offer") ? arguments_.text("offer") : no_document());
+    CIRCULA_TRY(const auto document, arguments_.has("offer") ? arguments_.text("offer") : no_document());
     Arguments listing = record_arguments({{"PRODUCT", product_.id},
                                           {"exchange", exchange_},
                                           {"agreement", agreement_},
-                                          {"offer", offer},
+                                          {"offer", document},
                                           {"price", arguments_.text("price")},
                                           {"tariff", arguments_.text("tariff")},
                                           {"description", arguments_.text("description", title_)},
@@ -521,6 +482,7 @@ class Selling {
       listing.set("purposes", purposes);
       example_purpose_ = purposes.front();
     }
+    if (arguments_.has("on-request")) listing.set("on-request", {""});
     CIRCULA_TRY(auto record, seller_.record("listing list", listing));
     CIRCULA_TRY(listing_, run_.submit(seller_, {"list",
                                                 tr("List the product"),
@@ -530,15 +492,39 @@ class Selling {
     return {};
   }
 
+  // An offer that the seller has made or changed since then is never replaced.
+  Result<void> prepare_offer() {
+    if (!arguments_.has("buy-now") && !arguments_.has("on-request")) return {};
+    CIRCULA_TRY(const bool possible, chain_has(seller_.client, ledger::Feature::kStandingOffers));
+    if (!possible)
+      return error(Code::E_TYPE,
+                   "--buy-now and --on-request require rules 5; omit them, or upgrade the chain");
+    if (!arguments_.has("buy-now")) return {};
+    if (!listing_.empty()) {
+      CIRCULA_TRY(const auto existing, standing_offer(seller_.client, listing_));
+      if (existing) return {};
+    }
+    CIRCULA_TRY(forum_, arguments_.has("forum") ? run_.names().oid(arguments_.text("forum"))
+                                                : only_arbitrator(run_.names()));
+    return run_.check_kind(forum_, proto::ORG_KIND_ARBITRATOR, "--forum");
+  }
+
+  Result<void> offer() {
+    if (forum_.empty()) return {};
+    CIRCULA_TRY(auto record, seller_.record("listing offer",
+                                            record_arguments({{"LISTING", listing_}, {"forum", forum_}})));
+    CIRCULA_TRY(run_.submit(seller_,
+                            {"offer", tr("Make the standing offer"), std::move(record), {"/offer/listing"}}));
+    return {};
+  }
+
   SaleRun& run_;
   const Arguments& arguments_;
   Party& seller_;
   std::string title_, exchange_;
   std::string currency_ = contract_default<std::string>("/currency");
   bool is_url_ = false;
-  std::optional<folders::Source> folder_;
-  connector::Config config_;  // without a store, unless the product is delivered as the given file or folder
-  bool needs_publication_ = false;
+  SoldData data_{run_, arguments_.text("DATA")};
   RecordInput application_;
   RevenueSplit split_;
   std::int64_t price_minor_ = 0;
@@ -547,13 +533,19 @@ class Selling {
   LedgerObject<proto::AssetState> asset_;
   LedgerObject<proto::ProductState> product_;
   std::string agreement_, listing_;
+  std::string forum_;  // empty unless a standing offer is to be made
   std::string example_purpose_ = "research";
 };
 
 }  // namespace
 
 Result<int> run_sell(Shell& shell, const Arguments& arguments) {
-  if (arguments.has("price") == arguments.has("tariff"))
+  CIRCULA_TRY(at_most_one(arguments, {"--on-request", "--price"}));
+  CIRCULA_TRY(at_most_one(arguments, {"--on-request", "--tariff"}));
+  CIRCULA_TRY(at_most_one(arguments, {"--on-request", "--buy-now"}));
+  if (arguments.has("forum") && !arguments.has("buy-now"))
+    return error(Code::E_USAGE, "--forum requires --buy-now");
+  if (!arguments.has("on-request") && arguments.has("price") == arguments.has("tariff"))
     return error(Code::E_USAGE, "specify exactly one of --price AMOUNT and --tariff FILE");
   CIRCULA_TRY(auto run, SaleRun::open(shell, arguments));
   Selling selling(run, arguments);

@@ -2,24 +2,16 @@
 #pragma once
 
 #include "cli/shell/command.h"
-#include "ledger/values/calendar.h"
+#include "ledger/trade/subscription.h"
 
 namespace circula::cli {
 
-struct SubscriptionMonths {
-  std::uint64_t total = 1, snapshot = 1, period = 1;
-};
 // Reads --months, --snapshot-months and --period-months. E_USAGE.
-[[nodiscard]] Result<SubscriptionMonths> subscription_months(const Arguments& arguments);
+[[nodiscard]] Result<ledger::SubscriptionMonths> subscription_months(const Arguments& arguments);
 
-struct SubscriptionPeriod {
-  std::int64_t amount_minor = 0;
-  ledger::Seconds end = 0, due = 0;  // exclusive
-};
-// The snapshot costs the rest of the total.
-[[nodiscard]] std::vector<SubscriptionPeriod> subscription_periods(const SubscriptionMonths& months,
-                                                                   std::int64_t total_minor,
-                                                                   ledger::Seconds order_end,
-                                                                   ledger::Seconds now);
+// The periods of an order that is open until `order_end`.
+[[nodiscard]] std::vector<ledger::SubscriptionPeriod> ordered_periods(
+    const ledger::SubscriptionMonths& months, std::int64_t total_minor, ledger::Seconds order_end,
+    ledger::Seconds now);
 
 }  // namespace circula::cli

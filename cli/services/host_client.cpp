@@ -117,8 +117,11 @@ Result<folders::Revised> HostClient::attempt(const folders::Revising& revising, 
   const std::uint64_t sent_before = sent_bytes_;
   CIRCULA_TRY(upload(revising.source, terminal));
   // Files that the host had lost are restored by repeating the statement, which only its signer can do.
-  if (!draft && (sent_bytes_ == sent_before || previous->key != key_.public_key()))
-    return folders::Revised{*previous};
+  if (!draft && sent_bytes_ == sent_before) return folders::Revised{*previous};
+  if (!draft && previous->key != key_.public_key())
+    return error(Code::E_ROLE,
+                 "the host has lost files of the newest revision, which another key signed; publish "
+                 "with that key to restore them, or publish changed data");
 
   CIRCULA_TRY(state, ask("GET", revisions_target()));
   CIRCULA_TRY(const auto text, draft ? revising.sign(*draft, signed_at(state, "time_s")) : newest);

@@ -16,6 +16,8 @@ namespace circula::cli {
 namespace connector {
 namespace {
 
+constexpr int kStartPatienceSeconds = 10;
+
 Result<Seconds> chosen_lifetime(const Arguments& arguments, Scope scope) {
   CIRCULA_TRY(const auto lifetime_ms,
               parse_duration_ms(arguments.text("lifetime", scope == Scope::kLink ? "1h" : "90d")));
@@ -70,7 +72,14 @@ Result<int> print_api_key(Shell& shell, Recipient& recipient, Seconds lifetime_s
   Terminal& terminal = shell.terminal();
   terminal.note(
       tr("Keep this key secret. Send it as `Authorization: Bearer KEY`; it expires at {}.", expires));
-  const auto access = recipient.access();
+  auto access = recipient.access();
+  // The connector starts a funded month within seconds.
+  for (int waited_s = 0;
+       !access && access.error().code == Code::E_NOT_DELIVERED && waited_s < kStartPatienceSeconds;
+       ++waited_s) {
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    access = recipient.access();
+  }
   if (!access) {
     const std::string cause = shown_sentence(translated(access.error().detail));
     terminal.note(recipient.connector() ? tr("The key gives no access at present: {}", cause)

@@ -43,7 +43,19 @@ std::string Shell::setting(std::string_view option, const std::string& variable)
 }
 
 void Shell::answer(std::string_view schema, const boost::json::object& object, std::string_view text) {
-  terminal_.print(json_ ? json_line(schema, object) : text);
+  if (kept_answer_) {
+    kept_answer_ = {object, std::string(text)};
+  } else {
+    terminal_.print(json_ ? json_line(schema, object) : text);
+  }
+}
+
+Result<Shell::Answer> Shell::answer_of(const Command& command, const Arguments& arguments) {
+  kept_answer_.emplace();
+  const auto done = command.run(*this, arguments);
+  Answer kept = *std::exchange(kept_answer_, std::nullopt);
+  if (!done) return done.error();
+  return kept;
 }
 
 bool Shell::tell(std::string_view schema, const boost::json::object& object, std::string_view text) {

@@ -4,7 +4,7 @@
 // default.
 #pragma once
 
-#include <boost/json/fwd.hpp>
+#include <boost/json/object.hpp>
 #include <functional>
 #include <optional>
 #include <string>
@@ -31,7 +31,14 @@ class Shell final : public ClientContext {
   // The answer: the object with --json, the text otherwise. `schema` names the object's form.
   void answer(std::string_view schema, const boost::json::object& object, std::string_view text);
 
-  // The same about what has happened and cannot be taken back. An answer that cannot be written goes to
+  // Runs another command, and returns its answer instead of printing it.
+  struct Answer {
+    boost::json::object object;
+    std::string text;
+  };
+  [[nodiscard]] Result<Answer> answer_of(const Command& command, const Arguments& arguments);
+
+  // Prints an answer about what has happened and cannot be taken back. An answer that cannot be written goes to
   // stderr behind a warning, and changes no exit code: a command that seems to have failed is typed again.
   // Returns whether it arrived.
   [[nodiscard]] bool tell(std::string_view schema, const boost::json::object& object, std::string_view text);
@@ -68,6 +75,7 @@ class Shell final : public ClientContext {
   Language language_;
   std::optional<Home> home_;
   std::optional<std::string> passphrase_;
+  std::optional<Answer> kept_answer_;  // during answer_of()
 };
 
 }  // namespace circula::cli

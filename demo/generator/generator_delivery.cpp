@@ -2,6 +2,13 @@
 
 #include <memory>
 
+#include "cli/records/contract_defaults.h"
+#include "demo/generator/generator_documents.h"
+#include "demo/generator/generator_listings.h"
+#include "demo/generator/generator_products.h"
+#include "ledger/trade/offer.pb.h"
+#include "ledger/values/feature.h"
+
 namespace circula::cli {
 namespace {
 
@@ -12,6 +19,37 @@ constexpr SampleProduct kDeliverableSample = {{"Bus arrivals", "公交到站时�
                                               1,
                                               {"Arrival times at each stop, as a file and through an API.",
                                                "各站点的到站时刻，以文件和 API 方式提供。"}};
+
+// On the standard terms. The folder is offered by subscription.
+void write_standing_offer(GeneratorYearPlan& year, const GeneratedProduct& product) {
+  namespace proto = ledger::proto;
+  proto::StandingOffer body;
+  body.mutable_offer()->set_listing(bytes_of(product.listing));
+  proto::OfferTerms& terms = *body.mutable_offer()->mutable_terms();
+  terms.set_seller(product.item.applicant->oid);
+  for (const auto act : {proto::LICENCE_ACT_VIEW, proto::LICENCE_ACT_QUERY, proto::LICENCE_ACT_DOWNLOAD,
+                         proto::LICENCE_ACT_PROCESS})
+    terms.add_acts(act);
+  *terms.mutable_modes() =
+      sample_listing_details(year.language, sector_of(product.item.portfolio), *product.sample).modes();
+  terms.set_licence_days(contract_default("/licence_days"));
+  terms.set_retention_days(30);  // as in the listing's document
+  terms.set_forum(year.member("arbitrator").oid);
+  terms.set_delivery_days(contract_default("/offer/delivery_days"));
+  terms.set_acceptance_days(contract_default("/acceptance_days"));
+  terms.set_cure_days(contract_default("/subscription/cure_days"));
+  *terms.mutable_text() = listing_terms(year, product);
+  terms.set_quantity_min(1);
+  terms.set_quantity_max(1);
+  if (product.sample == &kSubscriptionSample) {
+    terms.set_quantity_max(contract_default("/offer/months_max"));
+    terms.set_period_months(1);
+    terms.set_snapshot_months(1);
+  }
+  year.diary.write(15, body, {&product.item.applicant->cdo(), &product.exchange->officer()},
+                   ledger::Code::E_OK, {}, 3);
+  ++year.truth.counts["standing_offers"];
+}
 
 void plan_unsold_product(GeneratorYearPlan& year, const SampleProduct& sample, const Bilingual& asset_title,
                          const char* label) {
@@ -25,6 +63,7 @@ void plan_unsold_product(GeneratorYearPlan& year, const SampleProduct& sample, c
   });
   year.at_day(kGeneratedLastDay, [&year, product, label] {
     year.truth.labels[label] = {ledger::product_key(product->item.id)};
+    if (has_feature(year.rules, ledger::Feature::kStandingOffers)) write_standing_offer(year, *product);
   });
 }
 

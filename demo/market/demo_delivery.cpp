@@ -23,6 +23,18 @@ Result<boost::json::object> act_in_demo(const Cluster& cluster, const std::strin
   return object_in(answer);
 }
 
+// Returns the answer of the download. Before rules 5, the seller and the exchange must sign too.
+Result<boost::json::object> buy_in_demo(const DemoSubject& demo, std::vector<std::string> words,
+                                        const std::string& output) {
+  const std::string product = words[1];
+  const bool is_offered = demo.truth.counts.contains("standing_offers");
+  if (!is_offered) words.insert(words.end(), {"--forum", "@arbitrator", "--with", "provider,exchange-a"});
+  words.insert(words.end(), {"-o", output});
+  CIRCULA_TRY(const auto purchase, act_in_demo(demo.cluster, "buyer", words));
+  if (is_offered) return object_at(purchase, "download");
+  return act_in_demo(demo.cluster, "buyer", {"download", product, "-o", output});
+}
+
 // "data" if the response is the sample, and otherwise the refusal's code.
 std::string fetched_from(const std::string& url, const node::HttpHeaders& headers) {
   const std::size_t path = url.find('/', url.find("//") + 2);
@@ -36,9 +48,7 @@ std::string fetched_from(const std::string& url, const node::HttpHeaders& header
 Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
   const Cluster& cluster = demo.cluster;
   const std::string &product = seller.product(), saved = cluster.directory + "/bought.csv";
-  CIRCULA_TRY(act_in_demo(cluster, "buyer",
-                          {"buy", product, "--forum", "@arbitrator", "--with", "provider,exchange-a"}));
-  CIRCULA_TRY(const auto download, act_in_demo(cluster, "buyer", {"download", product, "-o", saved}));
+  CIRCULA_TRY(const auto download, buy_in_demo(demo, {"buy", product}, saved));
   CIRCULA_TRY(const auto content, read_text(saved));
   demo.report.check(
       {"download", tr("Buyer downloads the file, and proves it against the ledger")},
@@ -93,9 +103,7 @@ Result<void> subscribe_and_update(DemoSubject& demo) {
     CIRCULA_TRY(write_text(source + name, text));
     CIRCULA_TRY(act_in_demo(cluster, "provider", {"connector", "publish", source, "--for", product}));
     if (revision == 1) {
-      CIRCULA_TRY(act_in_demo(
-          cluster, "buyer",
-          {"buy", product, "--months", "3", "--forum", "@arbitrator", "--with", "provider,exchange-a"}));
+      CIRCULA_TRY(buy_in_demo(demo, {"buy", product, "--months", "3"}, copy));
     }
     for (const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1); !interrupted();) {
       CIRCULA_TRY(download, act_in_demo(cluster, "buyer", {"download", product, "-o", copy}));

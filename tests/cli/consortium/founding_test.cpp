@@ -69,23 +69,23 @@ TEST_F(Founding, makes_a_signed_genesis_and_its_policy) {
   EXPECT_EQ(answer.at("fingerprint").as_string(), genesis->fingerprint());
 }
 
-TEST_F(Founding, defaults_to_rules_4_and_refuses_rules_2_in_production) {
+TEST_F(Founding, defaults_to_rules_5_and_refuses_rules_2_in_production) {
   init_members();
   const auto rules = [&](const std::vector<std::string>& more) {
     assemble(more);
     const auto file = ledger::read_genesis_file(read_text(draft()));
     return ledger::Genesis::decode(file.value().genesis).value().message().rules();
   };
-  EXPECT_EQ(rules({}), 4u);
+  EXPECT_EQ(rules({}), 5u);
   EXPECT_EQ(rules({"--rules", "3"}), 3u);
   EXPECT_EQ(rules({"--rules", "1"}), 1u);
-  EXPECT_EQ(rules({"--profile", "rehearsal"}), 4u);
+  EXPECT_EQ(rules({"--profile", "rehearsal"}), 5u);
   EXPECT_EQ(rules({"--profile", "rehearsal", "--rules", "2"}), 2u);
   EXPECT_EQ(rules({"--clock", "scripted", "--rules", "2"}), 2u);
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",
                                  "a",       "--origin", "test.example/chain",     "--rules"};
   for (const auto& [number, reason] : {std::pair("2", "rules 2 are not approved for production"),
-                                       std::pair("9", "--rules must be 1 to 4, not 9")}) {
+                                       std::pair("9", "--rules must be 1 to 5, not 9")}) {
     words.emplace_back(number);
     const CommandRun refused = run(words);
     EXPECT_EQ(refused.exit, 2);

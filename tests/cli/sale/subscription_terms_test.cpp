@@ -9,17 +9,17 @@
 namespace circula::cli {
 namespace {
 
-Result<SubscriptionMonths> typed_months(const std::string& months, const std::string& period = "",
-                                        const std::string& snapshot = "") {
+Result<ledger::SubscriptionMonths> typed_months(const std::string& months, const std::string& period = "",
+                                                const std::string& snapshot = "") {
   return subscription_months(
       record_arguments({{"months", months}, {"period-months", period}, {"snapshot-months", snapshot}}));
 }
 
-std::string schedule_of(const SubscriptionMonths& months, std::int64_t total_minor) {
+std::string schedule_of(const ledger::SubscriptionMonths& months, std::int64_t total_minor) {
   const ledger::Seconds ordered = ledger::parse_time("2027-12-30T15:00:00+08:00").value();
   std::string text;
-  for (const SubscriptionPeriod& period :
-       subscription_periods(months, total_minor, order_end(ordered), ordered + 9 * 86'400))
+  for (const ledger::SubscriptionPeriod& period :
+       ordered_periods(months, total_minor, order_end(ordered), ordered + 9 * 86'400))
     text += fmt::format("{}@{}+{} ", period.amount_minor, ledger::day_key(period.end),
                         (period.due - period.end) / 86'400);
   return text;

@@ -78,7 +78,7 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
       "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Count|Create|Decide|Decline|Double|Download|"
       "Deliver|Draft|"
       "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
-      "Copy|Delete|Erase|Join|Leave|Measure|Restore|Serve|"
+      "Buy|Copy|Delete|Erase|Join|Leave|Let|Measure|Restore|Serve|"
       "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
       "Refund|"
       "Refuse|Register|Reinstate|Reject|Release|Repay|Replace|Reply|Report|Request|Reserve|Restart|Resume|"

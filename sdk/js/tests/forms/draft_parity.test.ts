@@ -52,6 +52,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
   let special: Partial<Record<RecordKind, SpecialCase>>;
   let low: string;
   let high: string;
+  let rules: number;
   const file = (name: string) => join(market.directory, name);
 
   // The commands read subjects in many states, so a stub serves them. The rehearsal supplies homes and an invite.
@@ -63,6 +64,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       product: { versions: 4 },
       right: { holders: [{ oid: low }] },
       listing: { currency, price_minor: "500", price_version: 2 },
+      offer: { version: 6, terms: { quantity_min: 2 } },
       order: { currency, total_minor: "500", purpose: "research" },
       contract: { currency, total_minor: "500", milestones: [{ amount_minor: "500", settled_minor: "0" }] },
       event: { currency },
@@ -72,7 +74,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       pledge: { subject: id("asset"), right: "use", ppm: 7 },
       deposit: { currency, oid: low, amount_minor: "500" },
       org: { admitted_by: low, profile: { name: "Old", level: 2 } },
-      "config/voters": { rules: { number: 2 } },
+      "config/voters": { rules: { number: rules } },
       payout_accounts: { accounts: [{ bank_name: "ICBC", last_four: "4711", account }] },
     };
     const fields = subjects[/^\/v1\/subjects\/(config\/\w+|\w+)/.exec(url)?.[1] ?? ""];
@@ -204,6 +206,25 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
           "tariff.tiers": [{ up_to_units: "50000", price_micros: "0" }, { price_micros: "0.00035" }],
         },
       },
+      "listing offer": {
+        args: `--forum ${low} --text data.txt`,
+        values: { "terms.forum": low, "terms.text": digest },
+        defaults: {
+          "terms.acts": ["view", "query", "download", "process"],
+          "terms.modes": ["file"],
+          "terms.licence_days": "365",
+          "terms.delivery_days": "5",
+          "terms.acceptance_days": "5",
+          "terms.cure_days": "10",
+          "terms.quantity_min": "1",
+          "terms.quantity_max": "1",
+        },
+      },
+      "contract buy": {
+        args: "--purpose research",
+        values: { purpose: "research" },
+        defaults: { price_version: "2", offer_version: "6", quantity: "2", total_minor: "10.00" },
+      },
       "order place": { defaults: { price_version: "2", total_minor: "5.00" } },
       contract: wholeBody("contract.json", (amount_minor) => ({
         report: { seller: low, currency: "CNY", milestones: [{ n: 1, amount_minor }], text: digest },
@@ -309,6 +330,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
   );
   it.each(cases)("agree on %s with %s options", async (kind, options) => {
     const form = recordForm(kind);
+    rules = kind === "contract buy" ? 5 : 2;
     const { args, values: computed = {}, defaults = {} } = special[kind] ?? {};
     const below = (values: JsonObject): JsonObject =>
       Object.fromEntries(
