@@ -46,7 +46,15 @@ function responses(action: string, key = `contract/${id}`, rules = 3) {
 }
 
 /** These open the inbox or a regulatory order, or link to a form. */
-const linkedActions = ["answer_seizure", "review_seizure", "renew_attestation", "sign_draft", "submit_draft"];
+const linkedActions = [
+  "answer_seizure",
+  "review_seizure",
+  "renew_attestation",
+  "renew_offer",
+  "redraft",
+  "sign_draft",
+  "submit_draft",
+];
 
 test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedActions.includes(action)))(
   "every response to %s supplies the required fields of an existing form",

@@ -1,6 +1,7 @@
 import {
   accessToken,
   type ConnectorClient,
+  type DataAccess,
   type DataFile,
   downloadLink,
   fetchAccess,
@@ -9,21 +10,14 @@ import {
 } from "circula";
 import { Download, KeyRound, Link } from "lucide-preact";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { isEmbedded } from "../browser.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
 import { curlExample, rcloneExample } from "./curl.ts";
-import {
-  copy,
-  FileFacts,
-  LinkCreated,
-  NewKey,
-  type NewKeyFacts,
-  Started,
-  startDownload,
-} from "./results.tsx";
+import { justBought } from "./just_bought.ts";
+import { copy, FileFacts, LinkCreated, NewKey, type NewKeyFacts, Started, saveFile } from "./results.tsx";
 import { accessRows } from "./rows.tsx";
 import { useConnector } from "./use_connector.tsx";
 import { useFolder } from "./use_folder.tsx";
@@ -31,6 +25,7 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly of: Shape<"Entitlement">;
+  /** Empty if it is unknown. An API key needs no connector. */
   readonly url: string;
   readonly address: ComponentChildren;
   /** Only a contract shows this before the connector is asked. */
@@ -63,21 +58,18 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
         <Banner tone="warning" title={say.noFile} />
       );
     }, true);
-  const download = async (file: DataFile, link: string) => {
-    startDownload(link);
-    return (
-      <Started link={link}>
-        <FileFacts file={file} />
-      </Started>
-    );
-  };
+  const download = async (file: DataFile, link: string) => (
+    <Started link={link} hasStarted={await saveFile(link, file.name)}>
+      <FileFacts file={file} />
+    </Started>
+  );
   const copyLink = async (file: DataFile, link: string) => (
     <LinkCreated link={link} createdMs={Date.now()} isCopied={await copy(link)}>
       <FileFacts file={file} />
     </LinkCreated>
   );
   const createKey = async (client: ConnectorClient, keyFile: string) => {
-    const access = await fetchAccess(client);
+    const access: DataAccess = url ? await fetchAccess(client) : { subject: entitlement.id, files: [] };
     const issuedS = Math.floor(Date.now() / 1000);
     const key = await accessToken(client, days * daySeconds);
     const expiresS = issuedS + days * daySeconds;
@@ -114,6 +106,11 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
 
   const { allowed, milestones = [] } = entitlement.files;
   const fileNumbers = entitlement.kind === "contract" ? milestones : allowed ? [0] : [];
+  useEffect(() => {
+    const [first] = fileNumbers;
+    if ((!first && !entitlement.api.allowed) || !justBought.delete(entitlement.id)) return;
+    void (first ? withLink(first, download, folder.show) : run(createKey));
+  }, [entitlement]);
   const fileRows = fileNumbers.map((milestone) => {
     const buttons = (
       <div class="actions">
@@ -155,7 +152,7 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
           </Button>
         </>
       )}
-      <Button disabled={isBusy} onClick={askToRevoke}>
+      <Button disabled={isBusy || !url} onClick={askToRevoke}>
         {say.revoke}
       </Button>
     </div>

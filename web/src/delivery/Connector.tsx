@@ -30,7 +30,8 @@ export function Connector({
     const texts = { submit: say.useAddress, label: say.connectorAddress, hint: say.addressHint };
     return <TextForm {...texts} initial={url ?? ""} send={send} onCancel={() => setEditing(false)} />;
   }
-  if (!url) {
+  // Metering starts without a delivery, so only the listing can name its connector.
+  if (!url && !entitlement.api.units_max) {
     return (
       <>
         <p>{say.noConnector}</p>
@@ -44,13 +45,13 @@ export function Connector({
   const address = (
     <>
       <div class="row">
-        <code>{url}</code>
+        {url && <code>{url}</code>}
         <Button kind="link" onClick={edit}>
-          {say.change}
+          {url ? say.change : say.enterAddress}
         </Button>
       </div>
-      <div class="quiet">{url === proven ? say.proven : say.entered}</div>
+      <div class="quiet">{url ? (url === proven ? say.proven : say.entered) : say.noApiConnector}</div>
     </>
   );
-  return <Actions of={entitlement} url={url} address={address} isFolder={isFolder} />;
+  return <Actions of={entitlement} url={url ?? ""} address={address} isFolder={isFolder} />;
 }

@@ -6,8 +6,10 @@ import type { Reported } from "../components/errors/types.ts";
 import { UserText } from "../components/UserText.tsx";
 import { words as shared } from "../components/words.ts";
 import { language } from "../language.ts";
+import { rulesInForce } from "../ledger/queries.ts";
 import { SubjectLink } from "../ledger/SubjectLink.tsx";
 import { isObjectId, subjectAddress } from "../ledger/subject_address.ts";
+import { useLoaded } from "../loaded.ts";
 import { words } from "./words.ts";
 
 const detailMax = 400;
@@ -22,6 +24,11 @@ const Mention = ({ id }: { id: string }) =>
   ) : (
     <SubjectLink id={id} />
   );
+
+function FrozenAcceptance() {
+  const rules = useLoaded(rulesInForce, []).value;
+  return rules ? <p>{words()[rules >= 5 ? "acceptanceRestarts" : "acceptanceRuns"]}</p> : null;
+}
 
 interface Props extends Reported {
   /** The request is not repeated automatically. */
@@ -67,6 +74,7 @@ export function Denied({ code = "", detail, message, isFinal }: Props) {
     >
       {cause}
       {remedy && <p>{remedy}</p>}
+      {code === "E_FROZEN" && <FrozenAcceptance />}
       {known && <p class="quiet">{shared().code(code)}</p>}
       {original}
     </Banner>

@@ -67,7 +67,7 @@ export function Folder({ folder, revision, isBusy, ...props }: Props) {
         pageSize={10}
         columns={[
           { title: say.file, show: ({ path }) => <UserText text={path} />, text: ({ path }) => path },
-          { title: "SHA-256", show: ({ sha256 }) => <Id value={sha256} />, isMinor: true },
+          { title: "SHA-256", show: ({ sha256 }) => <Id value={sha256} /> },
           { title: say.download, show: ({ path }) => download(path), figures: true },
         ]}
       />

@@ -1,7 +1,7 @@
-// The node's report decides what the panel offers. The connector is contacted only when the user presses a button.
+// The node's report decides what the panel offers. The connector is contacted only after a purchase or a click.
 
 import { type Answer, findConnector, type LedgerNode } from "circula";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
 import { Section } from "../components/Layout.tsx";
@@ -16,9 +16,12 @@ import { FromProofs } from "../proof/FromProofs.tsx";
 import { Commands } from "./Commands.tsx";
 import { Connector } from "./Connector.tsx";
 import { Denied } from "./Denied.tsx";
+import { justBought } from "./just_bought.ts";
 import { words } from "./words.ts";
 
 const refreshMs = 5000;
+/** A connector delivers a purchase within seconds. */
+const afterPurchase = { refreshMs: 400, forMs: 30_000 };
 
 /** Undefined if the node is too old to report it. */
 async function loadEntitlement(subject: string, signal: AbortSignal) {
@@ -47,6 +50,12 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
   useEffect(() => {
     if (value?.version && value.version !== version) onOutdated?.();
   }, [value?.version]);
+  const [boughtMs] = useState(justBought.has(subject) ? Date.now() : 0);
+  useEffect(() => {
+    const isAwaited = value && justBought.has(subject) && Date.now() < boughtMs + afterPurchase.forMs;
+    const timer = isAwaited ? setTimeout(again, afterPurchase.refreshMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [value]);
   const modes = value ? [value.files, value.api].filter(({ code }) => code !== "E_SCOPE_EXCEEDS") : [];
   if (modes.length === 0 && !problem) return null;
   const refused = modes.find(({ allowed }) => !allowed);
@@ -57,9 +66,9 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
       {problem && <Problem problem={problem} again={again} />}
       {refused && <Denied {...refused} />}
       {value && hasActions && (
-        // Each delivery can name another connector.
+        // Each delivery can name another connector. A subscription's first period must not discard its snapshot.
         <FromProofs
-          key={`${subject} ${modes.map(({ milestones }) => milestones)}`}
+          key={boughtMs ? subject : `${subject} ${modes.map(({ milestones }) => milestones)}`}
           first={subjectKey(subject)}
           compute={(node, policy) => loadDelivery(node, policy, subject)}
         >

@@ -7,13 +7,32 @@ import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { UserText } from "../components/UserText.tsx";
-import { downloadText } from "../download.ts";
+import { pinnedChainId } from "../connection.ts";
+import { downloadFile, downloadText } from "../download.ts";
 import { moment } from "../time.ts";
 import { words } from "./words.ts";
 
 /** Uses another tab, so that a page from the connector can never replace the signing app. */
 export function startDownload(link: string): void {
   open(link, "_blank", "noopener,noreferrer");
+}
+
+const fetchedBytesMax = 256 * 2 ** 20;
+
+/** A browser opens a tab only just after a click, so later the page fetches the file itself. False if it cannot. */
+export async function saveFile(link: string, name: string): Promise<boolean> {
+  if (navigator.userActivation?.isActive !== false) {
+    startDownload(link);
+    return true;
+  }
+  const headers = { "Circula-Chain": pinnedChainId() ?? "" };
+  const response = await fetch(link, { headers, cache: "no-store", redirect: "error" }).catch(
+    () => undefined,
+  );
+  const fits = response?.ok && Number(response.headers.get("Content-Length") ?? Infinity) <= fetchedBytesMax;
+  const content = await (fits ? response.blob() : response?.body?.cancel())?.catch(() => undefined);
+  if (content) downloadFile(name, content);
+  return Boolean(content);
 }
 
 /** False if the browser refuses, as some do after a slow request. */
@@ -43,12 +62,18 @@ export function FileFacts({ file: { name, size_bytes, salt } }: { file: DataFile
   );
 }
 
-export function Started({ link, children }: { link: string; children: ComponentChildren }) {
+interface StartedProps {
+  readonly link: string;
+  readonly hasStarted: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function Started({ link, hasStarted, children }: StartedProps) {
   const say = words();
   // A browser may block the tab if the connector was slow to respond.
-  const retry = <Button onClick={() => startDownload(link)}>{say.retry}</Button>;
+  const retry = <Button onClick={() => startDownload(link)}>{hasStarted ? say.retry : say.download}</Button>;
   return (
-    <Banner tone="valid" title={say.started} actions={retry}>
+    <Banner tone="valid" title={hasStarted ? say.started : say.ready} actions={retry}>
       {children}
     </Banner>
   );

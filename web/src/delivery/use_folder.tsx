@@ -14,7 +14,7 @@ import { UserText } from "../components/UserText.tsx";
 import { trustedPolicy } from "../proof/check.ts";
 import { rcloneExample } from "./curl.ts";
 import { Folder } from "./Folder.tsx";
-import { copy, LinkCreated, Started, startDownload } from "./results.tsx";
+import { copy, LinkCreated, Started, saveFile, startDownload } from "./results.tsx";
 import type { useConnector } from "./use_connector.tsx";
 import { words } from "./words.ts";
 
@@ -39,9 +39,8 @@ export function useFolder(url: string, subject: string, connector: ReturnType<ty
   }
   async function download(client: ConnectorClient, n: number, path: string) {
     const link = await folderLink(client, n, path);
-    startDownload(link);
     return (
-      <Started link={link}>
+      <Started link={link} hasStarted={await saveFile(link, path.replace(/.*\//, ""))}>
         <UserText text={path} />
       </Started>
     );

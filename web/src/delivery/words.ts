@@ -8,6 +8,8 @@ export const words = inBothLanguages(
     entered: "You entered this address. This host receives your access tokens.",
     noConnector:
       "The ledger has no connector address for this data. The provider sends you either the data or the address of its connector.",
+    noApiConnector:
+      "The listing names no connector. Ask the provider for its address, or for that of the API.",
     enterAddress: "Enter connector address",
     addressHint: "Use only an address from the provider: its host can get the data in your name.",
     badAddress:
@@ -21,6 +23,7 @@ export const words = inBothLanguages(
     download: "Download",
     copyLink: "Copy link",
     started: "Download started",
+    ready: "Ready to download",
     fileFacts: (name: Part, bytes: string): Part => [name, ` (${bytes} bytes)`],
     retry: "Start it again",
     salted: "The file contains personal data, so its digest is salted. You need the salt to check the file.",
@@ -100,9 +103,10 @@ export const words = inBothLanguages(
       E_UNAVAILABLE: "The connector is temporarily unavailable",
     },
     refused: "Access refused",
+    acceptanceRuns: "Any acceptance period keeps running, so reject a delivery that you have not received.",
+    acceptanceRestarts: "Any acceptance period then starts again.",
     remedies: {
-      E_FROZEN:
-        "Access resumes when the regulator lifts its order. Any acceptance period keeps running, so reject a delivery that you have not received.",
+      E_FROZEN: "Access resumes when the regulator lifts its order.",
       E_LICENCE_INACTIVE: "Check the start and end dates. After the end, you need a new licence or grant.",
       E_ORG_SUSPENDED: "Access resumes when the suspension ends.",
       E_KEY_REVOKED: "Sign in with an active key.",
@@ -119,6 +123,7 @@ export const words = inBothLanguages(
     proven: "此地址由提供方记入账本。该主机将收到您的访问令牌。",
     entered: "此地址由您填写。该主机将收到您的访问令牌。",
     noConnector: "账本中没有此数据的连接器地址。提供方会直接向您发送数据，或告知其连接器地址。",
+    noApiConnector: "挂牌未注明连接器。请向提供方索取连接器或 API 的地址。",
     enterAddress: "填写连接器地址",
     addressHint: "请只填写提供方告知的地址：该主机能够以您的名义获取数据。",
     badAddress: "请填写形如 https://data.example.com 的地址。只有本机地址可以不使用 HTTPS。",
@@ -131,6 +136,7 @@ export const words = inBothLanguages(
     download: "下载",
     copyLink: "复制链接",
     started: "已开始下载",
+    ready: "可以下载",
     fileFacts: (name, bytes) => [name, `（${bytes} 字节）`],
     retry: "重新下载",
     salted: "文件含个人信息，其摘要已加盐。比对文件时需要盐值。",
@@ -200,8 +206,10 @@ export const words = inBothLanguages(
       E_UNAVAILABLE: "连接器暂时不可用",
     },
     refused: "访问被拒绝",
+    acceptanceRuns: "验收期不因冻结而中止，尚未收到数据的，请及时拒收。",
+    acceptanceRestarts: "验收期届时重新起算。",
     remedies: {
-      E_FROZEN: "监管机构解除命令后即可恢复访问。验收期不因冻结而中止，尚未收到数据的，请及时拒收。",
+      E_FROZEN: "监管机构解除命令后即可恢复访问。",
       E_LICENCE_INACTIVE: "请核对起止日期。期限届满后，须重新取得许可或共享授权。",
       E_ORG_SUSPENDED: "暂停结束后即可恢复访问。",
       E_KEY_REVOKED: "请使用有效的密钥登录。",

@@ -61,5 +61,6 @@ export function defaultAudience(owner: string, field: string): Audience {
   if (forumOwners.includes(body)) return "forum";
   if (privateOwners.includes(owner) || privateOwners.includes(body)) return "parties";
   const isReport = body === "Attest" || body === "attestation";
-  return isReport || field === "offer" || field === "schema" ? "anybody" : "restricted";
+  const isOffer = field === "offer" || body === "StandingOffer" || body === "offer";
+  return isReport || isOffer || field === "schema" ? "anybody" : "restricted";
 }

@@ -10,8 +10,9 @@ import { words } from "./words.ts";
 const consequencesIn = (forecast: DryRun["records"]): Consequence[] =>
   forecast.flatMap(({ consequences = [] }) => consequences);
 
+/** An arbitrating exchange gets a warning, but is not a value that the signer could have mistyped. */
 export const hasUnusualValue = (forecast: DryRun["records"]) =>
-  consequencesIn(forecast).some(({ kind }) => kind === "unusual");
+  consequencesIn(forecast).some(({ kind, code }) => kind === "unusual" && code !== "host_is_forum");
 
 /** The last second before a deadline decides the matter, or infinity. */
 export function deadlineMs(forecast: DryRun["records"]): number {
@@ -24,7 +25,11 @@ export function deadlineMs(forecast: DryRun["records"]): number {
 
 /** What a record would do, according to the node's dry run. */
 export function Consequences({ outcome }: { outcome: DryRun["records"][number] }) {
-  const all = consequencesIn([outcome]).flatMap((one) => {
+  const reported = consequencesIn([outcome]);
+  // A purchase's review has one amount, which is in its summary.
+  const isPurchase = reported.some(({ code }) => code === "purchase");
+  const all = reported.flatMap((one) => {
+    if (isPurchase && one.kind === "money") return [];
     const summary = consequenceSummary(one, { language: language() });
     return summary ? { ...summary, kind: one.kind } : [];
   });

@@ -1,6 +1,6 @@
 import { type Draft, fetchApproval, missingSigners, sealDraft, toHex } from "circula";
 import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { thisNode } from "../api.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
@@ -18,7 +18,7 @@ import { completedBy, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
 import { downloadDraft, mergeFiles } from "./files.ts";
 import type { DraftInput, DraftProps } from "./new_record.ts";
 import { type OwnKey, useOwnKeys } from "./own_keys.ts";
-import { check, type KeyPreference, prepare } from "./prepare.ts";
+import { check, isAccepted, type KeyPreference, prepare } from "./prepare.ts";
 import { asAnswer } from "./problems.ts";
 import { proveNames } from "./prove_names.ts";
 import { Review, type Reviewed } from "./Review.tsx";
@@ -38,12 +38,12 @@ export default function DraftFlow(props: DraftProps) {
   );
 }
 
-interface Props extends Pick<DraftProps, "onBack" | "onDrop" | "entered" | "total"> {
+interface Props extends Pick<DraftProps, "onBack" | "onDrop" | "onRefused" | "entered" | "total"> {
   readonly input: DraftInput | undefined;
   readonly submit: (job: Job) => void;
 }
 
-function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
+function DraftReview({ input, submit, onBack, onDrop, onRefused, entered, total }: Props) {
   const say = words();
   const unlocked = useOwnKeys();
   const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
@@ -56,6 +56,9 @@ function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
     async (signal) => source && { ...(await asAnswer(load(source, { unlocked, swaps }, signal))), version },
     [version],
   );
+  useEffect(() => {
+    if (loaded.value) onRefused?.(loaded.value.forecast.find((outcome) => !isAccepted(outcome)));
+  }, [loaded.value]);
   const open = async (files: Iterable<File> = []) => {
     const current = file ?? loaded.value?.draft;
     if (input && !current) return;

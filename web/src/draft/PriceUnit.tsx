@@ -6,7 +6,7 @@ import { bodyOf, offerIn } from "./requests.ts";
 import { words } from "./words.ts";
 
 async function offerOf(record: LedgerRecord) {
-  const listing = bodyOf({ record }, "Order")?.place?.listing;
+  const listing = (bodyOf({ record }, "Order")?.place ?? bodyOf({ record }, "OfferedContract")?.buy)?.listing;
   if (!listing) return offerIn({ record });
   const proof = await cachedProof(`listing/${toHex(parseObjectId(listing).id)}`);
   return proof?.fields as Shape<"ListingState"> | undefined;

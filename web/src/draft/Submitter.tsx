@@ -24,7 +24,7 @@ interface Props extends ResultProps {
 }
 
 /** Replaces a review with its result. An unanswered envelope is resolved first, because the review could repeat it. */
-export function Submitter({ children, onAccepted, onRequested, onward }: Props) {
+export function Submitter({ children, onAccepted, onRequested, onRefused, onward }: Props) {
   const [job, setJob] = useState<Job | undefined>(() => {
     const envelope = unanswered();
     return envelope && { envelopes: [envelope] };
@@ -39,7 +39,8 @@ export function Submitter({ children, onAccepted, onRequested, onward }: Props) 
       if (all.every(isAccepted)) all.push(...(await send(envelope, signal, () => setDelayed(true))));
     }
     setOutcomes(all);
-    if (!reviewed || !all.every(isAccepted)) return;
+    if (!reviewed) return;
+    if (!all.every(isAccepted)) return onRefused?.(all.find((outcome) => !isAccepted(outcome)));
     const requests = all.flatMap(({ record }) => requestOf(record) ?? []);
     if (requests.length > 0) onRequested?.(requests);
     else onAccepted?.(reviewed.map(createdBy));

@@ -31,7 +31,15 @@ export interface DraftInput {
   readonly signers?: readonly (string | Demand)[] | undefined;
 }
 
+export interface Refused {
+  readonly code: string;
+  /** Only a dry run reports it. */
+  readonly field?: string | undefined;
+}
+
 export interface ResultProps {
+  /** Receives the first refusal of a submission or a dry run, or undefined if a dry run has none. */
+  readonly onRefused?: ((refusal: Refused | undefined) => void) | undefined;
   /** The ledger accepted every record. Receives the id of the object that each one creates. */
   readonly onAccepted?: ((created: readonly Uint8Array[]) => void) | undefined;
   /** Other signers were asked. Receives the ids of the requests ("ap-…"). */

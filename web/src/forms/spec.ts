@@ -13,6 +13,7 @@ import { moneyAdapters } from "./kinds/money.ts";
 import { operationAdapters } from "./kinds/operations.ts";
 import { securityAdapters } from "./kinds/security.ts";
 import { sharingAdapters } from "./kinds/sharing.ts";
+import { standingOfferAdapters } from "./kinds/standing_offers.ts";
 import { titleAdapters } from "./kinds/titles.ts";
 import { tradeAdapters } from "./kinds/trade.ts";
 import type { Input, InputSet } from "./model.ts";
@@ -41,6 +42,7 @@ const adapters = {
   ...operationAdapters,
   ...sharingAdapters,
   ...tradeAdapters,
+  ...standingOfferAdapters,
   ...disputeAdapters,
   ...meteringAdapters,
   ...moneyAdapters,

@@ -36,7 +36,7 @@ export const words = inBothLanguages(
       E_DUPLICATE:
         "Another path differs from this one only in case or Unicode normalisation. Rename either, and choose the data again.",
       E_LIMIT:
-        "The data must have 1 to 10,000 files, apart from names that start with a dot. Choose other data.",
+        "The folder is empty, or has more than 10,000 files. Names that start with a dot do not count. Choose other data.",
       E_FILE: "This file has changed or cannot be read. Cancel, and choose the data again.",
       E_CONNECT: "The exchange's connector is not responding. Check your connection, or ask the exchange.",
       E_PROOF:
@@ -97,7 +97,7 @@ export const words = inBothLanguages(
       E_FORMAT:
         '不允许使用此路径。名称最长 200 字节，路径最长 1,000 字节。名称不得包含 \\ : * ? " < > | 或控制字符，不得以点或空格结尾，也不得是 NUL 等 Windows 设备名。请重命名后重新选择数据。',
       E_DUPLICATE: "另一路径与此路径仅在大小写或 Unicode 规范化形式上不同。请重命名其中之一后重新选择数据。",
-      E_LIMIT: "除以点开头的名称外，数据须包含 1 至 10,000 个文件。请选择其他数据。",
+      E_LIMIT: "文件夹为空，或文件超过 10,000 个（以点开头的名称不计）。请选择其他数据。",
       E_FILE: "此文件已更改或无法读取。请取消后重新选择数据。",
       E_CONNECT: "交易机构的连接器没有响应。请检查网络，或联系交易机构。",
       E_PROOF: "无法证明交易机构处此产品的最新修订版由本机构签署，未发布任何内容。请联系交易机构。",

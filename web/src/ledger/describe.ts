@@ -3,6 +3,7 @@
 import { money } from "../amount.ts";
 import { shortDay } from "../time.ts";
 import type { CommonFields } from "./deal/next.ts";
+import { hasUnitPrice } from "./listing_price.ts";
 import { nameOf } from "./names.ts";
 import { subjectKey } from "./subject_address.ts";
 import { choiceWord } from "./words.ts";
@@ -42,7 +43,7 @@ export type SubjectFields = Omit<CommonFields, "scope"> & { readonly [Name in Te
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
   attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant catalogue
-  clearing pledged operation operated reserved protection royalties tariff`.split(/\s+/);
+  clearing pledged operation operated reserved protection royalties tariff offer`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 
@@ -72,7 +73,7 @@ export function subjectAmount({
   secured_minor,
   currency,
 }: SubjectFields): string {
-  if (model === "tiered") return "";
+  if (!hasUnitPrice(model)) return "";
   const minor = total_minor ?? amount_minor ?? gross_minor ?? price_minor ?? secured_minor;
   return minor && currency ? money(minor, currency) : "";
 }

@@ -3,11 +3,16 @@ import { money } from "../amount.ts";
 import { costMicros, type Tariff } from "./metering/tariff.ts";
 import { words } from "./words.ts";
 
-/** A listing with a tariff stores the price 0, but is not free. */
+/** A listing with a tariff or a price on request stores the price 0, but is not free. */
 export const listingPrice = (
   { model, price_minor, currency }: Pick<Shape<"ListingState">, "model" | "price_minor" | "currency">,
   format = money,
-) => (model === "tiered" ? words().payPerCall : format(price_minor, currency));
+) => {
+  if (model === "negotiated") return words().onRequest;
+  return model === "tiered" ? words().payPerCall : format(price_minor, currency);
+};
+
+export const hasUnitPrice = (model: string | undefined) => model !== "tiered" && model !== "negotiated";
 
 export const maxQuantity = 1_000_000;
 

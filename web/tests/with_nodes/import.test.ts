@@ -15,7 +15,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     const lines = [
       "Inventory",
       "Ours,Name,Summary,Updates",
-      "A,<b>Roads</b>,Ask li@example.com,daily",
+      "A,<b>Roads</b>,Ask li@mail.example,daily",
       `B,${"long ".repeat(70)},,`,
       "C,Ports,,sometimes",
       "D,Rail,,",
@@ -47,7 +47,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await page.getByText("Skip the rows").click();
     await page.locator(".record-summary", { hasText: "<b>Roads</b>" }).waitFor();
     await page.locator(".facts div", { hasText: "Left out (With problems)Rows 5-7" }).waitFor();
-    await sees('"li@example.com" and any other personal data were replaced');
+    await sees('"li@mail.example" and any other personal data were replaced');
     expect(await barriers(page)).toEqual([]);
     await sign("Enter in the catalogue");
     await shows("Up to date", "2");

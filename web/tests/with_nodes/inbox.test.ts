@@ -257,7 +257,7 @@ describe.skipIf(!program || !chromiumPath)(
       await reason.fill("错".repeat(67));
       await exchange.press("Decline request");
       await exchange.page.getByText("The reason is too long").waitFor();
-      await reason.fill("Ask clerk@example.org");
+      await reason.fill("Ask clerk@mail.example");
       await exchange.press("Decline request");
       await exchange.page.locator("form .refusal", { hasText: "personal information" }).waitFor();
       await reason.fill("Wrong amount");

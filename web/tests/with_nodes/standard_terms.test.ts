@@ -136,6 +136,31 @@ describe.skipIf(!program || !chromiumPath)(
       },
     );
 
+    test.each([
+      ["file", "offered.csv --price 100"],
+      ["folder", "offered --price 100 --per month"],
+      ["tariff", "https://api.example.com/rain --tariff tariff.csv"],
+    ])("the form and `sell --buy-now` make the same standing offer: %s", async (kind, data) => {
+      mkdirSync(join(market.directory, "offered"), { recursive: true });
+      for (const name of ["offered.csv", "offered/days.csv"])
+        writeFileSync(join(market.directory, name), name);
+      const sell = `sell ${data} --title offered-${kind} --purposes research`;
+      const { listing } = complete("provider", sell);
+      const seller = (await newPerson(browser, market, "provider", (fault) => complaints.push(fault))).page;
+      await openPage(seller, `#/listings/${listing}?tab=offer`);
+      await review(seller);
+      await confirm(seller);
+      await seller.close();
+      const request = /ap-\w{26}/.exec(JSON.stringify(call("exchange-a", "tasks")));
+      call("exchange-a", `approval give ${request}`);
+      const offered = () => call("provider", `show offer/${listing}`).fields;
+      const { terms } = offered();
+      call("provider", `submit listing withdraw ${listing}`);
+      complete("provider", `${sell} --buy-now`);
+      expect(offered()).toMatchObject({ version: 2 });
+      expect(terms).toEqual(offered().terms);
+    });
+
     test("the help quotes the defaults", () => {
       const help = (...command: string[]) => market.run("help", ...command).replaceAll(/\s+/g, " ");
       expect(help("buy")).toContain(`(default: ${standard.acts})`);

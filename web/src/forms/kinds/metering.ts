@@ -16,12 +16,13 @@ const whenMetered = (operation: string, expected = true) => ({
 });
 const derivedFlag = { ...computed, kind: "flag" } as const;
 
+export const monthFormat = { pattern: /^2\d{3}-(0[1-9]|1[0-2])$/, example: "2026-03" };
+
 export const hasTariff = async (listing: string) =>
   (await lookUp<Shape<"ListingState">>(listing))?.model === "tiered";
 
 export const tariffInputs = (): Inputs => ({
   metered: { kind: "flag", caption: words().chargePerCall, ...prominent },
-  "offer.price_minor": whenMetered("list", false),
   "tariff.tiers": whenMetered("list"),
   "tariff.tolerance_ppm": { ...whenMetered("list"), default: String(standard.tolerance_ppm / 10_000) },
 });
@@ -46,7 +47,7 @@ export const monthlyInputs = (): Inputs => ({
     ...whenMetered("sign"),
     caption: words().firstMonth,
     required: true,
-    format: { pattern: /^2\d{3}-(0[1-9]|1[0-2])$/, example: "2026-03" },
+    format: monthFormat,
   },
   months: {
     ...whenMetered("sign"),

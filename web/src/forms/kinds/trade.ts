@@ -2,9 +2,11 @@ import { connectorPath, type JsonObject, requiredAmount, type Shape } from "circ
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
+import { rulesInForce } from "../../ledger/queries.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
 import { knownAgreedTotal } from "../../messages/agreed_price.ts";
 import { lookUp } from "../lookup.ts";
+import type { Values } from "../model.ts";
 import { objects } from "../sources.ts";
 import { words } from "../words.ts";
 import { agreedSchedule, withAmendment } from "./agreed_price.ts";
@@ -48,14 +50,49 @@ function completeConnector(body: Completion): void {
   body.set("details.contact_url", `https://${host}${connectorPath}`);
 }
 
+/** The details that rules 5 added. The auxiliary flag `rules_5` selects them. */
+function ownWordsInputs(operation: string) {
+  const input = (most: number) => ({
+    kind: "name" as const,
+    required: false,
+    limit: { most, unit: "bytes" as const },
+    when: (values: Values) => Boolean(values[`${operation}.rules_5`]),
+  });
+  return {
+    rules_5: { ...computed, kind: "flag" as const },
+    "details.category_name": input(500),
+    "details.price_unit": input(60),
+    "details.business_contact": input(200),
+  };
+}
+
+const rulesFlag = async () => ({ rules_5: (await rulesInForce()) >= 5 });
+
+const onRequestInputs = () => ({
+  on_request: {
+    ...prominent,
+    kind: "flag" as const,
+    caption: words().onRequest,
+    hint: words().onRequestHint,
+    when: (values: Values) => Boolean(values["list.rules_5"] && !values["list.metered"]),
+  },
+  "offer.price_minor": { when: (values: Values) => !values["list.metered"] && !values["list.on_request"] },
+});
+
 const listing = (prefix: "" | "offer."): Adapter => ({
   inputs: () => ({
     [`${prefix}product`]: { source: objects("product") },
-    ...(prefix && { ...tariffInputs(), ...connectorInput() }),
+    ...(prefix && {
+      ...tariffInputs(),
+      ...onRequestInputs(),
+      ...ownWordsInputs("list"),
+      ...connectorInput(),
+    }),
   }),
-  prefill: async (id) => (prefix ? { offer: await saleTerms(id) } : saleTerms(id)),
+  prefill: async (id) => (prefix ? { offer: await saleTerms(id), ...(await rulesFlag()) } : saleTerms(id)),
   async complete(body) {
     body.set(`${prefix}model`, Number(body.text(`${prefix}price_minor`)) ? "fixed" : "free");
+    if (body.text("on_request")) body.set(`${prefix}model`, "negotiated");
     if (body.text("metered")) body.set(`${prefix}model`, "tiered");
     completeConnector(body);
     await body.fill(
@@ -116,17 +153,32 @@ export const tradeAdapters: Adapters = {
   "listing list": listing(""),
   "DetailedListing.list": listing("offer."),
   "listing describe": {
-    inputs: connectorInput,
-    prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`) }),
+    inputs: () => ({ ...ownWordsInputs("describe"), ...connectorInput() }),
+    prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`), ...(await rulesFlag()) }),
     complete: completeConnector,
   },
   "order place": {
-    inputs: () => ({ price_version: computed, total_minor: computed, ...budgetInputs() }),
-    prefill: async (id) => ({ metered: await hasTariff(id) }),
+    inputs: () => ({
+      price_version: computed,
+      total_minor: computed,
+      ...budgetInputs(),
+      on_request: { ...computed, kind: "flag" },
+      proposal: {
+        kind: "amount",
+        caption: words().total,
+        required: true,
+        when: (values) => Boolean(values["place.on_request"]),
+      },
+    }),
+    async prefill(id) {
+      const { model } = (await lookUp<Shape<"ListingState">>(id)) ?? {};
+      return { metered: model === "tiered", on_request: model === "negotiated" };
+    },
     async complete(body) {
       const listing = await body.state<Shape<"ListingState">>("listing");
       await body.fill("price_version", () => listing.price_version);
-      if (body.text("budget")) body.set("total_minor", BigInt(body.text("budget")));
+      const total = body.text("budget") || body.text("proposal");
+      if (total) body.set("total_minor", BigInt(total));
       if (publicPurposes.includes(body.text("purpose")) && (await lookUp(`operated/${listing.product}`)))
         body.set("total_minor", 0n);
       await body.fill(

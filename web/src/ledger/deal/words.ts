@@ -33,7 +33,7 @@ export const words = inBothLanguages(
         `Updates follow until ${day}, in ${periods} ${periods === 1 ? "period" : "periods"}. Each is funded and accepted separately.`,
       noUpdates: "No updates are included. They require more months than the snapshot costs.",
       leaving:
-        "The buyer can leave by releasing the holds of periods that have not started, and keeps its revisions until the licence ends.",
+        "The buyer can leave and take back the money for periods that have not started, and keeps its revisions until the licence ends.",
     },
     disputed: "In dispute",
     you: "you",
@@ -57,7 +57,7 @@ export const words = inBothLanguages(
       snapshotCosts: (price) => `快照即交付时的最新修订版，价格为${price}。`,
       updates: (periods, day) => `此后持续更新至${day}，共 ${periods} 期，每期分别预留款项和验收。`,
       noUpdates: "不含更新。订购月数须多于快照折合的月数，才包含更新。",
-      leaving: "买方可释放尚未开始的各期预留款项以退订，已获得的修订版可使用至许可期满。",
+      leaving: "买方可退订并取回尚未开始各期的款项，已获得的修订版可使用至许可期满。",
     },
     disputed: "争议中",
     you: "您",

@@ -56,7 +56,7 @@ export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
       badges={<AssessmentBadges of={entry.attestations as AttestationFields[]} />}
       footer={
         <>
-          <Price of={offer} unit={product.unit} tariff={entry.tariff} />
+          <Price of={offer} unit={product.unit} details={entry.details} tariff={entry.tariff} />
           <RestrictionMark subject={`listing/${id}`}>
             <Badge>{choiceTitle(product.kind)}</Badge>
           </RestrictionMark>

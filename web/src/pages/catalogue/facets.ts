@@ -19,6 +19,7 @@ const priceBounds = [1_000, 10_000, 50_000, 100_000];
 function priceLabel(band: string): string {
   const say = words();
   const [, currency = "", low] = /^([A-Z]{3})-(\d+)$/.exec(band) ?? [];
+  if (band === "on_request") return say.onRequest;
   if (!low) return band === "0" ? say.free : band === "metered" ? say.metered : band;
   const high = priceBounds.find((bound) => bound > Number(low));
   const bound = (amount: number) =>

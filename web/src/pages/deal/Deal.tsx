@@ -12,6 +12,7 @@ import { Documents } from "../../documents/Documents.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
 import { quantityText } from "../../ledger/deal/quantity.ts";
+import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
@@ -100,6 +101,8 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
   const shown = JSON.stringify([subjects.map(({ fields }) => fields), histories.map(({ rows }) => rows)]);
   const sales = milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
   const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
+  const canLeave =
+    contract && isPurchase(contract) && milestones.slice(1).some(({ status }) => status === "funded");
   const toFund = own?.action === "hold" && milestones[(own.milestone ?? 1) - 1];
   return (
     <>
@@ -118,7 +121,10 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
               <ObjectActions
                 id={contract.id}
                 by={reader}
-                more={[[terms.buyer, terms.seller].includes(reader) && "contract amend"]}
+                main={[canLeave && { kind: "contract terminate", label: say.terminate }]}
+                more={[
+                  [terms.buyer, terms.seller].includes(reader) && !isPurchase(contract) && "contract amend",
+                ]}
                 milestones={[current, current + 1, current - 1].filter((n) => milestones[n - 1])}
               />
             )}

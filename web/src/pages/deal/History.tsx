@@ -10,6 +10,7 @@ import { words as common } from "../../components/words.ts";
 import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
+import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { isoDay } from "../../time.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
 import { type Step, stepsOf } from "./steps.ts";
@@ -36,8 +37,13 @@ const partyOf = ({ name }: Event) =>
 export function History({ deal, reader }: { deal: Deal; reader: string | undefined }) {
   const { currency } = deal.terms;
   const say = words();
+  // A purchase funds all its milestones without an effect on the contract.
+  const withFunding = (step: Step): Step[] =>
+    step.name === "signed" && step.amountMinor !== "0" && deal.contract && isPurchase(deal.contract)
+      ? [step, { ...step, name: "funded" }]
+      : [step];
   const events: Event[] = [
-    ...deal.histories.flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields)),
+    ...deal.histories.flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields)).flatMap(withFunding),
     ...payoutEvents(deal),
   ];
   const nameOf = ({ name, milestone }: Event) =>

@@ -8,6 +8,7 @@ export const words = inBothLanguages(
     covers:
       "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
     cancel: "Cancel order",
+    terminate: "End later periods",
     countsAfterMonth: "The seller reports the final count after the month ends",
     partlySettled: (amount: string) => ` ${amount}; the buyer is not charged the rest`,
     statuses: {
@@ -111,6 +112,7 @@ export const words = inBothLanguages(
     covers:
       "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经验证。",
     cancel: "取消订单",
+    terminate: "终止后续各期",
     countsAfterMonth: "月末之后由卖方上报最终调用量",
     partlySettled: (amount) => ` ${amount}，其余不向买方收取`,
     statuses: {

@@ -7,6 +7,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
 import { lastValid } from "../../time.ts";
 import type { ProductPage } from "./load.ts";
 import { words } from "./words.ts";
@@ -14,6 +15,10 @@ import { words } from "./words.ts";
 export function Description({ page: { details, product } }: { page: ProductPage }) {
   const { description, category, data_items = [], coverage, update_frequency = "unspecified" } = details;
   const say = words();
+  const categories = [
+    category && <CodeLabel list="categories" code={category} />,
+    details.category_name && <UserText text={details.category_name} most={500} />,
+  ].filter(Boolean);
   const items = data_items.map((item) => (
     <Badge>
       <UserText text={item} />
@@ -31,7 +36,7 @@ export function Description({ page: { details, product } }: { page: ProductPage 
       <Facts
         rows={[
           [say.type, choiceTitle(product.kind)],
-          [say.category, category && <CodeLabel list="categories" code={category} />],
+          [say.category, categories.length > 0 && listed(categories)],
           [say.dataItems, items.length > 0 && <div class="row">{items}</div>],
           [say.coverage, coverage && <UserText text={coverage} />],
           [say.updates, update_frequency !== "unspecified" && choiceTitle(update_frequency)],

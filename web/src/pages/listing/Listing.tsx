@@ -28,6 +28,7 @@ import { loadListing, type ProductPage } from "./load.ts";
 import { OrderForm } from "./OrderForm.tsx";
 import { OtherOffers } from "./OtherOffers.tsx";
 import { Price } from "./offer.tsx";
+import { Purchase } from "./Purchase.tsx";
 import { Sample } from "./Sample.tsx";
 import { Seller } from "./Seller.tsx";
 import { Terms } from "./Terms.tsx";
@@ -39,21 +40,32 @@ const Assessments = lazy(() => import("../../ledger/assessments/TitleAssessments
 const canOrder = ({ status, restriction, obstacle }: ProductPage) =>
   status === "listed" && !restriction && !obstacle;
 
-/** The product page, and at "…/order" its order form. */
+/** The product page, at "…/order" its order form, and at "…/buy" a purchase under its standing offer. */
 export default function Listing({ path: [id = "", step], who }: PageProps) {
   const loaded = useLoaded((signal) => loadListing(id, who?.oid, signal), [id]);
   return (
     <Answer of={loaded}>
       {(page) => {
-        if (step !== "order" || !canOrder(page)) return <Product page={page} reader={who?.oid} />;
-        return who ? <OrderForm page={page} buyer={who.oid} /> : <SignInRequired />;
+        const standing = step === "buy" && page.standing;
+        if (!(standing || step === "order") || !canOrder(page))
+          return <Product page={page} reader={who?.oid} lacksOffer={step === "buy"} />;
+        if (!who) return <SignInRequired />;
+        if (standing) return <Purchase {...{ page, standing }} buyer={who.oid} reload={loaded.again} />;
+        return <OrderForm page={page} buyer={who.oid} />;
       }}
     </Answer>
   );
 }
 
-function Product({ page, reader }: { page: ProductPage; reader: string | undefined }) {
-  const { id, offer, product, status, restriction, obstacle, attestations = [], nowMs } = page;
+interface ProductProps {
+  readonly page: ProductPage;
+  readonly reader: string | undefined;
+  /** The reader came to buy, but cannot. */
+  readonly lacksOffer: boolean;
+}
+
+function Product({ page, reader, lacksOffer }: ProductProps) {
+  const { id, offer, standing, product, status, restriction, obstacle, attestations = [], nowMs } = page;
   const inForce = attestations.filter(
     (one) =>
       !one.isUnverified &&
@@ -62,12 +74,15 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
   );
   const say = words();
   const { units = 0n, calculator } = useCalculator(page);
-  const order = to(
-    "listing",
-    id,
-    "order",
-    ...(units > 1n && !page.tariff ? [{ quantity: String(units) }] : []),
-  );
+  const linkTo = (step: string) => {
+    const next = to(
+      "listing",
+      id,
+      step,
+      ...(units > 1n && !page.tariff ? [{ quantity: String(units) }] : []),
+    );
+    return reader ? next : to("sign-in", { next });
+  };
   const isWide = useMedia("(min-width: 64rem)");
   const proofs = page.subjects.map(valueProof);
   const enquiry = { about: id, reader, recipients: [...page.sellers, offer.exchange], title: say.enquire };
@@ -95,13 +110,18 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
         actions={
           <div class="row">
             <span class="key-value">
-              <Price of={offer} unit={product.unit} tariff={page.tariff} />
+              <Price of={offer} unit={product.unit} details={page.details} tariff={page.tariff} />
             </span>
             <EnquiryButton {...enquiry} />
             {enquiry.recipients.includes(reader ?? "") && <ObjectActions id={id} by={reader} more={[]} />}
-            {canOrder(page) && (
-              <Button kind="primary" href={reader ? order : to("sign-in", { next: order })}>
-                {reader ? say.order : say.signInToOrder}
+            {canOrder(page) && (reader || !standing) && (
+              <Button kind={standing ? undefined : "primary"} href={linkTo("order")}>
+                {standing ? say.otherTerms : reader ? say.order : say.signInToOrder}
+              </Button>
+            )}
+            {canOrder(page) && standing && (
+              <Button kind="primary" href={linkTo("buy")}>
+                {reader ? say.buy : say.signInToBuy}
               </Button>
             )}
           </div>
@@ -109,6 +129,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
       >
         <Organisations of={page.sellers} />
       </PageHeader>
+      {lacksOffer && canOrder(page) && <Banner tone="info">{say.noOffer}</Banner>}
       {restriction && <RestrictionNotice of={restriction} />}
       {status !== "listed" && (
         <Banner tone="inactive" actions={alternatives}>

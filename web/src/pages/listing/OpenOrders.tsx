@@ -16,6 +16,7 @@ export function OpenOrders({ buyer, product }: { buyer: string; product: string 
         open: true,
       }),
     [buyer],
+    { on: "circula-submitted" },
   );
   const links = value
     .filter(({ fields }) => fields.buyer === buyer && fields.product === product)

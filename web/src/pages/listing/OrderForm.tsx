@@ -45,6 +45,11 @@ function purposeChoices({ purposes, operated }: ProductPage): readonly string[] 
   return purposes.length > 0 ? purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
 }
 
+export const purposeOptions = (page: ProductPage) =>
+  purposeChoices(page).map(
+    (code) => [code, code ? (codeLabel("purposes", code) ?? code) : words().noPurpose] as const,
+  );
+
 function pricingFor(page: ProductPage, purpose: string): Pick<ProductPage, "offer" | "tariff"> {
   if (!page.operated || !publicPurposes.includes(purpose)) return page;
   return { offer: { ...page.offer, model: "free", price_minor: "0" }, tariff: undefined };
@@ -66,14 +71,15 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
   const hasPortal = useHasPortal();
   const say = words();
   const quantity = tariff ? 1 : wholeNumber(typed.quantity, maxQuantity);
-  const total = tariff
+  const isOnRequest = offer.model === "negotiated";
+  const asksTotal = tariff !== undefined || isOnRequest;
+  const total = asksTotal
     ? (readAmount(budget, offer.currency) ?? 0n)
     : priceOf({ offer }, BigInt(quantity ?? 0));
-  const lacksBudget = tariff && total === 0n;
-  const purposes = purposeChoices(page);
+  const lacksBudget = asksTotal && total === 0n;
   const subscribes = !tariff && isSubscription(product.unit, offeredModes({ ...page, ordered: product }));
   const startS = endOfDayAfter(page.nowMs, 0);
-  const schedule = subscribes && quantity && (
+  const schedule = subscribes && quantity && !lacksBudget && (
     <SubscriptionSchedule
       milestones={standardTerms({ months: quantity, totalMinor: total, startS }).milestones}
       currency={offer.currency}
@@ -110,10 +116,10 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
   );
   const metering = meteringWords();
   const covered = tariff && callsWithin(tariff, total);
-  const budgetField = tariff && (
+  const totalField = asksTotal && (
     <Field
-      label={titleWithUnit(metering.budget, offer.currency)}
-      hint={metering.budgetHint}
+      label={titleWithUnit(tariff ? metering.budget : say.proposedTotal, offer.currency)}
+      hint={tariff ? metering.budgetHint : say.proposedTotalHint}
       error={showsErrors && lacksBudget ? metering.badBudget : undefined}
     >
       <TextInput inputMode="decimal" maxLength={40} value={budget} onText={setBudget} />
@@ -154,12 +160,10 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                 label={say.purpose}
                 value={purpose}
                 onChange={setPurpose}
-                options={purposes.map((code) => [
-                  code,
-                  code ? (codeLabel("purposes", code) ?? code) : say.noPurpose,
-                ])}
+                options={purposeOptions(page)}
               />
-              {budgetField ?? numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
+              {!tariff && numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
+              {totalField}
               {schedule}
               {/* A subscription's months count from the order's end, so a shorter order would lose updates. */}
               {!subscribes && numberField("days", say.days, maxDays, say.daysHint)}
@@ -167,7 +171,10 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                 rows={[
                   [say.seller, <Organisations of={page.sellers} />],
                   [say.exchange, <Organisation oid={offer.exchange} />],
-                  [say.price, <Price of={offer} unit={product.unit} tariff={tariff} />],
+                  [
+                    say.price,
+                    <Price of={offer} unit={product.unit} details={page.details} tariff={tariff} />,
+                  ],
                   [
                     metering.covers,
                     tariff && total > 0n && (covered === undefined ? metering.unlimited : count(covered)),
@@ -188,7 +195,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                   ifShort={tariff ? say.fundMonthly : say.fundLater}
                 />
               )}
-              {hasPortal && !tariff && total > 0n && <p class="quiet">{say.negotiable}</p>}
+              {hasPortal && !asksTotal && total > 0n && <p class="quiet">{say.negotiable}</p>}
             </Form>
           </Section>
           {tariff && <TariffTable of={tariff} currency={offer.currency} />}

@@ -3,6 +3,7 @@ import { Button } from "../../components/Button.tsx";
 import { ExternalLink } from "../../components/ExternalLink.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import type { ProductPage } from "./load.ts";
 import { words } from "./words.ts";
@@ -27,6 +28,7 @@ export function Seller({
         rows={[
           [say.supplier, !sellers.includes(maker) && <Organisation oid={maker} />],
           [say.exchange, <Organisation oid={offer.exchange} />],
+          [say.businessContact, details.business_contact && <UserText text={details.business_contact} />],
           [say.contact, details.contact_url && <ExternalLink url={details.contact_url} />],
         ]}
       />

@@ -7,25 +7,47 @@ import { PlainText } from "../../components/PlainText.tsx";
 import { InlineDocument } from "../../documents/Documents.tsx";
 import { isPlainText } from "../../documents/fields.ts";
 import { useHasPortal } from "../../documents/with_portal.tsx";
+import type { OfferTerms } from "../../ledger/deal/standing_offer.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { regionName } from "../../ledger/places.ts";
+import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
+import { words as dealWords } from "../deal/words.ts";
 import type { ProductPage } from "./load.ts";
 import { Purposes } from "./offer.tsx";
 import { words } from "./words.ts";
 
-export function Terms({ page: { id, offer, details, purposes, tariff, status } }: { page: ProductPage }) {
-  const { digest, salted = false } = offer.offer ?? {};
+function offeredRows(terms: OfferTerms, isMetered: boolean) {
+  const { acts, territory, licence_days = 0, retention_days, delivery_days = 0, acceptance_days = 0 } = terms;
+  const [say, deal] = [words(), dealWords()];
+  return [
+    [say.licence, say.offeredLicence(licence_days)],
+    [deal.acts, acts?.map(choiceTitle).join(" · ")],
+    [deal.territory, territory?.map(regionName).join(" · ") || say.nationwide],
+    [deal.deletion, retention_days ? deal.withinDays(retention_days) : undefined],
+    [deal.stages.delivery, !isMetered && say.offeredDelivery(delivery_days, acceptance_days)],
+    [say.arbitrator, <Organisation oid={terms.forum ?? ""} />],
+  ] as const;
+}
+
+export function Terms({ page }: { page: ProductPage }) {
+  const { id, offer, details, purposes, tariff, status } = page;
+  const offered = page.standing?.terms;
+  const { digest, salted = false } = offered?.text ?? offer.offer ?? {};
+  const isListed = digest === offer.offer?.digest;
   const hasPortal = useHasPortal();
   const say = words();
+  const payment = offered ? say.paidAtPurchase : tariff ? meteringWords().payment : say.paymentTerms;
   return (
     <Section title={say.terms}>
       <Facts
         rows={[
           [say.purposes, <Purposes of={purposes} />],
-          [say.licence, say.licenceTerms],
+          ...(offered ? offeredRows(offered, Boolean(tariff)) : [[say.licence, say.licenceTerms] as const]),
           [
             say.payment,
-            tariff ? meteringWords().payment : offer.model === "free" ? say.free : say.paymentTerms,
+            offer.model === "free" ? say.free : offered && tariff ? say.budgetAtPurchase : payment,
           ],
           [say.from, status === "upcoming" && day(Number(offer.from_s) * 1000)],
           [say.until, offer.to_s !== "0" && lastValid(offer.to_s)],
@@ -41,8 +63,8 @@ export function Terms({ page: { id, offer, details, purposes, tariff, status } }
       />
       {digest && (
         <InlineDocument
-          subject={`listing/${id}`}
-          of={{ field: "offer", digest, salted }}
+          subject={`${isListed ? "listing" : "offer"}/${id}`}
+          of={{ field: isListed ? "offer" : "text", digest, salted }}
           isReadable={isPlainText}
           show={(text) => <PlainText text={text} isDocument />}
         />

@@ -1,8 +1,9 @@
 import type { Shape } from "circula";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
+import { isStanding } from "../../ledger/deal/standing_offer.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
-import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
+import { ifFound, ledgerTime, readSubject, unless } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { type Offer, statusAt } from "./offer.tsx";
 
@@ -11,17 +12,24 @@ export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
   const listing = await readSubject<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
-  const [operated, details, product, version, right, restriction, nowMs, attestations] = await Promise.all([
-    ifFound(readSubject<OperatedFields>(`operated/${offer.product}`, signal)),
-    ifFound(readSubject<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
-    readSubject<Shape<"ProductState">>(`product/${offer.product}`, signal),
-    readSubject<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
-    readSubject<Shape<"RightState">>(`right/${offer.product}/O`, signal),
-    offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
-    ledgerTime(signal),
-    // A node that is rebuilding its views must still take orders.
-    loadAttestations(`product/${offer.product}`, signal).catch(() => undefined),
-  ]);
+  const [operated, details, product, version, right, restriction, nowMs, attestations, standing] =
+    await Promise.all([
+      ifFound(readSubject<OperatedFields>(`operated/${offer.product}`, signal)),
+      ifFound(readSubject<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
+      readSubject<Shape<"ProductState">>(`product/${offer.product}`, signal),
+      readSubject<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
+      readSubject<Shape<"RightState">>(`right/${offer.product}/O`, signal),
+      offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
+      ledgerTime(signal),
+      // A node that is rebuilding its views must still take orders.
+      loadAttestations(`product/${offer.product}`, signal).catch(() => undefined),
+      // A node before rules 5 does not know this kind of subject.
+      unless(
+        "E_NOT_FOUND",
+        "E_REQUEST",
+        "E_NO_ROUTE",
+      )(readSubject<Shape<"OfferState">>(`offer/${listing.id}`, signal)),
+    ]);
   const tariff =
     offer.model === "tiered"
       ? await readSubject<Shape<"TariffState">>(`tariff/${listing.id}/${offer.price_version}`, signal)
@@ -34,6 +42,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
   return {
     id: listing.id,
     offer,
+    standing: isStanding(standing?.fields) ? standing?.fields : undefined,
     tariff: tariff?.fields.tariff,
     details: details?.fields ?? {},
     registration: product.fields,
@@ -46,7 +55,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
     restriction,
     obstacle: reader ? await obstacleFor(reader, cheapest, sellers, signal) : undefined,
     nowMs,
-    subjects: [listing, details, operated, operation, tariff, product, version, right].filter(
+    subjects: [listing, standing, details, operated, operation, tariff, product, version, right].filter(
       (subject) => subject !== undefined,
     ),
   };

@@ -1,6 +1,7 @@
 // Presents a listing's terms in the catalogue and on the product page.
 import type { Shape } from "circula";
 import { shortMoney, unitPrice } from "../../amount.ts";
+import { UserText } from "../../components/UserText.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { listingPrice } from "../../ledger/listing_price.ts";
 import { type Tariff, tiersOf } from "../../ledger/metering/tariff.ts";
@@ -20,12 +21,14 @@ export function statusAt({ status, from_s, to_s }: Offer, nowMs: number): string
 interface PriceProps {
   readonly of: Offer;
   readonly unit?: Shape<"ProductUnit"> | undefined;
+  readonly details?: Shape<"ListingDetails">;
   readonly tariff?: Tariff | undefined;
 }
 
 /** For a tariff, shows the highest price of a call. */
-export function Price({ of: offer, unit, tariff }: PriceProps) {
+export function Price({ of: offer, unit, details, tariff }: PriceProps) {
   const say = words();
+  if (offer.model === "negotiated") return <strong>{listingPrice(offer)}</strong>;
   if (offer.model === "tiered") {
     if (!tariff) return <strong>{listingPrice(offer)}</strong>;
     const highest = BigInt(Math.max(0, ...tiersOf(tariff).map(({ micros }) => Number(micros))));
@@ -40,7 +43,11 @@ export function Price({ of: offer, unit, tariff }: PriceProps) {
   return (
     <span>
       <strong>{shortMoney(offer.price_minor, offer.currency)}</strong>{" "}
-      {unit && <span class="quiet">{wordFor(say.perUnit, unit)}</span>}
+      <span class="quiet">
+        {details?.price_unit
+          ? ["/ ", <UserText text={details.price_unit} />]
+          : unit && wordFor(say.perUnit, unit)}
+      </span>
     </span>
   );
 }

@@ -34,5 +34,5 @@ export function useCalculator(page: ProductPage) {
       </p>
     </Section>
   );
-  return { units, calculator: offer.model !== "free" && calculator };
+  return { units, calculator: offer.model !== "free" && offer.model !== "negotiated" && calculator };
 }

@@ -6,8 +6,10 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { lastMoment, shortDay } from "../../time.ts";
 import { DealStatus } from "../deal/status.tsx";
+import { words as dealWords } from "../deal/words.ts";
 import type { Unsettled } from "./before.ts";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
@@ -21,13 +23,16 @@ interface Props extends Pick<Books, "unsettled" | "pending"> {
 /** Accepted deliveries that await settlement, or did so at a month's end. */
 export function UnsettledTable({ unsettled, pending, currency, file }: Props) {
   const say = words();
-  const settlement = ({ id, n, settledMs }: Unsettled) => {
+  const settlement = ({ id, n, contract, settledMs }: Unsettled) => {
     if (settledMs) return <Badge tone="valid">{say.settledOn(shortDay(settledMs))}</Badge>;
     const task = pending
       .get(id)
       ?.tasks.find(({ action, milestone }) => action === "settle" && milestone === n);
     if (!task) return undefined;
     if (task.blocked) return <DealStatus of={task.blocked.code === "E_DISPUTED" ? "disputed" : "blocked"} />;
+    // The seller of a purchase settles it first.
+    if (task.actors.join() === contract.seller)
+      return dealWords().waitingFor(<Organisation oid={contract.seller} />);
     const due = task.due_ms && say.due(lastMoment(Number(task.due_ms)));
     return (
       <>

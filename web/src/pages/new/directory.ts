@@ -40,6 +40,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "RegEnforcement",
     "Share",
   ],
+  5: ["StandingOffer", "OfferedContract"],
 };
 
 const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);

@@ -2,7 +2,7 @@ import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table, type TableProps } from "../../components/Table.tsx";
 import { amountColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
-import { listingPrice } from "../../ledger/listing_price.ts";
+import { hasUnitPrice, listingPrice } from "../../ledger/listing_price.ts";
 import { isLive, type Offer } from "../../ledger/offers.ts";
 import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -36,7 +36,7 @@ export function ListingTable({ isExchange, ...table }: Props) {
         {
           ...amountColumn(
             say.price,
-            ({ listing }) => (listing.fields.model === "tiered" ? undefined : listing.fields.price_minor),
+            ({ listing }) => (hasUnitPrice(listing.fields.model) ? listing.fields.price_minor : undefined),
             ({ listing }) => listing.fields.currency,
           ),
           show: ({ listing }) => listingPrice(listing.fields),

@@ -14,7 +14,11 @@ export async function withApprovals(
   reader: string,
   signal: AbortSignal,
 ): Promise<Task[]> {
-  const pending = decodeRequests(approvals, nowMs).filter(({ status }) => status === "open");
+  const open = decodeRequests(approvals, nowMs).filter(({ status }) => status === "open");
+  // A void draft completes no task, so that the task gets its form back.
+  const pending = open.filter(
+    ({ id }) => !tasks.some((task) => task.id === id && task.next.action === "redraft"),
+  );
   const toSign = pending.filter((request) => tasks.some(({ id }) => id === request.id));
   const requests = pending.map(viewOf);
   const approvalOf = (task: Task) => {
@@ -36,6 +40,8 @@ export async function withApprovals(
     )?.id;
   };
   const marked = (task: Task): Task => {
+    const voided = task.next.action === "redraft" && open.find(({ id }) => id === task.id);
+    if (voided) return { ...task, requested: [voided.record] };
     const approval = approvalOf(task);
     const request = toSign.find(({ id }) => id === approval);
     if (!request || task.next.optional) return { ...task, approval };

@@ -1,5 +1,6 @@
 import { type Code, outcomes, plainAmount } from "circula";
 import { Badge } from "../../components/Badge.tsx";
+import { Cause } from "../../components/errors/Cause.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -80,6 +81,7 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
           {task.requested?.map((record, at) => (
             <RequestSummary key={task.id + at} record={record} />
           ))}
+          {task.next.cause && <Cause of={task.next.cause} />}
           {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
         </div>
       ),

@@ -57,6 +57,7 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     next,
     payment,
     ...(fields.seize?.reg_order && { href: to("regulatory-orders", fields.seize.reg_order) }),
+    ...(subject.kind === "offer" && { href: to("listings", subject.id, { tab: "offer" }) }),
     title: next.scope?.subject ?? titleOf(subject),
     party:
       (next.action === "pay_clearing" ? payment?.to : payment?.from) ??

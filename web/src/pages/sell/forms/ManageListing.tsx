@@ -1,5 +1,6 @@
 // The generic forms for one listing, at #/listings/ID.
 
+import type { Shape } from "circula";
 import { to } from "../../../address.ts";
 import { ask } from "../../../api.ts";
 import { Answer } from "../../../components/Answer.tsx";
@@ -9,11 +10,12 @@ import { PageHeader } from "../../../components/PageHeader.tsx";
 import { Tabs } from "../../../components/Tabs.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { RecordForm } from "../../../forms/RecordForm.tsx";
+import { isStanding } from "../../../ledger/deal/standing_offer.ts";
 import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
 import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isLive, type Listing } from "../../../ledger/offers.ts";
-import { readSubject } from "../../../ledger/queries.ts";
+import { readSubject, subjectFields } from "../../../ledger/queries.ts";
 import { LiveStatus } from "../../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../../loaded.ts";
 import { Assessment } from "../Assessment.tsx";
@@ -29,9 +31,15 @@ async function load(id: string, oid: string, signal: AbortSignal) {
     loadSeller(oid, signal),
   ]);
   const attested = await attestedAmong([`${product}/compliance/${product_version}`], seller, signal);
+  const canOffer = seller.rules >= 5 && model !== "negotiated";
+  const offer = canOffer
+    ? await subjectFields<Shape<"OfferState">>(`offer/${listing.id}`, signal)
+    : undefined;
   const possible = [
     seller.rules >= 3 && "describe",
-    model !== "free" && "price",
+    model !== "free" && model !== "negotiated" && "price",
+    canOffer && "offer",
+    isStanding(offer) && "withdraw",
     status === "suspended" ? "resume" : "suspend",
     "delist",
   ] as const;

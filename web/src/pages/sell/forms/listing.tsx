@@ -1,10 +1,14 @@
 // The part that becomes the listing: exchange, price, terms and delivery.
-import type { JsonObject } from "circula";
+import type { JsonObject, Shape } from "circula";
+import type { NewRecord } from "../../../draft/new_record.ts";
 import { bodyOf } from "../../../draft/requests.ts";
 import type { Values } from "../../../forms/model.ts";
 import { readForm } from "../../../forms/read_form.ts";
+import { organisations } from "../../../forms/sources.ts";
 import { formSpec } from "../../../forms/spec.ts";
 import { textOf, valuesFromView } from "../../../forms/values.ts";
+import { words as formWords } from "../../../forms/words.ts";
+import { standardOffer } from "../../../ledger/deal/standing_offer.ts";
 import { wordFor } from "../../../ledger/words.ts";
 import { words as listingWords } from "../../listing/words.ts";
 import { unsignedBy } from "../progress.ts";
@@ -22,9 +26,32 @@ import { words } from "./words.ts";
 export const offerPath = (rules: number, name: string) =>
   rules >= 3 ? `list.offer.${name}` : `list.${name}`;
 
-/** As typed. Undefined for a tariff or a free listing. */
+/** As typed. Undefined for a tariff, a price on request or a free listing. */
 export const priceIn = (rules: number, { free, "list.metered": isMetered, ...values }: Values) =>
-  free || isMetered ? undefined : textOf(values[offerPath(rules, "price_minor")]);
+  free || isMetered || values["list.on_request"]
+    ? undefined
+    : textOf(values[offerPath(rules, "price_minor")]);
+
+const wantsOffer = ({ standing, ...values }: Values) =>
+  Boolean(standing && (values["list.metered"] || !values["list.on_request"]));
+
+/** The standing offer for the listing that the preceding record creates. */
+function offerFor({ list }: Shape<"DetailedListing">, { seller, sale }: Context, forum: string) {
+  const { offer, details } = list ?? {};
+  const listed = { details, ordered: sale?.description, isMetered: offer?.model === "tiered" };
+  const terms = {
+    ...standardOffer(listed),
+    seller: seller.oid,
+    forum,
+    ...(offer?.offer && { text: offer.offer }),
+  };
+  const record: NewRecord = {
+    body: "StandingOffer",
+    signers: [offer?.exchange ?? ""],
+    fields: (created) => ({ offer: { listing: created.at(-1) ?? "", terms } }),
+  };
+  return terms.modes?.length ? record : undefined;
+}
 
 export function listingPart(context: Context): Part | undefined {
   const { seller, stage, progress, chosen, sale, earlier, uploaded } = context;
@@ -32,20 +59,31 @@ export function listingPart(context: Context): Part | undefined {
   const { currency, current } = sale;
   const say = words();
   const product = stage === "listing" ? progress?.title : undefined;
-  const unit = earlier.product ? (earlier.product["register.description.unit"] ?? "file") : sale.unit;
+  const unit = earlier.product
+    ? (earlier.product["register.description.unit"] ?? "file")
+    : sale.description?.unit;
   const hasDetails = seller.rules >= 3;
+  const hasOffers = seller.rules >= 5;
   const path = (name: string) => offerPath(seller.rules, name);
   const fixed = {
     [path("product")]: product?.id ?? pendingId("product"),
     [path("product_version")]: String(product?.fields.versions ?? 1),
     [path("agreement")]: sale.isAgreed ? progress?.agreement?.id : pendingId("agreement"),
     [path("currency")]: currency,
+    ...(hasOffers && { "list.rules_5": true }),
   };
   const form = formSpec(hasDetails ? "DetailedListing.list" : "listing list", { by: seller.oid, fixed });
   const spec = withQuestions(form, {
     [path("exchange")]: { source: { list: () => sale.exchanges } },
     ...(hasDetails && { "list.metered": {}, "list.tariff.tiers": {}, "list.tariff.tolerance_ppm": {} }),
-    free: { kind: "flag", caption: say.free, when: (values) => !values["list.metered"] },
+    ...(hasOffers && {
+      "list.on_request": { when: ({ free, ...values }) => !values["list.metered"] && !free },
+    }),
+    free: {
+      kind: "flag",
+      caption: say.free,
+      when: (values) => !values["list.metered"] && !values["list.on_request"],
+    },
     [path("price_minor")]: {
       caption: say.price(wordFor(listingWords().perUnit, textOf(unit) || "unspecified")),
       hint: undefined,
@@ -57,6 +95,21 @@ export function listingPart(context: Context): Part | undefined {
     text: { ...typedDocument(context, path("offer")), caption: say.termsText, hint: say.termsTextHint },
     [path("offer")]: { caption: say.terms, hint: say.termsHint },
     ...(hasDetails && { "list.details.modes": {}, "list.connector": { when: () => !uploaded } }),
+    ...(hasOffers && {
+      standing: {
+        kind: "flag",
+        caption: say.standing,
+        hint: say.standingHint,
+        when: (values) => wantsOffer({ ...values, standing: true }),
+      },
+      forum: {
+        kind: "organisation",
+        caption: say.arbitrator,
+        source: organisations("arbitrator"),
+        required: true,
+        when: (values) => wantsOffer(values) && !sale.forum,
+      },
+    }),
   });
   // An earlier request saves retyping, but its version and dates may be out of date.
   const request = product && unsignedBy(seller, product.id, "listing");
@@ -69,6 +122,7 @@ export function listingPart(context: Context): Part | undefined {
       earlier.data?.["description.summary"] ?? chosen[0]?.fields.description?.summary,
     ...valuesFromView(reusable, (unsigned ?? {}) as JsonObject, currency),
     free: unsigned?.list?.offer?.model === "free",
+    "list.on_request": unsigned?.list?.offer?.model === "negotiated",
     "list.metered": unsigned?.list?.offer?.model === "tiered",
   };
   return {
@@ -76,8 +130,18 @@ export function listingPart(context: Context): Part | undefined {
     defaults,
     async read(values) {
       const { record, errors } = await readForm(spec, withTypedDocument(values, path("offer"), "terms.txt"));
+      if (!record) return { errors };
+      const { forum } = values;
+      const followedBy = wantsOffer(values)
+        ? offerFor(record.fields as Shape<"DetailedListing">, context, sale.forum ?? textOf(forum))
+        : undefined;
+      if (wantsOffer(values) && !followedBy)
+        return { errors: { "list.details.modes": formWords().requiredChoice } };
       // After an assessor's report, the dry run stops before the listing, and so would not name the exchange.
-      return { record: record && { ...record, signers: [textOf(values[path("exchange")])] }, errors };
+      return {
+        record: { ...record, signers: [textOf(values[path("exchange")])], ...(followedBy && { followedBy }) },
+        errors,
+      };
     },
     notes: (values) =>
       sale.isAgreed && (

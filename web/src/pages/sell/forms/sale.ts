@@ -2,6 +2,7 @@
 
 import type { Shape } from "circula";
 import standard from "../../../../../definitions/contract_defaults.json";
+import { soleArbitrator } from "../../../forms/kinds/standing_offers.ts";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
 import { isProduct, loadTitles } from "../../../ledger/holdings.ts";
@@ -14,14 +15,14 @@ export type Sale = Awaited<ReturnType<typeof loadSale>>;
 
 /** Of a certified title or, without `progress`, of a product that the seller will make from `sources`. */
 export async function loadSale(
-  { oid, nowMs }: Seller,
+  { oid, nowMs, rules }: Seller,
   progress: Progress | undefined,
   sources: readonly Source[],
   signal: AbortSignal,
 ) {
   const { title, agreement } = progress ?? {};
   const version = versionInForce(agreement, nowMs);
-  const [right, royalties, current, home, product] = await Promise.all([
+  const [right, royalties, current, home, product, forum] = await Promise.all([
     title && lookUp<Shape<"RightState">>(`right/${title.id}/O`),
     requiredRoyalties(title ? [title] : sources, signal),
     agreement && loadTerms(`${agreement.id}/${version || agreement.fields.versions.length}`),
@@ -29,14 +30,25 @@ export async function loadSale(
     title && isProduct(title.id)
       ? lookUp<Shape<"ProductVersionState">>(`product/${title.id}/${title.fields.versions}`)
       : undefined,
+    rules >= 5 ? soleArbitrator() : undefined,
   ]);
   const holders = title ? (right?.holders ?? []) : [{ oid, ppm: 1_000_000 }];
   const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? standard.currency;
   const exchanges = await exchangesFor(currency, signal);
   const preferred = [...(current?.terms?.steps ?? []).map(({ percent }) => percent?.payee), home];
   const exchange = preferred.find((code) => exchanges.some(([id]) => id === code)) ?? exchanges[0]?.[0];
-  const unit = product?.description?.unit;
-  return { holders, royalties, current, isAgreed: version > 0, currency, exchanges, exchange, unit };
+  const { description } = product ?? {};
+  return {
+    holders,
+    royalties,
+    current,
+    isAgreed: version > 0,
+    currency,
+    exchanges,
+    exchange,
+    description,
+    forum,
+  };
 }
 
 async function loadTerms(version: string) {

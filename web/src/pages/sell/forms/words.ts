@@ -84,6 +84,9 @@ export const words = inBothLanguages(
     previewIncomplete: "The amounts appear once there is a price and the shares total 100%.",
 
     free: "Offer free of charge",
+    standing: "Let any member buy without my signature",
+    standingHint:
+      "A standing offer grants every buyer, including a competitor, the standard licence. You can change or withdraw it later. Personal data and grade 5 are excluded.",
     price: (perUnit: string) => `Price ${perUnit}`,
     pageText: "Text of the product page",
     purposes: "Permitted purposes",
@@ -97,6 +100,8 @@ export const words = inBothLanguages(
     operations: {
       describe: "Edit details",
       price: "Change price",
+      offer: "Standing offer",
+      withdraw: "Withdraw offer",
       suspend: "Suspend",
       resume: "Resume",
       delist: "Withdraw",
@@ -104,6 +109,9 @@ export const words = inBothLanguages(
     effects: {
       describe: "The product page changes once the seller and the exchange have signed.",
       price: "The seller and the exchange both sign. Existing orders keep their price.",
+      offer:
+        "Once the seller and the exchange have signed, any member can buy on these terms. They replace any earlier offer.",
+      withdraw: "Each sale needs an order again. Existing purchases continue.",
       suspend: "No orders can be placed or accepted until the listing is resumed.",
       resume: "Buyers can order again once the seller and the exchange have signed.",
       delist:
@@ -188,6 +196,9 @@ export const words = inBothLanguages(
     previewIncomplete: "填写价格且比例合计为 100% 后，显示各方金额。",
 
     free: "免费提供",
+    standing: "允许任何成员直接购买，无需本机构逐笔签署",
+    standingHint:
+      "公开要约向任何买方（包括竞争对手）授予标准许可，日后可变更或撤回。个人信息和 5 级数据不适用。",
     price: (perUnit) => `单价 ${perUnit}`,
     pageText: "产品介绍",
     purposes: "允许用途",
@@ -201,6 +212,8 @@ export const words = inBothLanguages(
     operations: {
       describe: "编辑详情",
       price: "调整价格",
+      offer: "公开要约",
+      withdraw: "撤回要约",
       suspend: "暂停",
       resume: "恢复",
       delist: "摘牌",
@@ -208,6 +221,8 @@ export const words = inBothLanguages(
     effects: {
       describe: "卖方和数据交易机构均签署后，产品页面即更新。",
       price: "须由卖方和数据交易机构共同签署。已有订单的价格不变。",
+      offer: "卖方和数据交易机构均签署后，任何成员均可按这些条款购买，原有要约即被取代。",
+      withdraw: "撤回后，每笔交易均须下单。已成交的合同继续履行。",
       suspend: "暂停期间不能下单或接受订单。",
       resume: "卖方和数据交易机构均签署后，买方可再次下单。",
       delist: "摘牌后不可恢复。已签合同继续履行，产品可重新挂牌。",

@@ -1,4 +1,5 @@
 import { count } from "../../../amount.ts";
+import { soleArbitrator } from "../../../forms/kinds/standing_offers.ts";
 import type { Input } from "../../../forms/model.ts";
 import { prefill } from "../../../forms/prefill.ts";
 import { type FormSpec, formSpec } from "../../../forms/spec.ts";
@@ -67,7 +68,8 @@ export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]
   const entry = async (item: Item, response: TaskResponse): Promise<Entry> => {
     const spec = specOf(response, by, item);
     const stored = await prefill(spec, response.fixed);
-    const initial = { ...stored, ...(await soleArbitrator(spec)), ...response.initial };
+    const forum = response.kind === "contract sign" && (await soleArbitrator());
+    const initial = { ...stored, ...(forum && { "sign.forum": forum }), ...response.initial };
     const payout = stateOf(item, "payout");
     const account = payout && `${payout.exchange}/${payout.currency}`;
     return { key: itemKey(item), item, response, spec, initial, account };
@@ -75,9 +77,4 @@ export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]
   return Promise.all(
     items.flatMap((item) => possibleResponses(item).map((response) => entry(item, response))),
   );
-}
-
-async function soleArbitrator({ inputs, by }: FormSpec) {
-  const choices = await inputs.find(({ path }) => path === "sign.forum")?.source?.list(by, []);
-  return choices?.length === 1 ? { "sign.forum": choices[0]?.[0] } : {};
 }

@@ -130,6 +130,8 @@ export const words = inBothLanguages(
       issue: "Issue the certificate",
     },
     notes: {
+      deliverFile:
+        "Skip this if your connector or your exchange delivers the product. It records each delivery, and a subscription's period when that ends.",
       yearReport:
         "Download the report from the operation's page first: view the details, and select the year.",
       refuseShare:
@@ -287,6 +289,7 @@ export const words = inBothLanguages(
       issue: "核发登记凭证",
     },
     notes: {
+      deliverFile: "产品由您的连接器或交易机构交付的，无需填写。每次交付会自动记录，订阅则在每期结束时记录。",
       yearReport: "请先在授权运营页面下载报告：查看详情，再选择年度。",
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",

@@ -1,0 +1,185 @@
+// A purchase under a standing offer: the buyer's choices, if it has any, and then the review.
+import { objectText, type Shape } from "circula";
+import { useState } from "preact/hooks";
+import { readAddress, to } from "../../address.ts";
+import { count, money, titleWithUnit } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Field, TextInput } from "../../components/Field.tsx";
+import { Select } from "../../components/FilterBar.tsx";
+import { Form } from "../../components/Form.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { justBought } from "../../delivery/just_bought.ts";
+import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import type { Refused } from "../../draft/new_record.ts";
+import { unitName } from "../../ledger/deal/quantity.ts";
+import { priceOf } from "../../ledger/listing_price.ts";
+import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
+import { readAmount, readCount } from "../../numbers.ts";
+import { month } from "../../time.ts";
+import { AvailableFunds } from "../balance/AvailableFunds.tsx";
+import { monthAfter, monthOf } from "../income/periods.ts";
+import type { ProductPage } from "./load.ts";
+import { OpenOrders } from "./OpenOrders.tsx";
+import { purposeOptions } from "./OrderForm.tsx";
+import { words } from "./words.ts";
+
+/** The offer cannot be used, but the seller may still accept an order. */
+const callsForOrder = ({ code, field }: Refused) =>
+  ["E_NO_RIGHT", "E_TERMS", "E_DUPLICATE"].includes(code) ||
+  (code === "E_POLICY" && field?.endsWith("listing"));
+
+interface Props {
+  readonly page: ProductPage;
+  readonly standing: Shape<"OfferState">;
+  readonly buyer: string;
+  readonly reload: () => void;
+}
+
+export function Purchase({ page, standing, buyer, reload }: Props) {
+  const { id, offer, product, tariff, nowMs } = page;
+  const { quantity_min: least = 1, quantity_max: most = 1, snapshot_months } = standing.terms ?? {};
+  const say = words();
+  const metering = meteringWords();
+  const purposes = purposeOptions(page).filter(([code]) => code);
+  const months = [monthOf(nowMs), monthAfter(monthOf(nowMs), 1)] as const;
+  const [typed, setTyped] = useState({
+    purpose: purposes.length === 1 ? (purposes[0]?.[0] ?? "") : "",
+    quantity: (least < most && readAddress(location.hash).query.get("quantity")) || String(least),
+    budget: "",
+    first: months[0],
+  });
+  const hasChoices = purposes.length > 1 || least < most || tariff !== undefined;
+  const [wantsReview, setWantsReview] = useState(!hasChoices);
+  const [showsErrors, setShowsErrors] = useState(false);
+  const versions = `${offer.price_version} ${standing.version}`;
+  const [refused, setRefused] = useState<Refused & { versions: string }>();
+  const [seen] = useState({ versions, offer });
+
+  const quantity = Number(readCount(typed.quantity));
+  const isInRange = quantity >= least && quantity <= most;
+  const total = tariff
+    ? (readAmount(typed.budget, offer.currency) ?? 0n)
+    : priceOf(page, BigInt(isInRange ? quantity : 0));
+  const lacksBudget = tariff && total === 0n;
+  const isValid = typed.purpose !== "" && isInRange && !lacksBudget;
+  const edit = (name: keyof typeof typed) => (text: string) => setTyped({ ...typed, [name]: text });
+  const errorIf = (isWrong: unknown, error: string) => (showsErrors && isWrong ? error : undefined);
+  const order = <Button href={to("listing", id, "order")}>{say.orderInstead}</Button>;
+  const refusal = refused?.versions === versions ? refused : undefined;
+  const buy = {
+    listing: id,
+    price_version: offer.price_version,
+    offer_version: standing.version ?? 0,
+    quantity,
+    purpose: typed.purpose,
+    total_minor: String(total),
+    ...(tariff && { first_month: typed.first }),
+  };
+  const review = (
+    <>
+      {refusal?.code === "E_FUNDS" && <AvailableFunds buyer={buyer} at={offer} required={total} />}
+      {refusal && callsForOrder(refusal) && (
+        <Banner tone="info" actions={order}>
+          {say.needsOrder}
+        </Banner>
+      )}
+      <DraftToSign
+        key={versions}
+        by={buyer}
+        records={[{ body: "OfferedContract", fields: { buy } }]}
+        onBack={hasChoices ? () => setWantsReview(false) : undefined}
+        onRefused={(outcome) => {
+          setRefused(outcome && { ...outcome, versions });
+          if (outcome?.code === "E_PRICE_CHANGED" || outcome?.code === "E_STATE") reload();
+        }}
+        onAccepted={([created]) => {
+          if (!created) return;
+          justBought.add(objectText("contract", created));
+          location.replace(to("deal", objectText("contract", created)));
+        }}
+      />
+    </>
+  );
+  const submit = () => {
+    setShowsErrors(true);
+    setRefused(undefined);
+    setWantsReview(isValid);
+  };
+  const form = (
+    <div class="narrow">
+      <Section>
+        <Form submit={say.reviewPurchase} onSubmit={submit} actions={order}>
+          <Field label={say.purpose} error={errorIf(!typed.purpose, say.noPurposeChosen)}>
+            <select value={typed.purpose} onChange={(event) => edit("purpose")(event.currentTarget.value)}>
+              {[...(purposes.length > 1 ? [["", say.choose]] : []), ...purposes].map(([code, label]) => (
+                <option value={code}>{label}</option>
+              ))}
+            </select>
+          </Field>
+          {(least < most || !isInRange) && (
+            <Field
+              label={tariff ? metering.months : say.quantity(unitName(product.unit))}
+              hint={snapshot_months ? say.subscription(snapshot_months) : undefined}
+              error={errorIf(!isInRange, say.inRange(count(least), count(most)))}
+            >
+              <TextInput
+                inputMode="numeric"
+                maxLength={12}
+                value={typed.quantity}
+                onText={edit("quantity")}
+              />
+            </Field>
+          )}
+          {tariff ? (
+            <>
+              <Select
+                label={metering.firstMonth}
+                value={typed.first}
+                onChange={edit("first")}
+                options={months.map((one) => [one, month(one)])}
+              />
+              <Field
+                label={titleWithUnit(metering.budget, offer.currency)}
+                hint={metering.budgetHint}
+                error={errorIf(lacksBudget, metering.badBudget)}
+              >
+                <TextInput inputMode="decimal" maxLength={40} value={typed.budget} onText={edit("budget")} />
+              </Field>
+            </>
+          ) : (
+            <Facts
+              rows={[
+                [
+                  say.total,
+                  <output class="key-value">{isInRange ? money(total, offer.currency) : "—"}</output>,
+                ],
+              ]}
+            />
+          )}
+        </Form>
+      </Section>
+    </div>
+  );
+  const prices = [seen.offer, offer].map(({ price_minor, currency }) => money(price_minor, currency));
+  return (
+    <>
+      <PageHeader
+        context={<a href={to("listing", id)}>{say.viewListing}</a>}
+        title={<UserText text={product.title ?? id} />}
+      />
+      {seen.versions !== versions && (
+        <Banner tone="warning" title={say.changed}>
+          {prices[0] === prices[1] ? say.termsChanged : say.priceChanged(prices[0] ?? "", prices[1] ?? "")}
+        </Banner>
+      )}
+      <OpenOrders buyer={buyer} product={offer.product} />
+      {wantsReview && isValid ? review : form}
+      {tariff && <TariffTable of={tariff} currency={offer.currency} />}
+    </>
+  );
+}
