@@ -7,6 +7,7 @@
 #include "crypto/state_tree.h"
 #include "node/api/envelope_answer.h"
 #include "tests/bench/trade_mix.h"
+#include "tests/ledger/offer_records.h"
 #include "tests/node/fake_backend.h"
 
 // What is counted is what runs within this function.
@@ -75,6 +76,38 @@ void count_records() {
   });
 }
 
+// Both paths verify their signatures and execute one block. The manual records could share it, as their ids are known.
+void count_purchases() {
+  using namespace ledger::testing;
+  constexpr std::int64_t kPrice = 10'000;
+  TradeChain chain({.rules = ledger::kNewestRules});
+  const OnSale sale = chain.put_on_sale("provider", "roads", kPrice, all_to(chain.oid("provider")));
+  chain.fund("buyer", 10 * kPrice);
+  chain.must(offer_spec(sale.listing, offer_terms(chain)));
+  std::vector<ledger::EnvelopePtr> manual[2], purchase[2];
+  for (std::size_t time = 0; time < 2; ++time) {
+    const auto add = [&](RecordSpec record) {
+      record.binds_state = false;
+      return ledger::ShortId::from(manual[time]
+                                       .emplace_back(chain.envelope({record}))
+                                       ->records()[0]
+                                       .id.view()
+                                       .first(ledger::ShortId::kSize));
+    };
+    const auto order = add(chain.order_spec("buyer", sale.listing, kPrice, 1, 1, kDay));
+    add(chain.order_accept_spec("provider", order));
+    const auto contract = add(chain.sign_spec(chain.sign_body(order, {kPrice}), "provider", "buyer"));
+    add(chain.hold_spec("buyer", contract, 1, kPrice));
+    purchase[time] = {chain.envelope({buy_spec(buy_body(chain, sale.listing))})};
+  }
+  const auto run = [&](const std::vector<ledger::EnvelopePtr>& block) {
+    for (const auto& envelope : block) (void)crypto::verify_batch(envelope->signature_jobs());
+    for (const auto& outcome : chain.execute(block).outcomes) require_ok(outcome.error);
+  };
+  count("order, accept, sign and hold", [&](std::size_t time) { run(manual[time]); });
+  count("buy", [&](std::size_t time) { run(purchase[time]); });
+}
+
 void count_state_tree() {
   cli::Draw draw(1);
   const auto rows = [&draw](std::size_t count) {
@@ -98,5 +131,6 @@ int main() {
   if (!circula::crypto::init()) return 1;
   circula::bench::count_records();
   circula::bench::count_state_tree();
+  circula::bench::count_purchases();
   return 0;
 }

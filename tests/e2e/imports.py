@@ -109,7 +109,7 @@ class Products(ImportChain):
                 ["Title", "Description", "Source assets", "Price", "Currency"],
                 ["Good", "Fine", "Rail", "1"],
                 ["Long" * 60, "x" * 2001, "Rail", "1"],
-                ["Contact", "Ask li@example.com or 138 0013 8000.", "Rail", "1"],
+                ["Contact", "Ask li@mail.example or 138 0013 8000.", "Rail", "1"],
                 ["Bad", "", "Unknown", "ask us"],
                 ["Twin", "One", "Rail", "1"],
                 ["TWIN", "Two", "Rail", "1"],
@@ -123,7 +123,7 @@ class Products(ImportChain):
         result = self.load("provider", *words, expected=REJECTED)
         self.assertEqual((result["sent"], problems(result)), (0, fixable | others))
         chinese = self.load("provider", *words, "--lang", "zh", expected=REJECTED, as_json=False)
-        self.assertRegex(chinese, "第 4 行.*Description.*li@example.com.*--fix redact")
+        self.assertRegex(chinese, "第 4 行.*Description.*li@mail.example.*--fix redact")
 
         words += ("--fix", "shorten,redact", "--skip-invalid", *OF_PROVIDER)
         for member in "provider", "registrar", "provider":

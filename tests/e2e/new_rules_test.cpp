@@ -37,8 +37,8 @@ TEST_F(NewRules, are_in_force_once_officers_have_signed_and_records_go_on) {
   EXPECT_EQ(as("provider", {"history", before}).exit, 0);
   const std::string shown = as("provider", {"rules"}).out;
   EXPECT_TRUE(
-      shown.starts_with("in force   rules 2; the node supports up to rules 4\nagreed     no pending upgrade\n"
-                        "next       rules 4: start the upgrade with "))
+      shown.starts_with("in force   rules 2; the node supports up to rules 5\nagreed     no pending upgrade\n"
+                        "next       rules 5: start the upgrade with "))
       << shown;
   EXPECT_NE(as("exchange-a", {"rules", "plan", "2", "-o", plan}).exit, 0) << "once";
 }

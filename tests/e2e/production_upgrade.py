@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Founds a production chain with 0.1.0 and takes it to rules 4 under load, as docs/operations/upgrades.md describes.
+"""Takes a production chain from 0.1.0 to the newest rules under load, as docs/operations/upgrades.md describes.
 
 Two voters and a learner miss the upgrade with released binaries. The argument is the shifted_clock library, which
 bridges the activation lead.
@@ -131,7 +131,9 @@ def activate(chain: ProductionChain, writers: list[Writer], first: str, second: 
     leader = chain.leader()
     for node in (LEARNER, ABSENT):
         chain.stop(node)
-    eventually("the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == 4)
+    eventually(
+        "the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == upgrade.NEWEST_RULES
+    )
     chain.install(leader, circula)
     assert chain.upgrade_rules()["status"] == "complete"
     chain.expect_outdated(CONNECTED)
@@ -167,14 +169,12 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
             chain.install(1, program)
         activate(chain, writers, first, second)
         for node in (ABSENT, LEARNER):
-            return_late(chain, writers, node, first, second, third)
+            return_late(chain, writers, node, first, second, third, fourth)
         missed = len(writers[0].acknowledged) + 50  # a snapshot requires a lag of 100 entries
         eventually("the learner is far behind", lambda: len(writers[0].acknowledged) > missed)
         with chain.config(LEARNER).open("a") as config:
             config.write("[storage]\nsnapshot_blocks = 1\n")
-        for node in (CONNECTED, 1):  # 0.4.0 has rules 4, so it can still catch up, or take over from this binary
-            chain.install(node, fourth)
-        for node in (ABSENT, LEARNER):
+        for node in (CONNECTED, ABSENT, LEARNER):
             chain.install(node, circula)
         eventually("the learner backfills its snapshot", lambda: "history_complete" in chain.log(LEARNER).read_text())
         records_go_on(writers)
@@ -190,7 +190,7 @@ def main() -> None:
         chain = ProductionChain(scratch, first)
         try:
             upgrade_under_load(chain, first, second, third, fourth)
-            chain.expect_rules_of_blocks([1, 4])
+            chain.expect_rules_of_blocks([1, upgrade.NEWEST_RULES])
         except Exception:
             for node in chain.nodes:
                 print(f"node {node}:", *chain.log(node).read_text().splitlines()[-6:], sep="\n")

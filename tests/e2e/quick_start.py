@@ -5,7 +5,7 @@ A line such as `ASSET=as-…` takes the last such id that was printed. Each line
 output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
 
 A translation that is not in PAGES must have the commands of its source, and is not run again. To check its sample
-output as well, name it as an argument.
+output as well, name it as an argument. With --released, it runs the English pages of the newest release instead.
 """
 import os
 import re
@@ -41,6 +41,7 @@ PAGES = [
 ]
 END = "-- end of block --"
 FIRST_SALE_COMMANDS_MAX = 12
+RELEASE = "812d8a42"
 
 
 def run_script(script, directory):
@@ -84,8 +85,7 @@ def check_first_sale(text, script, output, directory):
     assert (work / "bought.csv").read_bytes() == (work / "buses.csv").read_bytes()
 
 
-def check_page(page, directory):
-    source = (ROOT / page).read_text(encoding="utf-8")
+def check_page(page, source, directory):
     blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```", source)
     assert all(kind in ("sh", "text") for kind, _ in blocks), f"{page} has a block that would not be tested"
     blocks = [(kind, text) for kind, text in blocks if not text.startswith("scripts/")]
@@ -123,9 +123,19 @@ def check_translation(page):
     print(f"ok  {translation}: the same commands")
 
 
+def released_page(page):
+    shown = subprocess.run(["git", "-C", ROOT, "show", f"{RELEASE}:{page}"], capture_output=True, encoding="utf-8")
+    if shown.returncode != 0:
+        print(f"SKIPPED: this clone lacks {page} of commit {RELEASE}")
+        sys.exit(77)
+    return shown.stdout
+
+
 if __name__ == "__main__":
-    for name in sys.argv[1:] or PAGES:
+    is_released = sys.argv[1:] == ["--released"]
+    for name in [page for page in PAGES if "zh" not in page] if is_released else sys.argv[1:] or PAGES:
         if not sys.argv[1:]:
             check_translation(name)
+        text = released_page(name) if is_released else (ROOT / name).read_text(encoding="utf-8")
         with tempfile.TemporaryDirectory() as scratch:
-            check_page(name, Path(scratch))
+            check_page(name, text, Path(scratch))

@@ -46,8 +46,8 @@ TEST_F(RulesUpgrade, completes_in_a_local_cluster) {
   expect_refusal({"--signer", "@buyer"}, "@buyer has no officer who can approve");
   expect_refusal({"--from", "2126-01-01"}, "or earlier");
   EXPECT_EQ(progress({"1"}), "complete 1");
-  EXPECT_EQ(progress(), "complete 4");
-  EXPECT_EQ(progress({}), "complete 4");
+  EXPECT_EQ(progress(), "complete 5");
+  EXPECT_EQ(progress({}), "complete 5");
   expect_refusal({"2"}, "cannot return to rules 2");
   EXPECT_FALSE(std::filesystem::exists(file("drafts")));
 }
@@ -56,8 +56,8 @@ TEST_F(RulesUpgrade, advances_a_local_scripted_clock_unless_a_time_is_given) {
   bring_up({"--rules", "1", "--clock", "scripted", "--profile", "production", "--time",
             "2027-03-01T09:00:00+08:00"});
   EXPECT_EQ(progress({"--yes", "--from", "2027-03-20"}), "scheduled 1");
-  expect_refusal({"2"}, "rules 4 are already scheduled");
-  EXPECT_EQ(progress(), "complete 4");
+  expect_refusal({"2"}, "rules 5 are already scheduled");
+  EXPECT_EQ(progress(), "complete 5");
 }
 
 TEST_F(RulesUpgrade, collects_signatures_by_file_and_resumes) {

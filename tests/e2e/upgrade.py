@@ -27,6 +27,7 @@ from pathlib import Path
 RELEASED = Path(__file__).resolve().parents[3] / "shared/released"
 RULES_1_RELEASE, RULES_2_RELEASE = RELEASED / "2e88c48", RELEASED / "42b35b3"
 RULES_3_RELEASE, RULES_4_RELEASE = RELEASED / "550f5a5", RELEASED / "812d8a4"
+NEWEST_RULES = 5
 PATIENCE = 120  # seconds; no verdict depends on how fast the machine is
 circula = os.environ["CIRCULA_BINARY"]
 
@@ -131,8 +132,8 @@ class Cluster:
 
     def upgrade_rules(self, nodes=None):
         result = answer("rules", "upgrade", "--yes", "--home", self.home("regulator"), "--url", ",".join(self.urls()))
-        assert (result["status"], result["in_force"]) == ("complete", 4), result
-        self.wait_for_rules(4, nodes or self.ports)
+        assert (result["status"], result["in_force"]) == ("complete", NEWEST_RULES), result
+        self.wait_for_rules(NEWEST_RULES, nodes or self.ports)
 
     def expect_rules_of_blocks(self, versions):
         found, path = set(), "/v1/entries?first=0&limit=1000"
@@ -253,7 +254,7 @@ def upgrade_rules_between_kills(cluster):
     cluster.upgrade_rules(others)
     cluster.stop(min(others), signal.SIGKILL)
     run("up", "--dir", cluster.directory)
-    cluster.wait_for_rules(4, cluster.ports)
+    cluster.wait_for_rules(NEWEST_RULES, cluster.ports)
 
 
 def check_acknowledged(cluster, writers):
@@ -280,10 +281,10 @@ def refuse_old_program(cluster, released):
     before = stored()
     done = subprocess.run([released, "node", "run", "--config", place / "node.toml"], capture_output=True, text=True,
                           timeout=PATIENCE)
-    assert done.returncode == 9 and "rules 4" in done.stderr, (done.returncode, done.stderr)
+    assert done.returncode == 9 and f"rules {NEWEST_RULES}" in done.stderr, (done.returncode, done.stderr)
     assert stored() == before, "the released program has changed a directory that it does not know"
     versions = {file.parent.name: content for file, content in before.items() if file.name == "VERSION"}
-    assert len(versions) == 4 and all(b"rules 4" in version for version in versions.values()), versions
+    assert len(versions) == 4 and all(b"rules %d" % NEWEST_RULES in version for version in versions.values()), versions
     print("ok    the released program refuses the directories, and touches nothing", flush=True)
 
 
@@ -334,7 +335,7 @@ def trade(cluster, scratch):
                      "--home", cluster.home("vendor-b"))
     assert account["lines"][-1]["reference"] == event, account
     run("verify", proof, "--policy", cluster.directory / "policy.txt")
-    print("ok    a trade under rules 4, from the order to a proven account", flush=True)
+    print("ok    a trade under the newest rules, from the order to a proven account", flush=True)
 
 
 def refuse_early_plan(cluster):
@@ -370,7 +371,7 @@ def upgrade_market(release, rules, scratch):
             cluster.upgrade_rules()
             records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks([1, 4] if rules == 1 else [2, 3, 4])
+        cluster.expect_rules_of_blocks([1, NEWEST_RULES] if rules == 1 else list(range(2, NEWEST_RULES + 1)))
         if rules == 1:
             trade(cluster, scratch)
     cluster.audit(1, 5)
@@ -402,17 +403,15 @@ def upgrade_with_rollback(release, rules, scratch):
             records_go_on(writers)
             upgrade_one_by_one(cluster, writers)
             rolled_back = roll_back(cluster, writers, released)
-            if rules < 4:
-                for node in rolled_back, cluster.learners[0]:
-                    cluster.stop(node, signal.SIGKILL)
-                    cluster.restart(node, circula)
-                upgrade_rules_between_kills(cluster)
-                records_go_on(writers)
+            for node in rolled_back, cluster.learners[0]:
+                cluster.stop(node, signal.SIGKILL)
+                cluster.restart(node, circula)
+            upgrade_rules_between_kills(cluster)
+            records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks(sorted({rules, 4}))
+        cluster.expect_rules_of_blocks(list(range(rules, NEWEST_RULES + 1)))
     cluster.audit(cluster.learners[0], rolled_back)
-    if rules < 4:
-        refuse_old_program(cluster, released)
+    refuse_old_program(cluster, released)
 
 
 def upgrade_newest(scratch):

@@ -87,6 +87,8 @@ class Market:
                              self.file("offer"))
         self.agree(["provider", "exchange-a"], "listing", "tariff", listing, "--tariff",
                    self.file("up_to,price\n,0.01"))
+        if self.run("provider", "rules")["in_force"] >= 5:
+            self.agree(["provider", "exchange-a"], "listing", "offer", listing, "--forum", "@arbitrator")
         order = self.submit("buyer", "order", "place", listing, "--budget", "40.01", "--purpose", "research",
                             "--open-until", "2030-01-01")
         self.submit("provider", "order", "accept", order)

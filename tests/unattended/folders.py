@@ -16,7 +16,7 @@ CURE = timedelta(days=10)
 
 
 class DailyFolder:
-    """The buyer never accepts a period, and the seller signs nothing after the contract."""
+    """The buyer never accepts a period, and the seller signs only its offer and the settlements."""
 
     def __init__(self, market: Market, seller: Party, buyer: Party, connector: Connector, home: Path | None) -> None:
         self.market, self.seller, self.buyer, self.connector, self.home = market, seller, buyer, connector, home
@@ -28,12 +28,9 @@ class DailyFolder:
     def subscribe(self) -> None:
         market = self.market
         listing = market.list_product(self.seller, self.product, "--price", yuan(MONTH_PRICE_MINOR))
-        parties = {party.oid: party for party in (self.seller, self.buyer, market.exchange)}
-        while (purchase := self.buyer.run(f"buy {listing} --purpose research --months {MONTHS}"))[
-            "status"
-        ] == "waiting":
-            for actor in purchase["waiting_for"]["actors"]:
-                parties[actor].run("", *purchase["waiting_for"]["command"])
+        market.make_offer(self.seller, listing)
+        purchase = self.buyer.run(f"buy {listing} --purpose research --months {MONTHS} -o", self.copy)
+        market.books.expect("the snapshot arrives with the purchase", read_tree(self.copy), self.readable)
         self.contract = purchase["contract"]
         market.books.buyers[self.contract], market.books.sellers[self.contract] = self.buyer.oid, self.seller.oid
         market.books.subscribed |= {(self.contract, n) for n in range(1, MONTHS + 1)}
@@ -51,7 +48,7 @@ class DailyFolder:
             self.readable = read_tree(self.source)
 
     def catch_up(self) -> None:
-        """The buyer updates its copy, and the exchange settles the milestones that silence has accepted."""
+        """The buyer updates its copy, and the seller settles the milestones that silence has accepted."""
         market, now = self.market, clock.now()
         for n in range(1, 2 + sum(end <= now for end in self.ends)):
             wait_until(
@@ -65,7 +62,7 @@ class DailyFolder:
         for n, milestone in enumerate(market.chain.fields(f"contract/{self.contract}")["milestones"], 1):
             if milestone["status"] in ("delivered", "accepted") and int(milestone["accept_until_s"]) < now.timestamp():
                 settling = f"settle {self.contract} --milestone {n} --amount {yuan(MONTH_PRICE_MINOR)} --invoice"
-                market.exchange.submit(settling, market.exchange.file())
+                self.seller.submit(settling, self.seller.file())
 
     def check(self) -> None:
         verified = self.buyer.run("verify", self.copy)

@@ -56,7 +56,8 @@ class Market:
         self.file_listing = self.list_product(self.seller, file, "--price", yuan(FILE_PRICE_MINOR))
         tariff = self.seller.file(f"up_to,price\n,{yuan(CALL_PRICE_MINOR)}")
         api_listing = self.list_product(self.seller, api, "--tariff", tariff)
-        self.subscriptions = [self.subscribe(buyer, api_listing) for buyer in self.buyers]
+        self.make_offer(self.seller, api_listing)
+        self.subscriptions = [self.buy_api(self.buyers[0], api_listing), self.subscribe(self.buyers[1], api_listing)]
         self.purchases: list[Iterator[None]] = []
         self.orders = 0
         self.uncounted: set[tuple[str, int]] = set()  # the months whose logs were lost
@@ -98,6 +99,9 @@ class Market:
         listing = f"listing list {product} --exchange {self.exchange.oid} --agreement {agreement} --offer"
         return self.exchange.approve(seller.request_signatures(listing, seller.file(), *price))
 
+    def make_offer(self, seller: Party, listing: str) -> None:
+        self.exchange.approve(seller.request_signatures(f"listing offer {listing}"))
+
     def order(self, buyer: Party, listing: str, options: str = "") -> str:
         return buyer.submit(f"order place {listing} --purpose research --through {clock.day(30)} --again {options}")
 
@@ -118,6 +122,16 @@ class Market:
 
     def status(self, contract: str, milestone: int = 1) -> str:
         return self.chain.fields(f"contract/{contract}")["milestones"][milestone - 1]["status"]
+
+    def buy_api(self, buyer: Party, listing: str) -> Subscription:
+        budget = (
+            f"--budget {yuan(MONTHLY_BUDGET_MINOR * len(self.months))} --monthly {self.months[0]}..{self.months[-1]}"
+        )
+        purchase = buyer.run(f"buy {listing} --purpose research {budget}")
+        contract = purchase["contract"]
+        self.books.buyers[contract] = buyer.oid
+        self.books.expect("the purchase gives a working key", "api" in purchase["token"], True)
+        return Subscription(buyer, contract, buyer.run(f"token {contract} --lifetime 180d")["token"])
 
     def subscribe(self, buyer: Party, listing: str) -> Subscription:
         order = self.order(buyer, listing, f"--budget {yuan(MONTHLY_BUDGET_MINOR * len(self.months))}")
