@@ -22,7 +22,6 @@ constexpr std::string_view kFileExtensions[] = {".csv", ".gif", ".jpeg", ".jpg",
                                                 ".png", ".svg", ".txt",  ".webp", ".xlsx"};
 constexpr std::string_view kDepartments[] = {"bd",   "business",  "contact", "data",  "git",     "info",
                                              "kefu", "marketing", "office",  "sales", "service", "support"};
-constexpr std::string_view kExampleDomains[] = {"example.com", "example.net", "example.org"};
 
 enum class Sought : std::uint8_t { kVersion1, kVersion2, kCards };
 
@@ -232,7 +231,7 @@ class Scan {
     for (; byte(at) != '@'; ++at) name += lower(byte(at));
     for (++at; is_domain(byte(at)); ++at) domain += lower(byte(at));
     if (domain.ends_with('.')) domain.pop_back();  // of the sentence
-    return std::ranges::count(kDepartments, name) != 0 || std::ranges::count(kExampleDomains, domain) != 0 ||
+    return std::ranges::count(kDepartments, name) != 0 ||
            std::ranges::any_of(kFileExtensions, [&](std::string_view end) { return domain.ends_with(end); });
   }
 

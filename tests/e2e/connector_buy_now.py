@@ -57,7 +57,7 @@ class OwnConnector(BuyingTest):
         self.market.submit("provider", "usage", "count", bought["contract"], "--units", 60)
         self.market.agree(["buyer", "provider"], "contract", "terminate", bought["contract"])
         self.assertEqual(self.seller.fields(f"bill/{bought['contract']}/1")["amount_minor"], "350")
-        await_value(lambda: self.connector.authorise(offer.product, key), "E_LICENCE_INACTIVE")
+        await_value(lambda: self.connector.authorise(offer.product, key), "403 E_LICENCE_INACTIVE")
 
     def test_the_review_has_the_amount_and_the_licence_and_declining_buys_nothing(self) -> None:
         offer = self.seller.offer()

@@ -193,9 +193,9 @@ TEST(RulesUpgrades, take_a_production_chain_from_rules_1_directly_to_rules_4) {
   const auto plan = [&](std::uint32_t number) {
     return chain.signed_rules({"exchange", "regulator"}, number);
   };
-  for (const std::uint32_t number : {1U, 2U, 3U, 4U, 5U})
+  for (const std::uint32_t number : {1U, 2U, 3U, 4U, 5U, 6U})
     EXPECT_EQ(check_agreed_rules(chain.ledger(), plan(number), chain.time_ms()).has_value(),
-              number == 3 || number == 4)
+              number >= 3 && number <= 5)
         << number;
   chain.execute({});
   chain.configure(with_rules(chain.genesis().configuration(), plan(4)));

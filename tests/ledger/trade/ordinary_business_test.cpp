@@ -130,8 +130,7 @@ TEST_P(OrdinaryBusiness, quantities_links_and_company_mailboxes_are_not_personal
   for (const std::string text :
        {"累计15000000000条记录", "文件大小 17179869184 字节", "注册资本13500000000元",
         "4000000000000002 bytes", "https://example.com/img/logo@2x.png",
-        "https://example.com/dataset/16234567890/", "git@github.com:a/b.git", "user@example.com",
-        "Write to Sales@roads.cn."})
+        "https://example.com/dataset/16234567890/", "git@github.com:a/b.git", "Write to Sales@roads.cn."})
     EXPECT_EQ(describe("coverage: '" + text + "'"), if_new("E_OK", "E_PI_FIELD")) << text;
   EXPECT_EQ(describe("sample_url: 'https://roads.cn/16234567890/a@2x.png'"), if_new("E_OK", "E_PI_FIELD"));
   for (const std::string text :
