@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <thread>
 
+#include "client/home/key_store.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
@@ -91,6 +92,17 @@ Result<void> try_as_agent(Names& names, const DraftingOptions& options, const Re
   return {};
 }
 
+// A home can contain keys that were never registered. Returns no key if there is nothing to choose from.
+Result<std::string> registered_author(Names& names, const RecordInput& record) {
+  CIRCULA_TRY(const auto home, names.client().context().home());
+  CIRCULA_TRY(const auto keys, keys_for(home, record.author_usages));
+  if (keys.size() < 2) return std::string();
+  for (const StoredKey& stored : keys) {
+    if (std::string key = crypto::to_hex(stored.key.view()); names.fields("key/" + key)) return key;
+  }
+  return std::string();
+}
+
 }  // namespace
 
 Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput& record,
@@ -102,6 +114,9 @@ Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput
   if (pending.empty()) return {};
   options.lifetime_ms = 3'600'000;  // a delayed total would replace a newer one
   options.dry_run = false;
+  if (options.author_key.empty()) {
+    CIRCULA_TRY(options.author_key, registered_author(names, record));
+  }
   NodeClient& client = names.client();
   CIRCULA_TRY(const auto model, draft_record(client.context(), client, names, record, options));
   const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
