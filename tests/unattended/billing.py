@@ -40,7 +40,8 @@ def seller_counts_by_hand(market: Market) -> None:
 
 
 def exchange_settles_bills(market: Market) -> None:
-    """The buyers have accepted the counts by silence."""
+    """The buyers have accepted the counts by silence. The seller settles the purchase under its offer."""
     market.trade()
-    bills = market.exchange.run("bill-run --invoices", market.exchange.file())["contracts"]
-    market.books.expect("settled bills", len(bills), len(market.subscriptions))
+    for party in market.exchange, market.seller:
+        bills = party.run("bill-run --invoices", party.file())["contracts"]
+        market.books.expect("settled bills", len(bills), 1)

@@ -130,7 +130,8 @@ class Market:
         purchase = buyer.run(f"buy {listing} --purpose research {budget}")
         contract = purchase["contract"]
         self.books.buyers[contract] = buyer.oid
-        self.books.expect("the purchase gives a working key", "api" in purchase["token"], True)
+        key = purchase["token"]["token"]
+        wait_until("the purchase's key works", lambda: ask(f"{self.connector.url}/v1/access", key).outcome == "200")
         return Subscription(buyer, contract, buyer.run(f"token {contract} --lifetime 180d")["token"])
 
     def subscribe(self, buyer: Party, listing: str) -> Subscription:
