@@ -366,6 +366,22 @@ TEST_F(Offers, a_buyer_cannot_keep_a_price_without_its_money) {
   EXPECT_THAT(tasks_text(chain, contract_key(id)), ::testing::StartsWith("end "));
 }
 
+TEST_F(Offers, a_purchase_cannot_gain_a_milestone_that_nobody_could_fund) {
+  ASSERT_EQ(offer(), "E_OK");
+  const ShortId id = bought();
+  proto::Contract body;
+  body.mutable_amend()->set_contract(id_text(id));
+  body.mutable_amend()->set_total_minor(2 * kPrice);
+  for (std::uint32_t n = 1; n <= 2; ++n) {
+    proto::Milestone& milestone = *body.mutable_amend()->add_milestones();
+    milestone.set_n(n);
+    milestone.set_amount_minor(kPrice);
+    milestone.set_trigger(proto::MILESTONE_TRIGGER_DELIVERY);
+    milestone.set_due_s(chain.milestone(id, 1).due_s());
+  }
+  EXPECT_EQ(submit(spec("provider", kContract, body, {"buyer", "exchange"})), "E_STATE");
+}
+
 TEST_F(Offers, a_kept_draft_cannot_restore_an_older_price) {
   const auto priced = [&](std::int64_t price_minor) {
     proto::Listing body;
