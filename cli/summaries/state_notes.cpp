@@ -145,8 +145,10 @@ struct StateNotes {
     const json::object listing = related("listing");
     const json::object version = telling.reported("product/" + text_at(listing, "product") + "/" +
                                                   text_at(listing, "product_version"));
-    for (const json::value& input : array_at(object_at(version, "description"), "inputs"))
-      other_titles(text_at(object_in(input), "subject"));
+    const json::array& inputs = array_at(object_at(version, "description"), "inputs");
+    if (!version.empty() && inputs.empty())
+      add(tr("the product is only described: none of its data is registered"));
+    for (const json::value& input : inputs) other_titles(text_at(object_in(input), "subject"));
   }
 
   void title_status() {

@@ -41,7 +41,7 @@ Result<void> check_description(std::uint32_t rules, const proto::ProductDescript
     return error(Code::E_FORMAT, "the product requires a name", field + ".title");
   if (auto good = check_name(rules, description.title(), kProductTitleBytesMax, field + ".title"); !good)
     return good;
-  if (auto good = check_inputs(description, field); !good) return good;
+  if (auto good = check_inputs(rules, description, field); !good) return good;
   if (auto good = check_data_digest(description.process(), field + ".process"); !good) return good;
   if (description.has_schema()) {
     if (auto good = check_data_digest(description.schema(), field + ".schema"); !good) return good;
@@ -181,6 +181,9 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
   if (description.kind() != state->kind())
     return error(Code::E_REF, "the product's kind cannot change between versions", field + ".kind");
   const ShortId id = short_id(body.product());
+  // Otherwise a version could shed the freezes and gates of the data that the product has been made of.
+  if (description.inputs().empty() && !is_only_described(execution, id, state->versions()))
+    return error(Code::E_FORMAT, "the product requires at least one input", field + ".inputs");
   const auto lineage = trace_lineage(execution, id, state->maker(), description, field);
   if (!lineage) return lineage.error();
   if (auto good = check_still_made(*state, "version.product"); !good) return good;
@@ -272,6 +275,13 @@ constexpr SubjectFields kProductSubjects[] = {
 }  // namespace
 
 const Family kProductFamily = {"product", kProductRecords, kProductEffects, kProductSubjects, {}};
+
+bool is_only_described(Execution& execution, const ShortId& product, std::uint32_t version) {
+  return execution.must_read<proto::ProductVersionState>(product_key(product, version))
+      .description()
+      .inputs()
+      .empty();
+}
 
 void adjust_product_listings(Execution& execution, const ShortId& product, int by) {
   auto state = execution.must_read<proto::ProductState>(product_key(product));

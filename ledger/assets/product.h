@@ -25,6 +25,9 @@ inline constexpr std::uint32_t kProductDepthMax = 8;         // as deep as royal
 inline constexpr std::size_t kProductAncestorsMax = 256;     // about 4.6 of the 16 KiB of a version
 inline constexpr std::uint32_t kProductVersionsMax = 1'024;  // from rules 3, a transfer reads them all
 
+// The version has no inputs, so no digest of its data is on the ledger. REQUIRES: it exists.
+[[nodiscard]] bool is_only_described(Execution& execution, const ShortId& product, std::uint32_t version);
+
 // Live listings of the product; `by` is added.
 void adjust_product_listings(Execution& execution, const ShortId& product, int by);
 

@@ -124,6 +124,11 @@ Result<void> add_product(Execution& execution, const Registered& input, std::uin
     return error(Code::E_NOT_FOUND,
                  UserMessage("{} has no version {}", title_in_error(execution, input), version),
                  field + ".version");
+  if (state->description().inputs().empty())
+    return error(
+        Code::E_INPUT_BASIS,
+        UserMessage("version {} of {} has no registered data", version, title_in_error(execution, input)),
+        field + ".version");
   lineage.grade = std::max(lineage.grade, state->description().grade());
   lineage.depth = std::max(lineage.depth, state->depth() + 1);
   lineage.ancestors.insert(state->ancestors().begin(), state->ancestors().end());
@@ -185,8 +190,9 @@ Result<void> check_ancestors(Execution& execution, Action action, const ShortId&
                          {made->ancestors().begin(), made->ancestors().end()}, field);
 }
 
-Result<void> check_inputs(const proto::ProductDescription& description, const std::string& field) {
-  if (description.inputs().empty())
+Result<void> check_inputs(std::uint32_t rules, const proto::ProductDescription& description,
+                          const std::string& field) {
+  if (description.inputs().empty() && !has_feature(rules, Feature::kDescribedProducts))
     return error(Code::E_FORMAT, "the product requires at least one input", field + ".inputs");
   if (description.inputs_size() > kProductInputsMax)
     return error(Code::E_LIMIT,

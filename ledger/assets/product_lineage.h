@@ -19,7 +19,7 @@ struct Lineage {
 };
 
 // The lists of inputs as a body carries them: E_LIMIT, E_FORMAT, E_PPM.
-[[nodiscard]] Result<void> check_inputs(const proto::ProductDescription& description,
+[[nodiscard]] Result<void> check_inputs(std::uint32_t rules, const proto::ProductDescription& description,
                                         const std::string& field);
 
 // REQUIRES: check_inputs(). E_NOT_FOUND, E_REF, E_INPUT_BASIS, E_CYCLE, E_DEPTH, E_LIMIT.

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/audit/audit_stored_subject.h"
 #include "ledger/audit/audit_table.h"
@@ -52,6 +53,9 @@ class OfferAudit final : public AuditRule {
     }
     offers_[id] = offer;
     const auto listing = StoredSubject<proto::ListingState>(entry, listing_key(id)).fields;
+    const StoredSubject<proto::ProductVersionState> version(
+        entry, product_key(id_in_field(listing.product()), listing.product_version()));
+    if (version.fields.description().inputs().empty()) return "the offered version has no inputs";
     const auto has_signed = [&](const std::string& oid) {
       return (signed_usages(entry, oid) & kExecutive) != 0;
     };

@@ -31,6 +31,11 @@ Result<void> check_offerable(Execution& execution, const proto::ListingState& li
   const ShortId product = short_id(listing.product());
   if (listing.model() == proto::PRICING_MODEL_NEGOTIATED)
     return error(Code::E_TERMS, "a listing with a price on request cannot have a standing offer", field);
+  if (is_only_described(execution, product, listing.product_version()))
+    return error(Code::E_TERMS,
+                 "the listed version has no registered data; register the data, add a version that is made "
+                 "of it, and list that version",
+                 field);
   if (execution.must_read<proto::ProductState>(product_key(product)).grade() < kGradeImportant &&
       protection_of(execution, product, listing.product_version()).assets().empty() &&
       !operated_product(execution, product))

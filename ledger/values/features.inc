@@ -242,3 +242,5 @@ CIRCULA_FEATURE(kLastingDrafts, 5, "A sale while a change of tiers or totals [aw
                 "Voids the draft", "Voids it only by reaching another tier or the total, or if the payees change")
 CIRCULA_FEATURE(kOrdinaryText, 5, "[The scan for personal data](common.md#personal-data-in-text)",
                 "Also refuses some quantities, links, file names and company mailboxes", "Accepts these")
+CIRCULA_FEATURE(kDescribedProducts, 5, "A [product without inputs](rights.md#products-that-are-only-described)",
+                "Refused", "Can be listed and ordered, but has no standing offer")

@@ -70,6 +70,7 @@ proto::ProductDescription made_of(Turn& t, const std::string& title) {
   made.set_grade(2);
   made.set_personal_information(proto::PERSONAL_INFORMATION_NONE);
   made.set_unit(proto::PRODUCT_UNIT_FILE);
+  if (t.world.chain.ledger().rules().has(Feature::kDescribedProducts) && t.one_in(12)) return made;
   std::set<std::string> inputs{title};
   if (t.one_in(4)) inputs.insert(t.world.pick("title"));
   for (const std::string& id : inputs) {

@@ -121,7 +121,8 @@ TEST_F(Products, keep_the_form_of_their_fields) {
   is_malformed([](D& d) { d.clear_kind(); });
   is_malformed([](D& d) { d.clear_title(); });
   is_malformed([](D& d) { d.set_title(std::string(201, 'a')); });
-  is_malformed([](D& d) { d.clear_inputs(); });
+  EXPECT_EQ(altered([](D& d) { d.clear_inputs(); }),
+            chain_.ledger().rules().has(Feature::kDescribedProducts) ? "E_OK" : "E_FORMAT");
   is_malformed([](D& d) { d.mutable_inputs(0)->set_subject("short"); });
   is_malformed([](D& d) { d.mutable_inputs(0)->clear_basis(); });
   is_malformed([](D& d) { *d.add_inputs() = d.inputs(0); });

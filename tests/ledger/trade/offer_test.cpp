@@ -13,6 +13,7 @@
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/offer_records.h"
+#include "tests/ledger/trade_records.h"
 #include "tests/ledger/usage_records.h"
 
 namespace circula::ledger::testing {
@@ -63,6 +64,13 @@ class Offers : public ::testing::Test {
   void set_policy(const std::string& by, const std::string& rule) {
     chain.must(policy_spec(by, {rule}));
     chain.advance_ms(10 * kDayMs);
+  }
+  void list_described_product() {
+    sale.product = chain.made_by(spec("provider.cdo", kProduct, product_body(description("Only words", {}))));
+    chain.certify(sale.product, "provider");
+    sale.agreement =
+        chain.made_by(chain.agreement_spec("provider", sale.product, all_to(chain.oid("provider"))));
+    sale.listing = chain.made_by(chain.listing_spec("provider", sale, kPrice));
   }
   void subscribe() {
     terms.set_period_months(1);
@@ -540,6 +548,30 @@ TEST_F(MeteredOffers, equal_the_manual_records_for_random_terms) {
   }
 }
 
+TEST_F(Offers, a_described_product_is_ordered_but_neither_offered_nor_built_on) {
+  list_described_product();
+  EXPECT_EQ(offer(), "E_TERMS");
+  const ShortId contract = chain.signed_contract(sale, "provider", "buyer", {kPrice});
+  EXPECT_EQ(submit(chain.hold_spec("buyer", contract, 1, kPrice)), "E_OK");
+
+  const auto make = [&](const proto::Product& body) { return submit(spec("provider.cdo", kProduct, body)); };
+  const auto derive = [&](std::uint32_t version) {
+    return make(
+        product_body(description("Derived", {of_product(sale.product, version, proto::INPUT_BASIS_OWN)})));
+  };
+  EXPECT_EQ(derive(1), "E_INPUT_BASIS");
+  auto personal = description("People", {});
+  personal.set_personal_information(proto::PERSONAL_INFORMATION_PERSONAL);
+  EXPECT_EQ(make(product_body(personal)), "E_NO_BASIS");
+
+  EXPECT_EQ(make(version_body(sale.product, 2, description("Other words", {}))), "E_OK");
+  const ShortId data = chain.DealChain::product("provider", "Data");
+  EXPECT_EQ(make(version_body(sale.product, 3, description("With data", {of_asset(data)}))), "E_OK");
+  EXPECT_EQ(make(version_body(sale.product, 4, description("Without again", {}))), "E_FORMAT");
+  EXPECT_EQ(derive(3), "E_OK");
+  EXPECT_EQ(offer(), "E_TERMS") << "the listing still sells version 1";
+}
+
 class PlantedOffer : public Offers {
  protected:
   PlantedOffer() : Offers(book_of_deeds()) {}
@@ -580,6 +612,15 @@ TEST_F(PlantedOffer, lacks_the_sellers_signature) {
   EXPECT_THAT(
       findings_after([=](Execution& execution) { execution.change(key, kEffectOfferSet, forged, forged); }),
       ::testing::ContainsRegex("I49[^\n]*not signed by a majority"));
+}
+
+TEST_F(PlantedOffer, is_for_a_described_product) {
+  list_described_product();
+  const SubjectKey key = offer_key(sale.listing);
+  const proto::OfferState forged;
+  EXPECT_THAT(
+      findings_after([=](Execution& execution) { execution.change(key, kEffectOfferSet, forged, forged); }),
+      ::testing::ContainsRegex("I49[^\n]*has no inputs"));
 }
 
 TEST_F(PlantedOffer, is_bought_without_money_on_other_terms_or_after_its_withdrawal) {

@@ -23,6 +23,7 @@ import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { Price, Purposes } from "../listing/offer.tsx";
+import { words as listingWords } from "../listing/words.ts";
 import type { Browsed } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -53,7 +54,12 @@ export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
       icon={categoryIcons.get(category) ?? Database}
       title={<UserText text={product.title ?? id} />}
       subtitle={<UserText text={supplier} />}
-      badges={<AssessmentBadges of={entry.attestations as AttestationFields[]} />}
+      badges={
+        <>
+          {!product.inputs?.length && <Badge tone="warning">{listingWords().onlyDescribed}</Badge>}
+          <AssessmentBadges of={entry.attestations as AttestationFields[]} />
+        </>
+      }
       footer={
         <>
           <Price of={offer} unit={product.unit} details={entry.details} tariff={entry.tariff} />

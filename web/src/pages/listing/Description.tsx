@@ -1,5 +1,6 @@
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
@@ -26,6 +27,11 @@ export function Description({ page: { details, product } }: { page: ProductPage 
   ));
   return (
     <Section title={say.overview}>
+      {!product.inputs?.length && (
+        <Banner tone="info" title={say.onlyDescribed}>
+          {say.onlyDescribedHint}
+        </Banner>
+      )}
       {description ? (
         <p>
           <UserText text={description} most={description.length} />

@@ -54,6 +54,9 @@ export const words = inBothLanguages(
       own,
       ". Ask the seller to list the product at your exchange, or both exchanges to join clearing.",
     ],
+    onlyDescribed: "Only described",
+    onlyDescribedHint:
+      "The seller has not registered this product's data yet. You can order it, and the seller decides.",
     noDescription: "The seller has not added a description.",
     bySeller: "Provided by the seller.",
     type: "Product type",
@@ -160,6 +163,8 @@ export const words = inBothLanguages(
       own,
       "。可请卖方到您的开户机构挂牌，或请两家交易机构加入清算。",
     ],
+    onlyDescribed: "仅有描述",
+    onlyDescribedHint: "卖方尚未登记此产品的数据。您可以下单，由卖方决定是否接受。",
     noDescription: "卖方尚未填写产品介绍。",
     bySeller: "以上内容由卖方提供。",
     type: "产品类型",

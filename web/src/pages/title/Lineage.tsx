@@ -44,6 +44,6 @@ export function Lineage({ register }: { register: Register }) {
 async function sourcesOf({ id, registered: { fields } }: Register, signal: AbortSignal) {
   if (fields.description) return fields.description.sources;
   const key = `product/${id}/${fields.versions}`;
-  const version = await readSubject<{ description: { inputs: { subject: string }[] } }>(key, signal);
-  return version.fields.description.inputs.map(({ subject }) => ({ asset: subject, how: "input" }));
+  const version = await readSubject<{ description: { inputs?: { subject: string }[] } }>(key, signal);
+  return (version.fields.description.inputs ?? []).map(({ subject }) => ({ asset: subject, how: "input" }));
 }
