@@ -19,6 +19,7 @@
 #include "crypto/try.h"
 #include "crypto/utf8.h"
 #include "readers/imports/deposit_selection.h"
+#include "readers/imports/owners.h"
 #include "readers/tables/refusal.h"
 #include "readers/tables/vocabulary.h"
 
@@ -107,6 +108,15 @@ Result<SheetOptions> sheet_options(const imports::Kind& kind, const Arguments& a
   return options;
 }
 
+Result<void> read_owners(const imports::Kind& kind, const std::string& path, InputSheet& sheet) {
+  if (kind.find("owner") == nullptr)
+    return error(Code::E_USAGE, "--owners applies only to catalogue entries, assets and products");
+  CIRCULA_TRY(const auto bytes, read_text(path, tables::limit("file_bytes")));
+  const auto owners = read_sheet(*imports::definition().find("members"), bytes, {});
+  if (!owners) return error(owners.error().code, UserMessage("{}: {}", path, owners.error().detail));
+  return assign_owners(*owners, sheet);
+}
+
 // Cells that cannot be resolved stay unchanged, here and below, and the planner reports them.
 void resolve_aliases(const imports::Kind& kind, Names& names, InputSheet& sheet) {
   for (InputRow& row : sheet.rows) {
@@ -147,7 +157,7 @@ std::vector<std::string> import_arguments(const imports::Kind& kind, const Argum
     words.insert(words.end(), {"--column", column + "=" + heading});
   for (const auto& [text, meaning] : options.table.meanings)
     words.insert(words.end(), {"--meaning", text + "=" + meaning});
-  for (const std::string option : {"sheet", "encoding", "hidden-rows", "date-order", "decimal-mark",
+  for (const std::string option : {"owners", "sheet", "encoding", "hidden-rows", "date-order", "decimal-mark",
                                    "skip-row", "text-language", "fix"}) {
     for (const std::string& value : arguments.list(option)) words.insert(words.end(), {"--" + option, value});
   }
@@ -159,7 +169,8 @@ std::vector<std::string> import_arguments(const imports::Kind& kind, const Argum
 
 std::string handover_command(Importer& importer, const imports::Kind& kind, const Arguments& arguments,
                              SheetOptions options) {
-  if (kind.find("owner") != nullptr) options.defaults.emplace("owner", importer.home.settings.oid);
+  if (kind.find("owner") != nullptr && !arguments.has("owners"))
+    options.defaults.emplace("owner", importer.home.settings.oid);
   return importer.shell.terminal().command(import_arguments(kind, arguments, options));
 }
 
@@ -209,7 +220,13 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
   Names names(importer.client, importer.home);
   CIRCULA_TRY(const auto reading, sheet_options(kind, arguments, names));
   CIRCULA_TRY(auto sheet, read_sheet(kind, bytes, reading));
+  if (arguments.has("owners")) {
+    CIRCULA_TRY(read_owners(kind, arguments.text("owners"), sheet));
+  }
   resolve_aliases(kind, names, sheet);
+  if (arguments.has("owners") && !importer.approves_imports()) {
+    CIRCULA_TRY(keep_rows_of(importer.home.settings.oid, sheet));
+  }
   resolve_files(kind, importer.home.settings.oid, std::filesystem::path(path).parent_path(), sheet);
   if (!shell.json() && !sheet.ignored.empty())
     shell.terminal().note(tr("Ignored columns: {}. To import one, use --column NAME=HEADING.",
@@ -233,6 +250,8 @@ constexpr Option kImportOptions[] = {
     {"--set", "NAME=VALUE", "Use VALUE where the column NAME is empty or absent", Take::kList},
     {"--column", "NAME=HEADING", "Read the column NAME from HEADING or #NUMBER; NAME= ignores it",
      Take::kList},
+    {"--owners", "FILE",
+     "Find each row's owner in this table of names and codes. An owner imports only its own rows"},
     {"--sheet", "NAME", "Import this sheet of a workbook"},
     {"--hidden-rows", "CHOICE", "Choose whether to skip or read a workbook's hidden rows"},
     {"--encoding", "NAME", "Read a text file as utf-8, utf-16, gb18030, big5 or windows-1252"},

@@ -73,7 +73,8 @@ std::string import_text(Importer& importer, const InputSheet& sheet, const RunRe
     const std::string label = progress_label(names, result, at);
     progress[label].push_back(sheet.rows[at].number);
     if (row.status() == "waiting") held.insert(label);
-    needs_handover = needs_handover || (row.status() == "ready" && !result.own_rows.contains(at));
+    needs_handover = needs_handover || (row.waiting == "owner" && importer.approves_imports()) ||
+                     (row.status() == "ready" && !result.own_rows.contains(at));
   }
   const std::string problems = finding_lines(terminal, sheet, result.plan, &imports::RowPlan::problems);
   std::string text = tables::reading_text(sheet.reading) +

@@ -24,9 +24,6 @@ class ImportRun {
   }
 
   Result<RunResult> run(const imports::Kind& kind) {
-    CIRCULA_TRY(const auto organisation,
-                importer_.client.get("/v1/subjects/org/" + importer_.home.settings.oid));
-    roles_ = array_at(object_at(organisation, "fields"), "kinds");
     for (bool has_advanced = true; has_advanced;) {
       CIRCULA_TRY(result_.plan, plan_sheet(importer_, kind, sheet_, options_.plan));
       CIRCULA_TRY(auto stages, draft_stages());
@@ -43,7 +40,7 @@ class ImportRun {
 
  private:
   [[nodiscard]] bool is_own(const imports::Step& step) const {
-    return step.party.empty() ? std::ranges::count(roles_, boost::json::value(step.role)) != 0
+    return step.party.empty() ? std::ranges::count(importer_.roles, step.role) != 0
                               : step.party == importer_.home.settings.oid;
   }
 
@@ -150,7 +147,6 @@ class ImportRun {
   Importer& importer_;
   const InputSheet& sheet_;
   const RunOptions& options_;
-  boost::json::array roles_;
   std::map<std::pair<std::size_t, std::string>, std::vector<imports::Problem>> attempts_;  // by row and stage
   RunResult result_;
 };

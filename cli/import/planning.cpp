@@ -106,7 +106,12 @@ Result<Importer> Importer::connect(Shell& shell) {
   if (!chain)
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   CIRCULA_TRY(client.open_session());
-  return Importer{shell, std::move(client), std::move(home), *chain};
+  CIRCULA_TRY(const auto organisation, client.get("/v1/subjects/org/" + home.settings.oid));
+  std::vector<std::string> roles;
+  for (const auto& role : array_at(object_at(organisation, "fields"), "kinds")) {
+    if (role.is_string()) roles.emplace_back(role.get_string());
+  }
+  return Importer{shell, std::move(client), std::move(home), *chain, std::move(roles)};
 }
 
 Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind, const InputSheet& sheet,

@@ -10,11 +10,15 @@ namespace circula::cli::importing {
 // The organisation that runs the command, and its node.
 struct Importer {
   [[nodiscard]] static Result<Importer> connect(Shell& shell);
+  [[nodiscard]] bool approves_imports() const {
+    return std::ranges::any_of(roles, &imports::approves_imports);
+  }
 
   Shell& shell;
   NodeClient client;
   Home home;
   crypto::Digest chain_id;
+  std::vector<std::string> roles;
 };
 
 struct PlanOptions {

@@ -58,7 +58,7 @@ Result<std::optional<BrowseCard>> listing_card(const Backend& backend, const Lis
   card.set_currency(listing->model() == proto::PRICING_MODEL_NEGOTIATED ? "~" : listing->currency());
   card.set_price_minor(listing->price_minor());
   card.set_version(ledger::product_key(ledger::short_id(listing->product()), listing->product_version()));
-  add_facet(card, "category", details.category());
+  for (const std::string& category : texts.categories(details)) add_facet(card, "category", category);
   add_facet(card, "type", kind);
   add_facet(card, "price", price_band(*listing));
   add_facet(card, "supplier", product.maker);

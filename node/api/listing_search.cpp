@@ -7,6 +7,7 @@
 #include "ledger/values/object_id.h"
 #include "node/api/folded_text.h"
 #include "node/api/stored_fields.h"
+#include "node/imports/own_words.h"
 
 namespace circula::node::api {
 
@@ -21,7 +22,7 @@ ledger::Result<ListedProduct> listed_product(const Backend& backend, const ledge
   return product && version ? ListedProduct{version->description(), product->maker()} : ListedProduct();
 }
 
-ListingSearch::ListingSearch(std::string_view words) {
+ListingSearch::ListingSearch(std::string_view words) : codes_(imports::code_labels(words)) {
   if (words.empty()) return;
   const boost::json::value all = boost::json::parse(words);
   for (const char* language : {"en", "zh"}) {
@@ -37,12 +38,25 @@ std::string ListingSearch::labelled(const std::string& list, const std::string& 
   return " " + code + (found == labels_.end() ? "" : found->second);
 }
 
+std::set<std::string> ListingSearch::categories(const ledger::proto::ListingDetails& details) const {
+  constexpr std::size_t kCategoriesMax = 20;
+  std::set<std::string> all;
+  if (!details.category().empty()) all.insert(details.category());
+  for (imports::Category& one : imports::categories_in(codes_, details.category_name())) {
+    // A filter separates its values with commas.
+    if (all.size() < kCategoriesMax && one.value.find(',') == std::string::npos)
+      all.insert(std::move(one.value));
+  }
+  return all;
+}
+
 std::string ListingSearch::folded_details(const ledger::proto::ListingState& listing,
                                           const ledger::proto::ListingDetails& details) const {
   namespace proto = ledger::proto;
-  std::string text =
-      details.description() + " " + details.coverage() + labelled("categories", details.category());
+  std::string text = details.description() + " " + details.coverage();
+  for (const std::string& category : categories(details)) text += labelled("categories", category);
   if (details.has_category_name()) text += " " + details.category_name();
+  if (details.has_price_unit()) text += " " + details.price_unit();
   for (const std::string& item : details.data_items()) text += " " + item;
   for (const std::string& purpose : listing.purposes()) text += labelled("purposes", purpose);
   const auto add_term = [&](const google::protobuf::EnumDescriptor* type, int value) {

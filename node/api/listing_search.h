@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -9,6 +10,7 @@
 #include "ledger/market/listing_details.pb.h"
 #include "node/api/backend.h"
 #include "node/api/name_index.h"
+#include "node/imports/definition.h"
 
 namespace circula::node::api {
 
@@ -29,11 +31,14 @@ class ListingSearch {
                                                                   std::string_view id) const;
   [[nodiscard]] std::string folded_details(const ledger::proto::ListingState& listing,
                                            const ledger::proto::ListingDetails& details) const;
+  // The standard codes and the seller's other categories, at most 20.
+  [[nodiscard]] std::set<std::string> categories(const ledger::proto::ListingDetails& details) const;
   // The code and its labels, each after a space.
   [[nodiscard]] std::string labelled(const std::string& list, const std::string& code) const;
 
  private:
   std::map<std::pair<std::string, std::string>, std::string> labels_;  // by list and code
+  imports::CodeLabels codes_;
 };
 
 }  // namespace circula::node::api

@@ -154,6 +154,11 @@ std::set<std::string> text_changes(std::string_view text) {
   return std::move(visible.changes);
 }
 
+bool has_chinese(std::string_view text) {
+  // The UTF-8 of U+4000 to U+9FFF starts with one of these bytes.
+  return text.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string_view::npos;
+}
+
 std::vector<std::string> split_items(std::string_view text, std::u32string_view separators) {
   std::vector<std::string> items(1);
   int depth = 0;

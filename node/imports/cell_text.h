@@ -24,6 +24,8 @@ struct CellTexts {
 // How clean_text() changes a text, other than by trimming it, as keys of `changes` in definitions/import/words.json.
 [[nodiscard]] std::set<std::string> text_changes(std::string_view text);
 
+[[nodiscard]] bool has_chinese(std::string_view text);
+
 // Splits at line breaks, and at the given characters outside brackets. No item is blank.
 [[nodiscard]] std::vector<std::string> split_items(std::string_view text, std::u32string_view separators);
 

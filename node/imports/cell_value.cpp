@@ -23,6 +23,7 @@
 #include "node/imports/cell_text.h"
 #include "node/imports/frequency.h"
 #include "node/imports/lost_digits.h"
+#include "node/imports/own_words.h"
 #include "node/runtime/text_form.h"
 
 namespace circula::node::imports {
@@ -60,10 +61,8 @@ struct CellCheck {
     return Value(form);
   }
   void note_too_long(const std::string& text) const {
-    // The UTF-8 of U+4000 to U+9FFF starts with one of these bytes.
-    const bool is_chinese = text.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
     add_fixable({"", "too_long", text, std::to_string(column.bytes), "shorten",
-                 is_chinese && !request.applies("shorten") ? "too_long_chinese" : ""});
+                 has_chinese(text) && !request.applies("shorten") ? "too_long_chinese" : ""});
   }
   void remove_personal_data(std::string& text) const {
     const Redaction done = redact(text, rules);
@@ -128,7 +127,13 @@ Value read_code(const CellCheck& cell, const std::string& text) {
   const auto labelled = cell.request.labels.find({cell.column.labels, choice_key(text)});
   if (labelled != cell.request.labels.end()) return Value(labelled->second);
   const std::string code = lower_case(text);
-  return ledger::check_purpose(code, {}) ? cell.accept_if(true, text, code) : cell.refuse("code", text);
+  if (ledger::check_purpose(code, {})) return cell.accept_if(true, text, code);
+  if (cell.column.labels != "categories") return cell.refuse("code", text);
+  const auto categories = categories_in(cell.request.labels, text);
+  const auto standard = std::ranges::find(categories, true, &Category::is_standard);
+  if (standard == categories.end()) return cell.refuse("code", text);
+  cell.note("approximated", text, standard->value);
+  return Value(standard->value);
 }
 
 Value read_number(const CellCheck& cell, const std::string& text) {

@@ -60,6 +60,7 @@ Column read_column(const boost::json::value& json, const boost::json::value& all
   column.field = fills.substr(fills.find('.') + 1);
   column.otherwise = member(json, "default");
   column.labels = member(json, "labels");
+  column.kept_in = member(json, "kept_in");
   column.example = member(json, "example");
   column.example_zh = member(json, json.as_object().contains("example_zh") ? "example_zh" : "example");
   column.headings = member<Texts>(json, "headings");
@@ -84,6 +85,7 @@ Definition read_definition() {
   Definition all{limit("rows"),
                  limit("request_rows"),
                  limit("request_bytes"),
+                 limit("messages_per_cause"),
                  member<Texts>(json, "dataset_keys"),
                  member<Texts>(json, "fixes"),
                  read_periods(json),
@@ -131,6 +133,10 @@ std::string choice_key(std::string_view word) {
   return key.insert(0, sign);
 }
 
+bool approves_imports(std::string_view role) {
+  return role == "exchange" || role == "registrar" || role == "regulator";
+}
+
 CodeLabels code_labels(std::string_view words_json) {
   CodeLabels labels;
   if (words_json.empty()) return labels;
@@ -144,6 +150,9 @@ CodeLabels code_labels(std::string_view words_json) {
         labels.emplace(std::pair(list, choice_key(label.as_string())), code);
     }
   }
+  const Choices similar = read_choices(boost::json::parse(kDefinitionJson), "category");
+  for (const auto& [key, match] : similar.by_word)
+    labels.emplace(std::pair(kSimilarCategories, key), similar.values[match.position]);
   return labels;
 }
 

@@ -29,6 +29,7 @@ struct Column {
   std::string part, field;  // the message and field that it fills, if any
   std::string otherwise;    // the default for a new object
   std::string labels;       // the list of definitions/documents/words.json that names its codes
+  std::string kept_in;      // the column that keeps the words of a value without a code
   std::string example, example_zh;
   std::string if_missing;             // the cause that explains an empty cell, if it has its own
   std::vector<std::string> headings;  // by precedence, including `name`, `en` and `zh`
@@ -53,6 +54,7 @@ struct Kind {
 
 struct Definition {
   std::size_t rows = 0, request_rows = 0, request_bytes = 0;
+  std::size_t messages_per_cause = 0;  // a report joins more than these in one
   std::vector<std::string> dataset_keys, fixes;
   std::map<std::string, std::string> periods;  // ISO 8601 durations, by the choice_key() of their words
   std::vector<Kind> kinds;
@@ -65,6 +67,11 @@ struct Definition {
 // The form in which the words of choices and codes are compared. REQUIRES valid UTF-8.
 [[nodiscard]] std::string choice_key(std::string_view word);
 
+// Whether a caller with this role imports the rows of others, and none of its own by default.
+[[nodiscard]] bool approves_imports(std::string_view role);
+
+// The list of CodeLabels with the other names that people give to the standard categories.
+inline constexpr const char* kSimilarCategories = "similar";
 // The standard codes of definitions/documents/words.json, by list and by the choice_key() of their labels.
 using CodeLabels = std::map<std::pair<std::string, std::string>, std::string>;
 [[nodiscard]] CodeLabels code_labels(std::string_view words_json);

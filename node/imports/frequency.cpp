@@ -1,5 +1,6 @@
 #include "node/imports/frequency.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <cmath>
 #include <limits>
 
@@ -37,11 +38,25 @@ std::optional<double> period_seconds(std::string_view text) {
   return seconds > 0 ? std::optional(seconds) : std::nullopt;
 }
 
+// "每月" for "动态（每一月更新）".
+std::string frequency_key(std::string_view text) {
+  std::string key = choice_key(text);
+  if (key.starts_with("动态(") && key.ends_with(')'))
+    key = key.substr(key.find('(') + 1, key.size() - key.find('(') - 2);
+  for (const std::string_view suffix : {"一次", "更新"}) {
+    if (key.ends_with(suffix) && key.find("更新") != std::string::npos)
+      key.resize(key.size() - suffix.size());
+  }
+  boost::replace_first(key, "每一", "每");
+  return key;
+}
+
 }  // namespace
 
 std::optional<Choices::Match> nearest_frequency(const Choices& choices, std::string_view text) {
-  const std::string key = choice_key(text);
-  if (key.empty()) return std::nullopt;
+  const std::string key = frequency_key(text);
+  if (key.empty() || choices.scale.empty()) return std::nullopt;
+  if (const auto word = choices.by_word.find(key); word != choices.by_word.end()) return word->second;
   const auto named = definition().periods.find(key);
   const auto wanted = period_seconds(named == definition().periods.end() ? key : named->second);
   if (!wanted) return std::nullopt;

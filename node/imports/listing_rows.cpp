@@ -28,7 +28,11 @@ proto::ListingOpen offer_of(const proto::ListingState& listing) {
 
 void fill_offer(Row& row, proto::ListingOpen& offer, bool is_new) {
   row.fill("offer", offer, is_new);
-  if (const auto price = row.amount("price", offer.currency())) {
+  if (row.text("price") == kOnRequest) {
+    if (!row.has_feature(ledger::Feature::kPriceOnRequest)) row.report("price", "on_request");
+    offer.clear_price_minor();
+    offer.set_model(proto::PRICING_MODEL_NEGOTIATED);
+  } else if (const auto price = row.amount("price", offer.currency())) {
     offer.set_price_minor(*price);
     offer.set_model(*price == 0 ? proto::PRICING_MODEL_FREE : proto::PRICING_MODEL_FIXED);
   }
@@ -42,7 +46,7 @@ proto::DetailedListingOpen new_listing(Row& row, const std::string& exchange) {
   row.require("price");
   fill_offer(row, offer, true);
   row.fill("details", *listing.mutable_details(), true);
-  if (!exchange.empty() && offer.price_minor() != 0 &&
+  if (!exchange.empty() && (offer.price_minor() != 0 || offer.model() == proto::PRICING_MODEL_NEGOTIATED) &&
       !row.facts(ledger::bank_key(exchange, offer.currency())))
     row.report("currency", "no_bank", offer.currency(), exchange);
   return listing;

@@ -42,6 +42,9 @@ struct PlanRequest {
   [[nodiscard]] bool applies(std::string_view fix) const;
 };
 
+// The cell of a price that buyer and seller negotiate.
+inline constexpr std::string_view kOnRequest = "on request";
+
 // The records of one day have the same times, so that concurrent imports produce the same record ids.
 [[nodiscard]] std::uint64_t records_created_at_ms(std::uint64_t now_ms);
 inline constexpr std::uint64_t kImportLifetimeMs = 8ULL * 24 * 3'600'000;

@@ -62,12 +62,28 @@ void set_inputs(Row& row, const std::string& owner, proto::ProductDescription& p
   }
 }
 
+// An empty cell is more likely an oversight, so only a table without the column describes products.
+bool only_describes(const Row& row) {
+  return !row.has_column("inputs") && row.has_feature(ledger::Feature::kDescribedProducts);
+}
+
 void plan_new_product(Row& row, const std::string& owner) {
   proto::Product body;
   proto::ProductDescription& description = *body.mutable_register_()->mutable_description();
   *description.mutable_process() = text_digest(row.text("description"));
   row.fill("product", description, true);
-  row.require("inputs");
+  if (only_describes(row)) {
+    // No asset supplies the classification, and it is not the import's to assume.
+    row.require("grade");
+    row.require("personal_information");
+    if (description.personal_information() > proto::PERSONAL_INFORMATION_ANONYMISED)
+      row.report("personal_information", "described_personal");
+    // One seller would otherwise register an exchange's whole catalogue as its own.
+    if (std::ranges::count(row.plan.fixed, "owner_name", &Problem::column) != 0) row.require("owner");
+    row.note({"", "described"});
+  } else {
+    row.require("inputs");
+  }
   set_inputs(row, owner, description);
   check_listing(row, owner);
   plan_registration(row, owner, kProductRecord, body);
@@ -97,7 +113,14 @@ void plan_product(Row& row) {
   if (owner.empty()) return;
   const bool is_own = owner == row.request.caller;
   const auto id = find_title(row, ledger::ObjectKind::kProduct, owner);
-  if (!id) return is_own ? plan_new_product(row, owner) : row.wait("owner");
+  // An exchange that prepares a file for its sellers needs to see their problems.
+  if (!id && (is_own || (only_describes(row) && row.exchange_of(owner) == row.request.caller)))
+    plan_new_product(row, owner);
+  if (!id && !is_own) {
+    row.plan.step.reset();
+    row.wait("owner");
+  }
+  if (!id) return;
   const auto state = row.read<proto::ProductState>(ledger::product_key(*id));
   if (!state || state->maker() != owner) return row.report("ledger_id", "id", row.text("ledger_id"));
   row.identify(ledger::ObjectKind::kProduct, *id);

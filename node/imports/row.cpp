@@ -6,10 +6,12 @@
 
 #include "crypto/hash.h"
 #include "ledger/format/genesis.pb.h"
+#include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/currency.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
+#include "node/imports/own_words.h"
 #include "node/runtime/text_form.h"
 
 namespace circula::node::imports {
@@ -42,6 +44,7 @@ Row::Row(const PlanRequest& its_request, const Facts& its_facts, const boost::js
     if (const auto* cell = cells.if_contains(column.name))
       values_[column.name] = cell_value(request, rules_, column, *cell, plan);
   }
+  if (has_feature(ledger::Feature::kOwnWords)) keep_own_words(request, rules_, cells, values_, plan);
 }
 
 std::optional<ledger::ObjectId> Row::taken_by(const ledger::SubjectKey& key) const {
@@ -84,7 +87,9 @@ std::string Row::member(const std::string& column, const std::string& otherwise,
   std::string oid = text(column, otherwise);
   const auto state = read<proto::OrgState>(ledger::org_key(oid));
   if (!state || state->status() == proto::ORG_STATUS_EXITED) {
-    report(column, "not_member", oid);
+    const auto* name = cells_.if_contains(column + "_name");
+    report(column, "not_member", oid,
+           name != nullptr && name->is_string() ? clean_text(name->get_string()) : "");
   } else if (role != proto::ORG_KIND_UNSPECIFIED && std::ranges::count(state->kinds(), role) == 0) {
     report(column, "role", oid);
   } else {
@@ -110,11 +115,11 @@ void Row::compare_names(const std::string& column, const std::string& oid, const
 
 std::string Row::owner() {
   const auto caller = read<proto::OrgState>(ledger::org_key(request.caller)).value_or(proto::OrgState());
-  const bool approves_imports = std::ranges::any_of(caller.kinds(), [](int kind) {
-    return kind == proto::ORG_KIND_EXCHANGE || kind == proto::ORG_KIND_REGISTRAR ||
-           kind == proto::ORG_KIND_REGULATOR;
+  const bool approves = std::ranges::any_of(caller.kinds(), [](int kind) {
+    const auto* role = proto::OrgKind_descriptor()->FindValueByNumber(kind);
+    return role != nullptr && approves_imports(ledger::enum_text(*role));
   });
-  std::string oid = member("owner", approves_imports ? "" : request.caller);
+  std::string oid = member("owner", approves ? "" : request.caller);
   // Only the owner has the files that the table names.
   if (oid != request.caller)
     std::erase_if(plan.problems, [](const Problem& one) { return one.problem == "digest"; });

@@ -41,6 +41,7 @@ class Row {
 
   // Null if the cell is absent, empty or invalid.
   [[nodiscard]] const boost::json::value* value(std::string_view column) const;
+  [[nodiscard]] bool has_column(std::string_view column) const { return cells_.contains(column); }
   [[nodiscard]] std::string text(std::string_view column, const std::string& otherwise = {}) const;
   // Reports an empty cell.
   bool require(const std::string& column);

@@ -10,6 +10,7 @@
 #include "crypto/try.h"
 #include "node/imports/cell_text.h"
 #include "readers/imports/deposit_selection.h"
+#include "readers/imports/row_joining.h"
 #include "readers/imports/sheet_figures.h"
 #include "readers/imports/source_table.h"
 #include "readers/tables/cell_date.h"
@@ -195,6 +196,19 @@ void normalise_dates(const std::string& column, tables::DateParser parser, std::
   }
 }
 
+std::set<std::size_t> list_only_rows(const imports::Kind& kind, const tables::Sheet& sheet,
+                                     const Positions& positions) {
+  std::set<std::size_t> numbers;
+  for (const tables::Row& row : sheet.rows) {
+    std::set<std::string_view> types;
+    for (const auto& [name, position] : positions) {
+      if (!row.at(position).text.empty()) types.insert(kind.find(name)->type);
+    }
+    if (types == std::set<std::string_view>{"list"}) numbers.insert(row.number);
+  }
+  return numbers;
+}
+
 // Throws Refusal.
 InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const ColumnMatches& matches,
                        const SheetOptions& options) {
@@ -224,6 +238,8 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
       normalise_dates(column.name, tables::DateParser(options.table.date_order, sheet.has_1904_dates),
                       input.rows);
   }
+  if (sheet.headings.number != 0)
+    join_rows(kind, list_only_rows(kind, sheet, positions), input.rows, sheet.reading);
   std::erase_if(input.rows, [&](const InputRow& row) { return !sheet.reading.reason(row.number).empty(); });
   input.reading = std::move(sheet.reading);
   return input;

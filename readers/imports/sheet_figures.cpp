@@ -139,7 +139,8 @@ class FigureReader {
       if (layout_.has("unit")) column.add_unit_column(position("unit"));
     }
     std::vector<Transfer> transfers;
-    for (const auto& [row, input] : rows_) transfers.push_back(read_amount(name, *row, *input));
+    for (const auto& [row, input] : rows_)
+      transfers.push_back(is_deposit ? read_amount(name, *row, *input) : read_price(name, *row, *input));
     if (!layout_.has(name)) return;
     if (is_deposit) {
       tables::Options chosen = options_.table;
@@ -281,13 +282,36 @@ class FigureReader {
       if (!cell.empty() && figure.exponent != 0) input.cells["unit"] = given;
       return;
     }
-    if (std::ranges::count(unit->choices.values, figure.measure) == 0)
-      throw tables::Refusal("unit_pricing", {}, tables::excerpt(figure.measure_text));
     const tables::Unit chosen = tables::parse_unit(given).value_or(tables::Unit{});
     if (cell.empty() && !given.empty() && chosen.per != figure.measure && chosen.counted != figure.measure)
       throw tables::Refusal("unit_conflict", {}, tables::excerpt(figure.measure_text),
                             tables::excerpt(given));
-    input.cells["unit"] = figure.measure;
+    const bool is_standard = std::ranges::count(unit->choices.values, figure.measure) != 0;
+    input.cells["unit"] = is_standard ? figure.measure : figure.measure_text;
+  }
+
+  // A price that fails gets a second reading: without the residue of a program's arithmetic, as in 7543.0000000000001,
+  // or for a unit in the seller's words, as in 100元/500次.
+  Transfer read_price(const std::string& name, const tables::Row& row, InputRow& input) {
+    InputRow again = input;
+    const std::size_t problems = input.problems.size();
+    const Transfer transfer = read_amount(name, row, input);
+    if (input.problems.size() == problems || !layout_.has(name)) return transfer;
+    const std::string text = tables::normalized(layout_.cell(row, name).text);
+    const auto residue = tables::captures("residue", text), own = tables::captures("own_unit", text);
+    const bool has_other_unit = !layout_.cell(row, "unit").text.empty() || !default_of("unit").empty();
+    if (residue.empty() && (own.empty() || has_other_unit)) return transfer;
+    tables::Row changed = row;
+    changed.cells[position(name)] = {
+        residue.empty() ? own[0] : tables::number_cell(tables::parse_double(residue[0])).text + residue[1]};
+    read_amount(name, changed, again);
+    if (again.problems.size() != problems || (residue.empty() && again.cells["unit"].is_string()))
+      return transfer;
+    if (residue.empty()) again.cells["unit"] = own[1];
+    if (!residue.empty())
+      sheet_.reading.add({"residue", tables::excerpt(residue[0]), sheet_.heading(position(name))});
+    input = std::move(again);
+    return transfer;
   }
 
   Transfer read_amount(const std::string& name, const tables::Row& row, InputRow& input) {
@@ -303,6 +327,10 @@ class FigureReader {
       apply_currency(row, figure, input);
       apply_measure(row, figure, input);
       if (written.empty()) return transfer;
+      if (kind_.name != "deposits" && tables::matches("on_request", tables::normalized(written))) {
+        input.cells[name] = imports::kOnRequest;
+        return transfer;
+      }
       const bool is_free = tables::matches("free", tables::normalized(written));
       if (!is_free)
         transfer.amount =

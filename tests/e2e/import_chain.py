@@ -76,7 +76,9 @@ class ImportChain(unittest.TestCase):
     def command(cls, member, *words, expected=0, as_json=True):
         process = cls.start(member, *words, "--yes", *(["--json"] if as_json else []))
         out, err = process.communicate()
-        assert process.returncode == expected, f"{words}: exit {process.returncode}\n{out[:3000]}{err}"
+        assert process.returncode in (
+            (0, REJECTED) if expected is None else (expected,)
+        ), f"{words}: exit {process.returncode}\n{out[:3000]}{err}"
         return json.loads(out or "{}") if as_json else out + err
 
     def submit_jointly(self, members, *words):

@@ -133,6 +133,53 @@ class Products(ImportChain):
         listing = self.related(result["rows"][2]["subject"], "listing")[0]["id"]
         self.assertEqual(self.fields(f"listing_details/{listing}")["description"], "Ask *** or ***.")
 
+    def test_rows_without_data_keep_their_own_words(self):
+        head = ["产品名称", "产品描述", "价格", "分类", "更新频率", "Unread"]
+        row = ["Tides", "潮位", "288元/年", "金融业,海洋", "每逢大潮", "x" * 20_000]
+        words = "products", self.table([head, row]), *AT_EXCHANGE, *OF_PROVIDER
+        unclassified = problems(self.load("provider", *words, expected=REJECTED))
+        self.assertEqual(unclassified, {(2, "grade", "missing"), (2, "personal_information", "missing")})
+        words += ("--set", "grade=1", "--set", "personal_information=none")
+        first = self.load("provider", *words)
+        self.assertLess(
+            {(2, "", "described"), (2, "unit", "own_words"), (2, "category", "approximated")}, changes(first)
+        )
+        self.load("registrar", *words)
+
+        def listed(*cells):
+            self.table([head, cells])
+            self.load("exchange-a", "sign", *self.load("provider", *words)["drafts"])
+            self.assertEqual(self.load("provider", *words)["counts"]["done"], 1)
+            listing = self.related(first["rows"][0]["subject"], "listing")[0]["id"]
+            details = self.fields(f"listing_details/{listing}")
+            return [details.get(name) for name in ("description", "category", "category_name", "price_unit")]
+
+        self.assertEqual(listed(*row), ["潮位 更新频率：每逢大潮。", "finance", "金融业,海洋", "年"])
+        self.assertEqual(listed("Tides", "潮位", "288元/份", "交通运输", "动态（每日更新）"), ["潮位", "transport", None, None])
+
+    def test_each_owner_imports_only_its_own_rows(self):
+        stranger = "91350211M000100Y46"
+        owners = [["Name", "Code"], ["甲（北京）公司", "@provider"], ["乙公司", "@vendor-b"], ["丙公司", stranger]]
+        rows = [["Equal", "Text", "面议", seller] for seller in ("甲(北京)公司", "乙公司", "丙公司", "丁公司")]
+        words = "products", self.table([["Title", "Description", "Price", "Company"], *rows]), *AT_EXCHANGE
+        words += ("--set", "grade=1", "--set", "personal_information=none")
+        self.assertIn((3, "owner", "missing"), problems(self.load("provider", *words, expected=REJECTED)))
+        words += ("--owners", self.table(owners, "owners"))
+        checked = self.load("exchange-a", *words, "--check", expected=REJECTED)
+        self.assertEqual(problems(checked), {(4, "owner", "not_member"), (5, "owner", "unknown_owner")})
+        for member, row in ("provider", 2), ("vendor-b", 3):
+            result = self.load(member, *words)
+            self.assertEqual((result["sent"], [one["row"] for one in result["rows"]]), (1, [row]))
+        self.assertIn("no row belongs to", self.load("buyer", *words, expected=5, as_json=False))
+        self.table([*owners, ["乙公司", stranger]], "owners")
+        self.assertIn("two codes for", self.load("provider", *words, expected=REJECTED, as_json=False))
+
+    def test_one_cause_is_reported_once(self):
+        rows = [["Title", "Description", "Price", "Fee"], *([f"Row {n}", "Text", "1", f"fee {n}"] for n in range(150))]
+        text = self.load("provider", "products", self.table(rows), *AT_EXCHANGE, expected=REJECTED, as_json=False)
+        self.assertEqual(text.count("is not a percentage"), 1)
+        self.assertIn("The same for 149 other values", text)
+
     def test_templates_are_importable(self):
         for language, member in ("en", "vendor-b"), ("zh", "merchant"):
             (self.directory / "roads.csv").write_text(language)
@@ -474,6 +521,11 @@ class Catalogue(ImportChain):
         self.assertEqual(self.fields(first)["content"]["modes"], ["file", "api"])
         self.command("department", "submit", "catalogue", "retire", first.split("/")[1])
         self.assertEqual(next_steps(run("department")), ["ended", ""])
+
+    def test_one_row_for_each_data_item(self):
+        rows = [["资源代码", "资源名称", "信息项名称"], ["I-1", "公交", "线路"], ["", "", "首班"], ["I-1", "公交", "末班"]]
+        (row,) = self.load("provider", "catalogue", self.table(rows))["rows"]
+        self.assertEqual(self.fields(row["subject"])["content"]["data_items"], ["线路", "首班", "末班"])
 
     def test_empty_cell_clears_and_absent_column_keeps(self):
         self.load("buyer", "catalogue", self.table([["Code", "Name", "Summary", "Format"], ["1", "N", "S", "CSV"]]))

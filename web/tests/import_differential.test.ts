@@ -1,5 +1,5 @@
 // The import page and `circula import` find the same rows in mutations of tests/vectors/tables (docs/internals/testing.md).
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { isWorkbook, Refusal } from "circula/tables";
 import { expect, test, vi } from "vitest";
 import { Mutator, seeds } from "../../sdk/js/tests/tables/mutations.ts";
@@ -60,6 +60,35 @@ function onPage({ kind, bytes, profile = {} }: ImportInput) {
   }
 }
 
+function expectSameRows(files: readonly ImportInput[]): void {
+  const results = binaryResults(files).map((line) =>
+    JSON.parse(line, (key, value) =>
+      key === "reading" ? value.split("\n").filter(Boolean).map(withoutEscapes) : value,
+    ),
+  );
+  for (const [at, file] of files.entries()) {
+    const isRefused = typeof results[at] === "string";
+    expect
+      .soft(onPage(file), `${isRefused ? results[at] : ""} ${inputText(file)}`)
+      .toEqual(isRefused ? undefined : results[at]);
+  }
+}
+
+const catalogues = new URL("../../../shared/data/china-listings/", import.meta.url);
+
+test.skipIf(!program || !existsSync(catalogues))(
+  "real catalogues (needs CIRCULA_BIN)",
+  { timeout: 120_000 },
+  () => {
+    expectSameRows(
+      ["guangzhou", "guiyang", "shanghai"].map((name) => ({
+        kind: "products",
+        bytes: readFileSync(new URL(`${name}.csv`, catalogues)),
+      })),
+    );
+  },
+);
+
 test.skipIf(!program).each(seeds)("seed %i (needs CIRCULA_BIN)", (seed) => {
   const random = new Mutator(seed);
   const mutants = inputs.flatMap((input) => {
@@ -69,15 +98,5 @@ test.skipIf(!program).each(seeds)("seed %i (needs CIRCULA_BIN)", (seed) => {
       : [Buffer.from(random.csv(text)), Buffer.from(random.csv(random.csv(text))), random.dressedUp(text)];
     return changed.map((bytes) => ({ ...input, bytes }));
   });
-  const results = binaryResults(mutants).map((line) =>
-    JSON.parse(line, (key, value) =>
-      key === "reading" ? value.split("\n").filter(Boolean).map(withoutEscapes) : value,
-    ),
-  );
-  for (const [at, mutant] of mutants.entries()) {
-    const isRefused = typeof results[at] === "string";
-    expect
-      .soft(onPage(mutant), `${isRefused ? results[at] : ""} ${inputText(mutant)}`)
-      .toEqual(isRefused ? undefined : results[at]);
-  }
+  expectSameRows(mutants);
 });

@@ -49,7 +49,7 @@ for (const vector of fixture("imports.txt").toString().split("\n\n")) {
     const mapping = { positions: { ...positions, ...Object.fromEntries(chosen) }, defaults: pairs("set") };
     expect(Object.values(mapping.positions)).not.toContain(undecided);
     const { rows, reading } = mapRows(kind, source, mapping, options);
-    return [...rows.map((row) => rowText(row, columns)), ...reading.lines("en")];
+    return [...rows.flatMap((row) => rowText(row, columns).split("\n")), ...reading.lines("en")];
   }
 
   test(all("case").join(), () => {

@@ -63,6 +63,41 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await shows("Ready to sign", "1");
   });
 
+  test("a seller lists its own rows of an exchange's file, which has neither data nor prices", async () => {
+    const { page, choose, press, shows, sign, sees, go } = await importer("provider", "products");
+    const rows = ["潮位,各港潮位,甲公司,海洋", "潮位,另一份,乙公司,海洋", "风速,各港风速,甲公司,金融业"];
+    await choose(write("all.csv", "title,description,company,category", ...rows));
+    await page.getByLabel("Default for Price").fill("面议");
+    await page.getByLabel("Default for Exchange code").selectOption(oid("exchange-a"));
+    await press("Show all fields");
+    await page.getByLabel("Default for Security grade").fill("1");
+    await page.getByLabel("Default for Personal information").fill("none");
+    const owners = write("owners.csv", "Name,Code", `甲公司,${oid("provider")}`, `乙公司,${oid("vendor-b")}`);
+    await page.locator("input[type=file]").last().setInputFiles(pathOf(owners));
+    await sees("Organisations read: 2");
+    await press("Check rows");
+    await shows("Ready to sign", "2");
+    await sees("marked as only described");
+    await sign("Apply for registration");
+    await shows("Waiting", "2");
+
+    const line = `products all.csv --owners ${owners} --set exchange=@exchange-a --set price=面议 --set grade=1 --set personal_information=none`;
+    run("registrar", `import ${line} -y`);
+    await press("Check again");
+    await sign("Register revenue agreements");
+    await sign("List products");
+    await sees("Drafts for the other signers");
+    const { drafts } = JSON.parse(run("provider", `import ${line} -y --json --quiet`));
+    run("exchange-a", `import sign ${drafts.join(" ")} -y`);
+    expect(upToDate("provider", line)).toBe(2);
+
+    await go("#/catalogue?category=海洋");
+    await page.getByRole("link", { name: /潮位/ }).click();
+    await sees("has not registered this product's data");
+    await page.getByRole("link", { name: /ownership/i }).click();
+    await page.getByRole("heading", { name: "潮位" }).waitFor();
+  });
+
   test("an inventory without digests is explained, and imports as catalogue entries", async () => {
     const { page, choose, press, shows, sign, sees } = await importer("vendor-b", "assets");
     await choose(

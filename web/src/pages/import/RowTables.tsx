@@ -1,5 +1,5 @@
 // The problems and the status of each row.
-import { excerpt, rowList } from "circula/tables";
+import { excerpt, excerpts, rowList } from "circula/tables";
 import type { ComponentChildren } from "preact";
 import { EnglishDetail } from "../../components/errors/EnglishDetail.tsx";
 import { useExplain } from "../../components/errors/explain.ts";
@@ -9,7 +9,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { importWord, type RowProblem } from "./definition.ts";
+import { importWord, limits, type RowProblem } from "./definition.ts";
 import type { PlannedRow } from "./plan.ts";
 import { words } from "./words.ts";
 
@@ -25,13 +25,31 @@ interface ProblemProps {
   readonly headingOf: (column: string) => string;
 }
 
+interface Line {
+  readonly numbers: number[];
+  readonly problem: RowProblem;
+  readonly text: string;
+  readonly original: string;
+}
+
+/** Each organisation keeps its line, because somebody has to contact it. */
+function joined(lines: Line[]): Line[] {
+  const [first, ...others] = lines;
+  if (!first || lines.length <= limits.messages_per_cause) return lines;
+  if (["not_member", "unknown_owner"].includes(first.problem.problem)) return lines;
+  const numbers = lines.flatMap((line) => line.numbers).sort((a, b) => a - b);
+  const values = excerpts(others.flatMap(({ problem }) => problem.value || []));
+  return [{ ...first, numbers, text: `${first.text} ${words().otherValues(others.length, values)}` }];
+}
+
 export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const say = words();
   const hasRefusal = rows.some((row) => row[list].some(({ problem }) => problem === "refused"));
   const explain = useExplain(hasRefusal);
   if (hasRefusal && !explain) return <Loading />;
   const describe = ({ problem, cause = problem, value, detail, message }: RowProblem) => {
-    const shown = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
+    const quoted = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
+    const shown = problem === "not_member" && detail ? `${quoted} (${detail})` : quoted;
     const refusal = problem === "refused" ? explain?.({ code: value, detail, message }) : undefined;
     const reason = refusal?.original ? refusal.cause + refusal.remedy : (refusal?.cause ?? detail);
     const text = importWord(list === "fixed" ? "changes" : "problems", cause).replace(
@@ -44,20 +62,32 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
       original: refusal?.original ?? "",
     };
   };
-  // Rows with the same message share a line.
-  const lines = new Map<string, { numbers: number[]; column: string; text: string; original: string }>();
+  // Rows with the same message share a line, and so do many messages with one cause.
+  const causes = new Map<string, Map<string, Line>>();
   for (const row of rows) {
     for (const problem of row[list]) {
-      const line = { numbers: [row.row], column: problem.column, ...describe(problem) };
-      const key = `${line.column} ${line.text} ${line.original}`;
-      if (!lines.get(key)?.numbers.push(row.row)) lines.set(key, line);
+      const cause = [
+        problem.column,
+        problem.problem,
+        problem.cause,
+        problem.problem === "refused" && problem.value,
+      ].join();
+      const lines = causes.get(cause) ?? new Map<string, Line>();
+      const line = { numbers: [row.row], problem, ...describe(problem) };
+      if (!lines.get(line.text + line.original)?.numbers.push(row.row))
+        lines.set(line.text + line.original, line);
+      causes.set(cause, lines);
     }
   }
-  const found = [...lines.values()];
+  const found = [...causes.values()].flatMap((lines) => joined([...lines.values()]));
   if (found.length === 0) return null;
-  const columns: Column<(typeof found)[number]>[] = [
-    textColumn(say.row, ({ numbers }) => rowList(numbers, numbers.length)),
-    textColumn(say.column, ({ column }) => headingOf(column)),
+  const columns: Column<Line>[] = [
+    {
+      title: say.row,
+      show: ({ numbers }) => rowList(numbers),
+      csv: ({ numbers }) => rowList(numbers, numbers.length),
+    },
+    textColumn(say.column, ({ problem }) => headingOf(problem.column)),
     {
       title: say.details,
       show: ({ text, original }) => [<UserText text={text} most={600} />, <EnglishDetail text={original} />],

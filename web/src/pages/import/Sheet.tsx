@@ -25,6 +25,8 @@ import { CannotImport } from "./CannotImport.tsx";
 import { columnNamed, columnsOf, type ImportColumn, importWord, type Kind } from "./definition.ts";
 import { bookingRoles } from "./deposit_selection.ts";
 import { type Mapping, suggestedMapping, undecided } from "./mapping.ts";
+import { OwnersField } from "./OwnersField.tsx";
+import { type Owners, withOwners } from "./owners.ts";
 import { Run } from "./Run.tsx";
 import { digestColumns, type InputSheet, mapRows, resolveFiles, scalarCell, sheetOf } from "./rows.ts";
 import type { Source } from "./source.ts";
@@ -62,6 +64,9 @@ export function Sheet(props: Props) {
   // The default must not follow the page's language, because titles identify assets and products.
   const [preferred, setPreferred] = useState<Language>("zh");
   const [files, setFiles] = useState<readonly File[]>([]);
+  const [owners, setOwners] = useState<Owners>();
+  const { owner_name: ownerNames } = mapping.positions;
+  const hasOwnerNames = ownerNames !== undefined;
   const [input, setInput] = useState<InputSheet>();
   const [refused, setRefused] = useState<{ refusal: Refusal; options: TableOptions; mapping: Mapping }>();
   const refusal = refused?.options === options && refused.mapping === mapping ? refused.refusal : undefined;
@@ -92,7 +97,7 @@ export function Sheet(props: Props) {
     usedMappings.set(layout, mapping);
     if (sheet instanceof Refusal) return setRefused({ refusal: sheet, options, mapping });
     resolveFiles(kind, sheet.rows, digests ?? new Map());
-    setInput(sheet);
+    setInput(owners && hasOwnerNames ? withOwners(sheet, owners, who) : sheet);
   };
   const used = Object.values(mapping.positions).filter((position) => position !== undefined);
   const outer = (heading = "") => heading.split(".")[0] ?? "";
@@ -138,6 +143,7 @@ export function Sheet(props: Props) {
             </span>
           </Field>
         )}
+        {hasOwnerNames && <OwnersField owners={owners} onChange={setOwners} />}
         <p class="quiet">{say.privacy}</p>
         <div class="actions">
           <Button

@@ -28,6 +28,8 @@ export type RowProblem = Shape<"ImportProblem">;
 export const { limits, dataset_keys: datasetKeys } = definition;
 export const kinds = Object.keys(definition.kinds) as Kind[];
 export const pricingUnits = Object.keys(definition.choices.unit);
+/** The cell of a price that buyer and seller negotiate. */
+export const onRequest = "on request";
 export const kindLabel = (kind: Kind) => definition.kinds[kind][language()];
 export const columnsOf = (kind: Kind): readonly ImportColumn[] => definition.kinds[kind].columns;
 export const columnNamed = (kind: Kind, name: string) => columnsOf(kind).find((one) => one.name === name);

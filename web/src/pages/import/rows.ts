@@ -16,6 +16,7 @@ import {
 import { columnNamed, columnsOf, type Kind, limits, rowProblem, tableProblem } from "./definition.ts";
 import { skipNonTransfers } from "./deposit_selection.ts";
 import { importLayout, type Mapping } from "./mapping.ts";
+import { joinRows } from "./row_joining.ts";
 import { type InputRow, readFigures } from "./sheet_figures.ts";
 import type { Source, SourceRow } from "./source.ts";
 
@@ -63,6 +64,7 @@ export function mapRows(
   for (const { name, type } of columnsOf(kind)) {
     if (type === "date") normaliseDates(rows, name, sheet, options);
   }
+  if (source.sheet) joinRows(kind, sheet, mapping, rows);
   return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading };
 }
 

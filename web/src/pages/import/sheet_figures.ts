@@ -22,6 +22,7 @@ import {
   matches,
   meaningOf,
   normalized,
+  numberCell,
   orRefusal,
   parseUnit,
   Refusal,
@@ -42,6 +43,7 @@ import {
   columnNamed,
   columnsOf,
   type Kind,
+  onRequest,
   pricingUnits,
   type RowProblem,
   rowProblem,
@@ -210,9 +212,11 @@ class AmountReader {
 
   read(): void {
     const { kind, sheet, layout, mapping, options } = this.#context;
-    const transfers = this.#rows.map(([row, input]) => this.#readRow(row, input));
-    if (!layout.has(this.#name)) return;
     const isDeposit = kind === "deposits";
+    const transfers = this.#rows.map((pair) =>
+      isDeposit ? this.#readRow(...pair) : this.#readPrice(...pair),
+    );
+    if (!layout.has(this.#name)) return;
     if (isDeposit) {
       const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
       this.#addDoubts(selectDeposits(sheet, layout, transfers, { ...options, columns }));
@@ -316,11 +320,35 @@ class AmountReader {
       if (text && exponent !== 0) Object.assign(cells, { unit: given });
       return;
     }
-    if (!pricingUnits.includes(measure)) throw new Refusal("unit_pricing", {}, excerpt(measureText));
     const chosen = parseUnit(given);
     if (!text && given && chosen?.per !== measure && chosen?.counted !== measure)
       throw new Refusal("unit_conflict", {}, excerpt(measureText), excerpt(given));
-    Object.assign(cells, { unit: measure });
+    Object.assign(cells, { unit: pricingUnits.includes(measure) ? measure : measureText });
+  }
+
+  /**
+   * A price that fails gets a second reading: without the residue of a program's arithmetic, as in 7543.0000000000001,
+   * or for a unit in the seller's words, as in 100元/500次.
+   */
+  #readPrice(row: Row, input: InputRow): Transfer {
+    const { sheet, layout, mapping } = this.#context;
+    const again: InputRow = { ...input, cells: { ...input.cells }, problems: [] };
+    const problems = input.problems.length;
+    const transfer = this.#readRow(row, input);
+    const column = layout.columns.get(this.#name);
+    if (input.problems.length === problems || !column) return transfer;
+    const text = normalized(cellAt(row, column.index).text);
+    const [[residue, rest], [amount = "", unit]] = [captures("residue", text), captures("own_unit", text)];
+    const { unit: given } = mapping.defaults;
+    if (!residue && (!unit || layout.cell(row, "unit").text || given)) return transfer;
+    const cell = { text: residue ? numberCell(Number(residue)).text + rest : amount };
+    this.#readRow({ ...row, cells: row.cells.with(column.index, cell) }, again);
+    const { unit: stated } = again.cells;
+    if (again.problems.length > 0 || (!residue && typeof stated === "string")) return transfer;
+    if (residue) sheet.reading.add("residue", excerpt(residue), column.heading);
+    Object.assign(input.cells, again.cells, residue ? {} : { unit });
+    input.problems.splice(problems);
+    return transfer;
   }
 
   #readRow(row: Row, input: InputRow): Transfer {
@@ -339,6 +367,10 @@ class AmountReader {
       if (stated && !this.#givenCurrency(row)) sheet.reading.add("currency", stated);
       if (figure) this.#applyMeasure(row, figure, input);
       if (!written) return;
+      if (this.#context.kind !== "deposits" && matches("on_request", normalized(written))) {
+        input.cells[name] = onRequest;
+        return;
+      }
       // The sheet's unit does not apply to a default value.
       const fallback = () =>
         new AmountParser(transfer.currency, options.decimal_mark, [{ text: written }]).parse(

@@ -3,7 +3,7 @@
 import { type Draft, type JsonObject, type LedgerRecord, plainAmount } from "circula";
 import { wordKey } from "circula/tables";
 import { bodyOf, offerIn } from "../../draft/requests.ts";
-import type { Kind } from "./definition.ts";
+import { type Kind, onRequest } from "./definition.ts";
 import { scalarCell } from "./rows.ts";
 
 /** Drafts that are reviewed and confirmed together. */
@@ -50,6 +50,7 @@ export const stageOf = (kind: Kind, { bodyType, body = {} }: LedgerRecord) =>
 export function matchesRow(record: LedgerRecord, { member, amount, price }: JsonObject): boolean {
   const deposit = bodyOf({ record }, "FundsIn");
   const offer = offerIn({ record });
+  if (offer && price === onRequest) return offer.model === "negotiated";
   if (offer) return plainAmount(BigInt(offer.price_minor ?? 0), offer.currency ?? "") === price;
   if (!deposit) return true;
   const { oid = "", amount_minor = 0, currency = "" } = deposit;
