@@ -8,6 +8,7 @@ from connector_market import await_value
 from folder_market import (
     MIB,
     HostingTest,
+    Reader,
     call,
     claims_of,
     digest_of,
@@ -69,24 +70,30 @@ class Deliveries(HostingTest):
         self.assertNotIn("acknowledged", self.market.text("buyer", "history", contract, "--json"))
 
 
-class RelatedBuyer(HostingTest):
-    """Each class has a chain of its own, because the relation stays."""
+class Related(HostingTest):
+    """Each subclass has a chain of its own, because the relation stays."""
 
-    related = "buyer"
-
-    def test_the_seller_keeps_the_delivery(self) -> None:
+    def funded_after_relating(self, member: str) -> tuple[str, Reader]:
         offer, _, reader = self.sell_folder(FIRST)
         contract = self.seller.contract(offer, funded=False)
-        self.market.agree([self.related, "exchange-a"], "org", "update", "--parent", "@exchange-a")
+        self.market.agree([member, "exchange-a"], "org", "update", "--parent", "@exchange-a")
         self.seller.fund(contract)
+        return contract, reader
+
+
+class RelatedBuyer(Related):
+    def test_the_seller_keeps_the_delivery(self) -> None:
+        contract, reader = self.funded_after_relating("buyer")
         self.connector.await_problem("refused", contract)
         self.assertEqual(self.seller.status(contract), "funded")
         self.assertIn(contract, self.market.text("provider", "tasks", "--json"))
         self.assertEqual(reader.tree(1), FIRST)
 
 
-class RelatedArbitrator(RelatedBuyer):
-    related = "arbitrator"
+class RelatedArbitrator(Related):
+    def test_the_host_delivers(self) -> None:
+        contract, _ = self.funded_after_relating("arbitrator")
+        self.seller.await_status(contract, "delivered")
 
 
 class Uploads(HostingTest):

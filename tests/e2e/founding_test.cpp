@@ -141,7 +141,7 @@ class FoundingWalk : public Founding {
         return value_at(run({"status", "--home", home, "--json"}, {}).out, "/ready") == "true";
       };
       EXPECT_TRUE(eventually(is_ready)) << home;
-      EXPECT_EQ(value_at(run({"status", "--home", home, "--json"}, {}).out, "/rules/in_force"), "4");
+      EXPECT_EQ(value_at(run({"status", "--home", home, "--json"}, {}).out, "/rules/in_force"), "5");
       const Ended submitted =
           run({"submit", "org", "update", "--name", "Renamed", "--home", home, "--json"}, {});
       EXPECT_EQ(value_at(submitted.out, "/status"), "final") << home << submitted.out << submitted.err;

@@ -89,9 +89,13 @@ TEST_F(Recovery, one_voter_goes_on_and_the_others_follow_until_they_vote_again) 
   (void)submit_asset("with two voters");
   EXPECT_EQ(as("provider", {"history", before}).exit, 7) << "by voters whom the founding does not name";
   EXPECT_EQ(as("provider", {"policy", "renew"}).exit, 7) << "people accept a recovery, no node proves it";
-  const Ended followed = as("provider", {"history", before, "--policy", accepting});
+  // The old policy still accepts the checkpoint, and the node serves its earlier proof of the voters for a while.
+  Ended followed;
+  EXPECT_TRUE(eventually([&] {
+    followed = as("provider", {"history", before, "--policy", accepting});
+    return followed.exit != 0 || followed.err.find("The voters have changed") != std::string::npos;
+  }));
   EXPECT_EQ(followed.exit, 0) << followed.err;
-  EXPECT_NE(followed.err.find("The voters have changed"), std::string::npos) << followed.err;
   const Ended renewed = as("provider", {"policy", "renew", "--recovery", plan});
   EXPECT_EQ(renewed.exit, 0) << renewed.err;
   for (const std::string& asset : {before, after}) {
