@@ -368,11 +368,17 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
   std::string head = header_of(response, keep_alive, chunked, options);
   const bool in_one = !head_only && !response.stream && response.body.size() <= kOneWriteBytes;
   if (in_one) head += response.body;
-  bool good = co_await write_all(connection, head);
+  // A short stream goes out with its header too.
+  const bool is_short = !head_only && response.stream_bytes && *response.stream_bytes <= kOneWriteBytes;
+  bool good = true;
+  if (!is_short) {
+    good = co_await write_all(connection, head);
+    head.clear();
+  }
   if (head_only || in_one || !good) co_return good;
   if (response.stream) {
     connection->is_withdrawn = std::move(response.is_withdrawn);
-    good = co_await write_stream(shard, connection, std::move(response), chunked);
+    good = co_await write_stream(shard, connection, std::move(response), chunked, std::move(head));
     connection->is_withdrawn = nullptr;
   } else {
     good = co_await write_all(connection, response.body);
@@ -381,7 +387,7 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
 }
 
 asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConnectionPtr connection,
-                                                      Response response, bool chunked) {
+                                                      Response response, bool chunked, std::string unsent) {
   const bool events = response.content_type == "text/event-stream";
   std::uint64_t sent = 0;
   // Shared with the source's callbacks; what comes after the client is gone is dropped.
@@ -412,6 +418,7 @@ asio::awaitable<bool> HttpServer::State::write_stream(HttpShard& shard, HttpConn
       bytes = size + **piece + "\r\n";
     }
     if (ended && chunked) bytes = "0\r\n\r\n";
+    if (!unsent.empty()) bytes.insert(0, std::exchange(unsent, {}));
     if (good && !bytes.empty()) good = co_await write_all(connection, bytes);
   }
   mailbox->detach();

@@ -153,7 +153,7 @@ struct HttpServer::State {
   Awaitable<bool> write_response(HttpShard& shard, HttpConnectionPtr connection, Response response,
                                  const ArrivedRequest& request, bool keep_alive);
   Awaitable<bool> write_stream(HttpShard& shard, HttpConnectionPtr connection, Response response,
-                               bool chunked);
+                               bool chunked, std::string unsent);
   Awaitable<bool> write_all(HttpConnectionPtr connection, std::string_view bytes);
   Awaitable<void> linger(HttpConnectionPtr connection);
   void begin_window(HttpConnection& connection) const;

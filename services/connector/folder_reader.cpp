@@ -112,11 +112,11 @@ Result<std::optional<node::Response>> FolderReader::respond(const node::Request&
     return error(Code::E_NOT_FOUND,
                  "the deal does not include this revision; GET /v1/access lists its revisions");
   // The decision can be a few seconds older than a pruning.
-  const auto current = offered.store->folder(offered.folder->id);
-  if (!current) return damaged_store();
-  if (n < (*current)->first_kept)
+  const auto first_kept = offered.store->first_kept(offered.folder->id);
+  if (!first_kept) return damaged_store();
+  if (n < *first_kept)
     return error(Code::E_EXPIRED,
-                 UserMessage("the provider has pruned the revisions before {}", (*current)->first_kept));
+                 UserMessage("the provider has pruned the revisions before {}", *first_kept));
 
   CIRCULA_TRY(const auto* files, files_of(offered, n));
   if (path == folders::kSumsName)

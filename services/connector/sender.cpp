@@ -170,8 +170,8 @@ node::Worker& Sender::reader_for(const folders::Content& content) {
 }
 
 void Sender::send(const node::Request& request, const Gate::Pass& pass, Parcel parcel, Answered done) {
-  opener_.post([this, order = Order{request, pass, std::move(parcel), std::move(done),
-                                    node::mono_ms()}]() mutable { enqueue(std::move(order)); });
+  opener_.dispatch([this, order = Order{request, pass, std::move(parcel), std::move(done),
+                                        node::mono_ms()}]() mutable { enqueue(std::move(order)); });
 }
 
 void Sender::send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file,

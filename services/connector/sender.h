@@ -1,6 +1,6 @@
 // Streams stored files, with byte ranges, and logs each transfer.
 //
-// Thread rule: send() from any thread. Whatever may wait for the disk runs on the sender's own threads.
+// Thread rule: send() from any thread.
 #pragma once
 
 #include <atomic>
@@ -32,9 +32,10 @@ class Sender {
   Sender& operator=(const Sender&) = delete;
   ~Sender();
 
-  // The response is withdrawn as soon as the pass no longer entitles to the file. E_QUOTA, E_UNAVAILABLE.
+  // The response is withdrawn as soon as the pass no longer entitles to the file. The caller may have to wait for the
+  // disk. E_QUOTA, E_UNAVAILABLE.
   void send(const node::Request& request, const Gate::Pass& pass, Parcel parcel, Answered done);
-  // It is also withdrawn if the seller withdraws the file. E_NOT_FOUND.
+  // It is also withdrawn if the seller withdraws the file. Never waits. E_NOT_FOUND.
   void send(const node::Request& request, const Gate::Pass& pass, const OfferedFile& file, Answered done);
 
   [[nodiscard]] std::size_t downloads() const;

@@ -75,6 +75,15 @@ Result<std::vector<FolderId>> FolderStore::ids(const std::string& id) const {
   return all;
 }
 
+Result<std::uint32_t> FolderStore::first_kept(const FolderId& id) const {
+  const std::string path = folder_path(id) + "/first";
+  if (!exists(path)) return 1U;
+  CIRCULA_TRY(const auto text, read_text(path));
+  const auto number = crypto::u64_from_decimal(text);
+  if (!number || *number > kRevisionsMax) return damaged_revision(path);
+  return static_cast<std::uint32_t>(*number);
+}
+
 Result<FolderPtr> FolderStore::folder(const FolderId& id) {
   if (!knows(id.id)) return std::make_shared<const Folder>(Folder{id});
   const node::Lock lock(mutex_);
@@ -83,18 +92,12 @@ Result<FolderPtr> FolderStore::folder(const FolderId& id) {
     const auto text = read_text(statement_path(id, last->n));
     if (!text || crypto::sha256(*text) != last->digest) known.reset();  // as after a restore
   }
-  std::uint32_t first_kept = 1;
-  if (const std::string path = folder_path(id) + "/first"; exists(path)) {
-    CIRCULA_TRY(const auto text, read_text(path));
-    const auto number = crypto::u64_from_decimal(text);
-    if (!number || *number > kRevisionsMax) return damaged_revision(path);
-    first_kept = static_cast<std::uint32_t>(*number);
-  }
-  if (known && known->first_kept == first_kept && !exists(statement_path(id, known->chain.newest() + 1)))
+  CIRCULA_TRY(const auto first, first_kept(id));
+  if (known && known->first_kept == first && !exists(statement_path(id, known->chain.newest() + 1)))
     return known;
 
   Folder folder = known ? *known : Folder{id};
-  folder.first_kept = first_kept;
+  folder.first_kept = first;
   for (std::uint32_t n = folder.chain.newest() + 1; exists(statement_path(id, n)); ++n) {
     CIRCULA_TRY(const auto text, read_text(statement_path(id, n)));
     const auto statement = parse_statement(text);

@@ -40,6 +40,8 @@ class FolderStore {
   [[nodiscard]] Result<std::vector<FolderId>> ids(const std::string& id = {}) const;
   // Reads only the statements that are new since the last call. E_FILE if one is damaged.
   [[nodiscard]] Result<FolderPtr> folder(const FolderId& id);
+  // The first revision that is not pruned. E_FILE.
+  [[nodiscard]] Result<std::uint32_t> first_kept(const FolderId& id) const;
   [[nodiscard]] std::string statement_path(const FolderId& id, std::uint32_t n) const;
   // E_FILE if the index is missing or damaged.
   [[nodiscard]] Result<FileList> files(const Statement& statement) const;
