@@ -1,12 +1,11 @@
 #include "crypto/key_file.h"
 
-#include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
 #include <openssl/x509.h>
-#include <sodium.h>
 
+#include "crypto/key_decoder.h"
 #include "crypto/openssl.h"
 #include "crypto/private_file.h"
 #include "crypto/try.h"
@@ -24,73 +23,20 @@ using PrivateKey = Owned<EVP_PKEY, EVP_PKEY_free>;
 using Pkcs8 = Owned<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free>;
 using EncryptedPkcs8 = Owned<X509_SIG, X509_SIG_free>;
 
-// Wipes a buffer with key material when it goes.
-class Wiped {
- public:
-  explicit Wiped(std::span<std::uint8_t> bytes) : bytes_(bytes) {}
-  Wiped(const Wiped&) = delete;
-  Wiped& operator=(const Wiped&) = delete;
-  ~Wiped() { sodium_memzero(bytes_.data(), bytes_.size()); }
-
- private:
-  std::span<std::uint8_t> bytes_;
-};
-
 Error library_fault(const UserMessage& what) {
   return {Fault::kEnvironment, UserMessage("{}: {}", what, take_openssl_error())};
 }
 
-Error not_a_key(const UserMessage& detail) {
-  ERR_clear_error();
-  return {Fault::kInvalidKey, UserMessage("key file: {}", detail)};
-}
-
-// The first PEM block: its label and DER bytes.
-struct PemBlock {
-  std::string label;
-  Bytes der;
-};
-
-Result<PemBlock> first_pem_block(std::string_view pem) {
-  const Bio input(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
-  if (!input) return library_fault("key file");
-  char* label = nullptr;
-  char* header = nullptr;
-  unsigned char* der = nullptr;
-  long length = 0;
-  if (PEM_read_bio(input.get(), &label, &header, &der, &length) != 1) {
-    return not_a_key("missing PEM block \"-----BEGIN PRIVATE KEY-----\"");
+// A key file is PKCS#8 in PEM, which the SDK reads too. For any other content, the error names what it is.
+Result<PemBlock> first_pkcs8_block(std::string_view pem) {
+  std::string_view rest = pem;
+  if (auto block = take_pem_block(rest)) {
+    if (block->label == kPlainLabel || block->label == kEncryptedLabel) return std::move(*block);
+    const Wiped wiped(block->der);
   }
-  PemBlock block{label, Bytes(der, der + length)};
-  OPENSSL_free(label);
-  OPENSSL_free(header);
-  OPENSSL_clear_free(der, static_cast<std::size_t>(length));
-  return block;
-}
-
-Result<Pkcs8> decrypt(const Bytes& der, std::optional<std::string_view> passphrase) {
-  const std::uint8_t* at = der.data();
-  const EncryptedPkcs8 encrypted(d2i_X509_SIG(nullptr, &at, static_cast<long>(der.size())));
-  if (!encrypted) return not_a_key("its encrypted content is not PKCS#8");
-  if (!passphrase) return Error{Fault::kPassphrase, "the key file is encrypted and requires a passphrase"};
-  Pkcs8 info(PKCS8_decrypt(encrypted.get(), passphrase->data(), static_cast<int>(passphrase->size())));
-  ERR_clear_error();
-  if (!info) return Error{Fault::kPassphrase, "wrong passphrase for the key file"};
-  return info;
-}
-
-Result<MemberKey> signing_key_of(const PKCS8_PRIV_KEY_INFO& info) {
-  const PrivateKey key(EVP_PKCS82PKEY(&info));
-  if (auto sm2 = key ? Sm2Key::from_openssl(*key) : std::nullopt) return MemberKey(std::move(*sm2));
-  if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519)
-    return not_a_key("expected a valid Ed25519 or SM2 key");
-  std::array<std::uint8_t, SigningKey::kSeedBytes> seed;
-  const Wiped wiped(seed);
-  std::size_t length = seed.size();
-  if (EVP_PKEY_get_raw_private_key(key.get(), seed.data(), &length) != 1 || length != seed.size()) {
-    return not_a_key("expected a 32-byte Ed25519 key");
-  }
-  return MemberKey(SigningKey::from_seed(seed));
+  const auto key = decode_key(pem, std::nullopt, Scheme::kSm2);
+  if (!key && key.error().fault != Fault::kPassphrase) return key.error();
+  return Error{Fault::kInvalidKey, "expected PKCS#8 in PEM; convert the key with `circula key import`"};
 }
 
 // PKCS8_encrypt() would take 2,048 iterations.
@@ -127,7 +73,7 @@ Result<std::string> pkcs8_pem(const EVP_PKEY* key, std::optional<std::string_vie
 
 Result<void> write_pem(const std::filesystem::path& path, Result<std::string> pem) {
   if (!pem) return pem.error();
-  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
+  const Wiped wiped(*pem);
   return write_private_file(path, *pem);
 }
 
@@ -136,7 +82,7 @@ auto read_pem(const std::filesystem::path& path, std::optional<std::string_view>
     -> decltype(parse({}, {})) {
   Result<std::string> pem = read_private_file(path, kMaxKeyFileBytes);
   if (!pem) return pem.error();
-  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
+  const Wiped wiped(*pem);
   auto key = parse(*pem, passphrase);
   if (!key) return Error{key.error().fault, UserMessage("{}: {}", path.string(), key.error().detail)};
   return key;
@@ -152,27 +98,16 @@ Result<std::string> key_to_pem(const SigningKey& key, std::optional<std::string_
 }
 
 Result<MemberKey> member_key_from_pem(std::string_view pem, std::optional<std::string_view> passphrase) {
-  if (pem.size() > kMaxKeyFileBytes) return not_a_key("more than 16384 bytes");
-  Result<PemBlock> block = first_pem_block(pem);
-  if (!block) return block.error();
-  const Wiped wiped(block->der);
-  if (block->label == kEncryptedLabel) {
-    const Result<Pkcs8> info = decrypt(block->der, passphrase);
-    if (!info) return info.error();
-    return signing_key_of(**info);
-  }
-  if (block->label != kPlainLabel)
-    return not_a_key(UserMessage("expected PRIVATE KEY, found {}", block->label));
-  const std::uint8_t* at = block->der.data();
-  const Pkcs8 info(d2i_PKCS8_PRIV_KEY_INFO(nullptr, &at, static_cast<long>(block->der.size())));
-  if (!info) return not_a_key("its content is not PKCS#8");
-  return signing_key_of(*info);
+  if (pem.size() > kMaxKeyFileBytes) return Error{Fault::kInvalidKey, "more than 16384 bytes"};
+  CIRCULA_TRY(auto block, first_pkcs8_block(pem));
+  const Wiped wiped(block.der);
+  return decode_key(as_text(block.der), passphrase);
 }
 
 Result<SigningKey> key_from_pem(std::string_view pem, std::optional<std::string_view> passphrase) {
   CIRCULA_TRY(auto key, member_key_from_pem(pem, passphrase));
   if (auto* ed25519 = std::get_if<SigningKey>(&key)) return std::move(*ed25519);
-  return not_a_key("expected an Ed25519 key");
+  return Error{Fault::kInvalidKey, "expected an Ed25519 key"};
 }
 
 Result<void> write_key_file(const std::filesystem::path& path, const SigningKey& key,
@@ -209,8 +144,8 @@ std::optional<MemberPublicKey> member_public_key(const EVP_PKEY* key) {
 Result<bool> key_file_is_encrypted(const std::filesystem::path& path) {
   Result<std::string> pem = read_private_file(path, kMaxKeyFileBytes);
   if (!pem) return pem.error();
-  const Wiped wiped({reinterpret_cast<std::uint8_t*>(pem->data()), pem->size()});
-  Result<PemBlock> block = first_pem_block(*pem);
+  const Wiped wiped(*pem);
+  Result<PemBlock> block = first_pkcs8_block(*pem);
   if (!block) return Error{block.error().fault, UserMessage("{}: {}", path.string(), block.error().detail)};
   const Wiped wiped_der(block->der);
   return block->label == kEncryptedLabel;

@@ -38,8 +38,9 @@ Result<std::string> put_new_key(Making& making) {
     making.body["possession"] = crypto::to_hex(possession.view());
     return stored.usage;
   }
-  return error(Code::E_KEY_FILE,
-               UserMessage("no key \"{}\" in this home; create it with `circula key new {}`", name, name));
+  return error(Code::E_KEY_FILE, UserMessage("no key \"{}\" in this home; create it with `circula key new "
+                                             "{}`, or add it with `circula key import`",
+                                             name, name));
 }
 
 Result<void> add_key(Making& making) {

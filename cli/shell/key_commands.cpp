@@ -1,4 +1,4 @@
-// key new|link|list|move|show: the keys of the home in use.
+// key new|import|link|list|move|show: the keys of the home in use.
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -10,6 +10,8 @@
 #include "client/home/key_store.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "crypto/key_decoder.h"
+#include "crypto/private_file.h"
 #include "crypto/try.h"
 #include "ledger/format/signing.h"
 
@@ -43,17 +45,66 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
+std::string registration_hint(const Shell& shell, const Home& home, const StoredKey& key) {
+  if (home.settings.chain_id.empty()) return {};
+  return tr("  To register it: {}\n", shell.next_command({"submit", "key", "add", key.name}));
+}
+
+// A passphrase file that is given for the home also serves for the source.
+Result<std::string> source_passphrase(Shell& shell, const Arguments& arguments) {
+  constexpr std::size_t kBytesMax = 4096;
+  if (!arguments.has("source-passphrase-file")) {
+    if (shell.has_passphrase_source()) return shell.passphrase();
+    return shell.terminal().ask_secret(tr("Passphrase of {}", arguments.text("FILE")));
+  }
+  auto text = crypto::read_private_file(arguments.text("source-passphrase-file"), kBytesMax);
+  if (!text) return error(Code::E_KEY_FILE, text.error().detail);
+  return text->substr(0, text->find_last_not_of("\r\n") + 1);
+}
+
+Result<int> import_key_file(Shell& shell, const Arguments& arguments) {
+  constexpr std::size_t kSourceBytesMax = std::size_t{1024} * 1024;  // PKCS#12 may include certificates
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto usage, usage_option(arguments));
+  std::optional<crypto::Scheme> stated;
+  if (arguments.has("scheme")) {
+    CIRCULA_TRY(stated, scheme_option(arguments));
+  }
+  const std::string file = arguments.text("FILE");
+  CIRCULA_TRY(auto content, read_text(file, kSourceBytesMax));
+  const crypto::Wiped wiped(content);
+  crypto::enable_legacy_ciphers();
+  auto key = crypto::decode_key(content, "", stated);
+  const bool was_encrypted = !key && key.error().fault == crypto::Fault::kPassphrase;
+  if (was_encrypted) {
+    CIRCULA_TRY(const auto passphrase, source_passphrase(shell, arguments));
+    key = crypto::decode_key(content, passphrase, stated);
+  }
+  if (!key) return error(Code::E_KEY_FILE, UserMessage("{}: {}", file, key.error().detail));
+  const auto scheme =
+      std::holds_alternative<crypto::Sm2Key>(*key) ? crypto::Scheme::kSm2 : crypto::Scheme::kEd25519;
+  if (stated && stated != scheme)
+    return error(Code::E_KEY_FILE,
+                 UserMessage("{} contains an {} key; omit --scheme", file, crypto::to_string(scheme)));
+  const bool encrypted = was_encrypted || arguments.has("encrypt") || shell.has_passphrase_source();
+  CIRCULA_TRY(const auto stored, import_key(shell, home, arguments.text("NAME"), usage, encrypted, *key));
+  shell.answer("key", key_json(stored),
+               tr("{}\nImported the {} key to {}. Check that this is the public key that you expect.\n",
+                  crypto::to_hex(stored.key.view()), crypto::to_string(scheme), stored.path) +
+                   registration_hint(shell, home, stored));
+  return 0;
+}
+
 Result<int> link_external(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(const auto usage, usage_option(arguments));
   ExternalKey wanted{arguments.text("signer"), arguments.text("id")};
   CIRCULA_TRY(wanted.timeout_s, arguments.number("timeout", wanted.timeout_s));
   CIRCULA_TRY(const auto key, link_key(home, arguments.text("NAME"), usage, wanted));
-  std::string text = tr("{}\nLinked the {} key in {}. Its test signature is valid.\n",
-                        crypto::to_hex(key.key.view()), usage, key.path);
-  if (!home.settings.chain_id.empty())
-    text += tr("  To register it: {}\n", shell.next_command({"submit", "key", "add", key.name}));
-  shell.answer("key", key_json(key), text);
+  shell.answer("key", key_json(key),
+               tr("{}\nLinked the {} key in {}. Its test signature is valid.\n",
+                  crypto::to_hex(key.key.view()), usage, key.path) +
+                   registration_hint(shell, home, key));
   return 0;
 }
 
@@ -149,11 +200,22 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
 
 constexpr Option kKeyUsageOption = {"--usage", "USAGE",
                                     "Set the key usage: officer (default), cdo, finance, system or audit"};
+constexpr Option kEncryptKeyOption = {
+    "--encrypt", "", "Protect the key with a passphrase, typed or read from --passphrase-file", Take::kFlag};
 constexpr Option kNewOptions[] = {
     {"NAME", "", "Name of the key file", Take::kValue, true},
     kKeyUsageOption,
     kSchemeOption,
-    {"--encrypt", "", "Protect the key with a passphrase, typed or read from --passphrase-file", Take::kFlag},
+    kEncryptKeyOption,
+};
+constexpr Option kKeyImportOptions[] = {
+    {"NAME", "", "Name of the key file", Take::kValue, true},
+    {"FILE", "", "The private key: PKCS#8, SEC 1, PKCS#12, hexadecimal or Base64", Take::kValue, true},
+    kKeyUsageOption,
+    {"--scheme", "SCHEME", "Specify the scheme of a bare 32-byte key: ed25519 or sm2"},
+    kEncryptKeyOption,
+    {"--source-passphrase-file", "FILE",
+     "Read the passphrase of the imported file (default: --passphrase-file)"},
 };
 constexpr Option kLinkOptions[] = {
     {"NAME", "", "Name of the key", Take::kValue, true},
@@ -175,6 +237,10 @@ constexpr Option kMoveOptions[] = {
 const Command kKeyCommands[] = {
     {"key new", "Create a key that only you can read", kNewOptions, &make,
      "finance2 --usage finance --encrypt"},
+    {"key import", "Add a key that another program created", kKeyImportOptions, &import_key_file,
+     "director director.pfx --usage officer",
+     "Reads SM2 and Ed25519 keys, and leaves the file unchanged. An encrypted key stays encrypted. For the "
+     "formats, see docs/reference/keys.md."},
     {"key link", "Use a key held in an HSM or a USB token", kLinkOptions, &link_external,
      "treasury --signer hsm --id 01 --usage finance",
      "Reads the public key from the signer and verifies a test signature. The home stores neither the "

@@ -1,9 +1,9 @@
 #include "client/home/external_key.h"
 
 #include <openssl/core_names.h>
-#include <openssl/decoder.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
+#include <openssl/x509.h>
 
 #include <re2/re2.h>
 #include <boost/algorithm/hex.hpp>
@@ -17,6 +17,8 @@
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/key_decoder.h"
+#include "crypto/openssl.h"
 #include "crypto/sm2_digest.h"
 #include "crypto/try.h"
 #include "ledger/format/json_text.h"
@@ -43,10 +45,12 @@ Result<void> check_external_key(const ExternalKey& key) {
                                             "circula-signer-NAME, in 1 to 64 letters, digits, '-' and '_'",
                                             quoted_text(key.signer)));
   }
-  if (!RE2::FullMatch(key.id, "[A-Za-z0-9][A-Za-z0-9_.:-]{0,127}")) {
-    return error(Code::E_USAGE, UserMessage("invalid key id {}; use 1 to 128 letters, digits, '-', '_', '.' "
-                                            "and ':', starting with a letter or digit",
-                                            quoted_text(key.id)));
+  // An id is never an option, an absolute path or a path with "..".
+  if (!RE2::FullMatch(key.id, "[A-Za-z0-9][A-Za-z0-9_.:/-]{0,127}") || RE2::PartialMatch(key.id, "/[./]")) {
+    return error(Code::E_USAGE,
+                 UserMessage("invalid key id {}; use 1 to 128 letters, digits, '-', '_', '.', ':' "
+                             "and '/', starting with a letter or digit, and without \"/.\" or \"//\"",
+                             quoted_text(key.id)));
   }
   if (key.timeout_s == 0 || key.timeout_s > kSignerTimeoutSecondsMax) {
     return error(Code::E_USAGE, UserMessage("the signer's timeout must be 1 to {} seconds, not {}",
@@ -87,11 +91,18 @@ Result<std::string> run_signer(const ExternalKey& key, const std::string& operat
 }
 
 // The output itself, unless it is Base64, on any number of lines.
-crypto::Bytes without_base64(const std::string& output) {
+std::string without_base64(const std::string& output) {
   std::string joined = output;
   std::erase_if(joined, [](char c) { return c == '\r' || c == '\n'; });
   const auto decoded = crypto::from_base64(joined);
-  return decoded ? *decoded : crypto::Bytes(output.begin(), output.end());
+  return decoded ? std::string(crypto::as_text(*decoded)) : output;
+}
+
+// The blobs of GM/T 0016 (SKF) pad each of their two numbers with 32 zeros. Returns any other input as it is.
+std::string without_skf_padding(const std::string& pair) {
+  const std::string zeros(32, '\0');
+  const bool is_padded = pair.size() == 128 && pair.starts_with(zeros) && pair.substr(64, 32) == zeros;
+  return is_padded ? pair.substr(32, 32) + pair.substr(96) : pair;
 }
 
 Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto::ByteView message) {
@@ -99,22 +110,24 @@ Result<crypto::MemberSignature> request_signature(const ExternalKey& key, crypto
       key.has_odd_y.has_value() ? crypto::sm2_digest(key.public_key, *key.has_odd_y, message) : std::nullopt;
   CIRCULA_TRY(const auto output,
               run_signer(key, "sign", message, digest ? crypto::to_hex(digest->view()) : ""));
+  const std::string decoded = without_base64(output);
   if (key.scheme == crypto::Scheme::kSm2) {
-    if (const auto signature = crypto::import_sm2_signature(key.public_key, message, without_base64(output)))
+    if (const auto signature = crypto::import_sm2_signature(key.public_key, message,
+                                                            crypto::as_bytes(without_skf_padding(decoded))))
       return crypto::MemberSignature(*signature);
     return signer_error(UserMessage(
         "{} did not return a valid SM2 signature for the id {}; it must sign with SM3 and the "
         "identifier {}, and write only DER or the 64 bytes of r and s to stdout, raw or in Base64",
         signer_program(key), key.id, crypto::kSm2Identifier));
   }
-  if (output.size() != crypto::Signature::kSize) {
+  if (decoded.size() != crypto::Signature::kSize) {
     const std::string size =
         std::to_string(output.size()) + (output.size() == kSubprocessOutputBytesMax ? "+" : "");
-    return signer_error(
-        UserMessage("{} returned {} bytes; it must write only the raw 64-byte signature to stdout",
-                    signer_program(key), size));
+    return signer_error(UserMessage(
+        "{} returned {} bytes; it must write only the 64-byte signature to stdout, raw or in Base64",
+        signer_program(key), size));
   }
-  const crypto::VerifyJob job{key.public_key, message, crypto::Signature::from(crypto::as_bytes(output))};
+  const crypto::VerifyJob job{key.public_key, message, crypto::Signature::from(crypto::as_bytes(decoded))};
   if (crypto::verify_batch({&job, 1}).front()) return job.signature;
   return signer_error(
       UserMessage("the signature from {} does not match the public key {}; check that the id {} selects this "
@@ -127,20 +140,18 @@ struct SignerPublicKey {
   bool has_odd_y = false;  // for SM2
 };
 
-// Reads a SubjectPublicKeyInfo in PEM or DER.
-std::optional<SignerPublicKey> decode_public_key(crypto::ByteView encoded) {
-  EVP_PKEY* decoded = nullptr;
-  OSSL_DECODER_CTX* decoder = OSSL_DECODER_CTX_new_for_pkey(&decoded, nullptr, "SubjectPublicKeyInfo",
-                                                            nullptr, EVP_PKEY_PUBLIC_KEY, nullptr, nullptr);
-  const std::uint8_t* data = encoded.data();
-  std::size_t data_size = encoded.size();
-  if (decoder != nullptr) OSSL_DECODER_from_data(decoder, &data, &data_size);
+// Reads a SubjectPublicKeyInfo or a certificate, in DER.
+std::optional<SignerPublicKey> decode_public_key(std::string_view der) {
+  const std::uint8_t* at = crypto::as_bytes(der).data();
+  const crypto::Owned<X509, X509_free> certificate(d2i_X509(nullptr, &at, std::ssize(der)));
+  at = crypto::as_bytes(der).data();
+  EVP_PKEY* decoded =
+      certificate ? X509_get_pubkey(certificate.get()) : d2i_PUBKEY(nullptr, &at, std::ssize(der));
   const auto key = crypto::member_public_key(decoded);
   BIGNUM* y = nullptr;
   const bool has_odd_y =
       key && EVP_PKEY_get_bn_param(decoded, OSSL_PKEY_PARAM_EC_PUB_Y, &y) == 1 && BN_is_odd(y) == 1;
   BN_free(y);
-  OSSL_DECODER_CTX_free(decoder);
   EVP_PKEY_free(decoded);
   ERR_clear_error();
   return key ? std::optional(SignerPublicKey{*key, has_odd_y}) : std::nullopt;
@@ -148,7 +159,7 @@ std::optional<SignerPublicKey> decode_public_key(crypto::ByteView encoded) {
 
 // Reads PKCS#11's CKA_EC_POINT, as bytes or in hexadecimal. Since version 3.1 it is the raw key; earlier tokens wrap
 // it in a DER OCTET STRING. Only the length distinguishes them, because a raw key can start like the wrapper.
-// An SM2 key can also be a bare x || y.
+// An SM2 key can also be a bare x || y, or an SKF blob, which starts with its length in bits.
 std::optional<SignerPublicKey> decode_ec_point(std::string point) {
   constexpr std::size_t kKeyBytes = crypto::PublicKey::kSize;
   constexpr std::size_t kSm2PointBytes = 1 + 2 * kKeyBytes;  // 0x04 || x || y
@@ -158,11 +169,24 @@ std::optional<SignerPublicKey> decode_ec_point(std::string point) {
   if (point.size() == kKeyBytes + 2 && point.starts_with("\x04\x20")) point.erase(0, 2);
   if (point.size() == kSm2PointBytes + 2 && point.starts_with("\x04\x41")) point.erase(0, 2);
   if (point.size() == kSm2PointBytes && point.front() == 4) point.erase(0, 1);
+  if (point.size() == 4 + 4 * kKeyBytes) point = without_skf_padding(point.substr(4));
   const crypto::ByteView bytes = crypto::as_bytes(point);
   if (bytes.size() == kKeyBytes) return SignerPublicKey{{crypto::PublicKey::from(bytes)}};
   if (bytes.size() != 2 * kKeyBytes) return std::nullopt;
   return SignerPublicKey{{crypto::PublicKey::from(bytes.first(kKeyBytes)), crypto::Scheme::kSm2},
                          bytes.back() % 2 == 1};
+}
+
+std::optional<SignerPublicKey> signer_public_key(const std::string& output) {
+  std::string_view text = output;
+  while (const auto block = crypto::take_pem_block(text)) {
+    if (const auto key = decode_public_key(crypto::as_text(block->der))) return key;
+  }
+  for (const std::string& bytes : {output, without_base64(output)}) {
+    if (const auto key = decode_public_key(bytes)) return key;
+    if (const auto key = decode_ec_point(bytes)) return key;
+  }
+  return std::nullopt;
 }
 
 Result<ExternalKey> parse_external_key(std::string_view text) {
@@ -192,8 +216,7 @@ Result<ExternalKey> parse_external_key(std::string_view text) {
 Result<ExternalKey> probe_external_key(ExternalKey key) {
   CIRCULA_TRY(check_external_key(key));
   CIRCULA_TRY(const auto output, run_signer(key, "public-key", {}));
-  auto public_key = decode_public_key(crypto::as_bytes(output));
-  if (!public_key) public_key = decode_ec_point(output);
+  const auto public_key = signer_public_key(output);
   if (!public_key) {
     return signer_error(UserMessage(
         "{} did not return an Ed25519 or SM2 public key for the id {}; check the id and the key's type. "

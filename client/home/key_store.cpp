@@ -75,6 +75,14 @@ Result<void> write_public(const Home& home, const std::string& name, const crypt
   return write_text(home.path("keys/" + name + ".pub"), line);
 }
 
+// A .pub file of the same name is left from an interrupted command, or from a lost key file.
+const StoredKey* same_key(const std::vector<StoredKey>& keys, const std::string& name,
+                          const crypto::PublicKey& key) {
+  const auto found =
+      std::ranges::find_if(keys, [&](const StoredKey& one) { return one.key == key && one.name != name; });
+  return found == keys.end() ? nullptr : &*found;
+}
+
 // Empty unless the key file is encrypted.
 Result<std::string> passphrase_for(ClientContext& context, const std::string& path) {
   const auto encrypted = crypto::key_file_is_encrypted(path);
@@ -136,15 +144,35 @@ Result<ledger::KeyHandle> make_key_once(ClientContext& context, const Home& home
   return key;
 }
 
+Result<StoredKey> import_key(ClientContext& context, const Home& home, const std::string& name,
+                             std::string_view usage, bool encrypted, const crypto::MemberKey& key) {
+  CIRCULA_TRY(check_new_key_name(home, name));
+  CIRCULA_TRY(const auto keys, list_keys(home));
+  const crypto::PublicKey public_key = std::visit([](const auto& one) { return one.public_key(); }, key);
+  if (const StoredKey* other = same_key(keys, name, public_key))
+    return error(Code::E_KEY_FILE, UserMessage("this home already has that key as \"{}\"", other->name));
+  std::optional<std::string> passphrase;
+  if (encrypted) {
+    CIRCULA_TRY(passphrase, context.new_passphrase());
+  }
+  CIRCULA_TRY(make_keys_directory(home));
+  const std::string path = home.path("keys/" + name + ".pem");
+  // The key file comes first, because it is never replaced: a concurrent command cannot then change the .pub file.
+  const auto written =
+      std::visit([&](const auto& one) { return crypto::write_key_file(path, one, passphrase); }, key);
+  if (!written) return key_error(written.error());
+  CIRCULA_TRY(write_public(home, name, public_key, usage));
+  return StoredKey{name, std::string(usage), public_key, path};
+}
+
 Result<StoredKey> link_key(const Home& home, const std::string& name, std::string_view usage,
                            const ExternalKey& wanted) {
   CIRCULA_TRY(check_new_key_name(home, name));
   CIRCULA_TRY(const auto keys, list_keys(home));
   CIRCULA_TRY(const auto key, probe_external_key(wanted));
-  for (const StoredKey& other : keys) {
-    if (other.key != key.public_key || other.name == name) continue;
+  if (const StoredKey* other = same_key(keys, name, key.public_key)) {
     return error(Code::E_KEY_FILE,
-                 UserMessage("this home already has that key as \"{}\"; choose another --id", other.name));
+                 UserMessage("this home already has that key as \"{}\"; choose another --id", other->name));
   }
   CIRCULA_TRY(make_keys_directory(home));
   const std::string path = home.path("keys/" + name + kExternalKeySuffix);

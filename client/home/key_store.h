@@ -46,6 +46,10 @@ struct StoredKey {
                                                       const std::string& name, std::string_view usage,
                                                       bool encrypted,
                                                       crypto::Scheme scheme = crypto::Scheme::kEd25519);
+// Writes keys/NAME.pem for an existing key. E_KEY_FILE if the home already has the name or the key.
+[[nodiscard]] Result<StoredKey> import_key(ClientContext& context, const Home& home, const std::string& name,
+                                           std::string_view usage, bool encrypted,
+                                           const crypto::MemberKey& key);
 // Probes the signer and writes keys/NAME.signer. E_KEY_FILE if the home already has the name or the key.
 [[nodiscard]] Result<StoredKey> link_key(const Home& home, const std::string& name, std::string_view usage,
                                          const ExternalKey& wanted);

@@ -16,7 +16,7 @@ namespace circula::cli {
 // Searches PATH. Skips relative entries, because the working directory may contain untrusted files.
 [[nodiscard]] std::optional<std::string> find_executable(const std::string& name);
 
-inline constexpr std::size_t kSubprocessOutputBytesMax = 1024;
+inline constexpr std::size_t kSubprocessOutputBytesMax = 4096;  // enough for a certificate
 
 struct SubprocessResult {
   std::optional<int> exit_status;  // 128 + N after signal N; empty after a timeout

@@ -167,7 +167,7 @@ class HardwareKeys(unittest.TestCase):
             (f"{HSM}; echo", "returned 65 bytes"),
             (f"{HSM}; exit 3", "exit status 3"),
             ("true", "returned 0 bytes"),
-            ("head -c 1000000 /dev/zero", "returned 1024+ bytes"),
+            ("head -c 1000000 /dev/zero", "returned 4096+ bytes"),
             ("kill -KILL $$", "exit status 137"),
             (r"printf '\033[2J\377' >&2; exit 1", r"\u{1B}"),
         ):

@@ -126,6 +126,14 @@ class Tools(Sm2Member):
         self.assertEqual(format_of(draft), "circula-draft-2")
         self.act("submit", draft)
 
+    def test_an_imported_key_signs(self):
+        openssl("ecparam -genkey -name SM2 -out imported.pem", cwd=self.device)
+        home = self.members.homes / "new"
+        self.assertIn("key import", run(*"submit key add imported --yes --home".split(), home, expected=FILE_ERROR))
+        key = self.act("key import imported --usage system", self.device / "imported.pem")["key"]
+        self.act("submit key add imported")
+        self.assertEqual(self.members.fields(f"key/{key}")["scheme"], "sm2")
+
     def test_an_applicant_uses_the_portal_and_is_imported(self):
         who = self.members.new_home("buyer", "--scheme", "sm2")
         key, oid = OpensslKey(self.members.homes / who / "keys/officer.pem"), self.members.oid(who)
