@@ -1,8 +1,11 @@
 #include "readers/tables/number_format.h"
 
 #include <algorithm>
+#include <cctype>
+#include <cmath>
 #include <utility>
 
+#include "ledger/values/calendar.h"
 #include "readers/tables/vocabulary.h"
 
 namespace circula::cli::tables {
@@ -162,6 +165,30 @@ std::shared_ptr<const NumberFormat> FormatCode::for_number(double value) const {
   });
   if (found == cases_.end()) return nullptr;
   return value > 0 ? found->positive : value < 0 ? found->negative : found->zero;
+}
+
+std::string date_text(const Cell& cell, bool has_1904_dates) {
+  std::string letters;  // [ stands for elapsed time, as in [h]:mm
+  for (const std::string& token : all_matches("format_token", cell.format->code)) {
+    if (matches("format_date", token)) letters += static_cast<char>(std::tolower(token.front()));
+  }
+  const auto shows = [&](const char* any) { return letters.find_first_of(any) != std::string::npos; };
+  const double serial = parse_double(cell.text), whole = std::floor(serial);
+  // Excel counts 29 February 1900 as day 60, and has no day 0. LibreOffice saves earlier dates as negative numbers.
+  const bool precedes_leap_day = serial >= 0 && serial < 60;
+  const bool has_day = has_1904_dates || whole != 0;
+  const double day =
+      whole + ledger::day_number(has_1904_dates ? ledger::CivilDate{1904, 1, 1}
+                                                : ledger::CivilDate{1899, 12, precedes_leap_day ? 31U : 30U});
+  if (!(day >= ledger::day_number({1, 1, 1}) && day <= ledger::day_number({9999, 12, 31}))) return {};
+  // A recent timestamp keeps its date even if the format shows only the time.
+  const bool is_date = !shows("hs") || shows("yd") || matches("date_serial", cell.text);
+  if (!shows("[") && is_date && has_day) return ledger::format_date(static_cast<ledger::DayNumber>(day));
+  if (!shows("[hs")) return {};
+  std::int64_t seconds = std::llround(std::abs(serial) * ledger::kSecondsPerDay);
+  if (!shows("[")) seconds %= ledger::kSecondsPerDay;
+  return fmt::format("{}{:02}:{:02}:{:02}", serial < 0 ? "-" : "", seconds / 3600, seconds / 60 % 60,
+                     seconds % 60);
 }
 
 }  // namespace circula::cli::tables

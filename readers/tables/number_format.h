@@ -29,4 +29,8 @@ class FormatCode {
   std::shared_ptr<const NumberFormat> text_;
 };
 
+// For a number with a date format: 1951-01-01, a time of day such as 08:30:00, or a duration such as 36:00:00. Empty if
+// the number is outside the calendar.
+[[nodiscard]] std::string date_text(const Cell& cell, bool has_1904_dates);
+
 }  // namespace circula::cli::tables

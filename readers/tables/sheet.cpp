@@ -4,7 +4,7 @@
 
 #include "crypto/try.h"
 #include "readers/tables/cell_amount.h"
-#include "readers/tables/cell_date.h"
+#include "readers/tables/number_format.h"
 #include "readers/tables/table_file.h"
 #include "readers/tables/vocabulary.h"
 
@@ -115,8 +115,7 @@ Result<std::vector<Sheet>> read_sheets(std::string_view bytes) {
 std::string formatted_text(const Cell& cell, bool has_1904_dates) {
   if (!cell.format || !cell.is_number) return {};
   if (cell.format->is_percent) return shifted_decimal(cell.text, cell.format->scale) + "%";
-  if (cell.format->is_date && matches("date_serial", cell.text))
-    return ledger::format_date(DateParser({}, has_1904_dates).parse(cell, {}));
+  if (cell.format->is_date) return date_text(cell, has_1904_dates);
   const std::string padded = padded_text(cell);
   return padded == cell.text ? "" : padded;
 }

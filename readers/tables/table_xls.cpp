@@ -37,6 +37,7 @@ enum class Biff : std::uint16_t {
   kBoolErr = 0x205,
   kString = 0x207,
   kRow = 0x208,
+  kIndex = 0x20B,
   kRk = 0x27E,
   kOldFormula = 0x406,
   kFormat = 0x41E,
@@ -263,8 +264,10 @@ class BiffReader {
     const Position at = position();
     const std::uint64_t result = in_.read_64();
     if (text_formula_) throw Refusal("workbook", {text_formula_->row});
-    // Libraries that cannot calculate store 0 or an empty text.
-    if (!is_calculated_ && (result == 0 || result == 0xFFFF'0000'0000'0003))
+    // Libraries that cannot calculate store 0 or an empty text. Excel 95 and 97 record no engine either, but the
+    // libraries also ask for calculation on loading, or write no index of the rows.
+    const bool is_placeholder = result == 0 || result == 0xFFFF'0000'0000'0003;
+    if (is_placeholder && !is_calculated_ && (!has_row_index_ || (in_.read(2) & 2U) != 0))
       return sheet.set(at.row, at.column, text_cell("#N/A", at.row));
     if (result >> 48U != 0xFFFF) return set_number(sheet, at, std::bit_cast<double>(result));
     // 0: the text follows in a String record; 1: Boolean; 2: error; 3: empty text.
@@ -314,6 +317,9 @@ class BiffReader {
 
   void read_layout(Biff type, SheetBuilder& sheet) {
     switch (type) {
+      case Biff::kIndex:
+        has_row_index_ = true;
+        break;
       case Biff::kRow: {
         const std::size_t row = std::size_t{in_.read(2)} + 1;
         in_.skip(4);
@@ -356,6 +362,7 @@ class BiffReader {
   std::string code_page_ = "CP1252";
   bool has_1904_dates_ = false;
   bool is_calculated_ = false;  // by a spreadsheet, which records the version of its engine
+  bool has_row_index_ = false;
   std::vector<SheetEntry> sheets_;
   std::vector<RichText> strings_;
   CellStyles styles_;

@@ -74,8 +74,8 @@ export async function readSheets(file: Blob): Promise<Sheet[]> {
 function displayed(cell: Cell, has1904Dates: boolean | undefined): string {
   const text = formattedText(cell, has1904Dates);
   const dayPart = cell.isNumber && cell.format?.isDate ? Number(cell.text) % 1 : 0;
-  if (dayPart > 0 && (text || Number(cell.text) < 1))
-    return `${text} ${new Date(Math.min(dayPart * msPerDay + 500, msPerDay - 1)).toISOString().slice(11, 19)}`.trim();
+  if (dayPart > 0 && text && !text.includes(":"))
+    return `${text} ${new Date(Math.min(dayPart * msPerDay + 500, msPerDay - 1)).toISOString().slice(11, 19)}`;
   const characters = Array.from(text || cell.text);
   return characters.slice(0, cellCharacters).join("") + (characters.length > cellCharacters ? "…" : "");
 }

@@ -1,4 +1,5 @@
 // Interprets a workbook's number format code (ECMA-376, part 1, 18.8.31) as far as it affects what a value means.
+import { dayOf, isoDate } from "./days.ts";
 import type { NumberFormat } from "./table.ts";
 import { allMatches, captures, matches } from "./vocabulary.ts";
 
@@ -154,4 +155,30 @@ export class FormatCode {
     );
     return value > 0 ? found?.positive : value < 0 ? found?.negative : found?.zero;
   }
+}
+
+/**
+ * For a number with a date format: 1951-01-01, a time of day such as 08:30:00, or a duration such as 36:00:00. Empty if
+ * the number is outside the calendar.
+ */
+export function dateText(text: string, { code }: NumberFormat, has1904Dates = false): string {
+  // [ stands for elapsed time, as in [h]:mm.
+  const letters = allMatches("format_token", code)
+    .filter((token) => matches("format_date", token))
+    .map((token) => token.charAt(0).toLowerCase());
+  const shows = (any: string) => letters.some((letter) => any.includes(letter));
+  const serial = Number(text);
+  const whole = Math.floor(serial);
+  // Excel counts 29 February 1900 as day 60, and has no day 0. LibreOffice saves earlier dates as negative numbers.
+  const precedesLeapDay = serial >= 0 && serial < 60;
+  const hasDay = has1904Dates || whole !== 0;
+  const day = whole + dayOf(has1904Dates ? "1904-01-01" : precedesLeapDay ? "1899-12-31" : "1899-12-30");
+  if (!(day >= dayOf("0001-01-01") && day <= dayOf("9999-12-31"))) return "";
+  // A recent timestamp keeps its date even if the format shows only the time.
+  const isDate = !shows("hs") || shows("yd") || matches("date_serial", text);
+  if (!shows("[") && isDate && hasDay) return isoDate(day);
+  if (!shows("[hs")) return "";
+  const seconds = Math.round(Math.abs(serial) * 86_400) % (shows("[") ? Infinity : 86_400);
+  const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
+  return (serial < 0 ? "-" : "") + parts.map((part) => String(Math.floor(part)).padStart(2, "0")).join(":");
 }

@@ -1,12 +1,11 @@
 // A table as a person sees it (docs/reference/tables.md). Every reader of tables starts here.
 import { shiftedDecimal } from "./cell_amount.ts";
-import { DateParser } from "./cell_date.ts";
-import { isoDate } from "./days.ts";
+import { dateText } from "./number_format.ts";
 import type { TableOptions } from "./options.ts";
 import { Reading, rowList, type SkipReason } from "./reading.ts";
 import { checkLimit, excerpts, Refusal } from "./refusal.ts";
 import { type Cell, cellAt, emptyCell, paddedText, type Row, type Table } from "./table.ts";
-import { matches, normalized } from "./vocabulary.ts";
+import { normalized } from "./vocabulary.ts";
 
 export interface Sheet extends Table {
   /** Only the rows to read. A merged cell is repeated in each of its rows. */
@@ -116,7 +115,6 @@ export function formattedText(cell: Cell, has1904Dates?: boolean): string {
   const { format, text } = cell;
   if (!format || !cell.isNumber) return "";
   if (format.isPercent) return `${shiftedDecimal(text, format.scale)}%`;
-  if (format.isDate && matches("date_serial", text))
-    return isoDate(new DateParser(undefined, [], has1904Dates).parse(cell, {}));
+  if (format.isDate) return dateText(text, format, has1904Dates);
   return paddedText(cell) === text ? "" : paddedText(cell);
 }

@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { mayHaveLostDigits, numberCell, paddedText, readTables } from "../../src/tables/index.ts";
+import {
+  formattedText,
+  mayHaveLostDigits,
+  numberCell,
+  paddedText,
+  readTables,
+} from "../../src/tables/index.ts";
 import { program } from "../client/rehearsal.ts";
-import { type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
+import { binaryResults, type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
 import { displayed, type Sample, samples } from "./samples.ts";
 import { fixture, record, u16, u32, xls, xlsx, zipped } from "./workbooks.ts";
 
@@ -55,7 +61,8 @@ describe("the SDK", () => {
 const double = (value: number) => Buffer.from(Float64Array.of(value).buffer);
 const wide = (text: string) => Buffer.from(text, "utf16le");
 const sharedString = (column: number) => record(0xfd, u16(0, column, 0), u32(column));
-const formula = (column: number, result: Buffer) => record(0x06, u16(0, column, 0), result);
+const formula = (column: number, result: Buffer, flags = 0) =>
+  record(0x06, u16(0, column, 0), result, u16(flags));
 const blankFormulas = [formula(0, u16(3, 0, 0, 0xffff)), formula(1, double(0))];
 const damaged = "the workbook or zip archive is damaged or password-protected";
 
@@ -104,6 +111,11 @@ const xlsSamples: Sample[] = [
     expected: ["table S", '1: "" | 0'],
   },
   {
+    name: "formulas that give nothing in Excel 97, and one that awaits calculation",
+    bytes: xls([], [record(0x20b), ...blankFormulas, formula(2, double(0), 2)]),
+    expected: ["table S", '1: "" | 0 | "#N/A" error'],
+  },
+  {
     name: "Excel 95 in a Chinese code page",
     bytes: xls([record(0x42, u16(936))], [record(0x204, u16(0, 0, 0, 2), "\xd4\xaa")], { isExcel95: true }),
     expected: ["table S", '1: "元"'],
@@ -125,4 +137,49 @@ describe.skipIf(!program)("the binary (requires CIRCULA_BIN)", () => {
   it.each([...samples, ...oversized, ...xlsSamples])("reads $name", (sample) =>
     check(readWithBinary, sample),
   );
+});
+
+describe.each<[format: string | number, value: number, text: string, is1904?: boolean]>([
+  [14, 18629, "1951-01-01"],
+  [14, 1, "1900-01-01"],
+  [14, 59, "1900-02-28"],
+  [14, 61, "1900-03-01"],
+  [14, -10_000, "1872-08-13"],
+  [14, 2_958_465, "9999-12-31"],
+  [14, 0, "1904-01-01", true],
+  [14, -1, "1903-12-31", true],
+  [14, 0, ""],
+  [14, 20_260_504, ""],
+  ['m"月" "hours"', 18629, "1951-01-01"],
+  [22, 18629.5, "1951-01-01"],
+  [22, 0.5, "12:00:00"],
+  [20, 0, "00:00:00"],
+  [20, 0.354166666666666, "08:30:00", true],
+  ['h:mm AM/PM "daily"', 1.25, "06:00:00"],
+  [20, 46146.5, "2026-05-04"],
+  [46, 1.5, "36:00:00"],
+  ["[mm]:ss", -0.0625, "-01:30:00", true],
+  ["[h]", 20_000, "480000:00:00"],
+])("the format %s displays %d as '%s'", (format, value, text, is1904 = false) => {
+  const texts = (...all: string[]) => all.map((one) => `<c t="str"><v>${one}</v></c>`).join("");
+  const bytes = xlsx({
+    rows: `<row>${texts("code", "title", "coverage")}</row><row>${texts("A", "B")}<c s="2"><v>${value}</v></c></row>`,
+    formats: [format],
+    settings: `<workbookPr date1904="${is1904}"/>`,
+  });
+
+  it("in the SDK", () => {
+    const [table] = readTables(bytes);
+    expect(table?.rows[1]?.cells.map((cell) => formattedText(cell, table.has1904Dates))).toEqual([
+      "",
+      "",
+      text,
+    ]);
+  });
+
+  it.skipIf(!program)("in the binary (requires CIRCULA_BIN)", () => {
+    const input = { bytes, kind: "catalogue" };
+    const { rows } = JSON.parse(binaryResults([input]).join());
+    expect(String(rows[0].cells.coverage)).toBe(text || String(value));
+  });
 });
