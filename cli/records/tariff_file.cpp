@@ -270,8 +270,7 @@ class TariffReader {
   }
 
   // 0 if the tier is open.
-  [[nodiscard]] Result<std::uint64_t> tier_end(const tables::Row& row,
-                                               const tables::FigureColumn& bounds) const {
+  Result<std::uint64_t> tier_end(const tables::Row& row, const tables::FigureColumn& bounds) {
     const tables::Cell& cell = row.at(bound_);
     const auto range = tier_range(cell.text);
     if (!range && layout_.has("range"))
@@ -284,9 +283,17 @@ class TariffReader {
     };
     if (range) {
       CIRCULA_TRY(check_start(part(range->from), cell.text));
+      if (excludes_previous_end_ && range->excludes_from &&
+          units_in(part(range->from), cell.text).value() > previous_end())
+        return error(
+            Code::E_FORMAT,
+            UserMessage("call {} belongs to neither {} nor the previous tier; include it in one of them",
+                        previous_end() + 1, tables::excerpt(cell.text)));
     }
     const tables::Figure figure = range ? part(range->to) : bounds.read(row);
-    CIRCULA_TRY(const std::uint64_t units, units_in(figure, cell.text));
+    CIRCULA_TRY(std::uint64_t units, units_in(figure, cell.text));
+    excludes_previous_end_ = range && range->excludes_to;
+    if (excludes_previous_end_ && units > 0) --units;
     if (units == 0 && !figure.number.text.empty()) return not_a_count(cell.text);
     const bool is_size = layout_.has("size") && units != 0 && (!range || range->from.empty());
     return is_size ? previous_end() + units : units;
@@ -340,6 +347,7 @@ class TariffReader {
   tables::Layout layout_;
   std::size_t price_ = 0, bound_ = 0;  // columns
   ledger::proto::Tariff tariff_;
+  bool excludes_previous_end_ = false;  // the previous tier was written as <N
 };
 
 Result<TariffFile> tariff_in(std::vector<tables::Sheet> sheets, const std::string& currency,

@@ -75,6 +75,27 @@ TEST(TariffFile, reads_tiers_as_price_lists_write_them) {
   EXPECT_EQ(tiers_in("上限,单价,说明\n1000,0,每月免费1000次\n,0.03,"), "1000@0 0@3000000 ");
 }
 
+TEST(TariffFile, reads_tiers_as_inequalities) {
+  const auto tiers = [](const char* first, const char* second, const char* third) {
+    return tiers_in(fmt::format("月调用量,单价\n\"{}\",0\n\"{}\",0.05\n\"{}\",0.03", first, second, third));
+  };
+  for (const std::string& read :
+       {tiers("0 < 调用量 ≤ 1万", "1万 < 调用量 ≤ 10万", "调用量 > 10万"),
+        tiers("calls <= 10,000", "10,000 < calls <= 100,000", "calls >= 100,001"),
+        tiers("月调用量≦1万次", "1万次＜月调用量≦10万次", "10万次＜月调用量"),
+        tiers("1万≥N", "10万≥N>1万", "N>10万"), tiers("≤1万", "X>1万且X≤10万", "10万<X<∞"),
+        tiers("<10001", ">1万，≤10万", ">10万"), tiers("[0, 1万]", "（1万，10万]", "(10万, +∞)")})
+    EXPECT_EQ(read, "10000@0 100000@5000000 0@3000000 ");
+  for (const std::string& read :
+       {tiers("用量<1万", "1万≤用量<10万", "用量≥10万"), tiers("[0,1万)", "[1万,10万)", "[10万,∞)")})
+    EXPECT_EQ(read, "9999@0 99999@5000000 0@3000000 ");
+  EXPECT_THAT(tiers("<1万", "1万<X≤10万", ">10万"), ::testing::HasSubstr("call 10000 belongs to neither"));
+  EXPECT_THAT(tiers("≤1万", "2万<X≤10万", ">10万"), ::testing::HasSubstr("must start at 10001"));
+  EXPECT_THAT(tiers("<1", "1≤X≤10万", ">10万"), ::testing::HasSubstr("expected a number"));
+  for (const char* first : {"日调用量≤1万", "QPS≤100", "调用量(万次)≤1", "0<X>1万", "调用量", "(0,10,000]"})
+    EXPECT_THAT(tiers(first, "1万<X≤10万", ">10万"), ::testing::HasSubstr("expected a range")) << first;
+}
+
 TEST(TariffFile, reports_the_texts_that_it_does_not_apply) {
   const auto read = read_tariff(
       "Weather API\nUnit: CNY\nup_to,price,QPS\n10,1,5\n20,contact sales,\nAsk Wang\nValid in 2026", "CNY",
