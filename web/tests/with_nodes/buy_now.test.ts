@@ -104,7 +104,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
   }
 
   beforeAll(async () => {
-    market = openMarket();
+    market = openMarket("--voters", "4");
     market.write("trips.csv", "north,12\n");
     market.write("tariff.csv", "up_to,price\n,0.01\n");
     mkdirSync(join(market.directory, "days"));
@@ -120,7 +120,10 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     const api = `[[apis]]\nfor = "${products.api}"\nurl = "https://api.example.org/"\nlogs = ["calls.log*"]\n`;
     own = await startConnector(market, "provider", api);
     host = await startConnector(market, "exchange-a", "[hosting]\nenabled = true\n");
-    market.submit("bank", "funds-in @buyer --amount 1000.00 --reference T-1 --value-date 2026-06-01");
+    market.submit(
+      "bank",
+      "funds-in @buyer --exchange @exchange-a --amount 1000.00 --reference T-1 --value-date 2026-06-01",
+    );
     browser = await startBrowser();
     seller = await signIn("provider");
     buyer = await signIn("buyer");
@@ -228,7 +231,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     const deposit = (amount: string) =>
       market.submit(
         "bank",
-        `funds-in @merchant --amount ${amount} --reference M-${amount} --value-date 2026-06-01`,
+        `funds-in @merchant --exchange @exchange-a --amount ${amount} --reference M-${amount} --value-date 2026-06-01`,
       );
     deposit("30.00");
     const page = await signIn("merchant", { keys: ["cdo"] });
@@ -301,5 +304,23 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     await follow(buyer, "Order");
     await buyer.getByLabel("Proposed total").fill("4,321");
     expect(fieldsOf((await submitOrder(buyer)).replace("#/deal/", "")).total_minor).toBe("432100");
+  });
+
+  test("a seller that has sold its majority cannot sell, and is led to renew its offer", async () => {
+    market.submit(sellers, `listing offer ${file}`);
+    const sale = `transfer ${products.file} --to @vendor-b --right O --ppm 600000`;
+    market.submit("provider vendor-b registrar", sale);
+    await openPage(buyer, `#/listing/${file}/buy`);
+    await shows(buyer, "The standing offer does not cover this purchase");
+    await openPage(seller, "#/tasks");
+    await seller
+      .locator("tr", { hasText: /renew the standing offer/i })
+      .getByRole("link")
+      .first()
+      .click();
+    await reviewAndSign(seller);
+    for (const member of ["vendor-b", "exchange-a"]) await signFromInbox(await signIn(member));
+    await openPage(buyer, `#/listing/${file}/buy`);
+    await confirmation(buyer).waitFor();
   });
 });

@@ -90,7 +90,7 @@ describe.skipIf(!program || !chromiumPath)(
         await seller.getByLabel("Up to (calls per month)").nth(at).fill(upTo);
         await seller.getByLabel("Price per call").nth(at).fill(price);
       }
-      await seller.locator("textarea").fill("Hourly forecasts");
+      await seller.getByLabel("Text of the product page").fill("Hourly forecasts");
       await attach(seller, "offer.txt");
       await reviewAndSign(seller);
       listing = await approve("exchange-a");

@@ -9,8 +9,8 @@ import { program, type Rehearsal, rehearse } from "../client/rehearsal.ts";
 
 export type Market = ReturnType<typeof openMarket>;
 
-export function openMarket() {
-  const market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
+export function openMarket(...upOptions: string[]) {
+  const market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00", ...upOptions);
   const cli = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
   let drafts = 0;
 
