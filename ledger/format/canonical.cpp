@@ -134,7 +134,7 @@ constexpr std::pair<std::string_view, Feature> kAddedToMessages[] = {
 // `described` is a field or an enum value, or null.
 bool is_known_to(std::uint32_t rules, const auto* described) {
   return described != nullptr && std::ranges::all_of(kAddedToMessages, [&](const auto& added) {
-           return has_feature(rules, added.second) || described->name() != added.first;
+           return described->name() != added.first || has_feature(rules, added.second);
          });
 }
 
