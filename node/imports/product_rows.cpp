@@ -101,6 +101,7 @@ std::optional<proto::Product> next_version(Row& row, const ledger::ObjectId& id,
   proto::ProductDescription& wanted = *version.mutable_description() = newest.description();
   row.fill("product", wanted, false);
   set_inputs(row, state.maker(), wanted);
+  if (wanted.inputs().empty()) row.note({"", "described"});
   if (is_same(wanted, newest.description())) return std::nullopt;
   row.check_unchanged(newest.description(), wanted, {"kind"});
   return body;

@@ -37,13 +37,13 @@ void join_rows(const imports::Kind& kind, const std::set<std::size_t>& continuat
       if (reading.reason(row.number) != "merged") above = nullptr;
       continue;
     }
-    if (above == nullptr || !continuations.contains(row.number)) {
+    if (!continuations.contains(row.number)) {
       boost::json::object others = row.cells;
       for (const std::string& name : lists) others[name] = nullptr;
       above = row.problems.empty() ? first_with.emplace(boost::json::serialize(others), &row).first->second
                                    : &row;
     }
-    if (above == &row || !row.problems.empty()) continue;
+    if (above == nullptr || above == &row || !row.problems.empty()) continue;
     bool adds = false;
     for (const std::string& name : lists) {
       if (const auto* cell = row.cells.if_contains(name)) adds = add_items(above->cells[name], *cell) || adds;

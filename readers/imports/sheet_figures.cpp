@@ -294,7 +294,7 @@ class FigureReader {
   // or for a unit in the seller's words, as in 100元/500次.
   Transfer read_price(const std::string& name, const tables::Row& row, InputRow& input) {
     InputRow again = input;
-    const std::size_t problems = input.problems.size();
+    const std::size_t problems = input.problems.size(), notes = sheet_.reading.notes.size();
     const Transfer transfer = read_amount(name, row, input);
     if (input.problems.size() == problems || !layout_.has(name)) return transfer;
     const std::string text = tables::normalized(layout_.cell(row, name).text);
@@ -304,6 +304,7 @@ class FigureReader {
     tables::Row changed = row;
     changed.cells[position(name)] = {
         residue.empty() ? own[0] : tables::number_cell(tables::parse_double(residue[0])).text + residue[1]};
+    sheet_.reading.notes.resize(notes);
     read_amount(name, changed, again);
     if (again.problems.size() != problems || (residue.empty() && again.cells["unit"].is_string()))
       return transfer;

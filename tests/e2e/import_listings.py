@@ -16,7 +16,7 @@ from pathlib import Path
 from urllib.parse import urlencode
 
 from api_client import Client
-from import_chain import AT_EXCHANGE, REJECTED, ImportChain, problems
+from import_chain import ImportChain, problems
 
 DATA = Path(__file__).resolve().parents[3] / "shared/data/china-listings"
 CLASSIFIED = "--set", "grade=1", "--set", "personal_information=none"
@@ -150,7 +150,7 @@ class RealCatalogues(ImportChain):
         """Returns the expected listings, by seller and title."""
         options, seller_heading, *headings = FILES[name]
         rows, owners = rows_of(name), self.table([["单位名称", "统一社会信用代码"], *codes.items()], "owners")
-        words = "products", DATA / f"{name}.csv", "--owners", owners, *AT_EXCHANGE, *CLASSIFIED, *options
+        words = "products", DATA / f"{name}.csv", "--owners", owners, *CLASSIFIED, *options
         sellers = {row[seller_heading]: codes[row[seller_heading]] for row in rows.values()}
         new = {seller: oid for seller, oid in sellers.items() if not self.home(oid).exists()}
         report = self.load("exchange-a", *words, "--check", expected=None, as_json=False)
@@ -167,19 +167,19 @@ class RealCatalogues(ImportChain):
         self.load("exchange-a", "sign", *itertools.chain(*drafts))
         result = self.attempt("exchange-a", *words)
 
-        versions = collections.defaultdict(dict)
+        numbers = collections.defaultdict(list)
         for number, row in rows.items():
-            versions[sellers[row[seller_heading]], plain(row["title"])][number] = expected_listing(row, *headings)
-        agreed = {key: min(all.items()) for key, all in versions.items() if len({*map(str, all.values())}) == 1}
-        contradicted = {number for key, all in versions.items() if key not in agreed for number in all}
+            numbers[sellers[row[seller_heading]], folded(plain(row["title"]))].append(number)
+        read = "price", "category", "update_frequency", "coverage", *headings
+        forms = {key: {tuple(map(rows[n].get, read)) for n in equal} for key, equal in numbers.items()}
+        agreed = {key: equal[0] for key, equal in numbers.items() if len(forms[key]) == 1}
+        contradicted = {number for key in numbers.keys() - agreed for number in numbers[key]}
         self.assertEqual(problems(result), {(number, "title", "duplicate") for number in contradicted})
-        self.assertEqual(
-            {row["row"] for row in result["rows"] if row["status"] == "done"}, {n for n, _ in agreed.values()}
-        )
+        self.assertEqual({row["row"] for row in result["rows"] if row["status"] == "done"}, {*agreed.values()})
         self.assertGreaterEqual(len(agreed), 0.95 * len(rows))
         repeats = len(rows) - len(agreed) - len(contradicted)
         print(f"{name}: {len(agreed)} of {len(rows)} listed; {len(contradicted)} contradictions, {repeats} repeats")
-        return {key: listing for key, (_, listing) in agreed.items()}
+        return {(oid, plain(rows[n]["title"])): expected_listing(rows[n], *headings) for (oid, _), n in agreed.items()}
 
     def test_files_become_listings_that_buyers_find(self):
         codes, expected = member_codes(), {}

@@ -170,7 +170,7 @@ class Products(ImportChain):
         for member, row in ("provider", 2), ("vendor-b", 3):
             result = self.load(member, *words)
             self.assertEqual((result["sent"], [one["row"] for one in result["rows"]]), (1, [row]))
-        self.assertIn("no row belongs to", self.load("buyer", *words, expected=5, as_json=False))
+        self.assertIn("no row belongs to", self.load("buyer", *words, expected=3, as_json=False))
         self.table([*owners, ["乙公司", stranger]], "owners")
         self.assertIn("two codes for", self.load("provider", *words, expected=REJECTED, as_json=False))
 

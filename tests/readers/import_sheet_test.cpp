@@ -49,7 +49,7 @@ TEST(ImportSheet, each_heading_belongs_to_one_column) {
     for (const imports::Column& column : kind.columns) {
       for (const std::string& heading : column.headings) {
         // A heading such as "Member" can have codes or names.
-        const bool is_shared = kind.find(heading + "_name") != nullptr;
+        const bool is_shared = heading != "category" && kind.find(heading + "_name") != nullptr;
         EXPECT_EQ(read_sheet(kind, heading + "\nx", {}).value().headings.size(), is_shared ? 2U : 1U)
             << heading;
       }

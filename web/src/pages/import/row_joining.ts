@@ -32,12 +32,12 @@ export function joinRows(kind: Kind, sheet: Sheet, { positions }: Mapping, rows:
     // What continues a row that is left out must not be given to another.
     if (reason && reason !== "merged") above = undefined;
     if (reason) continue;
-    if (!above || !continuations.has(row.row)) {
+    if (!continuations.has(row.row)) {
       const key = writeJson({ ...row.cells, ...Object.fromEntries(lists.map((name) => [name, null])) });
       if (row.problems.length === 0 && !firstWith.has(key)) firstWith.set(key, row);
       above = (row.problems.length === 0 && firstWith.get(key)) || row;
     }
-    if (above === row || row.problems.length > 0) continue;
+    if (!above || above === row || row.problems.length > 0) continue;
     const first = above;
     const added = lists.filter((name) => addItems(first, name, row.cells[name]));
     sheet.reading.skip(added.length > 0 ? "joined" : "repeated", row.row);

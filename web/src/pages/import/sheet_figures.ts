@@ -333,7 +333,7 @@ class AmountReader {
   #readPrice(row: Row, input: InputRow): Transfer {
     const { sheet, layout, mapping } = this.#context;
     const again: InputRow = { ...input, cells: { ...input.cells }, problems: [] };
-    const problems = input.problems.length;
+    const [problems, notes] = [input.problems.length, sheet.reading.notes.length];
     const transfer = this.#readRow(row, input);
     const column = layout.columns.get(this.#name);
     if (input.problems.length === problems || !column) return transfer;
@@ -342,6 +342,7 @@ class AmountReader {
     const { unit: given } = mapping.defaults;
     if (!residue && (!unit || layout.cell(row, "unit").text || given)) return transfer;
     const cell = { text: residue ? numberCell(Number(residue)).text + rest : amount };
+    sheet.reading.notes.splice(notes);
     this.#readRow({ ...row, cells: row.cells.with(column.index, cell) }, again);
     const { unit: stated } = again.cells;
     if (again.problems.length > 0 || (!residue && typeof stated === "string")) return transfer;
