@@ -245,7 +245,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     deposit("70.00");
     await openPage(page, `#/listing/${file}/buy`);
     await confirm(page);
-    const colleague = await signIn("merchant", { keys: ["finance"] });
+    const colleague = await signIn("merchant", { keys: ["finance", "finance-2"] }); // the draft names either
     onTestFinished(() => colleague.close());
     await signFromInbox(colleague);
     await openPage(colleague, "#/orders");
@@ -308,7 +308,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
 
   test("a seller that has sold its majority cannot sell, and is led to renew its offer", async () => {
     market.submit(sellers, `listing offer ${file}`);
-    const sale = `transfer ${products.file} --to @vendor-b --right O --ppm 600000`;
+    const sale = `transfer ${products.file} --to @vendor-b --right O --ppm 600000 --signer @registrar`;
     market.submit("provider vendor-b registrar", sale);
     await openPage(buyer, `#/listing/${file}/buy`);
     await shows(buyer, "The standing offer does not cover this purchase");
