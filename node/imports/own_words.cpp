@@ -42,7 +42,7 @@ std::vector<Category> categories_in(const CodeLabels& labels, std::string_view t
       if (const auto found = labels.find({list, choice_key(item)}); found != labels.end())
         category = {found->second, true};
     }
-    if (std::ranges::count(all, category.value, &Category::value) == 0) all.push_back(std::move(category));
+    all.push_back(std::move(category));
   }
   return all;
 }
@@ -57,10 +57,10 @@ void keep_own_words(const PlanRequest& request, std::uint32_t rules, const boost
         clean_text(fmt::format("{}", fmt::join(cell_texts(*cell, request.language).texts, "; ")));
     const auto* kept = values.if_contains(keeper.name);
     const bool has_text = kept != nullptr && kept->is_string();
-    // Prose that the row leaves alone has the words already, and a value of the keeper's own comes first.
-    if (words.empty() ||
-        (keeper.is_in_template ? kept == nullptr || (!has_text && keeper.is_required) : has_text))
-      continue;
+    const bool is_prose = keeper.name == "description" || keeper.name == "summary";
+    // Prose can be extended only if the row supplies it. A field of its own yields to the row's value for it.
+    const bool has_room = is_prose ? has_text || (kept != nullptr && !keeper.is_required) : !has_text;
+    if (words.empty() || !has_room) continue;
 
     const std::size_t refusals = std::erase_if(plan.problems, [&](const Problem& one) {
       return one.column == column.name &&
@@ -76,8 +76,7 @@ void keep_own_words(const PlanRequest& request, std::uint32_t rules, const boost
       continue;
     }
     std::string text = column.name == "unit" ? without_currency(words) : words;
-    if (keeper.is_in_template)
-      text = with_sentence(has_text ? std::string(kept->get_string()) : "", column, words);
+    if (is_prose) text = with_sentence(has_text ? std::string(kept->get_string()) : "", column, words);
     values[keeper.name] = cell_value(request, rules, keeper, boost::json::value(text), plan);
     // An earlier code would contradict the words.
     if (values[column.name].is_null() && (column.type == "code" || !column.choices.scale.empty()))

@@ -9,7 +9,7 @@ struct Category {
   std::string value;  // a standard code, or the words as they are
   bool is_standard = false;
 };
-// The distinct items of a list such as "金融业,房地产业". The names of GB/T 4754 contain "、", so it separates nothing.
+// The items of a list such as "金融业,房地产业". The names of GB/T 4754 contain "、", so it separates nothing.
 [[nodiscard]] std::vector<Category> categories_in(const CodeLabels& labels, std::string_view text);
 
 // For each column with a `kept_in`, replaces a refusal or an approximation in `plan` with a note, and adds the cell's text

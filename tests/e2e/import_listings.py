@@ -171,9 +171,9 @@ class RealCatalogues(ImportChain):
         for number, row in rows.items():
             numbers[sellers[row[seller_heading]], folded(plain(row["title"]))].append(number)
         read = "price", "category", "update_frequency", "coverage", *headings
-        forms = {key: {tuple(map(rows[n].get, read)) for n in equal} for key, equal in numbers.items()}
+        forms = {key: {tuple(map(rows[n].get, read)): n for n in equal[::-1]} for key, equal in numbers.items()}
         agreed = {key: equal[0] for key, equal in numbers.items() if len(forms[key]) == 1}
-        contradicted = {number for key in numbers.keys() - agreed for number in numbers[key]}
+        contradicted = {number for key in numbers.keys() - agreed for number in forms[key].values()}
         self.assertEqual(problems(result), {(number, "title", "duplicate") for number in contradicted})
         self.assertEqual({row["row"] for row in result["rows"] if row["status"] == "done"}, {*agreed.values()})
         self.assertGreaterEqual(len(agreed), 0.95 * len(rows))

@@ -14,8 +14,8 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     const { page, check, press, shows, sign, sees } = await importer("provider", "catalogue");
     const lines = [
       "Inventory",
-      "Ours,Name,Summary,Updates",
-      "A,<b>Roads</b>,Ask li@mail.example,daily",
+      "Ours,Name,Summary,Grade",
+      "A,<b>Roads</b>,Ask li@mail.example,1",
       `B,${"long ".repeat(70)},,`,
       "C,Ports,,sometimes",
       "D,Rail,,",
@@ -35,7 +35,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
       [
         /^3Summary.*Remove it/,
         /^4Name.*300 bytes/,
-        /^5Updates.*daily/,
+        /^5Grade.*Use one of/,
         /^6-7Ours"D" identifies more than one row/,
       ].map((text) => expect.stringMatching(text)),
     );
@@ -59,7 +59,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     ).toBe(2);
 
     // The corrected file keeps the assigned column.
-    await check(write("entries.csv", ...lines.slice(0, 2), "C,Ports,,daily"));
+    await check(write("entries.csv", ...lines.slice(0, 2), "C,Ports,,1"));
     await shows("Ready to sign", "1");
   });
 
@@ -92,7 +92,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     expect(upToDate("provider", line)).toBe(2);
 
     await go("#/catalogue?category=海洋");
-    await page.getByRole("link", { name: /潮位/ }).click();
+    await page.locator("a[href^='#/listing/']", { hasText: "潮位" }).click();
     await sees("has not registered this product's data");
     await page.getByRole("link", { name: /ownership/i }).click();
     await page.getByRole("heading", { name: "潮位" }).waitFor();
