@@ -114,7 +114,8 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as home:
         for name in "examples", "ledger":
             Path(home, name).symlink_to(ROOT / name)
-        check_page("docs/guides/java-python.md", Path(home))
+        page = "docs/guides/java-python.md"
+        check_page(page, (ROOT / page).read_text(), Path(home))
         programs = Programs(Path(home, "circula-examples"))
         check_receipts(programs)
         check_policies(programs)

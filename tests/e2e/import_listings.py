@@ -59,16 +59,16 @@ def credit_code(number):
 
 
 def member_codes():
-    """By seller's name. Sellers that have a title in common never share a member."""
-    titles, taken, codes = collections.defaultdict(set), collections.defaultdict(set), {}
+    """By file and seller's name. Sellers that have a title in common never share a member."""
+    titles, taken, codes = collections.defaultdict(set), collections.defaultdict(set), {file: {} for file in FILES}
     for file, (_, heading, *_) in FILES.items():
         for row in rows_of(file).values():
-            titles[row[heading]].add(folded(plain(row["title"])))
-    for number, name in enumerate(sorted(titles)):
+            titles[file, row[heading]].add(folded(plain(row["title"])))
+    for number, (file, name) in enumerate(sorted(titles)):
         start = number if "CIRCULA_SOAK" in os.environ else number % 2
-        member = next(one for one in itertools.count(start) if not taken[one] & titles[name])
-        taken[member] |= titles[name]
-        codes[name] = credit_code(member)
+        member = next(one for one in itertools.count(start) if not taken[one] & titles[file, name])
+        taken[member] |= titles[file, name]
+        codes[file][name] = credit_code(member)
     return codes
 
 
@@ -123,6 +123,8 @@ def actual_listing(listing):
 
 @unittest.skipUnless(DATA.exists(), "the real catalogues are absent")
 class RealCatalogues(ImportChain):
+    maxDiff = None
+
     def admit(self, names):
         settings, rows = self.settings("provider"), [["Code", "Name", "Roles", "Public key", "Proof of possession"]]
         for oid, name in names.items():
@@ -157,7 +159,7 @@ class RealCatalogues(ImportChain):
         self.assertEqual([seller for seller, oid in new.items() if oid not in report or seller not in report], [])
         self.assertLess(len(report.splitlines()), 60 + len(new))
         if new:
-            self.admit({oid: seller for seller, oid in new.items()})
+            self.admit({oid: f"{seller} {oid}" for seller, oid in new.items()})
 
         members = sorted({*sellers.values()})
         for oid in members:
@@ -184,20 +186,21 @@ class RealCatalogues(ImportChain):
     def test_files_become_listings_that_buyers_find(self):
         codes, expected = member_codes(), {}
         for file in FILES:
-            expected |= self.move_in(file, codes)
+            expected |= self.move_in(file, codes[file])
 
         def key_of(listing):
-            return codes[listing["supplier"]], listing["product"]["title"]
+            return listing["supplier"].split()[-1], listing["product"]["title"]
 
         listings = self.browse()
         self.assertEqual(sorted(map(key_of, listings)), sorted(expected))
         for listing in listings:
-            self.assertEqual(actual_listing(listing), expected[key_of(listing)])
+            with self.subTest(key_of(listing)):
+                self.assertEqual(actual_listing(listing), expected[key_of(listing)])
             self.assertFalse(listing["product"].get("inputs"))
 
         # Chinese is matched in pairs of characters, and the label of a standard category counts too.
         labels = {"气象": "weather", "电力": "energy", "旅游": "tourism", "医疗": "health", "农业": "agriculture"}
-        sellers = {codes[listing["supplier"]]: listing["supplier"] for listing in listings}
+        sellers = {key_of(listing)[0]: listing["supplier"] for listing in listings}
         texts = {
             key: folded(
                 " ".join([sellers[key[0]], *(one[f] for f in ("title", "description", "category", "coverage"))])
@@ -209,8 +212,9 @@ class RealCatalogues(ImportChain):
             wanted = {key for key, text in texts.items() if all(term in text for term in terms)}
             if query in labels:
                 wanted |= {*map(key_of, self.browse(category=labels[query]))}
-            self.assertGreater(len(wanted), 0, query)
-            self.assertEqual({*map(key_of, self.browse(q=query))}, wanted, query)
+            with self.subTest(query):
+                self.assertGreater(len(wanted), 0)
+                self.assertEqual({*map(key_of, self.browse(q=query))}, wanted)
 
         for value, words in (
             ("地理遥感", {"地理遥感"}),

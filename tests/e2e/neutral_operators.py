@@ -162,6 +162,8 @@ def commands_follow_the_voters(market, founding_policy):
     named = market.file(founding_policy)
     market.run("buyer", "history", "@buyer", "--policy", named)
     assert named.read_text() == founding_policy
+    # Until the log grows, its checkpoint can be one of the previous voters, which proves only them.
+    market.submit("merchant", "asset", "--title", "After the changes", "--content", market.file("later"))
 
     def is_renewed():
         (market.net / "policy.txt").write_text(founding_policy)
