@@ -295,7 +295,7 @@ class FigureReader {
   Transfer read_price(const std::string& name, const tables::Row& row, InputRow& input) {
     InputRow again = input;
     const std::size_t problems = input.problems.size(), notes = sheet_.reading.notes.size();
-    const Transfer transfer = read_amount(name, row, input);
+    Transfer transfer = read_amount(name, row, input);
     if (input.problems.size() == problems || !layout_.has(name)) return transfer;
     const std::string text = tables::normalized(layout_.cell(row, name).text);
     const auto residue = tables::captures("residue", text), own = tables::captures("own_unit", text);
