@@ -22,7 +22,12 @@ DATA = Path(__file__).resolve().parents[3] / "shared/data/china-listings"
 CLASSIFIED = "--set", "grade=1", "--set", "personal_information=none"
 # The options, and the headings of the seller, the description and the type.
 FILES = {
-    "guangzhou": (("--column", "kind=subdivision_type"), "company_name", "outline", "subdivision_type"),
+    "guangzhou": (
+        ("--column", "kind=subdivision_type", "--column", "description=outline"),
+        "company_name",
+        "outline",
+        "subdivision_type",
+    ),
     "guiyang": ((), "company", "description", ""),
     "shanghai": (("--set", "price=面议"), "company_name", "description", "product_type"),
 }
