@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
+#include "cli/import/bank_layouts.h"
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_report.h"
 #include "cli/import/import_words.h"
@@ -219,7 +220,8 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
   CIRCULA_TRY(auto importer, Importer::connect(shell));
   Names names(importer.client, importer.home);
   CIRCULA_TRY(const auto reading, sheet_options(kind, arguments, names));
-  CIRCULA_TRY(auto sheet, read_sheet(kind, bytes, reading));
+  CIRCULA_TRY(auto sheet, kind.name == "deposits" ? read_deposits(shell, importer.home, kind, bytes, reading)
+                                                  : read_sheet(kind, bytes, reading));
   if (arguments.has("owners")) {
     CIRCULA_TRY(read_owners(kind, arguments.text("owners"), sheet));
   }

@@ -134,14 +134,14 @@ ledger::Result<bool> Terminal::confirm(std::string_view shown, std::string_view 
                UserMessage("cannot ask \"{}\" without a terminal; use --yes to confirm", question));
 }
 
-std::optional<bool> Terminal::ask(std::string_view shown, std::string_view question, bool by_default) {
-  complain(std::string(shown) + "\n");
+std::optional<bool> Terminal::ask(std::string_view question, std::optional<bool> by_default) {
   constexpr int kTries = 3;  // what was pasted behind the command is no answer
-  const std::string prompt = std::string(question) + (by_default ? " [Y/n] " : " [y/N] ");
+  const std::string prompt =
+      std::string(question) + (!by_default ? " [y/n] " : (*by_default ? " [Y/n] " : " [y/N] "));
   streams_.err << prompt << std::flush;
   std::string answer;
   for (int tries = 0; tries < kTries && std::getline(streams_.in, answer); ++tries) {
-    if (answer.empty()) return by_default;
+    if (answer.empty() && by_default) return by_default;
     if (answer == "y" || answer == "Y" || answer == "yes" || answer == "是") return true;
     if (answer == "n" || answer == "N" || answer == "no" || answer == "否") return false;
     streams_.err << tr("Answer y or n, not {}. ", quoted_text(answer)) << prompt << std::flush;
@@ -150,7 +150,8 @@ std::optional<bool> Terminal::ask(std::string_view shown, std::string_view quest
 }
 
 bool Terminal::ask_person(std::string_view shown, std::string_view question) {
-  return ask(shown, question, false).value_or(false);
+  complain(std::string(shown) + "\n");
+  return ask(question, false).value_or(false);
 }
 
 bool Terminal::is_interactive() const {
@@ -158,7 +159,16 @@ bool Terminal::is_interactive() const {
 }
 
 ledger::Result<bool> Terminal::recommend(std::string_view shown, std::string_view question) {
-  if (const auto answer = ask(shown, question, true)) return *answer;
+  complain(std::string(shown) + "\n");
+  return require_answer(question, true);
+}
+
+ledger::Result<bool> Terminal::decide(std::string_view question) {
+  return require_answer(question, std::nullopt);
+}
+
+ledger::Result<bool> Terminal::require_answer(std::string_view question, std::optional<bool> by_default) {
+  if (const auto answer = ask(question, by_default)) return *answer;
   complain("\n");
   return error(Code::E_USAGE, "the question was not answered; run the command again and answer y or n");
 }

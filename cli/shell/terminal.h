@@ -89,13 +89,17 @@ class Terminal {
   [[nodiscard]] bool is_interactive() const;
   // A question whose default is yes. E_USAGE if it is not answered. REQUIRES a person.
   [[nodiscard]] ledger::Result<bool> recommend(std::string_view shown, std::string_view question);
+  // The same without a default.
+  [[nodiscard]] ledger::Result<bool> decide(std::string_view question);
   // Reads a line without echo. E_USAGE without a terminal.
   [[nodiscard]] ledger::Result<std::string> ask_secret(std::string_view question);
   // All of stdin, at most `bytes_max`.
   [[nodiscard]] ledger::Result<std::string> read_stdin(std::size_t bytes_max);
 
  private:
-  [[nodiscard]] std::optional<bool> ask(std::string_view shown, std::string_view question, bool by_default);
+  [[nodiscard]] std::optional<bool> ask(std::string_view question, std::optional<bool> by_default);
+  [[nodiscard]] ledger::Result<bool> require_answer(std::string_view question,
+                                                    std::optional<bool> by_default);
   [[nodiscard]] std::string mark(std::string_view sign, std::string_view word, Colour colour) const;
 
   Streams streams_;

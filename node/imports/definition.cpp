@@ -69,6 +69,9 @@ Column read_column(const boost::json::value& json, const boost::json::value& all
   column.headings.insert(column.type == "organisation" ? column.headings.end() : column.headings.begin(),
                          column.name);
   column.ckan_headings = member<Texts>(json, "ckan_headings");
+  column.loose_headings = member<Texts>(json, "loose_headings");
+  column.headings.insert(column.headings.end(), column.loose_headings.begin(), column.loose_headings.end());
+  column.roles = member<Texts>(json, "roles");
   column.if_missing = member(json, "if_missing");
   if (const std::string name = member(json, "choices"); !name.empty())
     column.choices = read_choices(all, name);

@@ -34,6 +34,8 @@ struct Column {
   std::string if_missing;             // the cause that explains an empty cell, if it has its own
   std::vector<std::string> headings;  // by precedence, including `name`, `en` and `zh`
   std::vector<std::string> ckan_headings;
+  std::vector<std::string> loose_headings;  // the last of `headings`, which can also mean something else
+  std::vector<std::string> roles;           // by precedence: its names in the vocabulary of bank statements
   Choices choices;
   std::size_t bytes = 0;     // limit of a text, or of each item
   std::uint64_t most = 0;    // limit of a number, or of the number of items

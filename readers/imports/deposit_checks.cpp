@@ -20,7 +20,7 @@ using Doubts = std::map<std::size_t, tables::Refusal>;
 std::string capital_amount(const std::string& text) {
   constexpr std::string_view kDigits = "零壹贰叁肆伍陆柒捌玖", kPlaces = "分角元拾佰仟";
   constexpr std::size_t kCharacterBytes = 3;
-  const auto parts = tables::captures("capital_amount", tables::normalized(text));
+  const auto parts = tables::captures("capital_amount", tables::simplified(tables::normalized(text)));
   if (parts.empty() || parts[0].empty()) return {};
   // In fen. Unsigned, so that an overflow is only a mismatch.
   std::uint64_t hundred_millions = 0, rest = 0, digit = 0;

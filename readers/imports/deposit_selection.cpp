@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
+#include "readers/imports/deposit_groups.h"
+#include "readers/tables/bank_rows.h"
 #include "readers/tables/cell_amount.h"
 #include "readers/tables/cell_date.h"
-#include "readers/tables/row_kind.h"
 #include "readers/tables/vocabulary.h"
 
 namespace circula::cli::importing {
@@ -12,8 +13,9 @@ namespace {
 
 class DepositSelector {
  public:
-  DepositSelector(tables::Sheet& sheet, const tables::Layout& layout, const tables::Options& options)
-      : sheet_(sheet), layout_(layout), options_(options) {
+  DepositSelector(tables::Sheet& sheet, const tables::Layout& layout, const tables::Options& options,
+                  const DepositGroups& groups)
+      : sheet_(sheet), layout_(layout), options_(options), groups_(groups) {
     for (const auto& [role, column] : layout.columns) used_.insert(column.index);
   }
 
@@ -98,14 +100,16 @@ class DepositSelector {
     if (one.amount != 0 && one.debit != 0) throw tables::Refusal("both_sides", {row.number});
     const bool is_debit =
         !is_reversal && (one.debit != 0 || (!are_all_credits_ && layout_.is_debit(row, options_)));
-    if (!is_reversal && !is_debit && one.amount >= 0) return {};
+    const bool is_credit = !is_reversal && !is_debit && one.amount >= 0;
+    if (is_credit && !groups_.excludes(row)) return {};
     // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
-    is_reversal = is_reversal || (!is_debit && (layout_.has("direction") || layout_.has("debit"))) ||
+    is_reversal = is_reversal ||
+                  (!is_credit && !is_debit && (layout_.has("direction") || layout_.has("debit"))) ||
                   std::ranges::any_of(row.cells, [this](const auto& cell) { return names_reversal(cell); });
     add_reversal(one, "reference");
-    if (!is_debit) add_reversal(one, "member");
+    if (!is_credit && !is_debit) add_reversal(one, "member");
     if (is_reversal) add_evident_reversal(one);
-    return is_reversal ? "reversed" : "debit";
+    return is_credit ? "excluded" : (is_reversal ? "reversed" : "debit");
   }
 
   // A status, direction or currency may be under a heading that the vocabulary lacks.
@@ -144,34 +148,52 @@ class DepositSelector {
   tables::Sheet& sheet_;
   const tables::Layout& layout_;
   const tables::Options& options_;
+  const DepositGroups& groups_;
   std::set<std::size_t> used_;
   bool are_all_booked_ = false, are_all_credits_ = false;
   std::map<ReversalKey, std::size_t> reversals_;  // their row numbers
   std::map<std::size_t, tables::Refusal> doubts_;
 };
 
+// An incomplete deposit must be reported, whatever its remarks say.
+bool may_be_deposit(const tables::Row& row, const tables::Layout& bank, const tables::BankRow& kind) {
+  const bool is_undated_total = kind.reason == "total" && !kind.is_summary &&
+                                tables::has_digit(bank.cell(row, "amount")) &&
+                                !tables::looks_like_date(bank.cell(row, "date"));
+  return tables::matches("bare_reference", tables::normalized(bank.cell(row, "reference").text)) ||
+         (!bank.cell(row, "member").text.empty() && !is_undated_total);
+}
+
 }  // namespace
 
 void skip_non_transfers(tables::Sheet& sheet, const tables::Layout& layout) {
+  tables::Layout bank = layout;
+  if (layout.has("value_date")) bank.columns["date"] = layout.columns.at("value_date");
+  if (const auto found = tables::role_candidates(sheet.headings, {}); found.contains("balance"))
+    bank.columns["balance"] = found.at("balance").front();
+  std::vector<tables::Column> references;
+  if (layout.has("reference")) references.push_back(layout.columns.at("reference"));
+  tables::BankRows rows(sheet, bank, std::move(references), {.refuses_wrong_totals = true});
   for (const tables::Row& row : sheet.rows) {
-    const std::string reference = tables::normalized(layout.cell(row, "reference").text);
-    if (!sheet.reading.reason(row.number).empty() || tables::matches("bare_reference", reference) ||
-        tables::looks_like_date(layout.cell(row, "value_date")))
+    const tables::BankRow kind = rows.classify(row);
+    if (!sheet.reading.reason(row.number).empty() || (kind.reason.empty() && kind.balance == nullptr))
       continue;
-    const bool has_amount = tables::has_digit(layout.cell(row, "amount"));
-    const bool has_member = !layout.cell(row, "member").text.empty();
-    if (tables::mentions_total(row) && (has_amount || !has_member)) {
-      sheet.reading.skipped["total"].insert(row.number);
-    } else if (layout.has("reference") && sheet.own_texts(row).size() == 1 && !has_member) {
-      sheet.reading.skipped[has_amount ? "total" : "note"].insert(row.number);
+    const auto is_figure = [](const std::string& text) { return tables::matches("figure", text); };
+    // A summary's figures are not under their headings, so they cannot be checked as totals.
+    if (kind.is_summary && (std::ranges::none_of(row.cells, tables::has_digit) ||
+                            std::ranges::all_of(sheet.own_texts(row), is_figure))) {
+      sheet.reading.skipped["note"].insert(row.number);
+    } else if (!may_be_deposit(row, bank, kind)) {
+      sheet.reading.skipped[kind.reason.empty() ? "note" : kind.reason].insert(row.number);
     }
   }
 }
 
 std::map<std::size_t, tables::Refusal> select_deposits(tables::Sheet& sheet, const tables::Layout& layout,
                                                        const std::vector<Transfer>& transfers,
-                                                       const tables::Options& options) {
-  return DepositSelector(sheet, layout, options).select(transfers);
+                                                       const tables::Options& options,
+                                                       const DepositGroups& groups) {
+  return DepositSelector(sheet, layout, options, groups).select(transfers);
 }
 
 }  // namespace circula::cli::importing

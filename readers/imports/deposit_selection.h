@@ -17,7 +17,9 @@ struct Transfer {
   std::string currency;
 };
 
-// Skips the totals and notes that have neither a reference nor a date, whatever their wording.
+class DepositGroups;
+
+// Skips the totals, balances and notes.
 void skip_non_transfers(tables::Sheet& sheet, const tables::Layout& layout);
 
 // Records the other transfers in `sheet.reading`, and returns the doubtful ones by row number. `layout` has every column
@@ -25,6 +27,7 @@ void skip_non_transfers(tables::Sheet& sheet, const tables::Layout& layout);
 [[nodiscard]] std::map<std::size_t, tables::Refusal> select_deposits(tables::Sheet& sheet,
                                                                      const tables::Layout& layout,
                                                                      const std::vector<Transfer>& transfers,
-                                                                     const tables::Options& options);
+                                                                     const tables::Options& options,
+                                                                     const DepositGroups& groups);
 
 }  // namespace circula::cli::importing

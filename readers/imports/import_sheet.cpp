@@ -9,6 +9,7 @@
 
 #include "crypto/try.h"
 #include "node/imports/cell_text.h"
+#include "node/imports/cell_value.h"
 #include "readers/imports/deposit_selection.h"
 #include "readers/imports/row_joining.h"
 #include "readers/imports/sheet_figures.h"
@@ -26,6 +27,13 @@ using ColumnMatches = std::map<std::string, std::vector<std::size_t>>;
 
 using Positions = std::map<std::string, std::size_t>;
 
+tables::Cell scalar_cell(const boost::json::value& cell) {
+  if (cell.is_double()) return tables::number_cell(cell.get_double());
+  const auto texts = imports::cell_texts(cell, "en").texts;
+  if (texts.size() > 1) return {fmt::format("{}", fmt::join(texts, "; "))};
+  return texts.empty() ? tables::Cell() : tables::Cell{imports::clean_text(texts.front()), cell.is_number()};
+}
+
 ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::string>& headings,
                             const SheetOptions& options) {
   std::map<std::string, std::vector<std::size_t>> exact, without_note;
@@ -37,6 +45,9 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
     without_note[name].push_back(at);
   }
   exact.merge(without_note);
+  if (kind.name == "deposits") {
+    for (const auto& [key, positions] : std::map(exact)) exact.emplace(tables::simplified(key), positions);
+  }
   exact.erase("");
   ColumnMatches matches;
   for (const imports::Column& column : kind.columns) {
@@ -51,6 +62,52 @@ ColumnMatches match_columns(const imports::Kind& kind, const std::vector<std::st
   return matches;
 }
 
+// For the columns without a single heading of their own: the candidates in the vocabulary of bank statements.
+tables::Candidates statement_columns(const imports::Kind& kind, const std::vector<std::string>& headings,
+                                     const ColumnMatches& matches, const SheetOptions& options) {
+  tables::Row row;
+  for (const std::string& heading : headings) row.cells.push_back({heading});
+  tables::Candidates by_role = tables::role_candidates(row, options.table), found;
+  for (const imports::Column& column : kind.columns) {
+    const auto own = matches.find(column.name);
+    if ((own != matches.end() && own->second.size() == 1) || options.headings.contains(column.name) ||
+        options.defaults.contains(column.name))
+      continue;
+    for (const std::string& role : column.roles) {
+      if (by_role.contains(role)) found.emplace(column.name, by_role.at(role));
+    }
+  }
+  return found;
+}
+
+std::size_t heading_score(const imports::Kind& kind, const std::vector<std::string>& headings,
+                          const SheetOptions& options) {
+  ColumnMatches matches = match_columns(kind, headings, options);
+  const std::size_t own = matches.size();
+  for (const auto& [name, candidates] : statement_columns(kind, headings, matches, options))
+    matches.try_emplace(name);
+  // A title can have a statement's words too, but not all of them.
+  const auto is_found = [&](const imports::Column& column) {
+    return column.roles.empty() || matches.contains(column.name);
+  };
+  return std::ranges::all_of(kind.columns, is_found) ? matches.size() : own;
+}
+
+// Released versions ignored a loose heading. It must neither refuse their files nor change a row's owner.
+void drop_doubtful_matches(const imports::Kind& kind, const SourceTable& source, const SheetOptions& options,
+                           ColumnMatches& matches) {
+  std::erase_if(matches, [&](const auto& match) {
+    const std::size_t at = match.second.front();
+    const std::string key = tables::word_key(tables::split_heading(source.headings[at]).name);
+    const auto has_code = [at](const SourceRow& row) {
+      return row.cells.contains(at) && !imports::organisation_in(scalar_cell(row.cells.at(at)).text).empty();
+    };
+    return !options.headings.contains(match.first) &&
+           std::ranges::count(kind.find(match.first)->loose_headings, key, &tables::word_key) > 0 &&
+           (match.second.size() > 1 || std::ranges::any_of(source.rows, has_code));
+  });
+}
+
 // A hidden column is used only if no visible one matches.
 ColumnMatches match_visible_columns(const imports::Kind& kind, const SourceTable& source,
                                     const SheetOptions& options) {
@@ -60,11 +117,12 @@ ColumnMatches match_visible_columns(const imports::Kind& kind, const SourceTable
   }
   ColumnMatches matches = match_columns(kind, visible, options);
   if (visible != source.headings) matches.merge(match_columns(kind, source.headings, options));
+  drop_doubtful_matches(kind, source, options, matches);
   return matches;
 }
 
 Result<void> check_source(const SourceTable& source, const ColumnMatches& matches,
-                          const SheetOptions& options) {
+                          const tables::Candidates& others, const SheetOptions& options) {
   if (source.rows.empty()) return error(Code::E_FORMAT, "the file has no rows to import");
   if (const std::size_t most = imports::definition().rows; source.rows.size() > most)
     return error(Code::E_LIMIT, UserMessage("the file has more than {} rows; split it", most));
@@ -73,7 +131,7 @@ Result<void> check_source(const SourceTable& source, const ColumnMatches& matche
       return error(Code::E_USAGE, UserMessage("the file has no heading {}; choose one of {}",
                                               tables::excerpt(heading), tables::excerpts(source.headings)));
   }
-  if (matches.empty())
+  if (matches.empty() && others.empty())
     return error(Code::E_FORMAT, UserMessage("none of the headings {} is known; assign them with --column "
                                              "NAME=HEADING, or start from --template",
                                              tables::excerpts(source.headings)));
@@ -126,13 +184,6 @@ InputRow input_row(const SourceRow& source, const Positions& positions, const Sh
   return row;
 }
 
-tables::Cell scalar_cell(const boost::json::value& cell) {
-  if (cell.is_double()) return tables::number_cell(cell.get_double());
-  const auto texts = imports::cell_texts(cell, "en").texts;
-  if (texts.size() > 1) return {fmt::format("{}", fmt::join(texts, "; "))};
-  return texts.empty() ? tables::Cell() : tables::Cell{imports::clean_text(texts.front()), cell.is_number()};
-}
-
 const imports::Column* amount_column(const imports::Kind& kind) {
   const auto found = std::ranges::find(kind.columns, "amount", &imports::Column::type);
   return found == kind.columns.end() ? nullptr : &*found;
@@ -155,8 +206,9 @@ void add_json_sheet(SourceTable& source, bool has_amounts, const tables::Options
 
 // The kind's columns by name, with the currency that belongs to the amounts; and for deposits the kBookingRoles.
 tables::Layout import_layout(const imports::Kind& kind, tables::Sheet& sheet, const ColumnMatches& matches,
-                             const SheetOptions& options) {
+                             const tables::Candidates& others, const SheetOptions& options) {
   tables::Layout layout;
+  layout.assign(sheet, others, options.table);
   for (const auto& [name, positions] : matches) {
     layout.columns[name] = {positions.front(), sheet.heading(positions.front())};
     tables::check_visible(sheet, positions.front(), name, kind.find(name)->type == "amount",
@@ -211,11 +263,11 @@ std::set<std::size_t> list_only_rows(const imports::Kind& kind, const tables::Sh
 
 // Throws Refusal.
 InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const ColumnMatches& matches,
-                       const SheetOptions& options) {
+                       const tables::Candidates& others, const SheetOptions& options) {
   tables::Sheet& sheet = source.sheet;
   if (sheet.headings.cells.empty()) add_json_sheet(source, amount_column(kind) != nullptr, options.table);
   note_json_omissions(kind, source, sheet.reading);
-  const tables::Layout layout = import_layout(kind, sheet, matches, options);
+  tables::Layout layout = import_layout(kind, sheet, matches, others, options);
   InputSheet input;
   Positions positions;
   std::vector<std::size_t> used;
@@ -225,14 +277,14 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
     positions[name] = column.index;
     input.headings[name] = column.heading;
   }
-  input.ignored = ignored_headings(source.headings, layout);
   for (const tables::Row& row : sheet.rows) {
     if (sheet.reading.reason(row.number).empty() && tables::is_continuation(sheet, row, used))
       sheet.reading.skipped["merged"].insert(row.number);
   }
   if (kind.name == "deposits" && sheet.headings.number != 0) skip_non_transfers(sheet, layout);
   for (const SourceRow& row : source.rows) input.rows.push_back(input_row(row, positions, options));
-  read_figures(kind, sheet, layout, options, input.rows);
+  input.review = read_figures(kind, sheet, layout, options, input.rows);
+  input.ignored = ignored_headings(source.headings, layout);
   for (const imports::Column& column : kind.columns) {
     if (column.type == "date")
       normalise_dates(column.name, tables::DateParser(options.table.date_order, sheet.has_1904_dates),
@@ -250,7 +302,7 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
 Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,
                               const SheetOptions& options) {
   const auto score = [&](const std::vector<std::string>& headings) {
-    return match_columns(kind, headings, options).size();
+    return heading_score(kind, headings, options);
   };
   std::set<std::string> keys;
   for (const imports::Column& column : kind.columns) {
@@ -264,10 +316,12 @@ Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,
            !tables::heading_role(text).empty();
   };
   CIRCULA_TRY(auto source, read_source(bytes, options.table, score, is_heading));
-  const ColumnMatches matches = match_visible_columns(kind, source, options);
-  CIRCULA_TRY(check_source(source, matches, options));
+  ColumnMatches matches = match_visible_columns(kind, source, options);
+  const tables::Candidates others = statement_columns(kind, source.headings, matches, options);
+  for (const auto& [name, candidates] : others) matches.erase(name);
+  CIRCULA_TRY(check_source(source, matches, others, options));
   try {
-    return input_sheet(kind, source, matches, options);
+    return input_sheet(kind, source, matches, others, options);
   } catch (const tables::Refusal& refusal) {
     return error(Code::E_FORMAT, refusal.what());
   }

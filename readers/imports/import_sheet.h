@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 
 #include "node/imports/plan.h"
+#include "readers/imports/bank_layout.h"
 #include "readers/tables/options.h"
 #include "readers/tables/reading.h"
 
@@ -16,6 +17,9 @@ struct SheetOptions {
   tables::Options table = {};                        // its `columns` are the kBookingRoles
   std::map<std::string, std::string> headings = {};  // a heading, "#3", or empty to ignore the column
   std::map<std::string, std::string> defaults = {};  // for empty cells
+  std::vector<BankLayout> layouts = {};
+  bool can_ask =
+      false;  // a person will answer an open question, so the checks that depend on it are postponed
 };
 
 struct InputRow {
@@ -29,6 +33,7 @@ struct InputSheet {
   std::map<std::string, std::string> headings = {};  // by column name
   std::vector<std::string> ignored = {};             // the other headings
   tables::Reading reading = {};
+  LayoutReview review = {};  // of deposits
 };
 
 [[nodiscard]] Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,

@@ -5,6 +5,7 @@
 
 #include "ledger/values/currency.h"
 #include "readers/imports/deposit_checks.h"
+#include "readers/imports/deposit_groups.h"
 #include "readers/tables/figure_column.h"
 #include "readers/tables/row_kind.h"
 #include "readers/tables/unread_text.h"
@@ -21,7 +22,7 @@ void add_refusal(InputRow& row, const std::string& column, const std::string& pr
 
 class FigureReader {
  public:
-  FigureReader(const imports::Kind& kind, tables::Sheet& sheet, const tables::Layout& layout,
+  FigureReader(const imports::Kind& kind, tables::Sheet& sheet, tables::Layout& layout,
                const SheetOptions& options, std::vector<InputRow>& rows)
       : kind_(kind), sheet_(sheet), layout_(layout), options_(options) {
     for (InputRow& input : rows) {
@@ -30,9 +31,11 @@ class FigureReader {
           sheet.reading.reason(input.number).empty())
         rows_.push_back({&*row, &input});
     }
+    if (kind.name == "deposits" && layout.has("amount"))
+      groups_.emplace(sheet, layout, options.table, options.layouts);
   }
 
-  void read() {
+  LayoutReview read() {
     for (const imports::Column& column : kind_.columns) {
       if (column.type == "amount") read_amounts(column.name);
       if (!layout_.has(column.name)) continue;
@@ -44,7 +47,9 @@ class FigureReader {
         report_cells("lost_digits", column.name,
                      [](const tables::Cell& cell) { return tables::matches("lost_digits", cell.text); });
     }
-    check_uniform(kind_.name == "deposits");
+    if (groups_) return review_deposits(*groups_);
+    check_uniform();
+    return {};
   }
 
  private:
@@ -138,25 +143,37 @@ class FigureReader {
           columns_.try_emplace(role, sheet_, position(role), kind, units, options_.table).first->second;
       if (layout_.has("unit")) column.add_unit_column(position("unit"));
     }
-    std::vector<Transfer> transfers;
     for (const auto& [row, input] : rows_)
-      transfers.push_back(is_deposit ? read_amount(name, *row, *input) : read_price(name, *row, *input));
+      transfers_.push_back(is_deposit ? read_amount(name, *row, *input) : read_price(name, *row, *input));
     if (!layout_.has(name)) return;
-    if (is_deposit) {
+    if (groups_) {
       tables::Options chosen = options_.table;
       chosen.columns.insert(options_.headings.begin(), options_.headings.end());
-      add_doubts(select_deposits(sheet_, layout_, transfers, chosen));
-      add_doubts(contradicted_deposits(sheet_, layout_, transfers, options_.table));
-      check_descriptions(sheet_);
+      add_doubts(select_deposits(sheet_, layout_, transfers_, chosen, *groups_));
+      add_doubts(contradicted_deposits(sheet_, layout_, transfers_, options_.table));
+    } else {
+      check_totals(name, false);
     }
-    // Totals are not imported, so their units must not be reported as applied.
-    const std::size_t notes = sheet_.reading.notes.size();
-    if (!has_invalid_amount(name)) check_totals(name, is_deposit);
-    sheet_.reading.notes.resize(notes);
     check_unread(is_deposit);
   }
 
+  LayoutReview review_deposits(DepositGroups& groups) {
+    std::set<std::size_t> faulty;
+    for (const auto& [row, input] : rows_) {
+      if (!input->problems.empty()) faulty.insert(row->number);
+    }
+    LayoutReview review = groups.review(transfers_, faulty, options_.can_ask);
+    // A bank may count and add only the rows that the answer will keep.
+    if (review.question && options_.can_ask) return review;
+    check_descriptions(sheet_);
+    check_totals("amount", true);
+    return review;
+  }
+
   void check_totals(const std::string& name, bool is_deposit) {
+    if (has_invalid_amount(name)) return;
+    // Totals are not imported, so their units must not be reported as applied.
+    const std::size_t notes = sheet_.reading.notes.size();
     std::multimap<std::size_t, std::int64_t> stated;
     for (const auto& [number, cell] :
          is_deposit ? stated_totals(sheet_) : decltype(stated_totals(sheet_))()) {
@@ -167,24 +184,16 @@ class FigureReader {
     const auto addend = [&](const tables::Row& row) { return addend_in(row, name); };
     if (const auto wrong = tables::wrong_totals(sheet_, addend, stated); !wrong.empty())
       throw tables::Refusal("wrong_total", {*wrong.begin(), sheet_.heading(position(name))});
+    sheet_.reading.notes.resize(notes);
   }
 
-  // Among the differing statuses of deposits, only a known one is taken for a success.
-  [[nodiscard]] bool excludes_row(const std::string& value, bool is_status) const {
-    if (is_status && kind_.name == "deposits") return options_.table.meaning("statuses", value) != "booked";
-    return tables::matches(is_status ? "adverse_status" : "outgoing_type", tables::normalized(value));
-  }
-
-  // A status or type that varies may exclude some of the rows.
-  void check_uniform(bool is_deposit) {
-    const bool lacks_direction = is_deposit && !layout_.has("direction") && !layout_.has("debit");
+  // A status that varies may exclude some of the rows.
+  void check_uniform() {
     for (std::size_t at = 0; at < sheet_.headings.cells.size(); ++at) {
-      const std::string heading = sheet_.heading(at), key = tables::word_key(heading);
-      const bool is_status = tables::matches("status_heading", key);
-      const bool classifies = is_status || (lacks_direction && tables::matches("transfer_type_heading", key));
+      const std::string heading = sheet_.heading(at);
       const auto is_here = [at](const auto& role) { return role.second.index == at; };
-      if (!classifies || std::ranges::any_of(layout_.columns, is_here) || options_.table.ignores(heading) ||
-          (is_deposit && !tables::heading_role(heading).empty()))
+      if (!tables::matches("status_heading", tables::word_key(heading)) ||
+          std::ranges::any_of(layout_.columns, is_here) || options_.table.ignores(heading))
         continue;
       std::set<std::string_view> seen{""};
       std::vector<std::string> values;
@@ -194,8 +203,9 @@ class FigureReader {
           values.push_back(row->at(at).text);
       }
       if (values.size() < 2) continue;
-      if (std::ranges::any_of(values,
-                              [&](const std::string& value) { return excludes_row(value, is_status); }))
+      if (std::ranges::any_of(values, [&](const std::string& value) {
+            return tables::matches("adverse_status", tables::normalized(value));
+          }))
         throw tables::Refusal("mixed_rows", {}, tables::excerpt(heading), tables::excerpts(values));
       sheet_.reading.add({"unknown_terms", tables::excerpts(values), heading});
     }
@@ -372,13 +382,15 @@ class FigureReader {
   std::vector<RowPair> rows_;                            // not skipped as notes or totals
   std::map<std::string, tables::FigureColumn> columns_;  // the amount, and a deposit's debit
   std::map<std::string, tables::AmountParser> parsers_;  // by currency
+  std::vector<Transfer> transfers_;
+  std::optional<DepositGroups> groups_;  // for deposits with amounts
 };
 
 }  // namespace
 
-void read_figures(const imports::Kind& kind, tables::Sheet& sheet, const tables::Layout& layout,
-                  const SheetOptions& options, std::vector<InputRow>& rows) {
-  FigureReader(kind, sheet, layout, options, rows).read();
+LayoutReview read_figures(const imports::Kind& kind, tables::Sheet& sheet, tables::Layout& layout,
+                          const SheetOptions& options, std::vector<InputRow>& rows) {
+  return FigureReader(kind, sheet, layout, options, rows).read();
 }
 
 }  // namespace circula::cli::importing

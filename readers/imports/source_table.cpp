@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "readers/tables/row_kind.h"
 #include "readers/tables/table_file.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -90,9 +91,7 @@ Result<SourceTable> read_source(std::string_view bytes, const tables::Options& o
           Code::E_FORMAT,
           "the file is empty or in an unsupported format; save it as CSV, .xlsx, JSON Lines or data.json");
     // The JSON reader also explains the comments and code fences that it refuses.
-    for (const std::string_view opening : {"{", "[", "//", "```json"}) {
-      if (text.compare(start, opening.size(), opening) == 0) return read_json_source(text);
-    }
+    if (tables::matches("json", text)) return read_json_source(text);
   }
   CIRCULA_TRY(auto tables, tables::read_tables(bytes, options.encoding));
   try {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "node/imports/cell_value.h"
 #include "readers/tables/cell_date.h"
 #include "readers/tables/vocabulary.h"
 
@@ -29,6 +30,16 @@ bool select_roles(tables::Candidates& found, const ReadOptions& options) {
 }
 
 }  // namespace
+
+const std::string& Layout::member(const tables::Row& row) const {
+  const auto is_code = [](const std::string& text) {
+    return text.starts_with('@') || !node::imports::organisation_in(text).empty();
+  };
+  const std::string& preferred = cell(row, "member").text;
+  const auto coded = std::ranges::find_if(
+      members, [&](const tables::Column& one) { return is_code(row.at(one.index).text); });
+  return is_code(preferred) || coded == members.end() ? preferred : row.at(coded->index).text;
+}
 
 std::optional<tables::Headings> find_headings(const tables::Sheet& sheet, const ReadOptions& options) {
   const auto date_column = tables::numbered_column(options, "date");
@@ -63,6 +74,7 @@ Layout statement_layout(tables::Sheet& sheet, const ReadOptions& options) {
   Layout layout;
   if (auto references = found.extract("reference")) layout.references = std::move(references.mapped());
   layout.assign(sheet, found, options);
+  if (layout.has("member")) layout.members = found.at("member");
   if (layout.has("date"))
     layout.pair_currency(sheet, layout.columns.at(layout.has("amount") ? "amount" : "credit").index,
                          options.currency, options);

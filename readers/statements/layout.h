@@ -10,6 +10,10 @@ namespace circula::cli::bank {
 // Has "date" with "amount" or with "credit" and "debit"; or else "member" and "balance", but no "date".
 struct Layout : tables::Layout {
   std::vector<tables::Column> references;
+  std::vector<tables::Column> members;  // every column that identifies a member
+
+  // A code decides over a name.
+  [[nodiscard]] const std::string& member(const tables::Row& row) const;
 };
 
 [[nodiscard]] std::optional<tables::Headings> find_headings(const tables::Sheet& sheet,

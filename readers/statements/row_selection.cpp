@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "readers/tables/cell_date.h"
+#include "readers/tables/bank_rows.h"
 #include "readers/tables/row_kind.h"
 #include "readers/tables/unit.h"
 #include "readers/tables/vocabulary.h"
@@ -13,7 +13,12 @@ namespace {
 class RowSelector {
  public:
   RowSelector(tables::Sheet& sheet, const Layout& layout, const ReadOptions& options)
-      : sheet_(sheet), layout_(layout), options_(options), skipped_(sheet.reading.skipped) {
+      : sheet_(sheet),
+        layout_(layout),
+        options_(options),
+        skipped_(sheet.reading.skipped),
+        bank_rows_(sheet, layout, layout.references,
+                   {[this](const tables::Row& row) { return read_labels(row); }}) {
     for (const auto& [role, column] : layout.columns) used_columns_.push_back(column.index);
     for (const tables::Column& column : layout.references) used_columns_.push_back(column.index);
   }
@@ -41,8 +46,6 @@ class RowSelector {
     return tables::normalized(text);
   }
 
-  static bool is_balance_label(const std::string& label) { return label == "opening" || label == "closing"; }
-
   void read_period(const tables::Row& row) {
     const std::string text = joined(row);
     if (!tables::matches("period_label", text)) return;
@@ -68,7 +71,7 @@ class RowSelector {
       const tables::Cell value = parts[1].empty() ? cells[at + 1] : tables::Cell{parts[1]};
       const std::string label = tables::find_word("labels", parts[0]).meaning,
                         role = tables::find_word("headings", parts[0]).meaning;
-      if (is_balance_label(label) && tables::has_digit(value)) {
+      if (tables::is_balance_label(label) && tables::has_digit(value)) {
         candidates_.push_back({{&row, label, value}, layout_.has("account") ? "" : account_, currency_});
       } else if (role == "account" && tables::has_digit(value) && !options_.columns.contains(role)) {
         account_ = value.text;
@@ -91,67 +94,18 @@ class RowSelector {
     return code;
   }
 
-  // The first cell with a digit among these roles.
-  [[nodiscard]] const tables::Cell* figure(const tables::Row& row,
-                                           std::initializer_list<std::string_view> roles) const {
-    for (const std::string_view role : roles) {
-      if (const tables::Cell& cell = layout_.cell(row, role); tables::has_digit(cell)) return &cell;
-    }
-    return nullptr;
-  }
-
-  [[nodiscard]] bool has_amount_text(const tables::Row& row) const {
-    const auto is_filled = [&](std::string_view role) { return !layout_.cell(row, role).text.empty(); };
-    return is_filled("amount") || is_filled("credit") || is_filled("debit");
-  }
-
-  [[nodiscard]] std::string label_of(const tables::Row& row) const {
-    for (const tables::Cell& cell : row.cells) {
-      // Beside an amount, "Closing" alone describes a transaction.
-      if (tables::matches("bare_label", tables::word_key(cell.text)) && has_amount_text(row)) continue;
-      if (std::string label = tables::find_word("labels", cell.text).meaning; !label.empty()) return label;
-    }
-    return {};
-  }
-
-  // Why a row without a date is skipped; empty if it has to be read as data.
-  std::string undated_reason(const tables::Row& row, bool has_reference) {
-    // A statement can end with a second table: a row of headings and a row of totals.
-    const auto names_total = [](const tables::Cell& cell) { return tables::mentions_total({0, {cell}}); };
-    if (std::ranges::count_if(row.cells, names_total) > 1 &&
-        std::ranges::none_of(row.cells, tables::has_digit))
-      summary_row_ = row.number + 1;
-    if (row.number == summary_row_) return "total";
-    if (tables::matches("data_start", tables::normalized(layout_.cell(row, "date").text)) ||
-        tables::matches("data_start", row.at(0).text))
-      return {};
-    if (read_labels(row)) return "note";
-    if (has_reference ? tables::mentions_total({0, {row.at(0)}}) : tables::mentions_total(row))
-      return "total";
-    if (has_reference && has_amount_text(row)) return {};
-    return figure(row, {"amount", "credit", "debit", "balance"}) == nullptr ? "note" : "";
+  tables::BankRow kind_of(const tables::Row& row) {
+    if (tables::is_continuation(sheet_, row, used_columns_)) return {"merged"};
+    if (!layout_.has("member")) return bank_rows_.classify(row);
+    const std::string member = tables::normalized(layout_.member(row));
+    return {member.empty() || tables::matches("member_total", member) ? "total" : ""};
   }
 
   void classify(const tables::Row& row) {
-    const bool has_reference = std::ranges::any_of(layout_.references, [&](const tables::Column& column) {
-      return tables::has_digit(row.at(column.index));
-    });
-    const std::string label = has_reference || layout_.has("member") ? "" : label_of(row);
-    const tables::Cell* balance =
-        is_balance_label(label) ? figure(row, {"balance", "amount", "credit"}) : nullptr;
-    std::string reason;
-    if (tables::is_continuation(sheet_, row, used_columns_)) {
-      reason = "merged";
-    } else if (layout_.has("member")) {
-      const std::string member = tables::normalized(layout_.cell(row, "member").text);
-      if (member.empty() || tables::matches("member_total", member)) reason = "total";
-    } else if (label == "subtotal") {
-      reason = "total";
-    } else if (balance == nullptr && !tables::looks_like_date(layout_.cell(row, "date"))) {
-      reason = undated_reason(row, has_reference);
-    }
-    if (!reason.empty()) {
-      skipped_[reason].insert(row.number);
+    const tables::BankRow kind = kind_of(row);
+    const tables::Cell* balance = kind.balance;
+    if (!kind.reason.empty()) {
+      skipped_[kind.reason].insert(row.number);
       return;
     }
 
@@ -166,7 +120,7 @@ class RowSelector {
     if (!currency.empty() || (layout_.has("currency") && is_transaction))
       currency_ = currency_code(currency, layout_.location(row, "currency"));
     candidates_.push_back(
-        {balance == nullptr ? SelectedRow{&row, {}, {}} : SelectedRow{&row, label, *balance}, account_,
+        {balance == nullptr ? SelectedRow{&row, {}, {}} : SelectedRow{&row, kind.label, *balance}, account_,
          currency_});
   }
 
@@ -231,12 +185,12 @@ class RowSelector {
   const Layout& layout_;
   const ReadOptions& options_;
   std::map<std::string, std::set<std::size_t>>& skipped_;
+  tables::BankRows bank_rows_;
   std::vector<std::size_t> used_columns_;
   RowSelection selection_;
   std::vector<Candidate> candidates_;
   std::string account_;   // the latest that a title or a row has named
   std::string currency_;  // likewise
-  std::size_t summary_row_ = 0;
 };
 
 }  // namespace

@@ -45,7 +45,7 @@ class TableReader {
     for (const SelectedRow& one : selection_.rows) {
       if (one.label.empty())
         statement_.members.push_back(
-            {one.row->number, layout_.cell(*one.row, "member").text, required_amount(*one.row, "balance")});
+            {one.row->number, layout_.member(*one.row), required_amount(*one.row, "balance")});
     }
     statement_.reading = sheet_.reading;
     return std::move(statement_);

@@ -13,11 +13,13 @@
 namespace circula::cli::tables {
 namespace {
 
-const boost::json::object& section(std::string_view name) {
+const boost::json::value& vocabulary() {
   static const boost::json::value all =
       boost::json::parse(web_file("reconciliation/vocabulary.json").value());
-  return all.at(name).as_object();
+  return all;
 }
+
+const boost::json::object& section(std::string_view name) { return vocabulary().at(name).as_object(); }
 
 std::vector<std::string_view> split(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
@@ -29,10 +31,41 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
   return parts;
 }
 
+constexpr std::size_t kChineseCharacterBytes = 3;
+
+// All forms of the text's first character, starting with the simplified one. Empty if it has only one.
+std::string_view character_forms(std::string_view text) {
+  static const auto all = [] {
+    std::map<std::string_view, std::string_view> by_character;
+    for (const std::string_view forms : split(vocabulary().at("scripts").as_string(), '|')) {
+      for (std::size_t at = 0; at < forms.size(); at += kChineseCharacterBytes)
+        by_character.emplace(forms.substr(at, kChineseCharacterBytes), forms);
+    }
+    return by_character;
+  }();
+  if (static_cast<unsigned char>(text.front()) < 0xE0U) return {};
+  const auto found = all.find(text.substr(0, kChineseCharacterBytes));
+  return found == all.end() ? std::string_view() : found->second;
+}
+
+std::string in_either_script(std::string_view pattern) {
+  std::string result;
+  for (bool is_in_class = false; !pattern.empty();) {
+    const std::string forms(character_forms(pattern));
+    const std::size_t size = !forms.empty() ? kChineseCharacterBytes : (pattern.front() == '\\' ? 2 : 1);
+    if (pattern.front() == '[' || pattern.front() == ']') is_in_class = pattern.front() == '[';
+    result +=
+        forms.empty() ? std::string(pattern.substr(0, size)) : (is_in_class ? forms : "[" + forms + "]");
+    pattern.remove_prefix(size);
+  }
+  return result;
+}
+
 const RE2& compiled(std::string_view pattern) {
   static const auto all = [] {
     std::map<std::string, RE2, std::less<>> patterns;
-    for (const auto& [name, text] : section("patterns")) patterns.try_emplace(name, text.as_string().c_str());
+    for (const auto& [name, text] : section("patterns"))
+      patterns.try_emplace(name, in_either_script(text.as_string()));
     return patterns;
   }();
   return all.at(std::string(pattern));
@@ -60,6 +93,13 @@ std::string word_key(std::string_view text) {
   return key;
 }
 
+std::string simplified(std::string_view text) {
+  std::string result(text);
+  for (std::size_t at = 0; at < text.size(); ++at)
+    character_forms(text.substr(at)).copy(&result[at], kChineseCharacterBytes);
+  return result;
+}
+
 Word find_word(std::string_view table, std::string_view text) {
   static const auto tables = [] {
     std::map<std::string_view, std::map<std::string, Word>> all;
@@ -74,7 +114,7 @@ Word find_word(std::string_view table, std::string_view text) {
     return all;
   }();
   const auto& words = tables.at(table);
-  const auto found = words.find(word_key(text));
+  const auto found = words.find(simplified(word_key(text)));
   return found == words.end() ? Word{} : found->second;
 }
 

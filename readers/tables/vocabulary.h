@@ -14,6 +14,9 @@ namespace circula::cli::tables {
 // Also without spaces and punctuation: the form in which words are compared.
 [[nodiscard]] std::string word_key(std::string_view text);
 
+// Replaces the traditional forms of the vocabulary's characters. Words and patterns match either script.
+[[nodiscard]] std::string simplified(std::string_view text);
+
 struct Word {
   std::string meaning;   // empty: the word is unknown
   std::size_t rank = 0;  // position in its list

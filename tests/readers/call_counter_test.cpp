@@ -340,6 +340,9 @@ TEST(KeyTable, each_key_has_one_contract) {
   const std::string one = "ct-" + std::string(26, '0'), other = "ct-1" + std::string(25, '0');
   EXPECT_EQ(read_key_table("客户;合同编号;API key\r\n甲;" + one + ";007\r\n").value(),
             (ContractsByKey{{"007", one}}));
+  for (const std::string& table :
+       {"key,合同,合同编号\na,路况," + one, "key,合同,合同编号\na," + one + ",HT-7"})
+    EXPECT_EQ(read_key_table(table).value(), (ContractsByKey{{"a", one}})) << table;
   EXPECT_THAT(read_key_table("key,contract\na," + one + "\na," + other).error().detail.text(),
               HasSubstr("row 3"));
   EXPECT_THAT(read_key_table("key,contract\na,ct-000000").error().detail, HasSubstr("full contract id"));

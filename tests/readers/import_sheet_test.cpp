@@ -3,10 +3,15 @@
 
 #include <gtest/gtest.h>
 
+#include <boost/algorithm/string/join.hpp>
 #include <boost/json.hpp>
 
+#include "client/text/web_files.h"
+#include "node/api/simplified_chinese.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
+#include "readers/tables/layout.h"
+#include "readers/tables/vocabulary.h"
 
 namespace circula::cli::importing {
 namespace {
@@ -55,6 +60,50 @@ TEST(ImportSheet, each_heading_belongs_to_one_column) {
       }
     }
   }
+}
+
+TEST(ImportSheet, reconcile_knows_the_headings_of_deposits) {
+  for (const imports::Column& column : import_kind("deposits").columns) {
+    for (const std::string& heading : column.roles.empty() ? std::vector<std::string>() : column.headings)
+      EXPECT_EQ(std::ranges::count(column.roles, tables::heading_role(heading)), 1) << heading;
+  }
+}
+
+TEST(ImportSheet, the_vocabulary_has_every_traditional_form_of_its_characters) {
+  ASSERT_TRUE(node::api::check_chinese_dictionaries());
+  auto vocabulary = boost::json::parse(web_file("reconciliation/vocabulary.json").value()).as_object();
+  vocabulary.erase("scripts");
+  std::string words = boost::json::serialize(vocabulary);
+  for (const imports::Column& column : import_kind("deposits").columns)
+    words += boost::join(column.headings, " ");
+  const auto utf8 = [](char32_t point) {
+    return std::string{static_cast<char>(0xE0 | point >> 12), static_cast<char>(0x80 | (point >> 6 & 0x3F)),
+                       static_cast<char>(0x80 | (point & 0x3F))};
+  };
+  for (char32_t point = U'一'; point <= U'鿿'; ++point) {
+    const char32_t simple = node::api::simplified_character(point);
+    if (simple == point || simple > 0xFFFF || words.find(utf8(simple)) == std::string::npos) continue;
+    EXPECT_EQ(tables::simplified(utf8(point)), tables::simplified(utf8(simple)));
+  }
+  EXPECT_EQ(tables::simplified(words), words);
+}
+
+// Released versions ignored these headings.
+TEST(ImportSheet, a_loose_heading_neither_refuses_a_file_nor_changes_its_owner) {
+  const auto reads = [](const char* file) {
+    return read_sheet(import_kind("products"), file, {}).value().headings.size();
+  };
+  EXPECT_EQ(reads("Title,Supplier\na,Acme"), 2U);
+  for (const char* file : {"Title,Supplier,Supplier\na,Acme,b", "Title,供应商\na,甲（91350211M000100Y46）",
+                           "Title,Overview\na,b"})
+    EXPECT_EQ(reads(file), 1U) << file;
+}
+
+TEST(ImportSheet, saved_answers_survive_a_further_column_but_not_a_missing_one) {
+  SheetOptions options;
+  options.layouts = {{{"Ref", "Amount", "Code"}, {{"Code", {{"0", true}, {"E", false}}}}}};
+  EXPECT_EQ(column_of("deposits", "amount", "Code,Memo,Ref,Amount\n0,x,a,1\nE,x,b,2", options), R"("1.00")");
+  EXPECT_EQ(column_of("deposits", "amount", "Code,Ref,Credit\n0,a,1\nE,b,2", options), R"("1.00" "2.00")");
 }
 
 TEST(ImportSheet, formats_agree) {

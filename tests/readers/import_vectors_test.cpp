@@ -46,6 +46,14 @@ std::vector<ImportVector> import_vectors() {
     if (key == "meaning") one.options.table.meanings.insert(split_once(rest, '='));
     if (key == "skip") one.options.table.skip_rows.insert(std::stoul(rest));
     if (key == "hidden") one.options.table.hidden_rows = rest;
+    if (key == "ask") one.options.can_ask = true;
+    if (key == "answer") {
+      const auto [heading, answer] = split_once(rest, '=');
+      const auto [value, is_deposit] = split_once(answer, '=');
+      one.options.layouts.resize(1);
+      auto& answers = one.options.layouts[0].answers[heading];
+      if (!is_deposit.empty()) answers[value] = is_deposit == "yes";
+    }
     if (key == ">") one.expected += rest + "\n";
     if (key == "!") one.error = rest;
     if (key == "?") one.undecided = rest;
@@ -71,6 +79,17 @@ std::string row_text(const InputRow& row, const std::string& columns) {
   return text;
 }
 
+std::string review_text(const LayoutReview& review) {
+  if (review.question) return "Asks about " + review.question->heading + "\n";
+  std::string text;
+  for (const auto& [heading, answers] : review.layout.answers) {
+    text += "Saves " + heading;
+    for (const auto& [value, is_deposit] : answers) text += " " + value + (is_deposit ? "=yes" : "=no");
+    text += "\n";
+  }
+  return text;
+}
+
 TEST(ImportSheet, passes_the_shared_vectors) {
   const auto vectors = import_vectors();
   ASSERT_GT(vectors.size(), 50U);
@@ -86,7 +105,9 @@ TEST(ImportSheet, passes_the_shared_vectors) {
     } else {
       for (std::size_t at = 0; sheet && at < sheet->rows.size(); ++at)
         result += row_text(sheet->rows[at], columns) + "\n";
-      EXPECT_EQ(result + (sheet ? tables::reading_text(sheet->reading) : ""), vector.expected);
+      if (sheet) result += tables::reading_text(sheet->reading);
+      if (sheet && vector.options.can_ask) result += review_text(sheet->review);
+      EXPECT_EQ(result, vector.expected);
     }
   }
 }

@@ -2,14 +2,18 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/json.hpp>
 #include <random>
 #include <sstream>
 
 #include "client/files/local_file.h"
+#include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/values/currency.h"
+#include "readers/imports/import_sheet.h"
 #include "readers/statements/comparison.h"
 #include "readers/statements/statement_file.h"
 #include "tests/paths.h"
@@ -127,6 +131,54 @@ TEST(Reconcile, passes_the_shared_vectors) {
         check_vector(vector, "\xEF\xBB\xBF" + boost::replace_all_copy(vector.text, "\n", "\r\n"));
     }
   }
+}
+
+TEST(Reconcile, a_code_decides_over_a_name) {
+  const auto statement = read_statement(
+      "户名,统一社会信用代码,余额\n旧名,91350211M000100Y46,1\n乙,,2\n,@buyer,3\n合计,,6\n", {});
+  std::vector<std::string> members;
+  for (const auto& one : statement.value().members) members.push_back(one.member);
+  EXPECT_EQ(members, (std::vector<std::string>{"91350211M000100Y46", "乙", "@buyer"}));
+}
+
+// The import may doubt a row that a comparison accepts, because it moves money.
+TEST(Reconcile, an_import_of_deposits_finds_the_same_credits) {
+  std::size_t compared = 0;
+  std::vector<std::string> doubted;
+  for (const char* name : {"cells.txt", "tables.txt", "meaning.txt"}) {
+    for (const Vector& vector : vectors_in(name)) {
+      const std::string bytes = vector.file.empty() ? vector.text : fixture(vector.file);
+      const auto statement = read_statement(bytes, vector.options);
+      // A reversed debit raises the balance, but is no deposit.
+      if (!statement || !vector.options.columns.empty() || !vector.options.account.empty() ||
+          vector.options.debit_sign == "positive" || vector.name == "reversals on both sides" ||
+          vector.options.currency != "CNY")
+        continue;
+      std::map<std::size_t, std::string> credits, deposits;
+      for (const Line& line : statement->lines) {
+        if (line.amount_minor > 0)
+          credits[line.row] = ledger::format_date(line.day) + " " +
+                              ledger::format_amount(line.amount_minor, vector.options.currency);
+      }
+      const auto sheet =
+          importing::read_sheet(*node::imports::definition().find("deposits"), bytes, {vector.options});
+      bool has_doubts = !sheet;
+      for (std::size_t at = 0; sheet && at < sheet->rows.size(); ++at) {
+        const importing::InputRow& row = sheet->rows[at];
+        const std::string currency = text_at(row.cells, "currency"), amount = text_at(row.cells, "amount");
+        has_doubts =
+            has_doubts || !row.problems.empty() || amount.empty() || text_at(row.cells, "value_date").empty();
+        if (amount != "0.00" && (currency.empty() || currency == vector.options.currency))
+          deposits[row.number] = text_at(row.cells, "value_date") + " " + amount;
+      }
+      if (has_doubts) doubted.push_back(vector.name + (sheet ? "" : ": " + sheet.error().detail.text()));
+      if (has_doubts) continue;
+      EXPECT_EQ(deposits, credits) << vector.name;
+      ++compared;
+    }
+  }
+  EXPECT_GT(compared, 40U);
+  EXPECT_LE(doubted.size(), 5U) << boost::join(doubted, "\n");
 }
 
 TEST(Reconcile, reads_xls_like_xlsx) {

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { chooseLanguage } from "../src/language.ts";
+import type { LayoutReview } from "../src/pages/import/bank_layouts.ts";
 import type { Kind } from "../src/pages/import/definition.ts";
 import { suggestedMapping, undecided } from "../src/pages/import/mapping.ts";
 import { type InputRow, mapRows, sheetOf } from "../src/pages/import/rows.ts";
@@ -16,6 +17,14 @@ const fixture = (name: string) =>
 function rowText({ row, cells, problems: [first] }: InputRow, columns: readonly string[]): string {
   if (first) return `${row} ! ${first.problem}: ${first.detail.split(". ")[0]}`;
   return [row, ...columns.map((name) => cells[name] ?? "-")].join(" ");
+}
+
+function reviewLines({ question, layout }: LayoutReview): string[] {
+  if (question) return [`Asks about ${question.heading}`];
+  return Array.from(layout.answers, ([heading, answers]) => {
+    const values = Array.from(answers, ([value, isDeposit]) => `${value}=${isDeposit ? "yes" : "no"}`);
+    return ["Saves", heading, ...values.sort()].join(" ");
+  }).sort();
 }
 
 let current = "";
@@ -48,8 +57,19 @@ for (const vector of fixture("imports.txt").toString().split("\n\n")) {
     ]);
     const mapping = { positions: { ...positions, ...Object.fromEntries(chosen) }, defaults: pairs("set") };
     expect(Object.values(mapping.positions)).not.toContain(undecided);
-    const { rows, reading } = mapRows(kind, source, mapping, options);
-    return [...rows.flatMap((row) => rowText(row, columns).split("\n")), ...reading.lines("en")];
+    const answers = new Map<string, Map<string, boolean>>();
+    for (const [heading = "", value = "", isDeposit] of all("answer").map((text) => text.split("="))) {
+      answers.set(heading, answers.get(heading) ?? new Map());
+      if (isDeposit) answers.get(heading)?.set(value, isDeposit === "yes");
+    }
+    const canAsk = vector.includes("\nask\n");
+    const layouts = answers.size > 0 ? [{ headings: [], answers }] : [];
+    const { rows, reading, review } = mapRows(kind, source, mapping, options, { layouts, canAsk });
+    return [
+      ...rows.flatMap((row) => rowText(row, columns).split("\n")),
+      ...reading.lines("en"),
+      ...(review && canAsk ? reviewLines(review) : []),
+    ];
   }
 
   test(all("case").join(), () => {

@@ -375,6 +375,40 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     expect(upToDate("bank", "deposits deposits.csv")).toBe(2);
   });
 
+  test("a bank decides once which values mark deposits, and again about a new one", async () => {
+    const { page, check, choose, press, sees } = await importer("bank", "deposits", { keys: ["finance"] });
+    const statement = (name: string, ...codes: string[]) =>
+      write(
+        name,
+        "流水号,金额,到账日期,会员代码,交易所代码,返回码",
+        ...codes.map(
+          (code, at) => `${name}${at},${at + 1}00,2026-05-29,${oid("buyer")},${oid("exchange-a")},${code}`,
+        ),
+      );
+    const credits = (total: string) =>
+      page.locator(".facts div", { hasText: new RegExp(`Total of the deposits\\D*${total}`) }).waitFor();
+    await check(statement("first.csv", "0000", "E4012", "0000"));
+    await page.getByLabel('"0000" ×2 = 400.00 CNY').selectOption("Credit these rows");
+    await page.getByLabel('"E4012" ×1 = 200.00 CNY').selectOption("Leave them out");
+    await press("Save answers");
+    await credits("400.00");
+
+    await page.reload();
+    await check(statement("second.csv", "E4012", "0000", "0001"));
+    await page.getByLabel('"0001" ×1').selectOption("Credit these rows");
+    expect(await page.getByRole("button", { name: "This column does not matter" }).count()).toBe(0);
+    await press("Save answers");
+    await credits("500.00");
+
+    await page.reload();
+    await choose("first.csv");
+    await press("Decide again");
+    await press("Check rows");
+    await sees('"E4012" ×1');
+    await press("This column does not matter");
+    await credits("600.00");
+  });
+
   test("a reference that may be rounded needs a confirmation", async () => {
     const { page, check, sign, shows, sees } = await importer("bank", "deposits", { keys: ["finance"] });
     const row = `20260529123456700000,75,2026-05-29,Somebody,${oid("buyer")},${oid("exchange-a")}`;

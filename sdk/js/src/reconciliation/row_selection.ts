@@ -1,12 +1,11 @@
 // Separates a table's data rows from its titles, totals and notes, and selects one account and currency.
-import { looksLikeDate } from "../tables/cell_date.ts";
-import { hasDigit, moneyRoles } from "../tables/layout.ts";
+import { type BankRow, bankRowClassifier, isBalanceLabel } from "../tables/bank_rows.ts";
+import { hasDigit } from "../tables/layout.ts";
 import { meaningOf } from "../tables/options.ts";
-import type { SkipReason } from "../tables/reading.ts";
 import { excerpt, type Location, Refusal } from "../tables/refusal.ts";
-import { isContinuation, mentionsTotal } from "../tables/row_kind.ts";
+import { isContinuation } from "../tables/row_kind.ts";
 import { headingAt, type Sheet } from "../tables/sheet.ts";
-import { type Cell, cellAt, type Row } from "../tables/table.ts";
+import type { Cell, Row } from "../tables/table.ts";
 import { splitHeading } from "../tables/unit.ts";
 import {
   allMatches,
@@ -36,7 +35,6 @@ interface Candidate {
 }
 
 const joined = ({ cells }: Row): string => normalized(cells.map(({ text }) => text).join(" "));
-const isBalanceLabel = (label: string): boolean => label === "opening" || label === "closing";
 
 export class RowSelection {
   readonly rows: Row[] = [];
@@ -50,11 +48,11 @@ export class RowSelection {
   readonly #layout: StatementLayout;
   readonly #usedColumns: readonly number[];
   readonly #options: ReadOptions;
+  readonly #kindOf: (row: Row) => BankRow;
   readonly #candidates: Candidate[] = [];
   // The latest that a title or a row has named.
   #account = "";
   #currency = "";
-  #summaryRow = 0;
 
   /** Records every other row below the headings in `sheet.reading`. */
   constructor(sheet: Sheet, layout: StatementLayout, options: ReadOptions) {
@@ -62,6 +60,9 @@ export class RowSelection {
     this.#layout = layout;
     this.#usedColumns = [...layout.columns.values(), ...layout.references].map(({ index }) => index);
     this.#options = options;
+    this.#kindOf = bankRowClassifier(sheet, layout, layout.references, {
+      readLabels: (row) => this.#readLabels(row),
+    });
     for (const row of sheet.titles) this.#readTitle(row);
     for (const row of sheet.rows) this.#classify(row);
     this.#filter();
@@ -120,46 +121,12 @@ export class RowSelection {
     return code;
   }
 
-  #figure(row: Row, among: readonly string[]): Cell | undefined {
-    return among.map((role) => this.#layout.cell(row, role)).find(hasDigit);
-  }
-
-  #hasAmountText(row: Row): boolean {
-    return moneyRoles.some((role) => role !== "balance" && this.#layout.cell(row, role).text);
-  }
-
-  /** Beside an amount, "Closing" alone describes a transaction. */
-  #labelOf(row: Row): string {
-    const cells = row.cells.filter(
-      ({ text }) => !(matches("bare_label", wordKey(text)) && this.#hasAmountText(row)),
-    );
-    return cells.map(({ text }) => findWord("labels", text).meaning).find(Boolean) ?? "";
-  }
-
-  /** Why a row without a date is skipped; undefined if it has to be read as data. */
-  #undatedReason(row: Row, hasReference: boolean): SkipReason | undefined {
-    // A statement can end with a second table: a row of headings and a row of totals.
-    if (row.cells.filter((cell) => mentionsTotal({ cells: [cell] })).length > 1 && !row.cells.some(hasDigit))
-      this.#summaryRow = row.number + 1;
-    if (row.number === this.#summaryRow) return "total";
-    const starts = [normalized(this.#layout.cell(row, "date").text), cellAt(row, 0).text];
-    if (starts.some((text) => matches("data_start", text))) return undefined;
-    if (this.#readLabels(row)) return "note";
-    if (mentionsTotal(hasReference ? { cells: row.cells.slice(0, 1) } : row)) return "total";
-    if (hasReference && this.#hasAmountText(row)) return undefined;
-    return this.#figure(row, moneyRoles) ? undefined : "note";
-  }
-
   #classify(row: Row): void {
     const layout = this.#layout;
     const date = layout.cell(row, "date");
-    const hasReference = layout.references.some(({ index }) => hasDigit(cellAt(row, index)));
-    const label = hasReference ? "" : this.#labelOf(row);
-    const value = isBalanceLabel(label) ? this.#figure(row, ["balance", "amount", "credit"]) : undefined;
-    let reason: SkipReason | undefined;
-    if (isContinuation(this.#sheet, row, this.#usedColumns)) reason = "merged";
-    else if (label === "subtotal") reason = "total";
-    else if (!value && !looksLikeDate(date)) reason = this.#undatedReason(row, hasReference);
+    const { reason, balance }: BankRow = isContinuation(this.#sheet, row, this.#usedColumns)
+      ? { reason: "merged" }
+      : this.#kindOf(row);
     if (reason) {
       this.#sheet.reading.skip(reason, row.number);
       return;
@@ -170,11 +137,11 @@ export class RowSelection {
     // In CSV, a merged cell names the account only in its first row.
     this.#account = layout.cell(row, "account").text || this.#account;
     const currency = layout.cell(row, "currency").text;
-    if (currency || (layout.has("currency") && !value && date.text))
+    if (currency || (layout.has("currency") && !balance && date.text))
       this.#currency = this.#currencyCode(currency, layout.location(row, "currency"));
     this.#candidates.push({
       row,
-      balance: value && { row, label, value },
+      balance: balance && { row, ...balance },
       account: this.#account,
       currency: this.#currency,
     });

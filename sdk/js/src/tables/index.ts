@@ -1,4 +1,5 @@
 // `circula/tables`: reads CSV files and workbooks.
+export * from "./bank_rows.ts";
 export * from "./cell_amount.ts";
 export * from "./cell_date.ts";
 export * from "./days.ts";

@@ -41,6 +41,21 @@ export function normalized(text: string): string {
 /** The form in which words are compared. */
 export const wordKey = (text: string): string => normalized(text).replaceAll(/[ \-_./:*]/g, "");
 
+/** By character: all its forms, starting with the simplified one. */
+const characterForms = new Map(
+  vocabulary.scripts.split("|").flatMap((forms) => Array.from(forms, (one) => [one, forms] as const)),
+);
+
+/** Replaces the traditional forms of the vocabulary's characters. Words and patterns match either script. */
+export const simplified = (text: string): string =>
+  text.replaceAll(/\p{Script=Han}/gu, (one) => characterForms.get(one)?.charAt(0) ?? one);
+
+const inEitherScript = (pattern: string): string =>
+  pattern.replaceAll(/\\.|\[(?:\\.|[^\]])*\]|\p{Script=Han}/gu, (part) => {
+    const forms = Array.from(part, (one) => characterForms.get(one) ?? one).join("");
+    return characterForms.has(part) ? `[${forms}]` : forms;
+  });
+
 const tables = new Map<WordTable, Map<string, Word>>();
 
 export function findWord(table: WordTable, text: string): Word {
@@ -50,7 +65,7 @@ export function findWord(table: WordTable, text: string): Word {
     );
     tables.set(table, new Map(words.reverse()));
   }
-  return tables.get(table)?.get(wordKey(text)) ?? { meaning: "", rank: 0 };
+  return tables.get(table)?.get(simplified(wordKey(text))) ?? { meaning: "", rank: 0 };
 }
 
 export const isMeaningOf = (table: WordTable, meaning: string): boolean =>
@@ -70,7 +85,10 @@ export function denotesCurrency(text: string, currency: string): boolean {
 }
 
 const patterns = Object.fromEntries(
-  Object.entries(vocabulary.patterns).map(([name, source]) => [name, new RegExp(source, "u")]),
+  Object.entries(vocabulary.patterns).map(([name, source]) => [
+    name,
+    new RegExp(inEitherScript(source), "u"),
+  ]),
 ) as Record<Pattern, RegExp>;
 
 export const matches = (pattern: Pattern, text: string): boolean => patterns[pattern].test(text);

@@ -21,9 +21,18 @@ import { type Language, language } from "../../language.ts";
 import { rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words as bankWords } from "../month/bank/words.ts";
+import {
+  type BankLayout,
+  closestLayout,
+  type LayoutQuestion,
+  savedLayouts,
+  saveLayouts,
+  withLayout,
+} from "./bank_layouts.ts";
 import { CannotImport } from "./CannotImport.tsx";
 import { columnNamed, columnsOf, type ImportColumn, importWord, type Kind } from "./definition.ts";
 import { bookingRoles } from "./deposit_selection.ts";
+import { LayoutQuestions } from "./LayoutQuestions.tsx";
 import { type Mapping, suggestedMapping, undecided } from "./mapping.ts";
 import { OwnersField } from "./OwnersField.tsx";
 import { type Owners, withOwners } from "./owners.ts";
@@ -70,11 +79,42 @@ export function Sheet(props: Props) {
   const [input, setInput] = useState<InputSheet>();
   const [refused, setRefused] = useState<{ refusal: Refusal; options: TableOptions; mapping: Mapping }>();
   const refusal = refused?.options === options && refused.mapping === mapping ? refused.refusal : undefined;
+  const [saved, setSaved] = useState<readonly BankLayout[]>(() => savedLayouts(who.oid));
+  const [asked, setAsked] = useState<{
+    layout: BankLayout;
+    question: LayoutQuestion;
+    layouts: readonly BankLayout[];
+  }>();
+  const save = (layouts: readonly BankLayout[]) => {
+    saveLayouts(who.oid, layouts);
+    setSaved(layouts);
+  };
   const hashed = useLoaded((signal) => digestsOf(files, signal), [files]).value;
   const digests = hashed?.files === files ? hashed.digests : undefined;
 
   const headingOf = (name: string) =>
     source.headings[mapping.positions[name] ?? -1] ?? columnNamed(kind, name)?.[language()] ?? name;
+  const start = (layouts: readonly BankLayout[]) => {
+    const sheet = orRefusal(() => mapRows(kind, source, mapping, options, { layouts, canAsk: true }));
+    usedMappings.set(layout, mapping);
+    setAsked(undefined);
+    if (sheet instanceof Refusal) return setRefused({ refusal: sheet, options, mapping });
+    if (sheet.review?.question)
+      return setAsked({ ...sheet.review, question: sheet.review.question, layouts });
+    if (sheet.review && layouts !== saved) save(withLayout(layouts, sheet.review.layout));
+    resolveFiles(kind, sheet.rows, digests ?? new Map());
+    setInput(owners && hasOwnerNames ? withOwners(sheet, owners, who) : sheet);
+  };
+  if (asked)
+    return (
+      <LayoutQuestions
+        key={asked.question.heading}
+        layout={asked.layout}
+        question={asked.question}
+        onAnswer={(answered) => start(withLayout(asked.layouts, answered))}
+        onBack={() => setAsked(undefined)}
+      />
+    );
   if (input)
     return (
       <Submitter>
@@ -92,13 +132,12 @@ export function Sheet(props: Props) {
       </Submitter>
     );
 
-  const start = () => {
-    const sheet = orRefusal(() => mapRows(kind, source, mapping, options));
-    usedMappings.set(layout, mapping);
-    if (sheet instanceof Refusal) return setRefused({ refusal: sheet, options, mapping });
-    resolveFiles(kind, sheet.rows, digests ?? new Map());
-    setInput(owners && hasOwnerNames ? withOwners(sheet, owners, who) : sheet);
-  };
+  const known =
+    kind === "deposits" &&
+    closestLayout(
+      saved,
+      source.headings.map((text, at) => text || `#${at + 1}`),
+    );
   const used = Object.values(mapping.positions).filter((position) => position !== undefined);
   const outer = (heading = "") => heading.split(".")[0] ?? "";
   const ignored = [...new Set(source.headings.map(outer))].filter(
@@ -111,6 +150,15 @@ export function Sheet(props: Props) {
   return (
     <>
       {kind === "assets" && !takesFiles && !who.kinds.includes("registrar") && <NoDigests />}
+      {known && (
+        <Banner
+          tone="info"
+          title={say.knownLayout}
+          actions={
+            <Button onClick={() => save(saved.filter((one) => one !== known))}>{say.forgetAnswers}</Button>
+          }
+        />
+      )}
       {ignored.length > 0 && (
         <Banner tone="info" title={say.ignored}>
           <UserText text={excerpts(ignored)} most={600} />
@@ -149,7 +197,7 @@ export function Sheet(props: Props) {
           <Button
             kind="primary"
             disabled={!digests || used.length === 0 || used.includes(undecided)}
-            onClick={start}
+            onClick={() => start(saved)}
           >
             {say.check}
           </Button>

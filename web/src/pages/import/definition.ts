@@ -17,6 +17,9 @@ export interface ImportColumn extends Bilingual {
   readonly default?: string;
   readonly headings: readonly string[];
   readonly ckan_headings?: readonly string[];
+  readonly loose_headings?: readonly string[];
+  /** By precedence: its names in the vocabulary of bank statements. */
+  readonly roles?: readonly string[];
   readonly not_in_template?: boolean;
   readonly example: string;
   readonly example_zh?: string;
@@ -36,11 +39,11 @@ export const columnNamed = (kind: Kind, name: string) => columnsOf(kind).find((o
 
 /** The column's headings by precedence, in a file with these headings. */
 export function headingsOf(column: ImportColumn, fileHeadings: readonly string[]): string[] {
-  const { name, en, zh, headings, ckan_headings = [] } = column;
+  const { name, en, zh, headings, ckan_headings = [], loose_headings = [] } = column;
   const isCkan = fileHeadings.includes("name") && fileHeadings.includes("title");
   // Beside "Member code", the heading "Member" has names.
   const usual = column.type === "organisation" ? [en, zh, ...headings, name] : [name, en, zh, ...headings];
-  return [...(isCkan ? ckan_headings : []), ...usual];
+  return [...(isCkan ? ckan_headings : []), ...usual, ...loose_headings];
 }
 
 /** The message is in the page's language. */

@@ -25,6 +25,7 @@ import {
   type Sheet,
   sheetUnits,
   shiftedDecimal,
+  simplified,
   type TableOptions,
   withoutUnit,
   wrongTotals,
@@ -35,7 +36,7 @@ type Doubt = [row: number, Refusal];
 
 /** "10500.3" for 壹万零伍佰元叁角; empty for any other text. */
 function capitalAmount(text: string): string {
-  const [words] = captures("capital_amount", normalized(text));
+  const [words] = captures("capital_amount", simplified(normalized(text)));
   if (!words) return "";
   // In fen.
   let [hundredMillions, rest, digit] = [0n, 0n, 0n];

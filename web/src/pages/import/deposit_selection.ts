@@ -1,5 +1,7 @@
 // Selects the booked credits of a bank's list of transfers (docs/reference/tables.md#deposits).
 import {
+  type BankRow,
+  bankRowClassifier,
   type Cell,
   comparableText,
   currencyNamed,
@@ -7,16 +9,16 @@ import {
   givenMeanings,
   hasDigit,
   ignores,
-  type Layout,
+  Layout,
   looksLikeDate,
   matches,
   meaningOf,
-  mentionsTotal,
   normalized,
   orRefusal,
   ownTexts,
   Refusal,
   type Row,
+  roleCandidates,
   type Sheet,
   type SkipReason,
   type TableOptions,
@@ -34,20 +36,38 @@ export interface Transfer {
   currency: string;
 }
 
-/** Skips the totals and notes that have neither a reference nor a date, whatever their wording. */
+/** An incomplete deposit must be reported, whatever its remarks say. */
+function mayBeDeposit(row: Row, bank: Layout, { reason, isSummary }: BankRow): boolean {
+  const isUndatedTotal =
+    reason === "total" &&
+    !isSummary &&
+    hasDigit(bank.cell(row, "amount")) &&
+    !looksLikeDate(bank.cell(row, "date"));
+  return (
+    matches("bare_reference", normalized(bank.cell(row, "reference").text)) ||
+    (bank.cell(row, "member").text !== "" && !isUndatedTotal)
+  );
+}
+
+/** Skips the totals, balances and notes. */
 export function skipNonTransfers(sheet: Sheet, layout: Layout): void {
+  const bank = new Layout();
+  for (const [name, column] of layout.columns)
+    bank.columns.set(name === "value_date" ? "date" : name, column);
+  const [balance] = roleCandidates(sheet.headings, {}).get("balance") ?? [];
+  if (balance) bank.columns.set("balance", balance);
+  const reference = layout.columns.get("reference");
+  const classify = bankRowClassifier(sheet, bank, reference ? [reference] : [], { refusesWrongTotals: true });
   for (const row of sheet.rows) {
+    const kind = classify(row);
+    if (sheet.reading.reasons.has(row.number) || !(kind.reason ?? kind.balance)) continue;
+    // A summary's figures are not under their headings, so they cannot be checked as totals.
     if (
-      sheet.reading.reasons.has(row.number) ||
-      matches("bare_reference", normalized(layout.cell(row, "reference").text)) ||
-      looksLikeDate(layout.cell(row, "value_date"))
+      kind.isSummary &&
+      (!row.cells.some(hasDigit) || ownTexts(sheet, row).every((text) => matches("figure", text)))
     )
-      continue;
-    const hasAmount = hasDigit(layout.cell(row, "amount"));
-    const hasMember = layout.cell(row, "member").text !== "";
-    if (mentionsTotal(row) && (hasAmount || !hasMember)) sheet.reading.skip("total", row.number);
-    else if (layout.has("reference") && ownTexts(sheet, row).length === 1 && !hasMember)
-      sheet.reading.skip(hasAmount ? "total" : "note", row.number);
+      sheet.reading.skip("note", row.number);
+    else if (!mayBeDeposit(row, bank, kind)) sheet.reading.skip(kind.reason ?? "note", row.number);
   }
 }
 
@@ -57,6 +77,7 @@ export function selectDeposits(
   layout: Layout,
   transfers: readonly Transfer[],
   options: TableOptions,
+  isExcluded: (row: Row) => boolean,
 ): Map<number, Refusal> {
   const used = new Set(Array.from(layout.columns.values(), ({ index }) => index));
   const isIgnored = (role: string) => !layout.has(role) && role in (options.columns ?? {});
@@ -105,15 +126,17 @@ export function selectDeposits(
     if (!isMarked && !areAllBooked && !layout.isBooked(row, options)) return "unbooked";
     if (amount !== 0n && debit !== 0n) throw new Refusal("both_sides", { row: row.number });
     const isDebit = !isMarked && (debit !== 0n || (!areAllCredits && layout.isDebit(row, options)));
-    if (!isMarked && !isDebit && amount >= 0n) return undefined;
+    const isCredit = !isMarked && !isDebit && amount >= 0n;
+    if (isCredit && !isExcluded(row)) return undefined;
     // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
     const isReversal =
       isMarked ||
-      (!isDebit && (layout.has("direction") || layout.has("debit"))) ||
+      (!isCredit && !isDebit && (layout.has("direction") || layout.has("debit"))) ||
       row.cells.some(namesReversal);
     addReversal(one, "reference");
-    if (!isDebit) addReversal(one, "member");
+    if (!isCredit && !isDebit) addReversal(one, "member");
     if (isReversal) addEvidentReversal(one);
+    if (isCredit) return "excluded";
     return isReversal ? "reversed" : "debit";
   }
 

@@ -1,5 +1,6 @@
 // Which column of a file supplies each field.
 import {
+  type Column,
   checkVisible,
   headingAt,
   Layout,
@@ -10,7 +11,7 @@ import {
 } from "circula/tables";
 import { columnNamed, columnsOf, type Kind } from "./definition.ts";
 import { bookingRoles } from "./deposit_selection.ts";
-import { matchColumns } from "./source.ts";
+import { matchColumns, statementColumns } from "./source.ts";
 
 export interface Mapping {
   /** By column name or booking role: the position of its heading. It is undefined if the user ignores the column. */
@@ -28,30 +29,33 @@ export function suggestedMapping(kind: Kind, sheet: Sheet, namesAsCodes = false)
   const amount = columnsOf(kind).find(({ type }) => type === "amount")?.name ?? "";
   const positions: Record<string, number> = {};
   // A hidden column is used only if no visible one matches.
-  for (const [name, [at = undecided, rival]] of [
-    ...matchColumns(kind, headings),
-    ...matchColumns(kind, visible),
-  ])
+  const own = new Map([...matchColumns(kind, headings), ...matchColumns(kind, visible)]);
+  for (const [name, [at = undecided, rival]] of own)
     positions[name] =
       rival !== undefined || (name === amount && sheet.hiddenColumns?.has(at)) ? undecided : at;
+  const suggest = (layout: Layout, role: string, find: () => void) => {
+    const index = orRefusal(find) instanceof Refusal ? undecided : layout.columns.get(role)?.index;
+    if (index === undefined) delete positions[role];
+    else positions[role] = index;
+  };
+  const assign = (layout: Layout, role: string, columns: Column[]) =>
+    suggest(layout, role, () => layout.assign(sheet, new Map([[role, columns]]), {}));
+  for (const [role, columns] of statementColumns(kind, sheet.headings, (one) => own.get(one)?.length === 1))
+    assign(new Layout(), role, columns);
   const { name, code = name } = positions;
   if (namesAsCodes && code !== undefined) Object.assign(positions, { code });
   const amounts = positions[amount];
   if (amounts === undefined) return { positions, defaults: {} };
 
   const layout = importLayout(sheet, { positions, defaults: {} });
-  const suggest = (role: string, find: () => void) => {
-    const index = orRefusal(find) instanceof Refusal ? undecided : layout.columns.get(role)?.index;
-    if (index !== undefined) positions[role] = index;
-  };
   const roles: readonly string[] = ["currency", ...(kind === "deposits" ? bookingRoles : [])];
   for (const [role, columns] of roleCandidates(sheet.headings, {})) {
-    if (roles.includes(role) && !(role in positions))
-      suggest(role, () => layout.assign(sheet, new Map([[role, columns]]), {}));
+    if (roles.includes(role) && !(role in positions)) assign(layout, role, columns);
   }
   const currency = columnNamed(kind, "currency")?.default ?? "";
   const { currency: found } = positions;
-  if (found !== undecided) suggest("currency", () => layout.pairCurrency(sheet, amounts, currency, {}));
+  if (found !== undecided)
+    suggest(layout, "currency", () => layout.pairCurrency(sheet, amounts, currency, {}));
   return { positions, defaults: {} };
 }
 

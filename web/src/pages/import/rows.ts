@@ -13,11 +13,12 @@ import {
   type TableOptions,
   visibleSheet,
 } from "circula/tables";
+import type { LayoutReview } from "./bank_layouts.ts";
 import { columnNamed, columnsOf, type Kind, limits, rowProblem, tableProblem } from "./definition.ts";
 import { skipNonTransfers } from "./deposit_selection.ts";
 import { importLayout, type Mapping } from "./mapping.ts";
 import { joinRows } from "./row_joining.ts";
-import { type InputRow, readFigures } from "./sheet_figures.ts";
+import { type Decisions, type InputRow, readFigures } from "./sheet_figures.ts";
 import type { Source, SourceRow } from "./source.ts";
 
 export type { InputRow };
@@ -27,6 +28,8 @@ export const jsonBytes = (value: unknown) => new TextEncoder().encode(writeJson(
 export interface InputSheet {
   readonly rows: InputRow[];
   readonly reading: Reading;
+  /** Of deposits. */
+  readonly review?: LayoutReview | undefined;
 }
 
 /** JSON can state units and statuses too. */
@@ -45,6 +48,7 @@ export function mapRows(
   source: Source,
   mapping: Mapping,
   options: TableOptions = {},
+  decisions: Decisions = {},
 ): InputSheet {
   const sheet = sheetOf(source, options);
   const { reading } = sheet;
@@ -60,12 +64,12 @@ export function mapRows(
   }
   if (kind === "deposits" && source.sheet) skipNonTransfers(sheet, layout);
   const rows = source.rows.map((row) => inputRow(kind, row, mapping));
-  readFigures({ kind, sheet, layout, mapping, options }, rows);
+  const review = readFigures({ kind, sheet, layout, mapping, options, ...decisions }, rows);
   for (const { name, type } of columnsOf(kind)) {
     if (type === "date") normaliseDates(rows, name, sheet, options);
   }
   if (source.sheet) joinRows(kind, sheet, mapping, rows);
-  return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading };
+  return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading, review };
 }
 
 function inputRow(kind: Kind, source: SourceRow, { positions, defaults }: Mapping): InputRow {

@@ -16,7 +16,6 @@ import {
   FigureColumn,
   figureCurrency,
   headingAt,
-  headingRole,
   ignores,
   type Layout,
   matches,
@@ -39,6 +38,7 @@ import {
   wordKey,
   wrongTotals,
 } from "circula/tables";
+import type { BankLayout, LayoutReview } from "./bank_layouts.ts";
 import {
   columnNamed,
   columnsOf,
@@ -50,10 +50,17 @@ import {
   tableProblem,
 } from "./definition.ts";
 import { checkDescriptions, contradictedDeposits, statedTotals } from "./deposit_checks.ts";
+import { DepositGroups } from "./deposit_groups.ts";
 import { selectDeposits, type Transfer } from "./deposit_selection.ts";
 import type { Mapping } from "./mapping.ts";
 
-interface Context {
+export interface Decisions {
+  readonly layouts?: readonly BankLayout[];
+  /** A person will answer an open question, so the checks that depend on it are postponed. */
+  readonly canAsk?: boolean;
+}
+
+interface Context extends Decisions {
   readonly kind: Kind;
   readonly sheet: Sheet;
   readonly layout: Layout;
@@ -75,15 +82,16 @@ const countedBy: Readonly<Record<string, string>> = { rows: "row", size_bytes: "
  * Writes amounts as 1234.50, fills in a stated currency or pricing unit, and adds problems to the rows. Records the rows
  * to leave out in `sheet.reading`. Throws a `Refusal` for a fault that concerns several rows.
  */
-export function readFigures(context: Context, inputs: readonly InputRow[]): void {
+export function readFigures(context: Context, inputs: readonly InputRow[]): LayoutReview | undefined {
   const { kind, sheet, layout, options } = context;
   const byNumber = new Map(sheet.rows.map((row) => [row.number, row]));
   const rows = inputs.flatMap((input): RowPair[] => {
     const row = byNumber.get(input.row);
     return row && !sheet.reading.reasons.has(row.number) ? [[row, input]] : [];
   });
+  let amounts: AmountReader | undefined;
   for (const { name, type } of columnsOf(kind)) {
-    if (type === "amount") new AmountReader(context, name, rows).read();
+    if (type === "amount") amounts = new AmountReader(context, name, rows).read();
     const column = layout.columns.get(name);
     if (!column) continue;
     if (type === "percent") readPercentages(sheet, name, column, rows);
@@ -109,37 +117,25 @@ export function readFigures(context: Context, inputs: readonly InputRow[]): void
     if (type === "reference" || type === "identifier")
       reportCells("lost_digits", ({ text }) => matches("lost_digits", text));
   }
-  checkUniform(context, rows);
+  const review = amounts?.reviewDeposits();
+  if (!review) checkUniform(context, rows);
+  return review;
 }
 
-/** A status or type that varies may exclude some of the rows. */
-function checkUniform({ kind, sheet, layout, options }: Context, all: readonly RowPair[]): void {
-  const isDeposit = kind === "deposits";
-  const lacksDirection = isDeposit && !layout.has("direction") && !layout.has("debit");
-  const classifies = (key: string) =>
-    matches("status_heading", key) || (lacksDirection && matches("transfer_type_heading", key));
+/** A status that varies may exclude some of the rows. */
+function checkUniform({ sheet, layout, options }: Context, all: readonly RowPair[]): void {
   const used = Array.from(layout.columns.values(), ({ index }) => index);
   const rows = all.filter(
     ([{ number }, { problems }]) => problems.length === 0 && !sheet.reading.reasons.has(number),
   );
   for (const at of sheet.headings.cells.keys()) {
     const heading = headingAt(sheet.headings, at);
-    if (
-      !classifies(wordKey(heading)) ||
-      used.includes(at) ||
-      ignores(options, heading) ||
-      (isDeposit && headingRole(heading))
-    )
+    if (!matches("status_heading", wordKey(heading)) || used.includes(at) || ignores(options, heading))
       continue;
     const values = [...new Set(rows.flatMap(([row]) => cellAt(row, at).text || []))];
     if (values.length < 2) continue;
-    const isStatus = matches("status_heading", wordKey(heading));
-    // Among the differing statuses of deposits, only a known one is taken for a success.
-    const excludesRow = (value: string) =>
-      isStatus && isDeposit
-        ? meaningOf(options, "statuses", value) !== "booked"
-        : matches(isStatus ? "adverse_status" : "outgoing_type", normalized(value));
-    if (values.some(excludesRow)) throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
+    if (values.some((value) => matches("adverse_status", normalized(value))))
+      throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
     sheet.reading.add("unknown_terms", excerpts(values), heading);
   }
 }
@@ -194,12 +190,17 @@ class AmountReader {
   readonly #columns = new Map<string, FigureColumn>();
   /** By currency. */
   readonly #parsers = new Map<string, AmountParser>();
+  /** For deposits with amounts. */
+  readonly #groups: DepositGroups | undefined;
+  #transfers: Transfer[] = [];
 
   constructor(context: Context, name: string, rows: readonly RowPair[]) {
     const { kind, sheet, layout, options } = context;
     this.#context = context;
     this.#name = name;
     this.#rows = rows;
+    if (kind === "deposits" && layout.has(name))
+      this.#groups = new DepositGroups(sheet, layout, options, context.layouts ?? []);
     const units = layout.has(name) ? sheetUnits(sheet, options) : [];
     for (const [role, { index }] of layout.columns) {
       if (role !== name && role !== "debit") continue;
@@ -210,26 +211,35 @@ class AmountReader {
     }
   }
 
-  read(): void {
+  read(): this {
     const { kind, sheet, layout, mapping, options } = this.#context;
-    const isDeposit = kind === "deposits";
-    const transfers = this.#rows.map((pair) =>
+    const [isDeposit, groups] = [kind === "deposits", this.#groups];
+    this.#transfers = this.#rows.map((pair) =>
       isDeposit ? this.#readRow(...pair) : this.#readPrice(...pair),
     );
-    if (!layout.has(this.#name)) return;
-    if (isDeposit) {
+    if (!layout.has(this.#name)) return this;
+    if (groups) {
       const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
-      this.#addDoubts(selectDeposits(sheet, layout, transfers, { ...options, columns }));
-      this.#addDoubts(contradictedDeposits(sheet, layout, transfers, options));
-      checkDescriptions(sheet);
-    }
-    const isInvalid = ([{ number }, { problems }]: RowPair) =>
-      !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
-    // Totals are not imported, so their units must not be reported as applied.
-    const notes = sheet.reading.notes.length;
-    if (!this.#rows.some(isInvalid)) this.#checkTotals(isDeposit);
-    sheet.reading.notes.splice(notes);
+      this.#addDoubts(
+        selectDeposits(sheet, layout, this.#transfers, { ...options, columns }, (row) =>
+          groups.excludes(row),
+        ),
+      );
+      this.#addDoubts(contradictedDeposits(sheet, layout, this.#transfers, options));
+    } else this.#checkTotals(false);
     this.#checkUnread(isDeposit);
+    return this;
+  }
+
+  reviewDeposits(): LayoutReview | undefined {
+    const { sheet, canAsk = false } = this.#context;
+    const faulty = this.#rows.flatMap(([{ number }, { problems }]) => (problems.length > 0 ? number : []));
+    const review = this.#groups?.review(this.#transfers, new Set(faulty), canAsk);
+    // A bank may count and add only the rows that the answer will keep.
+    if (!review || (review.question && canAsk)) return review;
+    checkDescriptions(sheet);
+    this.#checkTotals(true);
+    return review;
   }
 
   #addDoubts(doubts: ReadonlyMap<number, Refusal>): void {
@@ -241,6 +251,11 @@ class AmountReader {
 
   #checkTotals(isDeposit: boolean): void {
     const { sheet, layout } = this.#context;
+    const isInvalid = ([{ number }, { problems }]: RowPair) =>
+      !sheet.reading.reasons.has(number) && problems.some(({ column }) => column === this.#name);
+    if (this.#rows.some(isInvalid)) return;
+    // Totals are not imported, so their units must not be reported as applied.
+    const notes = sheet.reading.notes.length;
     const column = layout.columns.get(this.#name);
     const before = Array.from({ length: column?.index ?? 0 }, () => emptyCell);
     const stated = (isDeposit ? statedTotals(sheet) : []).flatMap(([number, cells]) => {
@@ -251,6 +266,7 @@ class AmountReader {
     });
     const [row] = wrongTotals(sheet, (one) => this.#addend(one), new Map(stated));
     if (row) throw new Refusal("wrong_total", { row, column: column?.heading });
+    sheet.reading.notes.splice(notes);
   }
 
   #checkUnread(isDeposit: boolean): void {

@@ -1,6 +1,7 @@
 // The headings and rows of a file, before they are assigned to columns.
 import type { Json } from "circula";
 import {
+  type Candidates,
   type Cell,
   decodedText,
   formattedText,
@@ -9,12 +10,15 @@ import {
   headingRole,
   isWorkbook,
   magicOf,
+  matches,
   orRefusal,
   Refusal,
   type Row,
   readTables,
+  roleCandidates,
   type Sheet,
   type SkipReason,
+  simplified,
   skipNotesAndTotals,
   splitHeading,
   type TableOptions,
@@ -50,17 +54,38 @@ export interface Source {
 export function matchColumns(kind: Kind, headings: readonly string[]): Map<string, number[]> {
   const keys = headings.map(wordKey);
   const withoutNotes = headings.map((text) => wordKey(splitHeading(text).name));
+  const forms = [keys, withoutNotes];
+  if (kind === "deposits") forms.push(...forms.map((form) => form.map(simplified)));
   const positions = (wanted: string) =>
-    (keys.includes(wanted) ? keys : withoutNotes).flatMap((key, at) => (key === wanted ? at : []));
-  const matches = new Map<string, number[]>();
+    forms.find((form) => form.includes(wanted))?.flatMap((key, at) => (key === wanted ? at : [])) ?? [];
+  const found = new Map<string, number[]>();
   for (const column of columnsOf(kind)) {
-    const found = headingsOf(column, headings)
+    const best = headingsOf(column, headings)
       .map(wordKey)
       .map(positions)
       .find((list) => list.length > 0);
-    if (found) matches.set(column.name, found);
+    if (best) found.set(column.name, best);
   }
-  return matches;
+  return found;
+}
+
+/** For the columns without a single heading of their own: the candidates in the vocabulary of bank statements. */
+export function statementColumns(kind: Kind, headings: Row, hasOwn: (name: string) => boolean): Candidates {
+  const byRole = roleCandidates(headings, {});
+  return new Map(
+    columnsOf(kind).flatMap(({ name, roles = [] }) => {
+      const candidates = roles.map((role) => byRole.get(role)).find(Boolean);
+      return candidates && !hasOwn(name) ? [[name, candidates]] : [];
+    }),
+  );
+}
+
+function headingScore(kind: Kind, row: Row): number {
+  const own = matchColumns(kind, textsOf(row));
+  const others = statementColumns(kind, row, (name) => own.has(name));
+  // A title can have a statement's words too, but not all of them.
+  const isComplete = columnsOf(kind).every(({ name, roles }) => !roles || own.has(name) || others.has(name));
+  return own.size + (isComplete ? others.size : 0);
 }
 
 /** One source for each sheet that has rows, best match first. */
@@ -93,7 +118,7 @@ function parse(kind: Kind, bytes: Uint8Array, options: TableOptions): Source[] {
     const { text } = decodedText(bytes, options.encoding);
     if (/^\s*(<|%PDF|-----BEGIN)/.test(text) || text.includes("\0"))
       throw new UnusableFile(words().unsupported);
-    if (/^\s*([[{]|\/\/|```json)/.test(text)) return [jsonSource(kind, text)];
+    if (matches("json", text)) return [jsonSource(kind, text)];
   }
   const found = visibleSheets(readTables(bytes, options.encoding), options)
     .flatMap((sheet) => bestHeadingRow(kind, sheet) ?? [])
@@ -118,7 +143,7 @@ const byScore = (a: HeadingRow, b: HeadingRow) =>
 function bestHeadingRow(kind: Kind, sheet: Sheet): HeadingRow | undefined {
   const isHeading = (text: string) => headingRole(text) !== "" || matchColumns(kind, [text]).size > 0;
   return headingCandidates(sheet, isHeading)
-    .map((headings) => ({ sheet, headings, score: matchColumns(kind, textsOf(headings.row)).size }))
+    .map((headings) => ({ sheet, headings, score: headingScore(kind, headings.row) }))
     .sort(byScore)[0];
 }
 

@@ -58,6 +58,15 @@ export const words = inBothLanguages(
     privacy: "The assigned columns are sent to the node for checking. Nothing is recorded until you sign.",
     check: "Check rows",
     asEntries: "Import as catalogue entries",
+    whichAreDeposits: "Which rows are deposits?",
+    unreadValues: (heading: string) =>
+      `The column ${heading} is not imported, but may mark failed transfers. This browser keeps your answers for files with these headings, and asks again about any new value.`,
+    areDeposits: "Credit these rows",
+    areNoDeposits: "Leave them out",
+    saveAnswers: "Save answers",
+    doesNotMatter: "This column does not matter",
+    knownLayout: "Your saved answers for these headings decide which rows are deposits",
+    forgetAnswers: "Decide again",
 
     activities: {
       checking: "Checking rows",
@@ -168,6 +177,15 @@ export const words = inBothLanguages(
     privacy: "已对应的列将发送到节点检查。签署前不会写入账本。",
     check: "检查数据",
     asEntries: "导入为目录条目",
+    whichAreDeposits: "哪些行属于入金？",
+    unreadValues: (heading: string) =>
+      `${heading} 列不会导入，但可能标记了失败的转账。本浏览器会保存您的决定，用于表头相同的文件；出现新的值时会再次询问。`,
+    areDeposits: "计入入金",
+    areNoDeposits: "不计入",
+    saveAnswers: "保存决定",
+    doesNotMatter: "此列无关",
+    knownLayout: "将按您为此表头保存的决定判断哪些行属于入金",
+    forgetAnswers: "重新决定",
 
     activities: {
       checking: "正在检查数据",
