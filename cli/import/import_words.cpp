@@ -41,6 +41,7 @@ std::string finding_message(const InputSheet& sheet, const imports::Problem& pro
   const std::string_view table = is_change ? "changes" : "problems";
   const std::string& name = problem.cause.empty() ? problem.problem : problem.cause;
   std::string remedy = text_at(import_words(table, name), is_chinese ? "command_zh" : "command");
+  if (name == "other_name" && !problem.column.starts_with("owner")) remedy.clear();
   if (!is_change && problem.fix == "links") {
     remedy =
         tr("Use --fix links to repair links and leave out the irreparable ones, or --column {}= to ignore "

@@ -132,16 +132,15 @@ export function Sheet(props: Props) {
       </Submitter>
     );
 
-  const known =
-    kind === "deposits" &&
-    closestLayout(
-      saved,
-      source.headings.map((text, at) => text || `#${at + 1}`),
-    );
+  const headings = source.headings.map((text, at) => text || `#${at + 1}`);
+  const known = kind === "deposits" ? closestLayout(saved, headings) : undefined;
   const used = Object.values(mapping.positions).filter((position) => position !== undefined);
   const outer = (heading = "") => heading.split(".")[0] ?? "";
   const ignored = [...new Set(source.headings.map(outer))].filter(
-    (heading) => /^[^@]/.test(heading) && !used.some((at) => outer(source.headings[at]) === heading),
+    (heading) =>
+      /^[^@]/.test(heading) &&
+      !known?.answers.get(heading)?.size &&
+      !used.some((at) => outer(source.headings[at]) === heading),
   );
   const isNested = source.rows.some(({ cells }) => used.flatMap((at) => cells[at]).some(isJsonObject));
   const takesFiles = digestColumns(kind).some(
