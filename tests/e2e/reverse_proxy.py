@@ -6,6 +6,7 @@ the test is skipped.
 """
 import contextlib
 import json
+import random
 import re
 import shutil
 import socket
@@ -34,10 +35,14 @@ def replaced(text, *pairs):
     return text
 
 
+UNUSED_PORTS = iter(random.SystemRandom().sample(range(16100, 20000), 3900))
+
+
 def free_port():
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        return taken.getsockname()[1]
+    """Below the ephemeral range, so that no client takes the port of a stopped service."""
+    for port in UNUSED_PORTS:
+        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            return port
 
 
 @contextlib.contextmanager
