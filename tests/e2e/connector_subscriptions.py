@@ -155,10 +155,12 @@ class Periods(SubscriptionTest):
             self.subscribe(1, 2, 4),
             self.subscribe(2),
         )
-        for day in 1, 6, 7, 11:
+        for day in 1, 6:
+            self.publish_on(day)
+        self.seller.await_status(skipping, "delivered", 2)  # before silence accepts it
+        for day in 7, 11:
             self.publish_on(day)
         paying.await_revisions(1, 5)
-        self.seller.await_status(skipping, "delivered", 2)
         skipped.await_revisions(1, 2)
         self.assertEqual(self.statuses(skipping)[2:], ["signed", "funded"])
         self.assertEqual(self.statuses(late)[:2], ["signed", "funded"])
