@@ -1,5 +1,4 @@
 // `circula/tables`: reads CSV files and workbooks.
-export * from "./bank_rows.ts";
 export * from "./cell_amount.ts";
 export * from "./cell_date.ts";
 export * from "./days.ts";

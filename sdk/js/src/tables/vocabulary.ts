@@ -2,6 +2,7 @@
 
 import { vocabulary } from "../generated/table_vocabulary.ts";
 import { currencyDecimals } from "../generated/values.ts";
+import { inEitherScript, simplified } from "./scripts.ts";
 
 export const { limits, choices } = vocabulary;
 export type Role = keyof typeof vocabulary.headings;
@@ -40,21 +41,6 @@ export function normalized(text: string): string {
 
 /** The form in which words are compared. */
 export const wordKey = (text: string): string => normalized(text).replaceAll(/[ \-_./:*]/g, "");
-
-/** By character: all its forms, starting with the simplified one. */
-const characterForms = new Map(
-  vocabulary.scripts.split("|").flatMap((forms) => Array.from(forms, (one) => [one, forms] as const)),
-);
-
-/** Replaces the traditional forms of the vocabulary's characters. Words and patterns match either script. */
-export const simplified = (text: string): string =>
-  text.replaceAll(/\p{Script=Han}/gu, (one) => characterForms.get(one)?.charAt(0) ?? one);
-
-const inEitherScript = (pattern: string): string =>
-  pattern.replaceAll(/\\.|\[(?:\\.|[^\]])*\]|\p{Script=Han}/gu, (part) => {
-    const forms = Array.from(part, (one) => characterForms.get(one) ?? one).join("");
-    return characterForms.has(part) ? `[${forms}]` : forms;
-  });
 
 const tables = new Map<WordTable, Map<string, Word>>();
 

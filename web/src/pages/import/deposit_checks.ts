@@ -1,6 +1,7 @@
 // Compares deposits with what their sheet also states about them: balances, amounts in words, counts and totals
 // (docs/reference/tables.md#deposits).
 import { plainAmount } from "circula";
+import { simplified } from "circula/internal";
 import {
   AmountParser,
   allMatches,
@@ -25,7 +26,6 @@ import {
   type Sheet,
   sheetUnits,
   shiftedDecimal,
-  simplified,
   type TableOptions,
   withoutUnit,
   wrongTotals,

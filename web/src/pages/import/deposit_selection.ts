@@ -1,7 +1,7 @@
 // Selects the booked credits of a bank's list of transfers (docs/reference/tables.md#deposits).
+
+import { type BankRow, bankRowClassifier } from "circula/internal";
 import {
-  type BankRow,
-  bankRowClassifier,
   type Cell,
   comparableText,
   currencyNamed,

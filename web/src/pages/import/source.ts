@@ -1,5 +1,6 @@
 // The headings and rows of a file, before they are assigned to columns.
 import type { Json } from "circula";
+import { simplified } from "circula/internal";
 import {
   type Candidates,
   type Cell,
@@ -18,7 +19,6 @@ import {
   roleCandidates,
   type Sheet,
   type SkipReason,
-  simplified,
   skipNotesAndTotals,
   splitHeading,
   type TableOptions,
