@@ -4,7 +4,11 @@
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/block_run.h"
 #include "ledger/chain_context.h"
+#include "ledger/market/order.pb.h"
 #include "ledger/members/outage.h"
+#include "ledger/trade/buy.h"
+#include "ledger/trade/contract.pb.h"
+#include "ledger/trade/hold.pb.h"
 
 namespace circula::ledger {
 namespace {
@@ -36,6 +40,50 @@ void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, T
       BlockRun(state, chain, {}, 0, chain.time_ms).check_draft_current(draft, approval.requester());
   if (!current)
     list.tasks = {{.action = "redraft", .actors = {approval.requester()}, .cause = current.error()}};
+}
+
+template <class Fields>
+std::optional<Fields> stored_fields(BlockState& state, const SubjectKey& key) {
+  const SubjectPtr subject = state.subject(key);
+  Fields fields;
+  return subject && fields.ParseFromString(subject->fields) ? std::optional(fields) : std::nullopt;
+}
+
+template <class Body>
+Body drafted_body(const proto::ApprovalState& approval, std::uint16_t type) {
+  proto::Record record;
+  Body body;
+  const bool matches =
+      record.ParseFromString(approval.draft()) && record.type() == type && record.version() == 1;
+  return matches && body.ParseFromString(record.body()) ? body : Body();
+}
+
+// The order for which a request drafts a contract, or amends or funds a contract that another request drafts.
+std::optional<proto::OrderState> order_of_request(BlockState& state, const proto::ApprovalState& approval) {
+  auto contract = drafted_body<proto::Contract>(approval, kRecordContract);
+  const std::string drafted = contract.has_amend()
+                                  ? contract.amend().contract()
+                                  : drafted_body<proto::Hold>(approval, kRecordHold).place().contract();
+  if (drafted.size() == ShortId::kSize && !state.subject(contract_key(short_id(drafted)))) {
+    if (const auto request = stored_fields<proto::ApprovalState>(state, approval_key(short_id(drafted))))
+      contract = drafted_body<proto::Contract>(*request, kRecordContract);
+  }
+  const std::string& order = contract.sign().order();
+  if (order.size() != ShortId::kSize) return std::nullopt;
+  return stored_fields<proto::OrderState>(state, order_key(short_id(order)));
+}
+
+// A contract cannot be signed once its order has ended. A stranger's request must not reveal that.
+void drop_tasks_of_ended_order(BlockState& state, std::uint64_t time_ms, TaskList& list) {
+  proto::ApprovalState approval;
+  if (list.type != proto::ApprovalState::descriptor() || !approval.ParseFromString(list.fields)) return;
+  const auto order = order_of_request(state, approval);
+  if (!order) return;
+  const std::string& requester = approval.requester();
+  if (requester != order->buyer() && requester != order->seller() && requester != order->exchange()) return;
+  const bool is_live =
+      order->status() == proto::ORDER_STATUS_OPEN || order->status() == proto::ORDER_STATUS_ACCEPTED;
+  if (!is_live || ledger_ms(order->open_until_s()) <= time_ms) list.tasks.clear();
 }
 
 }  // namespace
@@ -76,6 +124,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
       found.push_back({*subject, {}, {}, true});
       continue;
     }
+    drop_tasks_of_ended_order(state, time_ms, *list);
     replace_tasks_of_void_draft(state, chain, *list);
     for (Duty& duty : list->duties) duty.due_s = response_deadline(execution, duty.due_s);
     found.push_back({*subject, std::move(list->tasks), std::move(list->duties)});

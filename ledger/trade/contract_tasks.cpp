@@ -91,9 +91,10 @@ void add_purchase_settlement(Execution& execution, const LiveContract& contract,
   constexpr Seconds kSellersTime = 30 * kSecondsPerDay;
   Task task{.action = "settle",
             .actors = {contract.state.seller()},
+            .due_ms = ledger_ms(milestone.accepted_at_s() + kSellersTime),
+            .otherwise = "exchange_settles",
             .permitted = permit_settlement(execution, contract, {})};
-  if (execution.time_s() >= milestone.accepted_at_s() + kSellersTime)
-    task.actors.push_back(exchange_of(execution, contract.state));
+  if (execution.time_ms() >= task.due_ms) task.actors.push_back(exchange_of(execution, contract.state));
   list.add(std::move(task));
 }
 
@@ -126,8 +127,7 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract, std
               .otherwise = "seller_may_settle",
               .permitted = permitted});
     if (execution.time_ms() >= due_ms)
-      list.add(
-          {.action = "settle_instead", .actors = {state.seller()}, .optional = true, .permitted = permitted});
+      list.add({.action = "settle_instead", .actors = {state.seller()}, .permitted = permitted});
   } else {
     add_performance_tasks(execution, contract, n, milestone, list);
   }

@@ -113,6 +113,9 @@ TEST_F(Offers, the_exchange_gets_the_task_to_settle_after_30_days) {
   chain.must(chain.accept_spec("buyer", id, 1));
   chain.advance_ms(30 * kDayMs - 1'000);
   EXPECT_EQ(tasks_text(chain, contract_key(id)), "settle provider");
+  const Task task = tasks_on(chain, contract_key(id)).at(0);
+  EXPECT_EQ(task.due_ms, chain.time_ms() + 1'000);
+  EXPECT_EQ(task.otherwise, "exchange_settles");
   chain.advance_ms(1'000);
   EXPECT_EQ(tasks_text(chain, contract_key(id)), "settle provider exchange");
 }

@@ -249,22 +249,43 @@ TEST_P(OrdinaryBusiness, a_sale_that_takes_a_tier_from_a_payee_voids_the_draft) 
   EXPECT_EQ(submit(new_payee), "E_CONFLICT");
 }
 
+SubjectKey request_signatures(DecidedChain& chain, const RecordSpec& draft, const std::string& key) {
+  const Bytes bytes = chain.record_bytes(draft);
+  proto::Approval body;
+  body.mutable_ask()->set_draft(std::string(crypto::as_text(bytes)));
+  proto::EnvelopeSignature& signature = *body.mutable_ask()->add_signatures();
+  signature.set_public_key(public_key(chain, key));
+  signature.set_signature(
+      std::string(chain.key(key)
+                      .sign(envelope_signing_bytes(chain.genesis().chain_id(), {crypto::leaf_hash(bytes)}))
+                      .text()));
+  chain.must(spec(key, kRecordApproval, body));
+  return approval_key(approval_id(crypto::leaf_hash(bytes)));
+}
+
+TEST_P(OrdinaryBusiness, requests_for_a_contract_and_its_hold_end_with_the_order) {
+  const OnSale roads = chain.put_on_sale("provider", "ring roads", 1'000, all_to(chain.oid("provider")));
+  const ShortId order = chain.made_by(chain.order_spec("buyer", roads.listing, 1'000, 1, 1, 600));
+  chain.must(chain.order_accept_spec("provider", order));
+  RecordSpec draft = chain.sign_spec(chain.sign_body(order, {1'000}), "provider", "buyer");
+  const SubjectKey contract = request_signatures(chain, draft, draft.author);
+  const auto id = crypto::fixed_from_hex<ShortId>(contract.substr(contract.find('/') + 1)).value();
+  RecordSpec hold = chain.hold_spec("buyer", id, 1, 1'000);
+  hold.signers.push_back(draft.author);
+  const SubjectKey funding = request_signatures(chain, hold, hold.author);
+  draft.signers.emplace_back("broker.cdo");
+  const SubjectKey strangers = request_signatures(chain, draft, "broker.cdo");
+  for (const SubjectKey& key : {contract, funding})
+    EXPECT_THAT(tasks_text(chain, key), ::testing::StartsWith("sign_draft"));
+  chain.advance_ms(600'000);
+  EXPECT_EQ(tasks_text(chain, contract) + tasks_text(chain, funding), "");
+  EXPECT_THAT(tasks_text(chain, strangers), ::testing::StartsWith("sign_draft"));
+}
+
 TEST_P(OrdinaryBusiness, a_void_draft_is_a_task_for_its_requester_alone) {
   upgrade();
   RecordSpec draft = revision(tiers(1'000));
-  const auto ask = [&](const std::string& key) {
-    const Bytes bytes = chain.record_bytes(draft);
-    proto::Approval body;
-    body.mutable_ask()->set_draft(std::string(crypto::as_text(bytes)));
-    proto::EnvelopeSignature& signature = *body.mutable_ask()->add_signatures();
-    signature.set_public_key(public_key(chain, key));
-    signature.set_signature(
-        std::string(chain.key(key)
-                        .sign(envelope_signing_bytes(chain.genesis().chain_id(), {crypto::leaf_hash(bytes)}))
-                        .text()));
-    chain.must(spec(key, kRecordApproval, body));
-    return approval_key(approval_id(crypto::leaf_hash(bytes)));
-  };
+  const auto ask = [&](const std::string& key) { return request_signatures(chain, draft, key); };
   const SubjectKey own = ask("provider.cdo");
   draft.signers.emplace_back("broker.cdo");
   const SubjectKey strangers = ask("broker.cdo");
