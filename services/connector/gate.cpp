@@ -75,6 +75,7 @@ Result<Token> Gate::verified(std::string_view text) {
 }
 
 Result<void> Gate::check_unrevoked(const Token& token) const {
+  if (site_.named_keys.is_revoked(token)) return error(Code::E_SESSION, "the recipient has revoked this key");
   const auto revoked = revocations_.find(token.subject);
   if (revoked == revocations_.end() || token.issued_s >= revoked->second) return {};
   return error(Code::E_SESSION, UserMessage("the recipient has revoked all tokens made before {}",
@@ -224,17 +225,18 @@ Result<DecisionPtr> Gate::check(const Pass& pass, Way way) {
                UserMessage("access ended at {}", ledger::format_time(permission->end_s)));
 }
 
-// A revocation only restricts, so it is accepted while access is frozen or the ledger is unreachable.
+Result<Seconds> Gate::check_recipient(const Pass& pass) const {
+  const node::Lock lock(mutex_);
+  CIRCULA_TRY(Result<void>(pass.entry->decision->key));
+  const auto known = revocations_.find(pass.token.subject);
+  return known == revocations_.end() ? 0 : known->second;
+}
+
 Result<Seconds> Gate::revoke(const Pass& pass) {
   const node::Lock saving(saving_mutex_);
   const std::string& subject = pass.token.subject;
-  {
-    const node::Lock lock(mutex_);
-    CIRCULA_TRY(Result<void>(pass.entry->decision->key));
-    if (const auto known = revocations_.find(subject);
-        known != revocations_.end() && known->second >= pass.token.before_s)
-      return known->second;
-  }
+  CIRCULA_TRY(const Seconds latest_s, check_recipient(pass));
+  if (latest_s >= pass.token.before_s) return latest_s;
   const auto saved = site_.store.save_revocation(subject, pass.token.before_s);
   site_.problems.report("revocations", ProblemKind::kDamagedStore, subject, saved);
   if (!saved) return error(Code::E_UNAVAILABLE, "the connector cannot store the revocation");

@@ -40,6 +40,9 @@ class Gate {
   void admit(std::string_view token, Scope scope, const std::string& client, const Admitted& done);
   // The current decision, if it allows `way` now.
   [[nodiscard]] Result<DecisionPtr> check(const Pass& pass, Way way);
+  // For the management of tokens, which only restricts, and so works during a freeze or an outage. Returns the deal's
+  // latest revocation, or 0.
+  [[nodiscard]] Result<Seconds> check_recipient(const Pass& pass) const;
   // Returns the latest revocation of the deal.
   [[nodiscard]] Result<Seconds> revoke(const Pass& pass);
 

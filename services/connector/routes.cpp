@@ -67,6 +67,20 @@ std::vector<node::Route> Routes::table() {
        admitting("links", Scope::kLink, &Routes::send_file)},
       {Method::post, "/v1/revocations", Visibility::public_, "Revoke older tokens",
        admitting("revocations", Scope::kRevoke, &Routes::revoke)},
+      {Method::post, "/v1/keys", Visibility::public_, "List this API key under its name",
+       admitting("keys", Scope::kAccess, &Routes::manage_keys)},
+      {Method::get, "/v1/keys", Visibility::public_, "List the named API keys",
+       admitting("keys", Scope::kKeys, &Routes::manage_keys)},
+      {Method::delete_, "/v1/keys/{id}", Visibility::public_, "Revoke a named API key",
+       admitting("keys", Scope::kKeys, &Routes::manage_keys)},
+      {Method::get, "/v1/updates/{seller}/{product}/{version}", Visibility::public_,
+       "Report when a product's folder last changed",
+       [this](const Request& request, const node::Respond& respond) {
+         visitors_.post([this, request, respond] {
+           auto response = last_update(request);
+           respond(response ? std::move(*response) : refusal_response(response.error(), request.trace));
+         });
+       }},
       {Method::get,
        "/v1/authorize",
        Visibility::operator_,
@@ -218,6 +232,45 @@ Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& 
 
 void Routes::authorise(const Request& request, const Gate::Pass& pass, const Answered& done) {
   done(admit_call(request.query.at("of"), pass));
+}
+
+Result<Response> Routes::last_update(const Request& request) {
+  const std::string &seller = request.params.at("seller"), &product = request.params.at("product");
+  const Error unknown = error(Code::E_NOT_FOUND, "no folder is published for this version of the product");
+  if (!ledger::parse_object_id(ledger::ObjectKind::kProduct, product) || !site_.folders.has(seller))
+    return unknown;
+  folders::FolderStore& store = site_.folders.of(seller);
+  const auto ids = store.ids(product);
+  if (!ids) return damaged_store();
+  for (const folders::FolderId& id : *ids) {
+    if (std::to_string(id.version) != request.params.at("version")) continue;
+    const auto folder = store.folder(id);
+    if (!folder || (*folder)->chain.all().empty()) return damaged_store();
+    return json_response({{"time_s", std::to_string((*folder)->chain.all().back().time_s)}});
+  }
+  return unknown;
+}
+
+Result<Response> Routes::keys_after(node::Method method, const std::string& id, const Gate::Pass& pass) {
+  const Token& token = pass.token;
+  CIRCULA_TRY(const Seconds before_s, gate_.check_recipient(pass));
+  NamedKeys& keys = site_.named_keys;
+  Result<void> changed;
+  if (method == node::Method::post) changed = keys.add(token, before_s);
+  if (method == node::Method::delete_) changed = keys.revoke(token.subject, id, before_s);
+  constexpr Code kCallersFaults[] = {Code::E_SESSION, Code::E_LIMIT, Code::E_NOT_FOUND};
+  if (!changed && std::ranges::count(kCallersFaults, changed.error().code) != 0) return changed.error();
+  if (method != node::Method::get)
+    site_.problems.report("keys", ProblemKind::kDamagedStore, token.subject, changed);
+  if (!changed) return error(Code::E_UNAVAILABLE, "the connector cannot store the change");
+  // The holder of one API key must not learn of the others.
+  if (method == node::Method::post) return json_response({{"id", token.id}});
+  return json_response({{"keys", keys.usable(token.subject, before_s)}});
+}
+
+void Routes::manage_keys(const Request& request, const Gate::Pass& pass, const Answered& done) {
+  const std::string id = request.params.contains("id") ? request.params.at("id") : "";
+  revoker_.post([this, method = request.method, id, pass, done] { done(keys_after(method, id, pass)); });
 }
 
 void Routes::revoke(const Request& /*request*/, const Gate::Pass& pass, const Answered& done) {

@@ -30,6 +30,10 @@ class Routes {
   void read_folder(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void authorise(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void revoke(const node::Request& request, const Gate::Pass& pass, const Answered& done);
+  void manage_keys(const node::Request& request, const Gate::Pass& pass, const Answered& done);
+  [[nodiscard]] Result<node::Response> keys_after(node::Method method, const std::string& id,
+                                                  const Gate::Pass& pass);
+  [[nodiscard]] Result<node::Response> last_update(const node::Request& request);
   [[nodiscard]] Result<boost::json::array> files_of(const Gate::Pass& pass);
   [[nodiscard]] Result<boost::json::object> api_of(const Gate::Pass& pass);
   [[nodiscard]] Result<node::Response> admit_call(const std::string& title, const Gate::Pass& pass);
@@ -42,6 +46,7 @@ class Routes {
   prometheus::Family<prometheus::Counter>& responses_;
   FolderReader folders_{site_, gate_, sender_};
   node::Worker revoker_{"revoke"};
+  node::Worker visitors_{"updates"};  // apart, so that visitors cannot delay buyers
 };
 
 }  // namespace circula::cli::connector

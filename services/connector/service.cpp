@@ -185,6 +185,7 @@ Result<void> serve(Config config, const service::Launch& launch) {
               ledger::DirectoryLock::take(ledger::system_disk(), site.config.store));
   CIRCULA_TRY(folders::check_restored(site.config.store));
   CIRCULA_TRY(auto revocations, site.store.revocations());
+  CIRCULA_TRY(site.named_keys.load());
   service::Host host(site.config);
   Service running(site, host, std::move(revocations));
   CIRCULA_TRY(running.start());

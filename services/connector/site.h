@@ -7,6 +7,7 @@
 #include "client/nodes/names.h"
 #include "crypto/try.h"
 #include "services/connector/config.h"
+#include "services/connector/named_keys.h"
 #include "services/connector/problems.h"
 #include "services/connector/store.h"
 #include "services/connector/subscription.h"
@@ -24,6 +25,7 @@ struct Site {
   const crypto::Digest chain_id;
   const NodeClient nodes;  // the model for each Uplink
   Store store{config.store};
+  NamedKeys named_keys{config.store};
   folders::FolderStores folders{config.store, config.bucket};
   Subscriptions subscriptions = {};
   Problems problems = {};

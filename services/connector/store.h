@@ -3,6 +3,7 @@
 //   published/ID.json     the publications for one title or contract, oldest first; withdrawn ones are listed apart,
 //                         where 0.4.0 does not find them
 //   revocations/ID        the time before which that deal's tokens are invalid
+//   api-keys/ID           that deal's named keys (named_keys.h)
 //   transfers.log         one JSON line for each transfer
 //
 // Invariants: 1. paths consist of digests and parsed ids, never of a request's text; 2. a file is durable before a

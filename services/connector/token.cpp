@@ -13,7 +13,7 @@ namespace circula::cli::connector {
 namespace {
 
 constexpr std::string_view kTokenType = "circula-access+jwt";
-constexpr std::string_view kScopeNames[] = {"access", "link", "revoke", "publish"};
+constexpr std::string_view kScopeNames[] = {"access", "link", "revoke", "publish", "keys"};
 
 std::string_view scope_name(Scope scope) { return kScopeNames[static_cast<std::size_t>(scope)]; }
 
@@ -22,7 +22,7 @@ Result<Token> token_of_claims(const service::Jwt& jwt) {
   Token token{text_at(claims, "sub")};
   const auto* const scope = std::ranges::find(kScopeNames, text_at(claims, "scope"));
   if (scope == std::end(kScopeNames))
-    return error(Code::E_SESSION, "the token's scope must be access, link, revoke or publish");
+    return error(Code::E_SESSION, "the token's scope must be access, link, revoke, publish or keys");
   token.scope = static_cast<Scope>(scope - kScopeNames);
   if (token.scope == Scope::kPublish) {
     token.host = text_at(claims, "host");
@@ -33,6 +33,8 @@ Result<Token> token_of_claims(const service::Jwt& jwt) {
     return error(Code::E_SESSION,
                  "the token's sub must be the full id of a contract, licence or sharing request");
   }
+  token.id = text_at(claims, "jti");
+  token.name = text_at(claims, "name");
   token.issued_s = jwt.issued_s;
   token.expires_s = jwt.expires_s;
   if (token.expires_s - token.issued_s > longest_lifetime(token.scope))
@@ -46,7 +48,7 @@ Result<Token> token_of_claims(const service::Jwt& jwt) {
 }  // namespace
 
 Seconds longest_lifetime(Scope scope) {
-  constexpr Seconds kLifetimes[] = {366 * ledger::kSecondsPerDay, ledger::kSecondsPerDay, 300, 3600};
+  constexpr Seconds kLifetimes[] = {366 * ledger::kSecondsPerDay, ledger::kSecondsPerDay, 300, 3600, 300};
   return kLifetimes[static_cast<std::size_t>(scope)];
 }
 

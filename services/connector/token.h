@@ -12,7 +12,7 @@ using ledger::Seconds;
 using service::chain_of;
 using service::wall_seconds;
 
-enum class Scope : std::uint8_t { kAccess, kLink, kRevoke, kPublish };
+enum class Scope : std::uint8_t { kAccess, kLink, kRevoke, kPublish, kKeys };
 [[nodiscard]] Seconds longest_lifetime(Scope scope);
 
 struct Token {
@@ -21,7 +21,8 @@ struct Token {
   Seconds issued_s = 0, expires_s = 0;
   Seconds before_s = 0;  // only of Scope::kRevoke
   crypto::PublicKey key{};
-  std::string host = {};  // only of Scope::kPublish: the connector's origin
+  std::string host = {};           // only of Scope::kPublish: the connector's origin
+  std::string id = {}, name = {};  // only of a named API key
   friend bool operator==(const Token&, const Token&) = default;
 };
 

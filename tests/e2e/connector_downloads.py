@@ -6,6 +6,7 @@ import subprocess
 import time
 import unittest
 from pathlib import Path
+from typing import Any
 from urllib.parse import urlsplit
 
 from api_client import KeyFile
@@ -162,6 +163,50 @@ class Downloads(ConnectorTest):
         self.assertEqual(self.connector.get("/v1/access", good, Padding="x" * 9000).status, 413)
         self.assertEqual(self.connector.get("/v1/revocations", good, "POST", Content_Length="9999999").status, 413)
         self.assertEqual(self.connector.get("/v1/files/1/data.bin", good).body, b"secret")
+
+    def test_a_named_key_is_revoked_alone_also_during_a_freeze_and_after_a_kill(self) -> None:
+        offer, contract = self.sell(self.large_file())
+
+        def keys(method: str = "GET", target: str = "/v1/keys", who: str = "buyer") -> Any:
+            token = self.seller.token(contract, who, scope="keys", exp=int(time.time()) + 290)
+            reply = self.connector.get(target, token, method)
+            return [key["name"] for key in json.loads(reply.body)["keys"]] if reply.status == 200 else reply.outcome
+
+        def register(token: str) -> str:
+            return self.connector.get("/v1/keys", token, "POST").outcome
+
+        first, second = (self.seller.token(contract, jti=digit * 32, name=f"报表 {digit}") for digit in "12")
+        unnamed = self.seller.token(contract, jti="1")
+        self.connector.await_access(first)
+        self.assertEqual([*map(register, (first, second, first, unnamed))], ["200", "200", "200", "401 E_SESSION"])
+        self.assertEqual((keys(), keys(who="vendor-b")), (["报表 1", "报表 2"], "403 E_NOT_PARTY"))
+        for method, target in ("GET", "/v1/keys"), ("DELETE", f"/v1/keys/{'2' * 32}"):
+            self.assertEqual(self.connector.get(target, first, method).outcome, "401 E_SESSION")
+        self.assertEqual(keys("DELETE", f"/v1/keys/{'3' * 32}"), "404 E_NOT_FOUND")
+
+        running = self.connector.begin_download(first, "data.bin")
+        self.assertEqual(keys("DELETE", f"/v1/keys/{'1' * 32}"), ["报表 2"])
+        await_reset(running)
+        self.connector.restart()
+        self.connector.await_access(second)
+        register(first)
+        self.assertEqual([*map(self.connector.access, (first, unnamed))], ["401 E_SESSION", "200"])
+        self.assertEqual(keys(), ["报表 2"])
+        self.seller.freeze(offer.product)
+        self.connector.await_access(second, "403 E_FROZEN")
+        self.assertEqual(keys("DELETE", f"/v1/keys/{'2' * 32}"), [])
+
+    def test_revoking_all_keys_makes_room_for_more_named_ones(self) -> None:
+        _, contract = self.sell(self.seller.file("data.bin", b"data"))
+        self.connector.await_access(self.seller.token(contract))
+
+        def register(number: int) -> str:
+            token = self.seller.token(contract, jti=f"{number:032x}", name="Key")
+            return self.connector.get("/v1/keys", token, "POST").outcome
+
+        self.assertEqual([*map(register, range(101))], ["200"] * 100 + ["403 E_LIMIT"])
+        self.market.run("buyer", "token", contract, "--revoke-before", "now")
+        self.assertEqual(register(101), "200")
 
     def test_revocations_interrupt_downloads_and_survive_a_kill(self) -> None:
         _, contract = self.sell(self.large_file())

@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 from connector_market import await_value, tool
-from folder_market import MIB, FolderTest, call, digest_of, read_tree, refusal, write_tree
+from folder_market import MIB, FolderTest, call, digest_of, json_of, read_tree, refusal, write_tree
 from upgrade import RULES_4_RELEASE, unpack
 
 TREES = [{"kept.csv": b"kept", "daily.csv": b"day %d" % day} for day in (1, 2, 3)]
@@ -48,6 +48,15 @@ class Store(FolderTest):
         self.assertEqual(reader.tree(1), TREES[0])
         self.command(*pruning, "--yes")
         await_value(lambda: reader.get(1, "daily.csv").status, 410)
+
+    def test_anybody_learns_when_a_products_folder_last_changed(self) -> None:
+        offer, _, reader = self.sell_folder(TREES[0])
+        self.publish(TREES[1], offer.product)
+        reader.await_revisions(1, 2)
+        seller, newest = self.seller.oid("provider"), reader.folder()["revisions"][0]["time_s"]
+        self.assertEqual(json_of(self.connector.get(f"/v1/updates/{seller}/{offer.product}/1")), {"time_s": newest})
+        for rest in f"{seller}/{offer.product}/2", f"{seller}/{offer.asset}/0", f"stranger/{offer.product}/1":
+            self.assertEqual(self.connector.get(f"/v1/updates/{rest}").outcome, "404 E_NOT_FOUND")
 
     def test_a_backup_restores_folders_files_and_revocations(self) -> None:
         asset, licence, reader = self.license_folder(*TREES[:2])

@@ -25,7 +25,7 @@ export { marketReport, taxReport } from "./client/reports.ts";
 export { openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { listDuties, listTasks } from "./client/tasks.ts";
-export { connectorOrigin, connectorPath, findConnector } from "./connector/address.ts";
+export { findConnector } from "./connector/address.ts";
 export {
   type ConnectorClient,
   type DataAccess,
@@ -40,6 +40,8 @@ export { listEntitlements } from "./connector/entitlements.ts";
 export { fetchRevision, folderLink, type Revision } from "./connector/folder.ts";
 export { fetchHosting, type HostClient, type Hosting, publishRevision } from "./connector/hosting.ts";
 export { type FolderList, hashFolder, type LocalFolder } from "./connector/local_folder.ts";
+export { createKey, listKeys, type NamedKey, revokeKey } from "./connector/named_keys.ts";
+export { connectorOrigin, connectorPath } from "./connector/origin.ts";
 export { accessToken, type Recipient, tokenLifetimes } from "./connector/token.ts";
 export { uploadFolder } from "./connector/upload.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";

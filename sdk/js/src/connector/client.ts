@@ -2,7 +2,7 @@
 import { nowSeconds } from "../client/jwt.ts";
 import { ask, type LedgerNode, type Question } from "../client/node.ts";
 import { LedgerError } from "../values/problem.ts";
-import { connectorOrigin } from "./address.ts";
+import { connectorOrigin } from "./origin.ts";
 import { atConnector, noConnector } from "./request.ts";
 import { isCount } from "./statement.ts";
 import { type Recipient, signToken, tokenLifetimes } from "./token.ts";
@@ -77,8 +77,12 @@ const isFolder = ({ first, newest, revisions }: DataFolder) =>
 const isAccess = ({ files, api, folder }: DataAccess) =>
   Array.isArray(files) && files.every(isFile) && (!api || isApi(api)) && (!folder || isFolder(folder));
 
-const askConnector = <Answer>(client: ConnectorClient, token: string, path: string, question?: Question) =>
-  atConnector(client, token, (server) => ask<Answer | null>(server, path, question));
+export const askConnector = <Answer>(
+  client: ConnectorClient,
+  token: string,
+  path: string,
+  question?: Question,
+) => atConnector(client, token, (server) => ask<Answer | null>(server, path, question));
 
 /** The files, the folder and the API that are available now. Throws the connector's refusal as a NodeProblem, or E_CONNECT. */
 export async function fetchAccess(client: ConnectorClient): Promise<DataAccess> {
@@ -110,7 +114,7 @@ export async function revokeTokens(client: ConnectorClient, beforeSeconds?: numb
   const before = beforeSeconds ?? latest;
   if (!Number.isInteger(before) || before < 1 || before > latest)
     throw new LedgerError("E_USAGE", `expected a past time in whole seconds since 1970, found ${before}`);
-  const token = await signToken(client, "revoke", requestSeconds, before);
+  const token = await signToken(client, "revoke", requestSeconds, { before });
   const answer = await askConnector<{ before_s?: unknown }>(client, token, "/v1/revocations", {
     method: "POST",
   });

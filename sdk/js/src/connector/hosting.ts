@@ -4,9 +4,9 @@ import { ask, type LedgerNode, type Question } from "../client/node.ts";
 import { toHex } from "../crypto/bytes.ts";
 import { publicKey, type SigningKey } from "../records/signer.ts";
 import { LedgerError } from "../values/problem.ts";
-import { connectorOrigin } from "./address.ts";
 import { formatSums } from "./folder_list.ts";
 import type { FolderList } from "./local_folder.ts";
+import { connectorOrigin } from "./origin.ts";
 import { atConnector, noConnector } from "./request.ts";
 import { isCount, publisherOf, readStatement, signStatement } from "./statement.ts";
 

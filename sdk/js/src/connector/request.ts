@@ -2,7 +2,7 @@
 import { type LedgerNode, NodeProblem } from "../client/node.ts";
 import { toHex } from "../crypto/bytes.ts";
 import { LedgerError } from "../values/problem.ts";
-import { connectorOrigin } from "./address.ts";
+import { connectorOrigin } from "./origin.ts";
 
 interface Target extends Pick<LedgerNode, "url" | "signal"> {
   readonly chainId: Uint8Array;

@@ -15,6 +15,7 @@ export interface Recipient {
 
 /** The longest lifetime of each scope, in seconds. */
 export const tokenLifetimes = { access: 366 * 86_400, link: 86_400, revoke: 300 } as const;
+const lifetimes = { ...tokenLifetimes, keys: 300 };
 
 export function parseSubject(subject: string) {
   const { kind, id } = parseObjectId(subject);
@@ -29,13 +30,17 @@ export function accessToken(recipient: Recipient, lifetimeSeconds: number): Prom
 
 export async function signToken(
   { chainId, subject, key }: Recipient,
-  scope: keyof typeof tokenLifetimes,
+  scope: keyof typeof lifetimes,
   lifetimeSeconds: number,
-  before?: number,
+  claims: { before?: number; jti?: string; name?: string } = {},
 ): Promise<string> {
   parseSubject(subject);
   if (chainId.length !== 32)
     throw new LedgerError("E_USAGE", `the chain id must be 32 bytes, not ${chainId.length}`);
-  const valid = validity(lifetimeSeconds, tokenLifetimes[scope]);
-  return signJwt("circula-access+jwt", { aud: toHex(chainId), sub: subject, scope, ...valid, before }, key);
+  const valid = validity(lifetimeSeconds, lifetimes[scope]);
+  return signJwt(
+    "circula-access+jwt",
+    { aud: toHex(chainId), sub: subject, scope, ...valid, ...claims },
+    key,
+  );
 }

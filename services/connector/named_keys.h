@@ -1,0 +1,48 @@
+// The API keys that a deal's recipient has named, so that it can revoke them singly. The keys themselves are not stored.
+//
+// Invariant: a change is durable before it is confirmed, and a revoked key stays listed until it would have expired.
+// Thread rule: any thread. Only add() and revoke() block, and their callers must not overlap.
+#pragma once
+
+#include <boost/json/array.hpp>
+#include <map>
+#include <vector>
+
+#include "node/runtime/mutex.h"
+#include "services/connector/token.h"
+
+namespace circula::cli::connector {
+
+class NamedKeys {
+ public:
+  explicit NamedKeys(const std::string& store) : directory_(store + "/api-keys") {}
+
+  // E_FILE if a list is damaged, because revoked keys would work without it.
+  [[nodiscard]] Result<void> load();
+  [[nodiscard]] bool is_revoked(const Token& token) const;
+
+  // These omit the keys that have expired, or were issued before the deal's revocation at `before_s`.
+  [[nodiscard]] boost::json::array usable(const std::string& deal, Seconds before_s) const;
+  // Repeating it changes nothing. E_SESSION unless the token has an id and a name, and E_LIMIT.
+  [[nodiscard]] Result<void> add(const Token& token, Seconds before_s);
+  // E_NOT_FOUND.
+  [[nodiscard]] Result<void> revoke(const std::string& deal, const std::string& id, Seconds before_s);
+
+ private:
+  struct Key {
+    std::string id, name;
+    Seconds issued_s = 0, expires_s = 0;
+    bool is_revoked = false;
+
+    [[nodiscard]] boost::json::object json() const;
+  };
+
+  [[nodiscard]] std::vector<Key> current(const std::string& deal, Seconds before_s) const;
+  [[nodiscard]] Result<void> save(const std::string& deal, std::vector<Key> keys);
+
+  const std::string directory_;
+  mutable node::Mutex mutex_;
+  std::map<std::string, std::vector<Key>> keys_ CIRCULA_GUARDED_BY(mutex_);
+};
+
+}  // namespace circula::cli::connector
