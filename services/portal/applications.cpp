@@ -154,11 +154,13 @@ Answer post_application(const Call& call) {
 }
 
 Answer list_applications(const Call& call) {
+  const std::string member = call.request.query_value("member").value_or("");
   return call.site.store.read([&](Sql& sql) -> Answer {
     boost::json::array views;
-    for (auto row = sql.query(
-             "SELECT * FROM applications WHERE status = 'pending' AND reviewer = ? ORDER BY created_ms",
-             call.caller.oid);
+    for (auto row =
+             sql.query("SELECT * FROM applications WHERE status = ?1 AND reviewer = ?2 AND ?3 IN ('', oid) "
+                       "ORDER BY created_ms",
+                       member.empty() ? "pending" : "approved", call.caller.oid, member);
          row.executeStep();)
       views.push_back(application_view(sql, application_in(row)));
     return json_response({{"applications", std::move(views)}});
@@ -268,7 +270,11 @@ void prolong_application(Sql& sql, const std::string& id) {
 
 std::vector<PortalRoute> application_routes() {
   return {{node::Method::post, "/v1/applications", Need::kKey, &post_application},
-          {node::Method::get, "/v1/applications", Need::kMember, &list_applications},
+          {node::Method::get,
+           "/v1/applications",
+           Need::kMember,
+           &list_applications,
+           {{"member", "the organisation whose approved applications to list"}}},
           {node::Method::get, "/v1/applications/{id}", Need::kKey, &get_application},
           {node::Method::post, "/v1/applications/{id}/refusal", Need::kWriter, &refuse_application},
           {node::Method::delete_, "/v1/applications/{id}", Need::kKey, &withdraw_application}};

@@ -5,6 +5,7 @@
 #include <boost/url/parse.hpp>
 
 #include "ledger/values/currency.h"
+#include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
 #include "services/common/config_reader.h"
 
@@ -41,6 +42,9 @@ constexpr node::ConfigKey kPortalKeys[] = {
     {"identity.logo", "string", "", "PNG, JPEG or SVG file of at most 64 KiB."},
     {"identity.invitation", "string", "", "Invitation to join, in plain text of at most 1,000 bytes."},
     {"identity.invitation_en", "string", "", "The same in English. The default is identity.invitation."},
+    {"identity.featured", "list", "",
+     "Full ids of up to 6 listings for the front page. The default is products with a compliance "
+     "assessment."},
     {"identity.phone", "string", "", "Telephone number for customers."},
     {"identity.email", "string", "", "Mail address for customers."},
     {"identity.address", "string", "", "Postal address."},
@@ -128,6 +132,19 @@ class PortalConfigReader : service::ConfigReader {
     config.invitation_en = line_of("identity.invitation_en", 1000);
     for (const std::string field : {"phone", "email", "address"})
       config.contact[field] = line_of("identity." + field);
+    constexpr std::size_t kFeaturedMax = 6;
+    const auto featured = table_.at_path("identity.featured");
+    bool is_valid = !featured || featured.is_array();
+    for (std::size_t at = 0; featured[at]; ++at) {
+      const std::string id = featured[at].value_or(std::string());
+      is_valid = is_valid && at < kFeaturedMax && ledger::parse_object_id(ledger::ObjectKind::kListing, id);
+      config.featured.emplace_back(id);
+    }
+    if (!is_valid)
+      fault(
+          UserMessage("expected a list of up to {} full ids of listings, as in the address of a product page",
+                      kFeaturedMax),
+          "identity.featured");
   }
 
   void read_bank_accounts(Config& config) {

@@ -30,6 +30,7 @@ struct Config : service::Config {
   std::string name, name_en, logo_file, invitation, invitation_en;
   boost::json::object contact;
   boost::json::array bank_accounts;
+  boost::json::array featured;  // ids of listings
   MailConfig mail;
   std::map<std::string, std::vector<std::string>, std::less<>>
       robot_origins;  // by kind, for those that have any

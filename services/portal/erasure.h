@@ -14,7 +14,7 @@ int erase_thread(Sql& sql, const std::string& id);
 int erase_application(Sql& sql, const std::string& id);
 // The site accounts of a mail address, with their devices, applications, key names and mail channels.
 int erase_account(Sql& sql, const std::string& address);
-// Its messages, applications, site accounts, key names and preferences, without its uploads.
+// Its messages, applications, site accounts, key names, invoice details and preferences, without its uploads.
 int erase_organisation(Sql& sql, const std::string& oid);
 
 struct UploadUse {

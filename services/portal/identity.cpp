@@ -56,7 +56,7 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
                                {"logo", logo},
                                {"contact", config.contact},
                                {"bank_accounts", config.bank_accounts},
-
+                               {"featured", config.featured},
                                {"channels", boost::json::array(channels.begin(), channels.end())},
                                {"upload_headers", true},
                                {"document_bytes", kDocumentBytesMax},

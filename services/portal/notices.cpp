@@ -77,6 +77,20 @@ Notice application_notice(const std::string& id, std::string_view kind) {
           "#/applications/" + id, true};
 }
 
+Notice invoice_notice(const std::string& contract) {
+  return {[=] { return tr("An invoice for your purchase is ready ({})", brief_id(contract)); },
+          "#/deal/" + percent_encoded(contract)};
+}
+
+Notice freeze_notice(bool is_lifted) {
+  return {[=] {
+            return is_lifted ? tr("A regulator has lifted a freeze on data that you bought")
+                             : tr("A regulator has frozen data that you bought") + "\n" +
+                                   tr("Downloads and API calls are refused until the freeze is lifted.");
+          },
+          "#/purchases"};
+}
+
 Notice decision_notice(bool is_approved, bool is_on_site) {
   return {[=] {
             return (is_approved ? tr("Your application was approved") : tr("Your application was refused")) +

@@ -24,6 +24,8 @@ struct Notice {
 [[nodiscard]] Notice task_notice(const std::string& id, const boost::json::object& task, bool is_reminder);
 [[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
 [[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
+[[nodiscard]] Notice invoice_notice(const std::string& contract);
+[[nodiscard]] Notice freeze_notice(bool is_lifted);
 [[nodiscard]] Notice decision_notice(bool is_approved, bool is_on_site = false);
 
 // To all of the party's channels, or only to `channel`.

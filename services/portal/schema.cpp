@@ -89,6 +89,10 @@ CREATE TABLE IF NOT EXISTS refused_notices (
   refusals INTEGER NOT NULL,  -- while it was alone
   retry_ms INTEGER NOT NULL) STRICT;
 
+CREATE TABLE IF NOT EXISTS invoice_details (oid TEXT PRIMARY KEY, details TEXT NOT NULL) STRICT, WITHOUT ROWID;
+-- The position in the change feed up to which buyers have been notified.
+CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
+
 -- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
 CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due;
 

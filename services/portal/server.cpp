@@ -15,6 +15,7 @@
 #include "services/portal/applications.h"
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
+#include "services/portal/invoice_details.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
 #include "services/portal/postman.h"
@@ -77,7 +78,8 @@ class Server {
 
   Result<void> listen(std::vector<node::Route> table, const std::string& policy_path) {
     node::HttpOptions options = portal_http_options(site_, bodies_);
-    std::vector groups{&document_routes, &thread_routes, &application_routes, &preference_routes};
+    std::vector groups{&document_routes, &thread_routes, &application_routes, &preference_routes,
+                       &invoice_routes};
     if (site_.config.has_site) {
       groups.push_back(&account_routes);
       CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));

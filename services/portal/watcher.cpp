@@ -8,6 +8,7 @@
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/applications.h"
+#include "services/portal/buyer_news.h"
 #include "services/portal/devices.h"
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
@@ -40,6 +41,10 @@ Result<void> Watcher::poll() {
     sweeps_owed_ = 2;
   CIRCULA_TRY(tasks_.read_head(ledger_ms_));
   CIRCULA_TRY(duties_.read_head(ledger_ms_));
+  // Tasks must be announced even if the feed is not available.
+  if (const auto announced = announce_news(site_, nodes_); !announced)
+    node::log_event(node::LogLevel::kWarn, "ledger_not_followed",
+                    {{"reason", announced.error().detail.text()}});
   if (node::mono_ms() < next_housekeeping_ms_) return {};
   next_housekeeping_ms_ = node::mono_ms() + kHousekeepingMs;
   return keep_house();

@@ -1,4 +1,4 @@
-// The portal's background work on the ledger: tasks, reminders, summaries and approved applications.
+// The portal's background work on the ledger: tasks, reminders, summaries, news for buyers and approved applications.
 //
 // Thread rule: a thread of its own; the public functions from any.
 #pragma once

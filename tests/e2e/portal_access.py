@@ -66,6 +66,10 @@ GET /v1/keys                                            +  +  -  -  -  -  -  -  
 POST /v1/keys/{key}                                     -  R  P  P  P  P  P  P  R  S  S  S  S
 GET /v1/preferences                                     +  +  -  -  -  -  -  -  -  S  S  S  S
 POST /v1/preferences                                    +  R  +  +  +  +  +  +  R  S  S  S  S
+GET /v1/invoice-details                                 +  +  -  -  -  -  -  -  -  S  S  S  S
+GET /v1/invoice-details         contract                +  +  +  P  P  P  P  P  P  S  S  S  S
+GET /v1/invoice-details         unknown contract        P  P  P  P  P  P  P  P  P  S  S  S  S
+POST /v1/invoice-details                                +  R  +  +  +  +  +  +  R  S  S  S  S
 GET /v1/applications                                    -  -  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/applications/{id}                               P  P  +  P  P  P  P  P  P  S  S  S  +
 POST /v1/applications/{id}/refusal                      P  R  +  P  P  P  P  P  R  S  S  S  S
@@ -170,6 +174,8 @@ class Access(PortalTest):
             writer.write(thread, "Goodbye").json
         buyer.post(f"/v1/keys/{buyer.key.public}", {"name": "Chairman Wu"})
         buyer.post("/v1/preferences", {"language": "en", "summary_hour": 17, "channels": []}).json
+        details = {"name": "Buyer", "taxpayer_number": "1", "kind": "special", "bank": "Harbour Bank"}
+        buyer.post("/v1/invoice-details", details).json
 
         requests = {
             "GET /v1/portal": get("/v1/portal", seller.chain_id),
@@ -186,6 +192,10 @@ class Access(PortalTest):
             "POST /v1/keys/{key}": post(f"/v1/keys/{buyer.key.public}", {"name": "Mr Wu"}, "Chairman Wu"),
             "GET /v1/preferences": get("/v1/preferences", '"summary_hour":17'),
             "POST /v1/preferences": post("/v1/preferences", {"summary_hour": 19, "channels": []}, '"summary_hour":19'),
+            "GET /v1/invoice-details": get("/v1/invoice-details", "Harbour Bank"),
+            "GET /v1/invoice-details contract": get(f"/v1/invoice-details?contract={self.contract}", "Harbour Bank"),
+            "GET /v1/invoice-details unknown contract": get(f"/v1/invoice-details?contract={unknown}", "Harbour Bank"),
+            "POST /v1/invoice-details": post("/v1/invoice-details", details | {"bank": "City Bank"}, "City Bank"),
             "GET /v1/applications": get("/v1/applications", "Tidewater"),
             "GET /v1/applications/{id}": get(f"/v1/applications/{application}", "Tidewater"),
             "POST /v1/applications/{id}/refusal": post(

@@ -63,6 +63,17 @@ class Applications(PortalTest):
         )
         self.assertGreaterEqual(self.applicant.post("/v1/applications", form).status, 400)
 
+    def test_only_its_reviewer_finds_a_members_approved_application(self) -> None:
+        def approved(reader: Caller) -> list[str]:
+            found = reader.get("/v1/applications", member=self.oid).json["applications"]
+            return [application["contact"]["name"] for application in found]
+
+        self.applicant.apply("join", self.oid).json
+        self.assertEqual(approved(self.exchange), [])
+        self.seller.register(self.oid, self.key)
+        await_value(lambda: approved(self.exchange), ["Li Na"])
+        self.assertEqual((approved(self.rival), queue(self.exchange)), ([], []))
+
     def test_an_approval_while_the_portal_is_stopped_is_noticed(self) -> None:
         self.applicant.apply("join", self.oid).json
         self.portal.stop()
@@ -223,6 +234,7 @@ class Identity(PortalTest):
             'hosting = "https://data.example.org"',
             'bank_accounts = [{currency = "CNY", bank = "Harbour Bank", holder = "Exchange", number = "4711"}]',
             '[identity]\nname = "海港数据交易所"\nname_en = "Harbour <Exchange>"\nlogo = "logo.png"',
+            f'featured = ["{self.offer.listing}"]',
             'invitation_en = "Join us"\nphone = "0592 123"\nemail = "desk@exchange.example"',
         )
         self.portal.start()
@@ -242,6 +254,7 @@ class Identity(PortalTest):
                 "logo": "data:image/png;base64," + base64.b64encode(logo).decode(),
                 "contact": {"phone": "0592 123", "email": "desk@exchange.example", "address": ""},
                 "bank_accounts": [{"currency": "CNY", "bank": "Harbour Bank", "holder": "Exchange", "number": "4711"}],
+                "featured": [self.offer.listing],
                 "admits": True,
                 "channels": [],
                 "upload_headers": True,

@@ -88,6 +88,29 @@ class Causes(MailTest):
                     self.assertNotIn(secret, mail.subject + re.sub(r"http\S+", "", mail.text))
         self.assertEqual(set(self.server.logins), {True})
 
+    def test_a_buyer_hears_of_its_invoice_and_of_a_freeze_once_across_a_restart(self) -> None:
+        offer = self.seller.offer()
+        buyer, rival = self.subscribe(self.buyer), self.subscribe(self.rival)
+        contract = self.seller.delivered_contract(offer, self.seller.document())
+        self.seller.submit("buyer", f"acceptance accept {contract}")
+        self.portal.await_idle()
+        self.portal.kill()
+        self.seller.submit("exchange-a", f"settle {contract} --amount 100.00 --invoice", self.seller.document())
+        self.portal.start()
+        self.assertIn("An invoice for your purchase", buyer.wait(f"/#/deal/{contract}").text)
+
+        freeze = "--reason inquiry --document"
+        self.seller.submit("regulator", f"freeze {offer.asset} {freeze}", self.seller.document())  # spares the product
+        order = self.seller.submit(
+            "regulator", f"freeze {offer.asset} --with-products {freeze}", self.seller.document()
+        )
+        buyer.wait("has frozen data that you bought")
+        self.seller.unfreeze(order)
+        buyer.wait("has lifted a freeze")
+        self.portal.await_idle()
+        self.assertEqual((buyer.count("/#/purchases"), buyer.count(f"/#/deal/{contract}")), (2, 1))
+        self.assertEqual(rival.count("/#/purchases") + rival.count("/#/deal/"), 0)
+
     def check_headers(self, mail: Mail, mailbox: Mailbox) -> None:
         message = mail.message
         self.assertEqual((mail.sender, mail.recipients), (SENDER, [mailbox.address]))

@@ -393,6 +393,7 @@ class Erasure(MailTest):
         shared = self.buyer.upload(b"both have it").json["digest"]
         member.upload(b"both have it", self.secret).json
         member.write(f"{self.offer.listing}.{oid}", self.secret).json
+        member.post("/v1/invoice-details", {"name": self.secret, "taxpayer_number": oid, "kind": "ordinary"}).json
         self.server.stop()
         self.provider.write(f"{self.offer.listing}.{oid}", "Its notice waits").json
         eventually("its channel fails", lambda: any(member.channel_errors()))

@@ -1,0 +1,14 @@
+// Tells buyers of two events that give them no task: an invoice, and a freeze on data that they have bought.
+//
+// Invariant: the notices and the position in the change feed are written in one transaction, so a crash neither loses nor
+// repeats one.
+#pragma once
+
+#include "services/portal/site.h"
+
+namespace circula::cli::portal {
+
+// Reads one page of the change feed. A new store starts at the feed's end.
+[[nodiscard]] Result<void> announce_news(Site& site, Nodes& nodes);
+
+}  // namespace circula::cli::portal
