@@ -12,14 +12,6 @@
 namespace circula::cli {
 namespace {
 
-constexpr SampleProduct kDeliverableSample = {{"Bus arrivals", "公交到站时刻"},
-                                              ledger::proto::PRODUCT_KIND_API,
-                                              ledger::proto::PRODUCT_UNIT_MONTH,
-                                              100,
-                                              1,
-                                              {"Arrival times at each stop, as a file and through an API.",
-                                               "各站点的到站时刻，以文件和 API 方式提供。"}};
-
 // On the standard terms. The folder is offered by subscription.
 void write_standing_offer(GeneratorYearPlan& year, const GeneratedProduct& product) {
   namespace proto = ledger::proto;
@@ -58,6 +50,7 @@ void plan_unsold_product(GeneratorYearPlan& year, const SampleProduct& sample, c
     product->sample = &sample;
     product->exchange = &year.member("exchange-a");
     product->item.applicant = &year.member("provider");
+    product->item.portfolio = kProviderPortfolio;
     product->item.terms = story_terms(*product, year.member("vendor-b"));
     list_story_product(year, *product, asset_title);
   });
@@ -69,19 +62,26 @@ void plan_unsold_product(GeneratorYearPlan& year, const SampleProduct& sample, c
 
 }  // namespace
 
+const SampleProduct kDeliverableSample = {{"Berthing times", "船舶靠泊时刻"},
+                                          ledger::proto::PRODUCT_KIND_API,
+                                          ledger::proto::PRODUCT_UNIT_MONTH,
+                                          100,
+                                          1,
+                                          {"Berthing times at each terminal, as a file and through an API.",
+                                           "各码头的船舶靠泊时刻，以文件和 API 方式提供。"}};
+
 const SampleProduct kSubscriptionSample = {
-    {"Bus boardings", "公交上车人次"},
+    {"Container throughput", "集装箱吞吐量"},
     ledger::proto::PRODUCT_KIND_DATASET,
     ledger::proto::PRODUCT_UNIT_MONTH,
     60,
     1,
-    {"Passengers on each route, as a folder that gains one CSV file every week.",
-     "各线路的上车人次，以文件夹方式提供，每周新增一个 CSV 文件。"}};
+    {"Containers handled at each terminal, as a folder that gains one CSV file every week.",
+     "各码头的集装箱吞吐量，以文件夹方式提供，每周新增一个 CSV 文件。"}};
 
 void plan_deliverable_products(GeneratorYearPlan& year) {
-  plan_unsold_product(year, kDeliverableSample, {"Bus stop sensor readings", "公交站台感应数据"},
-                      "deliverable");
-  plan_unsold_product(year, kSubscriptionSample, {"Bus door counters", "公交车门计数数据"}, "subscription");
+  plan_unsold_product(year, kDeliverableSample, {"Berth sensor readings", "泊位感应数据"}, "deliverable");
+  plan_unsold_product(year, kSubscriptionSample, {"Quay crane counters", "岸桥作业计数数据"}, "subscription");
 }
 
 }  // namespace circula::cli

@@ -6,7 +6,7 @@
 namespace circula::cli {
 
 // The first column of its sample names the file of each row.
-extern const SampleProduct kSubscriptionSample;
+extern const SampleProduct kDeliverableSample, kSubscriptionSample;
 
 // Labels the subject of a file with an API "deliverable", and that of a folder "subscription".
 void plan_deliverable_products(GeneratorYearPlan& year);

@@ -48,6 +48,8 @@ ledger::proto::ListingDetails sample_listing_details(Language language, const Sa
   if (mode != details.modes(0)) details.add_modes(mode);
   details.set_update_frequency(frequency);
   details.set_contact_url("https://" + link_slug(sector.business.english) + ".example.com/contact");
+  if (product.kind == ledger::proto::PRODUCT_KIND_API)
+    details.set_sample_url("https://" + link_slug(sector.business.english) + ".example.com/docs");
   return details;
 }
 

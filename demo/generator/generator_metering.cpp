@@ -12,24 +12,23 @@ namespace {
 namespace proto = ledger::proto;
 
 constexpr SampleProduct kMeteredSample = {
-    {"Hourly forecast API", "逐小时天气预报"},
+    {"Container tracking API", "集装箱动态查询"},
     proto::PRODUCT_KIND_API,
     proto::PRODUCT_UNIT_CALL,
     0,
     1,
-    {"Temperature, wind and rain for the next 72 hours.", "未来72小时的气温、风力和降水。"}};
+    {"Where a container is in the port, and whether it has been cleared.", "集装箱在港位置及放行状态。"}};
 
-// The merchant operates the weather stations, and receives 30% of the revenue.
+// The merchant operates the yard scanners, and receives 30% of the revenue.
 class MeteringStory {
  public:
   explicit MeteringStory(GeneratorYearPlan& year) : year_(year) {}
 
   void list() {
-    constexpr std::size_t kWeatherPortfolio = 5;
     product_.sample = &kMeteredSample;
     product_.exchange = &year_.member("exchange-a");
     product_.item.applicant = &seller_;
-    product_.item.portfolio = kWeatherPortfolio;
+    product_.item.portfolio = kProviderPortfolio;
     product_.item.terms = story_terms(product_, year_.member("merchant"));
     for (const auto& [up_to_units, price_micros] :
          {std::pair(50'000U, 0), {1'000'000U, 70'000}, {5'000'000U, 50'000}}) {
@@ -38,7 +37,7 @@ class MeteringStory {
       tier.set_price_micros(price_micros);
     }
     product_.tariff.set_tolerance_ppm(10'000);
-    list_story_product(year_, product_, {"Weather station readings", "气象站观测数据"});
+    list_story_product(year_, product_, {"Yard scanner readings", "堆场扫描数据"});
   }
 
   void sign() {

@@ -105,19 +105,18 @@ const std::map<std::string_view, std::vector<SampleField>>& sample_tables() {
           {{"Recommended", "是否推荐"}, "boolean",
            {"Whether the best route includes the segment", "最优路线是否经过该路段"},
            "true,true,false,true,false"}}},
-      {"Bus arrivals", {
-          {{"Route", "线路"}, "string", {"Number of the bus route", "公交线路编号"}, "12,12,31,31,58"},
-          {{"Stop", "站点"}, "string", {"Name of the stop", "站点名称"},
-           "Harbour,Old Town,Station,Tech Park,Airport", "港湾,老城,火车站,科技园,机场"},
-          {{"Arrival", "到站时间"}, "datetime", {"Measured at the stop", "站台感应到的时间"},
+      {"Berthing times", {
+          kTerminalField,
+          {{"Berth", "泊位"}, "string", {"Number within the terminal", "码头内的泊位编号"}, "E3,W1,N2,I1,R4"},
+          {{"Berthed", "靠泊时间"}, "datetime", {"Measured at the quay", "泊位感应到的时间"},
            "2023-05-15T08:05:00+08:00,2023-05-15T08:12:00+08:00,2023-05-15T08:20:00+08:00,2023-05-15T08:34:00+08:00,2023-05-15T08:41:00+08:00"},
-          {{"Delay", "晚点时长"}, "integer", {"Minutes behind the timetable", "晚于时刻表的分钟数"},
-           "0,2,1,5,0"}}},
-      {"Bus boardings", {
+          {{"Delay", "延误时长"}, "integer", {"Minutes behind the berth plan", "晚于靠泊计划的分钟数"},
+           "0,25,10,55,0"}}},
+      {"Container throughput", {
           {{"Week", "周"}, "date", {"Monday of the week", "该周的星期一"},
            "2023-05-08,2023-05-08,2023-05-15,2023-05-15,2023-05-15"},
-          {{"Route", "线路"}, "string", {"Number of the bus route", "公交线路编号"}, "12,31,12,31,58"},
-          {{"Boardings", "上车人次"}, "integer", {"Counted at the doors", "车门计数器统计的人次"},
+          kTerminalField,
+          {{"Containers", "吞吐量"}, "integer", {"Twenty-foot equivalent units", "单位：标准箱"},
            "48210,35670,49055,36120,13385"}}},
       {"Vessel arrival API", {
           {{"Vessel", "船名"}, "string", {"Name of the container ship", "集装箱船名称"},
@@ -228,14 +227,14 @@ const std::map<std::string_view, std::vector<SampleField>>& sample_tables() {
            {"Millimetres in the wettest hour", "最大小时降水量，单位：毫米"}, "8.2,17.5,36.4,52.0,12.9"},
           {{"Rainstorm", "是否达到暴雨"}, "boolean",
            {"Whether it reached 16 mm in an hour", "小时降水量是否达到16毫米"}, "false,true,true,true,false"}}},
-      {"Hourly forecast API", {
-          kGridCellField,
-          {{"Time", "时间"}, "datetime", {"Start of the hour, in Beijing time", "预报时次（北京时间）"},
-           "2023-02-15T08:00:00+08:00,2023-02-15T09:00:00+08:00,2023-02-15T10:00:00+08:00,2023-02-15T11:00:00+08:00,2023-02-15T12:00:00+08:00"},
-          {{"Temperature", "气温"}, "number", {"Degrees Celsius", "单位：摄氏度"},
-           "11.4,12.6,14.1,15.3,16.0"},
-          {{"Wind speed", "风速"}, "number", {"Metres per second", "单位：米/秒"}, "2.1,2.8,3.5,4.2,3.9"},
-          {{"Rainfall", "降水量"}, "number", {"Millimetres", "单位：毫米"}, "0.0,0.0,0.4,1.6,0.2"}}},
+      {"Container tracking API", {
+          {{"Container", "箱号"}, "string", {"Number on the container", "集装箱箱体上的编号"},
+           "DEMU1002003,DEMU1004117,DEMU2030558,DEMU2071946,DEMU3110872"},
+          kTerminalField,
+          {{"Status", "状态"}, "string", {"Latest event", "最新动态"},
+           "Discharged,In the yard,Cleared,Gate out,Loaded", "已卸船,已进堆场,已放行,已出闸,已装船"},
+          {{"Time", "时间"}, "datetime", {"Of that event, in Beijing time", "该动态的时间（北京时间）"},
+           "2023-02-15T08:00:00+08:00,2023-02-15T09:00:00+08:00,2023-02-15T10:00:00+08:00,2023-02-15T11:00:00+08:00,2023-02-15T12:00:00+08:00"}}},
       {"Machine hours API", {
           kMachineTypeField, kDayField,
           {{"Working hours", "作业时长"}, "number", {"Average hours per machine", "每台设备的平均小时数"},
@@ -345,8 +344,12 @@ std::string sample_table(const SampleProduct& product, Language language) {
   }
   std::vector<std::string> lines;
   for (const auto& row : rows) lines.push_back(fmt::format("[{}]", fmt::join(row, ", ")));
-  return fmt::format("{{\"schema\": {{\"fields\": [\n  {}\n]}}, \"data\": [\n  {}\n]}}\n",
-                     fmt::join(fields, ",\n  "), fmt::join(lines, ",\n  "));
+  const std::string call =
+      R"(curl "https://api.example.com/v1/latest?limit=5" -H "Authorization: Bearer KEY")";
+  const bool is_api = product.kind == ledger::proto::PRODUCT_KIND_API;
+  return fmt::format("{{\"schema\": {{\"fields\": [\n  {}\n]}}, \"data\": [\n  {}\n]{}}}\n",
+                     fmt::join(fields, ",\n  "), fmt::join(lines, ",\n  "),
+                     is_api ? ", \"example\": " + json_string(call) : "");
 }
 
 }  // namespace circula::cli

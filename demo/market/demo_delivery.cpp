@@ -36,11 +36,12 @@ Result<boost::json::object> buy_in_demo(const DemoSubject& demo, std::vector<std
 }
 
 // "data" if the response is the sample, and otherwise the refusal's code.
-std::string fetched_from(const std::string& url, const node::HttpHeaders& headers) {
+std::string fetched_from(const std::string& url, const node::HttpHeaders& headers,
+                         const std::string& sample) {
   const std::size_t path = url.find('/', url.find("//") + 2);
   auto client = node::HttpClient::make({url.substr(0, path)});
   const auto reply = client ? client->get(url.substr(path), headers) : client.error();
-  if (reply && reply->body == kDemoArrivals) return "data";
+  if (reply && reply->body == sample) return "data";
   return std::string(
       ledger::name((reply ? error_of_problem(reply->status, reply->body) : reply.error()).code));
 }
@@ -48,12 +49,12 @@ std::string fetched_from(const std::string& url, const node::HttpHeaders& header
 Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
   const Cluster& cluster = demo.cluster;
   const std::string &product = seller.product(), saved = cluster.directory + "/bought.csv";
+  const std::string sample = demo_arrivals(demo.shell.language());
   CIRCULA_TRY(const auto download, buy_in_demo(demo, {"buy", product}, saved));
   CIRCULA_TRY(const auto content, read_text(saved));
-  demo.report.check(
-      {"download", tr("Buyer downloads the file, and proves it against the ledger")},
-      content == kDemoArrivals && flag_at(download, "proven") && flag_at(download, "acknowledged"),
-      fmt::format("{} bytes", content.size()));
+  demo.report.check({"download", tr("Buyer downloads the file, and proves it against the ledger")},
+                    content == sample && flag_at(download, "proven") && flag_at(download, "acknowledged"),
+                    fmt::format("{} bytes", content.size()));
 
   CIRCULA_TRY(const auto key, act_in_demo(cluster, "buyer", {"token", product}));
   CIRCULA_TRY(const auto link, act_in_demo(cluster, "buyer", {"token", product, "--link"}));
@@ -65,13 +66,13 @@ Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
     while (found != both && std::chrono::steady_clock::now() < deadline && !interrupted()) {
       if (!found.empty()) std::this_thread::sleep_for(std::chrono::milliseconds(100));
       found = fmt::format("API: {}, link: {}",
-                          fetched_from(api, {{"Authorization", "Bearer " + text_at(key, "token")}}),
-                          fetched_from(text_at(link, "link"), {}));
+                          fetched_from(api, {{"Authorization", "Bearer " + text_at(key, "token")}}, sample),
+                          fetched_from(text_at(link, "link"), {}, sample));
     }
     demo.report.compare(what, found, both);
   };
   expect_access({"access", tr("Buyer's API key and link give the data")}, "data");
-  demo.report.compare({"no token", tr("A call without a key is refused")}, fetched_from(api, {}),
+  demo.report.compare({"no token", tr("A call without a key is refused")}, fetched_from(api, {}, sample),
                       "E_SESSION");
 
   const std::string order_file = cluster.directory + "/inquiry.txt";
@@ -123,7 +124,7 @@ Result<void> subscribe_and_update(DemoSubject& demo) {
 }  // namespace
 
 std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo) {
-  auto seller = DemoSeller::start(demo.cluster, demo.truth);
+  auto seller = DemoSeller::start(demo.cluster, demo.truth, demo.shell.language());
   auto done = seller ? buy_and_freeze(demo, **seller) : seller.error();
   if (done) done = subscribe_and_update(demo);
   if (!done)

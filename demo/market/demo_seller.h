@@ -11,10 +11,10 @@
 
 namespace circula::cli {
 
-inline constexpr std::string_view kDemoArrivals =
-    "route,stop,time\n12,Harbour,08:05\n12,Old Town,08:12\n31,Station,08:20\n";
 inline constexpr std::string_view kDemoApiPath = "/arrivals";
 
+// The file and the API's response: the product's sample, as CSV.
+[[nodiscard]] std::string demo_arrivals(Language language);
 // The id of the product that the generator has labelled so.
 [[nodiscard]] std::string labelled_product(const GeneratorTruth& truth, const std::string& label);
 
@@ -22,7 +22,8 @@ inline constexpr std::string_view kDemoApiPath = "/arrivals";
 class DemoSeller {
  public:
   [[nodiscard]] static ledger::Result<std::unique_ptr<DemoSeller>> start(const Cluster& cluster,
-                                                                         const GeneratorTruth& truth);
+                                                                         const GeneratorTruth& truth,
+                                                                         Language language);
   DemoSeller() = default;
   DemoSeller(const DemoSeller&) = delete;
   DemoSeller& operator=(const DemoSeller&) = delete;
@@ -32,7 +33,7 @@ class DemoSeller {
   [[nodiscard]] std::string api_origin() const { return api_->origin(); }
 
  private:
-  [[nodiscard]] ledger::Result<void> serve_api(std::uint16_t operator_port);
+  [[nodiscard]] ledger::Result<void> serve_api(std::uint16_t operator_port, const std::string& arrivals);
 
   std::string product_;
   std::optional<ProcessName> connector_;

@@ -100,7 +100,7 @@ std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, c
        {"token", bought, "--link", "--home", cluster.home("buyer")}},
       {tr("Show the vendor's income for a month:"),
        {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
-      {tr("Trace a vendor's income to the calls of a weather API:"),
+      {tr("Trace a vendor's income to the calls of a metered API:"),
        {"statement", "--calls", "--month", "2023-07", "--home", cluster.home("merchant")}},
       {tr("Find the buyer that ignored a recall:"), {"overdue", "--home", cluster.home("regulator")}},
       {tr("Find the department that answers late:"),
