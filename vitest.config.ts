@@ -7,7 +7,7 @@ import { sdkAlias } from "./web/sdk_alias.ts";
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isSlow = ({ moduleId }: TestSpecification) =>
-      Number(/\/(crawl\w*|demo|journey\w*|newcomer\w*)\.test\.ts$/.test(moduleId));
+      Number(/\/(crawl\w*|demo|later_dates|site|journey\w*|newcomer\w*)\.test\.ts$/.test(moduleId));
     return (await super.sort(files)).sort((a, b) => isSlow(b) - isSlow(a));
   }
 }

@@ -130,8 +130,21 @@ class Actions(Deployment):
         released.unlink()
         self.restart("ed25519")
 
+    def host(self) -> None:
+        """Replaces the seller's connector with one at which the exchange hosts its members' data."""
+        self.connector.stop()
+        if not (home := self.machine.directory / "hosting").exists():
+            self.exchange.create_service_home(home)
+        self.connector = self.start_service("connector", 8490, self.connector_url, "hosting.enabled = true", home=home)
+        self.stop()
+        self.start_portal("ed25519", self.connector_url)
+
+    def issue(self, title: str, holder: str) -> None:
+        """Certifies an asset or a product."""
+        self.certify(title, holder)
+
     def upgrade(self) -> None:
-        """Returns to the current connector."""
+        """Returns to the seller's current connector."""
         self.connector.stop()
         self.start_connector()
 

@@ -64,6 +64,7 @@ export const commonWords = {
     ground: "Ground",
     history: "History",
     industry: "Industry",
+    invoiceDetails: "Invoice details",
     issued: "Issued",
     item: "Item",
     key: "Key",
@@ -195,6 +196,8 @@ export const commonWords = {
     pages: {
       overview: "Home",
       tasks: "To do",
+      purchases: "My purchases",
+      desk: "Order desk",
       assets: "Data assets",
       trade: "Trade",
       finance: "Finance",
@@ -300,6 +303,7 @@ export const commonWords = {
     ground: "理由",
     history: "历史记录",
     industry: "行业",
+    invoiceDetails: "开票信息",
     issued: "发证日期",
     item: "项目",
     key: "密钥",
@@ -430,6 +434,8 @@ export const commonWords = {
     pages: {
       overview: "首页",
       tasks: "待办",
+      purchases: "已购数据",
+      desk: "订单管理",
       assets: "数据资产",
       trade: "交易",
       finance: "财务",

@@ -45,13 +45,17 @@ export interface Loaded<Value> {
 
 /**
  * `const title = useLoaded((signal) => ask<Title>(path, { signal }), [path])`. Loads again when a dependency changes,
- * with `everyMs` as long as somebody looks, and at the event `on`. `hasPreview` shows the first rows of long lists while
+ * with `everyMs` as long as somebody looks, and at the events `on`. `hasPreview` shows the first rows of long lists while
  * the rest loads.
  */
 export function useLoaded<Value>(
   load: Load<Value>,
   dependencies: readonly unknown[],
-  { everyMs, on, hasPreview }: { everyMs?: number; on?: string; hasPreview?: boolean } = {},
+  {
+    everyMs,
+    on,
+    hasPreview,
+  }: { everyMs?: number; on?: string | readonly string[]; hasPreview?: boolean } = {},
 ): Loaded<Value> {
   const [state, setState] = useState<Omit<Loaded<Value>, "again">>({});
   const [round, setRound] = useState(0);
@@ -86,7 +90,7 @@ export function useLoaded<Value>(
       if (everyMs && !stop.signal.aborted) next = setTimeout(turn, everyMs, true);
     };
     void turn(false);
-    if (on) addEventListener(on, again, { signal: stop.signal });
+    for (const event of [on ?? []].flat()) addEventListener(event, again, { signal: stop.signal });
     return () => {
       stop.abort();
       clearTimeout(next);

@@ -1,19 +1,36 @@
 // The menu of each role. An organisation of several kinds gets the pages of all of them.
-import { Building2, Database, Handshake, House, Landmark, ListTodo, Store, Wallet } from "lucide-preact";
+import {
+  Building2,
+  Database,
+  Handshake,
+  House,
+  Landmark,
+  ListTodo,
+  ShoppingBag,
+  Store,
+  Wallet,
+} from "lucide-preact";
 import type { Who } from "./api_types.ts";
 
-const publicLinks = ["catalogue", "certificate", "market", "activity", "nodes"] as const;
+const publicLinks = ["catalogue", "certificate", "market"] as const;
+/** In every footer, and in the menu of institutions. */
+export const ledgerLinks = ["activity", "nodes"] as const;
 
 /** The top level of the menu. Each section opens at the first of its pages that the reader has. */
 export const sections = [
   { name: "overview", icon: House, links: ["overview"] },
   { name: "tasks", icon: ListTodo, links: ["tasks"] },
+  { name: "purchases", icon: ShoppingBag, links: ["purchases"] },
   {
     name: "assets",
     icon: Database,
     links: ["data", "products", "assessments", "titles", "pledges", "asset-report"],
   },
-  { name: "trade", icon: Handshake, links: ["orders", "listings", "licences", "disputes"] },
+  {
+    name: "trade",
+    icon: Handshake,
+    links: ["desk", "orders", "purchases", "listings", "licences", "disputes"],
+  },
   {
     name: "finance",
     icon: Wallet,
@@ -34,7 +51,7 @@ export const sections = [
       "import",
     ],
   },
-  { name: "marketplace", icon: Store, links: publicLinks },
+  { name: "marketplace", icon: Store, links: [...publicLinks, ...ledgerLinks] },
 ] as const;
 
 export type Link = (typeof sections)[number]["links"][number];
@@ -42,6 +59,7 @@ export type Link = (typeof sections)[number]["links"][number];
 const payee: Link[] = ["income", "statements", "balance", "payouts"];
 const seller: Link[] = [
   ...payee,
+  "purchases",
   "data",
   "products",
   "security",
@@ -65,6 +83,7 @@ const supervisor: Link[] = [
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   exchange: [
+    "desk",
     "month",
     "members",
     "applications",
@@ -85,7 +104,7 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   provider: seller,
   merchant: [...seller, "operations"],
   department: [...seller, "sharing", "operations", "records"],
-  buyer: ["orders", "disputes", "licences", "balance", "security"],
+  buyer: ["purchases", "orders", "disputes", "balance", "security"],
   assessor: [...payee, "assessments", "records"],
   broker: payee,
   tax_authority: ["sharing"],
@@ -100,9 +119,12 @@ export function memberLinks(who: Who): Link[] {
 /** A section with one page takes that page's name. A visitor's menu is the public pages. */
 export function menuOf(who: Who | undefined) {
   if (!who) return publicLinks.map((link) => ({ name: link, icon: undefined, first: link, links: [link] }));
-  const own = [...memberLinks(who), ...publicLinks];
+  const isCustomer = who.kinds.every((kind) => ["buyer", "provider", "broker"].includes(kind));
+  const own: Link[] = [...memberLinks(who), ...publicLinks, ...(isCustomer ? [] : ledgerLinks)];
   return sections.flatMap(({ name, icon, links: all }) => {
-    const links: Link[] = all.filter((link) => own.includes(link));
+    // A customer's purchases have a section of their own. An institution's are under Trade.
+    const isHere = (link: Link) => link !== "purchases" || isCustomer === (name === "purchases");
+    const links: Link[] = all.filter((link) => own.includes(link) && isHere(link));
     const [first] = links;
     if (!first) return [];
     const title = first === "case" ? ("supervision" as const) : name;
@@ -120,7 +142,7 @@ const homes: readonly (readonly [route: string, ...kinds: string[]])[] = [
 
 /** The route that "#/" shows. Other institutions start at their queue. */
 export function homeOf(who: Who | undefined): string {
-  if (!who) return "catalogue";
+  if (!who) return "front";
   return homes.find(([, ...kinds]) => who.kinds.some((kind) => kinds.includes(kind)))?.[0] ?? "tasks";
 }
 

@@ -102,7 +102,7 @@ describePages("the catalogue", (pages) => {
 
   test("loads one page of 15,000 listings at a time", async () => {
     const { answers, queries, expectQuery } = market(15_000);
-    const page = await pages.open("", answers);
+    const page = await pages.open("#/catalogue", answers);
     await page.getByRole("button", { name: /^Next/ }).click();
     await page.getByText("13–24 of 15,000").waitFor();
     await page.getByRole("link", { name: "Product 23" }).waitFor();

@@ -184,6 +184,8 @@ describePages("income", (pages) => {
       "/v1/whoami": { ...who, oid: department, kinds: ["provider"] },
       "/v1/policy": demo("policy.txt"),
       [`/v1/proofs/income/${department}/CNY`]: demo("never.bundle.json"),
+      "/v1/related": { subjects: [] },
+      "/v1/tasks": { subjects: [] },
     });
     await page.getByText("No income in CNY yet").waitFor();
     expect(await page.getByRole("link", { name: "Register data" }).getAttribute("href")).toBe("#/sell");

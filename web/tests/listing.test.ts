@@ -64,6 +64,7 @@ describePages("a listing", (pages) => {
       subjects: query.get("kind")?.includes("attestation") ? subjects : [],
     });
     const page = await pages.open(`#/listing/${listing}`, { ...answers, "/v1/related": related });
+    await page.getByText("Assessment reports").first().click();
     await page.locator("tr", { hasText: /Compliance.*In force.*Unverified/ }).waitFor();
     expect(await page.getByText("Compliance passed").count()).toBe(0);
   });

@@ -87,7 +87,9 @@ describePages("selling", (pages) => {
     await shows(page, "Enter a value.");
     await shows(page, "Choose a file.");
     await page.getByLabel("Price per unit").fill("0");
-    await page.getByLabel("Permitted purposes 1", { exact: true }).selectOption("Not in this list…");
+    const purpose = page.getByLabel("Permitted purposes 1", { exact: true });
+    await page.locator("details", { has: purpose }).locator("summary").first().click();
+    await purpose.selectOption("Not in this list…");
     await page.getByLabel("Enter a code").fill("Research");
     await review(page);
     await shows(page, "Enter a value above 0.");
@@ -116,7 +118,7 @@ describePages("selling", (pages) => {
     };
     const page = await open(given, { width: 390 }, "#/sell");
     await shows(page, /and 15 to examine it\. Public notice then takes 7 working days/);
-    await page.getByLabel("Exchange fee").waitFor();
+    await page.getByRole("button", { name: "Next" }).waitFor();
     expect(await page.getByText("Get a compliance assessment").count()).toBe(0);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });

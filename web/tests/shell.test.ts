@@ -57,11 +57,12 @@ describePages("the shell", (pages) => {
   test("a section shows its pages while one of them is open, also on a phone", async () => {
     const who = { ...member, kinds: ["provider"] };
     const page = await pages.open("#/sign-in/abc", { ...answers, "/v1/whoami": who });
-    await openFromMenu(page, "nodes");
-    await page.locator(".submenu [aria-current]", { hasText: "Nodes" }).waitFor();
+    await openFromMenu(page, "certificate");
+    await page.locator(".submenu [aria-current]", { hasText: "Certificate check" }).waitFor();
     expect(await page.locator(".menu > a").allInnerTexts()).toEqual([
       "Home",
       "To do",
+      "My purchases",
       "Data assets",
       "Trade",
       "Finance",
@@ -70,7 +71,7 @@ describePages("the shell", (pages) => {
     ]);
     expect(await barriers(page)).toEqual([]);
     await page.setViewportSize({ width: 390, height: 800 });
-    await page.getByRole("link", { name: "Certificate check" }).click();
+    await page.locator(".submenu a[href='#/catalogue']").click();
     expect(await page.getByRole("link", { name: "Finance" }).count()).toBe(0);
   });
 
@@ -96,6 +97,7 @@ describePages("the shell", (pages) => {
 
   test("says when no node answers", async () => {
     const page = await pages.open("#/nodes", { "/v1/nodes": problem(503, "E_UNAVAILABLE") });
+    await page.getByRole("alert").locator("details summary").first().click();
     await page.getByRole("alert").getByText("E_UNAVAILABLE").first().waitFor();
     await page.getByRole("button", { name: "Try again" }).waitFor();
   });

@@ -22,7 +22,8 @@ export function Figure({ label, value, unit, href, children }: Props) {
     <div class="card">
       <dt>{label}</dt>
       <dd class="key-value">
-        {href ? <a href={href}>{value}</a> : value} {unit && <small>{currencyUnit(unit)}</small>}
+        {href ? <a href={href}>{value}</a> : value}
+        {unit && <small>{`\u00a0${currencyUnit(unit)}`}</small>}
       </dd>
       {children && <dd class="quiet">{children}</dd>}
     </div>

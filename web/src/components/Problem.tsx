@@ -3,6 +3,7 @@ import type { ProblemDetails } from "../api_types.ts";
 import { language } from "../language.ts";
 import { Banner } from "./Banner.tsx";
 import { Button } from "./Button.tsx";
+import { ErrorCode } from "./ErrorCode.tsx";
 import { EnglishDetail } from "./errors/EnglishDetail.tsx";
 import { sentenceCase, useExplain, withFullStop } from "./errors/explain.ts";
 import { Loading } from "./Loading.tsx";
@@ -29,7 +30,7 @@ export function Problem({ problem, again, isWholePage }: Props) {
       {isWholePage && <PageHeader title={sentence} />}
       <Banner tone="down" title={!isWholePage && sentence} actions={retry}>
         {remedy && <p>{remedy}</p>}
-        {problem.code.startsWith("E_") && <p class="quiet">{say.code(problem.code)}</p>}
+        {problem.code.startsWith("E_") && <ErrorCode code={problem.code} />}
         <EnglishDetail text={original} />
       </Banner>
     </div>

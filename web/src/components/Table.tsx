@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { csvText, downloadText, textCell } from "../download.ts";
+import { language } from "../language.ts";
 import type { Loaded } from "../loaded.ts";
 import { Answer } from "./Answer.tsx";
 import { Button } from "./Button.tsx";
@@ -28,6 +29,8 @@ export interface TableProps<Row> {
   readonly headings?: readonly string[] | undefined;
   /** The content of the CSV file, if it has other columns than the table. */
   readonly csv?: () => string;
+  /** For a file whose released form is English: the same in Chinese, which a Chinese page offers beside it. */
+  readonly chineseCsv?: () => string;
   /** A message, or an <EmptyState>, for a table without rows. */
   readonly empty?: ComponentChildren;
   readonly actions?: ComponentChildren;
@@ -39,7 +42,18 @@ export interface TableProps<Row> {
 /** Pages, sorts and filters its rows. On a phone, a row of more than two cells becomes a list. */
 export function Table<Row>(props: TableProps<Row>) {
   const isPhone = useIsPhone();
-  const { caption, columns, rows, total, file, csv, empty = words().noEntries, actions, rowKey } = props;
+  const {
+    caption,
+    columns,
+    rows,
+    total,
+    file,
+    csv,
+    chineseCsv,
+    empty = words().noEntries,
+    actions,
+    rowKey,
+  } = props;
   const isWide = columns.filter(({ isMinor }) => !isMinor).length > 2;
   const pageSize = props.pageSize ?? (isPhone && isWide ? 6 : 20);
   const [filter, setFilter] = useState("");
@@ -73,6 +87,11 @@ export function Table<Row>(props: TableProps<Row>) {
             />
           )}
           {actions}
+          {file && rows.length > 0 && chineseCsv && language() === "zh" && (
+            <Button icon={Download} onClick={() => downloadText(`${file}-zh.csv`, "text/csv", chineseCsv())}>
+              {say.chineseCsv}
+            </Button>
+          )}
           {file && rows.length > 0 && (
             <Button icon={Download} label={say.download} onClick={save}>
               CSV

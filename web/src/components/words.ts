@@ -20,7 +20,7 @@ export const words = inBothLanguages(
     cutShort: "A list is too long to load in full, so the rows and totals on this page are incomplete.",
     incomplete:
       "Some tasks or duties are missing because of a bug in the ledger's rules. Report this to the node operator.",
-    searchHint: "Name, certificate, block or ID",
+    searchHint: "Name, certificate or ID",
     chooseFile: "Search by data file",
     notUploaded: "The file is not uploaded.",
     unreadable: (name: string) => `Cannot read ${name}. Copy it to this computer and choose it again.`,
@@ -47,6 +47,8 @@ export const words = inBothLanguages(
     englishDetail: "Technical details",
     fullStop: ".",
     code: (code: string) => `Error code: ${code}`,
+    forSupport: "Reference for support",
+    chineseCsv: "CSV in Chinese",
   },
   {
     downloadFailed: (reason) => `下载失败。${reason}`,
@@ -66,7 +68,7 @@ export const words = inBothLanguages(
     preview: "目前仅加载了部分列表。",
     cutShort: "列表过长，未能全部加载，本页的明细和合计不完整。",
     incomplete: "账本规则出现内部错误，部分待办事项或义务未能显示。请告知节点运维方。",
-    searchHint: "搜索名称、编号或区块",
+    searchHint: "搜索名称或编号",
     chooseFile: "按数据文件查询",
     notUploaded: "文件不会上传。",
     unreadable: (name) => `无法读取 ${name}。请将其复制到本机后重新选择。`,
@@ -92,5 +94,7 @@ export const words = inBothLanguages(
     englishDetail: "技术细节（英文）",
     fullStop: "。",
     code: (code) => `错误代码：${code}`,
+    forSupport: "供客服查询",
+    chineseCsv: "中文表格",
   },
 );

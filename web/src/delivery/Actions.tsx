@@ -1,26 +1,17 @@
-import {
-  accessToken,
-  type ConnectorClient,
-  type DataAccess,
-  type DataFile,
-  downloadLink,
-  fetchAccess,
-  revokeTokens,
-  type Shape,
-} from "circula";
-import { Download, KeyRound, Link } from "lucide-preact";
+import { type DataFile, downloadLink, fetchAccess, type Shape } from "circula";
+import { Download, Link } from "lucide-preact";
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { isEmbedded } from "../browser.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
-import { curlExample, rcloneExample } from "./curl.ts";
 import { justBought } from "./just_bought.ts";
-import { copy, FileFacts, LinkCreated, NewKey, type NewKeyFacts, Started, saveFile } from "./results.tsx";
+import { copy, FileFacts, LinkCreated, Started, saveFile } from "./results.tsx";
 import { accessRows } from "./rows.tsx";
 import { useConnector } from "./use_connector.tsx";
 import { useFolder } from "./use_folder.tsx";
+import { useKeys } from "./use_keys.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -32,16 +23,12 @@ interface Props {
   readonly isFolder: boolean | undefined;
 }
 
-const lifetimeDays = [1, 7, 30, 90, 365];
-const daySeconds = 86_400;
-
 export function Actions({ of: entitlement, url, address, isFolder }: Props) {
   const say = words();
   const connector = useConnector(url, entitlement.id);
-  const { run, isBusy, notice, setNotice } = connector;
+  const { run, isBusy, notice } = connector;
   const folder = useFolder(url, entitlement.id, connector);
-  const [days, setDays] = useState(90);
-  const [newKey, setNewKey] = useState<NewKeyFacts>();
+  const keys = useKeys(url, entitlement.id, connector);
 
   const withLink = (
     milestone: number,
@@ -68,48 +55,13 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
       <FileFacts file={file} />
     </LinkCreated>
   );
-  const createKey = async (client: ConnectorClient, keyFile: string) => {
-    const access: DataAccess = url ? await fetchAccess(client) : { subject: entitlement.id, files: [] };
-    const issuedS = Math.floor(Date.now() / 1000);
-    const key = await accessToken(client, days * daySeconds);
-    const expiresS = issuedS + days * daySeconds;
-    const remaining = access.api?.remaining_calls;
-    const example =
-      curlExample(url, access, key) ?? (access.folder && rcloneExample(url, entitlement.id, key));
-    setNewKey({ key, keyFile, issuedS, expiresS, remaining, example });
-    return null;
-  };
-  // Sparing the key on display lets a program switch keys without downtime.
-  const revoke = async (client: ConnectorClient) => {
-    await revokeTokens(client, newKey?.issuedS);
-    return <Banner tone="valid" title={say.revoked} />;
-  };
-  const askToRevoke = () =>
-    setNotice(
-      <Banner tone="warning" title={say.revokeTitle}>
-        <div class="stack">
-          <p>{newKey ? say.revokesOlder : say.revokesAll}</p>
-          <p>{say.revokeEffects}</p>
-          <div class="actions">
-            <Button kind="danger" onClick={() => run(revoke)}>
-              {say.confirmRevoke}
-            </Button>
-            <Button onClick={() => setNotice(undefined)}>{say.cancel}</Button>
-          </div>
-        </div>
-      </Banner>,
-    );
-  const dismissKey = () => {
-    setNewKey(undefined);
-    setNotice(undefined);
-  };
 
   const { allowed, milestones = [] } = entitlement.files;
   const fileNumbers = entitlement.kind === "contract" ? milestones : allowed ? [0] : [];
   useEffect(() => {
     const [first] = fileNumbers;
     if ((!first && !entitlement.api.allowed) || !justBought.delete(entitlement.id)) return;
-    void (first ? withLink(first, download, folder.show) : run(createKey));
+    void (first ? withLink(first, download, folder.show) : run(keys.create));
   }, [entitlement]);
   const fileRows = fileNumbers.map((milestone) => {
     const buttons = (
@@ -134,37 +86,13 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
     </Button>
   );
   const dataRows = isFolder || folder.view ? [[say.folder, folderButton] as const] : fileRows;
-  const keyButtons = (
-    <div class="actions">
-      {(allowed || entitlement.api.allowed) && (
-        <>
-          <select
-            aria-label={say.lifetime}
-            value={days}
-            onChange={(event) => setDays(Number(event.currentTarget.value))}
-          >
-            {lifetimeDays.map((option) => (
-              <option value={option}>{say.validFor(option)}</option>
-            ))}
-          </select>
-          <Button icon={KeyRound} disabled={isBusy} onClick={() => run(createKey)}>
-            {say.createKey}
-          </Button>
-        </>
-      )}
-      <Button disabled={isBusy || !url} onClick={askToRevoke}>
-        {say.revoke}
-      </Button>
-    </div>
-  );
+  const keyRow = [say.apiKeys, keys.controls(allowed || entitlement.api.allowed)] as const;
   return (
     <>
-      <Facts
-        rows={[[say.connector, address], ...accessRows(entitlement), ...dataRows, [say.apiKeys, keyButtons]]}
-      />
+      <Facts rows={[...dataRows, ...accessRows(entitlement), keyRow, [say.connector, address]]} />
       {allowed && isEmbedded() && <p class="quiet">{say.embedded}</p>}
       {notice}
-      {newKey && <NewKey key={newKey.key} of={newKey} onDone={dismissKey} />}
+      {keys.view}
       {allowed && folder.view}
     </>
   );

@@ -1,10 +1,10 @@
 import { Banner } from "../components/Banner.tsx";
+import { ErrorCode } from "../components/ErrorCode.tsx";
 import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
 import { splitAtIds, useExplain, withFullStop } from "../components/errors/explain.ts";
 import { outcomeOf } from "../components/errors/outcome.ts";
 import type { Reported } from "../components/errors/types.ts";
 import { UserText } from "../components/UserText.tsx";
-import { words as shared } from "../components/words.ts";
 import { language } from "../language.ts";
 import { rulesInForce } from "../ledger/queries.ts";
 import { SubjectLink } from "../ledger/SubjectLink.tsx";
@@ -75,7 +75,7 @@ export function Denied({ code = "", detail, message, isFinal }: Props) {
       {cause}
       {remedy && <p>{remedy}</p>}
       {code === "E_FROZEN" && <FrozenAcceptance />}
-      {known && <p class="quiet">{shared().code(code)}</p>}
+      {known && <ErrorCode code={code} />}
       {original}
     </Banner>
   );

@@ -4,6 +4,7 @@ import { type Answer, findConnector, type LedgerNode } from "circula";
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
+import { Banner } from "../components/Banner.tsx";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { canSignHere } from "../connection.ts";
@@ -41,9 +42,13 @@ interface Props {
   readonly of: { readonly id: string; readonly version?: Subject<unknown>["version"] };
   /** Called when the node reports another version than the page shows. */
   readonly onOutdated?: () => void;
+  /** Set if the page shows the licence as active. */
+  readonly isLicensed?: boolean;
+  /** Set inside a section. */
+  readonly isPart?: boolean;
 }
 
-export default function Panel({ of: { id: subject, version }, onOutdated }: Props) {
+export default function Panel({ of: { id: subject, version }, onOutdated, isLicensed, isPart }: Props) {
   const { value, problem, again } = useLoaded((signal) => loadEntitlement(subject, signal), [subject], {
     everyMs: refreshMs,
   });
@@ -61,10 +66,16 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
   const refused = modes.find(({ allowed }) => !allowed);
   // A leaked key must be revocable before a freeze is lifted.
   const hasActions = modes.some(({ allowed }) => allowed) || (canSignHere && refused?.code === "E_FROZEN");
-  return (
-    <Section title={words().title}>
+  const content = (
+    <>
       {problem && <Problem problem={problem} again={again} />}
-      {refused && <Denied {...refused} />}
+      {isLicensed && refused?.code === "E_LICENCE_INACTIVE" ? (
+        <Banner tone="inactive" title={words().nothingRunning}>
+          {words().nothingRunningWhy}
+        </Banner>
+      ) : (
+        refused && <Denied {...refused} />
+      )}
       {value && hasActions && (
         // Each delivery can name another connector. A subscription's first period must not discard its snapshot.
         <FromProofs
@@ -81,6 +92,7 @@ export default function Panel({ of: { id: subject, version }, onOutdated }: Prop
           }
         </FromProofs>
       )}
-    </Section>
+    </>
   );
+  return isPart ? content : <Section title={words().title}>{content}</Section>;
 }

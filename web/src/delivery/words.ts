@@ -4,8 +4,8 @@ export const words = inBothLanguages(
   {
     title: "Get data",
     connector: "Connector",
-    proven: "The provider recorded this address on the ledger. This host receives your access tokens.",
-    entered: "You entered this address. This host receives your access tokens.",
+    proven: "The provider recorded this address on the ledger.",
+    entered: "You entered this address. Its host can get the data in your name.",
     noConnector:
       "The ledger has no connector address for this data. The provider sends you either the data or the address of its connector.",
     noApiConnector:
@@ -19,7 +19,7 @@ export const words = inBothLanguages(
     calls: "API calls this month",
     callsOf: (used: string, most: string) => `${used} of ${most}, as last recorded`,
 
-    fileOf: (milestone: number) => `File of milestone ${milestone}`,
+    fileOf: (milestone: number) => `File of delivery ${milestone}`,
     download: "Download",
     copyLink: "Copy link",
     started: "Download started",
@@ -81,8 +81,8 @@ export const words = inBothLanguages(
       "Programs that use them need a new key. This cannot be undone. Your signing keys and your access to other data are not affected.",
     revoked: "Older keys and links are revoked",
 
-    needsKey: "Unlock a signing key to create the access token. An audit key cannot be used.",
-    needsApp: "Pages served by a node cannot sign access tokens. Use the signing app:",
+    needsKey: "Unlock a signing key to get the data. An audit key cannot be used.",
+    needsApp: "This page is read-only. To get the data, continue here:",
     orCommand: "Or run a command",
     commands: { download: "Download and verify", link: "Create a link", key: "Create an API key" },
 
@@ -116,12 +116,23 @@ export const words = inBothLanguages(
       E_SESSION: "Check this computer's clock, then try again.",
       E_UNAVAILABLE: "Try again shortly, or contact the provider.",
     },
+    keyName: "Key name",
+    showKeys: "Show keys",
+    noKeys: "No named keys",
+    noKeyList: "The seller's connector is too old to list keys. You can still revoke all older keys at once.",
+    revokeOne: (name: string) => `Revoke the key “${name}”`,
+    revokesOne:
+      "Programs that use this key stop working. Your other keys are not affected. This cannot be undone.",
+    revokedOne: "The key is revoked",
+    nothingRunning: "No period is running",
+    nothingRunningWhy:
+      "The licence is valid, but the contract has no paid period at present. Renew it to get the data again.",
   },
   {
     title: "获取数据",
     connector: "连接器",
-    proven: "此地址由提供方记入账本。该主机将收到您的访问令牌。",
-    entered: "此地址由您填写。该主机将收到您的访问令牌。",
+    proven: "此地址由提供方记入账本。",
+    entered: "此地址由您填写，该主机能够以您的名义获取数据。",
     noConnector: "账本中没有此数据的连接器地址。提供方会直接向您发送数据，或告知其连接器地址。",
     noApiConnector: "挂牌未注明连接器。请向提供方索取连接器或 API 的地址。",
     enterAddress: "填写连接器地址",
@@ -132,7 +143,7 @@ export const words = inBothLanguages(
     calls: "本月接口调用量",
     callsOf: (used, most) => `最近记录为 ${used} 次，上限 ${most} 次`,
 
-    fileOf: (milestone) => `第 ${milestone} 阶段文件`,
+    fileOf: (milestone) => `第 ${milestone} 次交付的文件`,
     download: "下载",
     copyLink: "复制链接",
     started: "已开始下载",
@@ -186,8 +197,8 @@ export const words = inBothLanguages(
     revokeEffects: "使用它们的程序须改用新密钥。此操作不可撤销。您的签名密钥及对其他数据的访问不受影响。",
     revoked: "旧的密钥和链接已吊销",
 
-    needsKey: "请解锁签名密钥以生成访问令牌。审计密钥不能用于此操作。",
-    needsApp: "节点提供的页面不能签署访问令牌，请使用签署应用：",
+    needsKey: "请解锁签名密钥以获取数据。审计密钥不能用于此操作。",
+    needsApp: "本页只能查看。如需获取数据，请按以下方式继续：",
     orCommand: "也可运行以下命令",
     commands: { download: "下载并验证", link: "生成链接", key: "创建 API 密钥" },
 
@@ -219,5 +230,14 @@ export const words = inBothLanguages(
       E_SESSION: "请检查本机时钟后重试。",
       E_UNAVAILABLE: "请稍后重试，或联系提供方。",
     },
+    keyName: "密钥名称",
+    showKeys: "查看密钥",
+    noKeys: "暂无已命名的密钥",
+    noKeyList: "卖方的连接器版本较旧，无法列出密钥。您仍可一次吊销全部旧密钥。",
+    revokeOne: (name) => `吊销密钥“${name}”`,
+    revokesOne: "使用此密钥的程序将无法继续访问，其他密钥不受影响。此操作不可撤销。",
+    revokedOne: "密钥已吊销",
+    nothingRunning: "当前不在服务期内",
+    nothingRunningWhy: "许可仍然有效，但合同目前没有已付费的服务期。续订后即可继续获取数据。",
   },
 );

@@ -8,10 +8,11 @@ import { words } from "./words.ts";
 interface Props extends Omit<Access, "portal"> {
   readonly document: PortalDocument;
   readonly portal?: Portal | undefined;
+  readonly startsOpen?: boolean;
 }
 
 /** Opens a stored document after checking it against `document.digest`, or states why there is no file. */
-export function DocumentLink({ document, of, portal, seed }: Props) {
+export function DocumentLink({ document, of, portal, seed, startsOpen }: Props) {
   const { status, digest, name = digest, size_bytes } = document;
   if (status !== "stored")
     return <span class="quiet">{words().statuses[status === "missing" && !of ? "unknown" : status]}</span>;
@@ -19,5 +20,7 @@ export function DocumentLink({ document, of, portal, seed }: Props) {
     const source = portal ?? (await portalsOf(of ?? ""))[0];
     return download(document, { portal: source, of, seed });
   };
-  return <FileOpener key={digest} name={name} size={Number(size_bytes)} load={load} />;
+  return (
+    <FileOpener key={digest} name={name} size={Number(size_bytes)} load={load} startsOpen={startsOpen} />
+  );
 }

@@ -1,5 +1,6 @@
+import { base64 } from "@scure/base";
 import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { byteSize } from "../amount.ts";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
@@ -17,6 +18,7 @@ interface Props {
   readonly size: number;
   /** Returns the file once it has matched its digest. */
   readonly load: () => Promise<File>;
+  readonly startsOpen?: boolean | undefined;
 }
 
 export async function textOf(file: File): Promise<string> {
@@ -27,8 +29,14 @@ export async function textOf(file: File): Promise<string> {
   }
 }
 
-/** Saves a file, or shows it as plain text. The browser never interprets its content. */
-export function FileOpener({ name, size, load }: Props) {
+const isPicture = (name: string) => /\.(png|jpe?g)$/i.test(name);
+
+/** The stated type keeps a browser from reading the content as SVG or as a page. */
+const pictureUrl = async (file: File) =>
+  `data:image/${/png$/i.test(file.name) ? "png" : "jpeg"};base64,${base64.encode(new Uint8Array(await file.arrayBuffer()))}`;
+
+/** Saves a file, or shows it as plain text or as a picture. The browser never runs its content. */
+export function FileOpener({ name, size, load, startsOpen }: Props) {
   const say = words();
   const { attempt, isBusy, problem } = useAttempt();
   const [isSaved, setSaved] = useState(false);
@@ -39,7 +47,10 @@ export function FileOpener({ name, size, load }: Props) {
     downloadFile(file.name, file);
     setSaved(true);
   };
-  const toggle = async () => setText(text === undefined ? await textOf(await load()) : undefined);
+  const toggle = async () =>
+    setText(text === undefined ? await (isPicture(name) ? pictureUrl : textOf)(await load()) : undefined);
+  const canShow = isPlainText(name, size) || isPicture(name);
+  useEffect(() => void (startsOpen && canShow && attempt(toggle)), []);
   return (
     <div class="document">
       <div class="row">
@@ -47,7 +58,7 @@ export function FileOpener({ name, size, load }: Props) {
           <bdi class="user-text">{escaped(name)}</bdi>
         </Button>
         <span class="quiet">{byteSize(size)}</span>
-        {isPlainText(name, size) && (
+        {canShow && (
           <Button kind="link" disabled={isBusy} onClick={() => attempt(toggle)}>
             {text === undefined ? say.read : say.hide}
           </Button>
@@ -58,7 +69,12 @@ export function FileOpener({ name, size, load }: Props) {
         </span>
       </div>
       {problem && <Problem problem={problem} />}
-      {text !== undefined && <PlainText text={text} isDocument />}
+      {text !== undefined &&
+        (isPicture(name) ? (
+          <img class="document-image" src={text} alt={name} />
+        ) : (
+          <PlainText text={text} isDocument />
+        ))}
     </div>
   );
 }

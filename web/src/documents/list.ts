@@ -64,8 +64,8 @@ export async function findDocuments(
   });
 }
 
-/** The documents in a subject's history, oldest first. */
-export async function documentsOf(subject: string, signal: AbortSignal): Promise<Listed[]> {
+/** The documents in a subject's history, oldest first. `source` is the subject whose signers disclosed them. */
+export async function documentsOf(subject: string, signal: AbortSignal, source = subject): Promise<Listed[]> {
   const wanted = documentDigests((await historyOf(subject, signal))?.rows);
-  return wanted.length > 0 ? findDocuments(subject, wanted, await portalsOf(subject), signal) : [];
+  return wanted.length > 0 ? findDocuments(source, wanted, await portalsOf(subject), signal) : [];
 }

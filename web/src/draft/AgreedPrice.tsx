@@ -7,8 +7,15 @@ import { contractIn } from "./price_change.ts";
 import { currencyIn, type ProvenState } from "./review/proven.ts";
 import { words } from "./words.ts";
 
+interface Props {
+  readonly records: readonly LedgerRecord[];
+  readonly state: ProvenState;
+  /** Set if the page shows the price itself. */
+  readonly isBrief?: boolean;
+}
+
 /** The price of a contract that is amended at once, and a warning if the order's thread has agreed another. */
-export function AgreedPrice({ records, state }: { records: readonly LedgerRecord[]; state: ProvenState }) {
+export function AgreedPrice({ records, state, isBrief }: Props) {
   const { sign, amend } = contractIn(records) ?? {};
   const { order, total_minor: ordered } = sign ?? {};
   const agreed = useLoaded(
@@ -21,7 +28,7 @@ export function AgreedPrice({ records, state }: { records: readonly LedgerRecord
   const total = BigInt(amend ? (amend.total_minor ?? 0) : ordered);
   return (
     <>
-      {amend && (
+      {amend && !isBrief && (
         <Banner tone="info" title={say.total(text(total))}>
           {say.amended(text(ordered), text(total))}
         </Banner>

@@ -24,8 +24,16 @@ export function deadlineMs(forecast: DryRun["records"]): number {
 }
 
 /** What a record would do, according to the node's dry run. */
-export function Consequences({ outcome }: { outcome: DryRun["records"][number] }) {
-  const reported = consequencesIn([outcome]);
+export function Consequences({
+  outcome,
+  only,
+}: {
+  outcome: DryRun["records"][number];
+  only?: "warnings" | "effects" | undefined;
+}) {
+  const reported = consequencesIn([outcome]).filter(
+    ({ kind }) => !only || (kind === "unusual") === (only === "warnings"),
+  );
   // A purchase's review has one amount, which is in its summary.
   const isPurchase = reported.some(({ code }) => code === "purchase");
   const all = reported.flatMap((one) => {

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { Banner } from "../components/Banner.tsx";
+import { ErrorCode } from "../components/ErrorCode.tsx";
 import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
 import { splitAtIds, useExplain } from "../components/errors/explain.ts";
 import { outcomeOf, remedyFor } from "../components/errors/outcome.ts";
 import type { Reported } from "../components/errors/types.ts";
 import { UserText } from "../components/UserText.tsx";
-import { words as shared } from "../components/words.ts";
 import { language } from "../language.ts";
 import { isObjectId, subjectAddress } from "../ledger/subject_address.ts";
 import { ExchangeContact } from "../portal/Operator.tsx";
@@ -46,7 +46,7 @@ export function Refusal({ code, detail, message, state, actions }: Props) {
         </p>
         <p>{remedy}</p>
         {(code === "E_TYPE" || code === "E_BANK") && <ExchangeContact />}
-        <p class="quiet">{shared().code(code)}</p>
+        <ErrorCode code={code} />
         <EnglishDetail text={original} />
       </Banner>
     </div>

@@ -15,28 +15,30 @@ import { type KeyNames, useKeyNames } from "../identity/key_names.ts";
 import { useAccount } from "../identity/site/device.ts";
 import { PasswordForm } from "../identity/site/PasswordForm.tsx";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
+import { industryName, regionName } from "../ledger/places.ts";
 import { listed } from "../listed.ts";
 import { AgreedPrice } from "./AgreedPrice.tsx";
 import { Consequences, deadlineMs, hasUnusualValue } from "./Consequences.tsx";
-import type { SigningContext } from "./context.ts";
+import { LosingAccess } from "./LosingAccess.tsx";
 import type { FormNotes } from "./new_record.ts";
 import { useOwnKeys, useSigningKeys } from "./own_keys.ts";
+import { PaymentSummary } from "./PaymentSummary.tsx";
 import { PriceUnit } from "./PriceUnit.tsx";
-import { isAccepted, type Prepared } from "./prepare.ts";
-import type { ProvenNames } from "./prove_names.ts";
+import { type Payment, paymentIn } from "./payment.ts";
+import { isAccepted } from "./prepare.ts";
 import { RecordDocuments } from "./RecordDocuments.tsx";
 import { ReferencedFiles } from "./ReferencedFiles.tsx";
 import { Refusal } from "./Refusal.tsx";
+import { bodyOf } from "./requests.ts";
 import { Postdated } from "./review/Postdated.tsx";
 import { keyIn } from "./review/proven.ts";
 import { isReadable, Records } from "./review/Records.tsx";
 import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
+import type { Reviewed } from "./reviewed.ts";
 import { SampleSplit } from "./SampleSplit.tsx";
 import { SubscriptionNote } from "./SubscriptionNote.tsx";
 import { words } from "./words.ts";
-
-export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
 
 interface Props extends FormNotes {
   readonly of: Reviewed;
@@ -59,6 +61,8 @@ interface Props extends FormNotes {
   /** Buttons that download and open draft files. */
   readonly fileButtons: ComponentChildren;
   readonly keyChoices?: (names: KeyNames) => ComponentChildren;
+  /** Precedes the confirmation. */
+  readonly funding?: ComponentChildren;
 }
 
 /** The records, their signers, and the confirmation. A draft that the ledger would refuse cannot be signed. */
@@ -93,6 +97,8 @@ export function Review(props: Props) {
             </p>
           ))}
         {record && <RecordDocuments record={record} chosen={props.chosen} />}
+        {record && <Admission record={record} />}
+        {record && <LosingAccess record={record} />}
         {record && <KeyName record={record} names={names} />}
         {record && <PriceUnit record={record} />}
         {record && <SubscriptionNote record={record} />}
@@ -104,46 +110,100 @@ export function Review(props: Props) {
       </>
     );
   };
-  return (
-    <Columns
-      side={
-        <Signers
-          draft={draft}
-          state={state}
-          missing={missing}
-          unlocked={unlocked}
-          names={names}
-          showsKeys={hasChoice}
-          showsDeadline={isReceived || needsOthers}
-          deadlineMs={deadlineMs(forecast)}
-        >
-          {props.keyChoices?.(names)}
-        </Signers>
-      }
+  const signers = (
+    <Signers
+      draft={draft}
+      state={state}
+      missing={missing}
+      unlocked={unlocked}
+      names={names}
+      showsKeys={hasChoice}
+      showsDeadline={isReceived || needsOthers}
+      deadlineMs={deadlineMs(forecast)}
     >
+      {props.keyChoices?.(names)}
+    </Signers>
+  );
+  const warnings = (
+    <>
+      {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
+      {isReceived && <Postdated records={records} chainTimeMs={of.context.times.createdAtMs} />}
+    </>
+  );
+  const payment = isReadable(records) ? paymentIn(of) : undefined;
+  const confirmation =
+    forecast.every(isAccepted) && isReadable(records) ? (
+      <Confirmation {...props} unlocked={unlocked} names={names} payment={payment} />
+    ) : (
+      <>
+        <p>{say.blocked}</p>
+        <div class="actions">
+          {buttons}
+          <Button onClick={recheck}>{say.recheck}</Button>
+        </div>
+      </>
+    );
+  if (payment) {
+    // The purchase's page explains a lack of money, and waits for it.
+    const lacksFunds = !isReceived && forecast[0]?.code === "E_FUNDS";
+    return (
+      <div class="narrow">
+        <Section title={say.payment.title}>
+          {warnings}
+          <PaymentSummary of={payment} state={state} nowMs={Number(of.context.times.createdAtMs)} />
+          <AgreedPrice records={records} state={state} isBrief />
+          {records.map((record) => [
+            <SubscriptionNote record={record} />,
+            <RecordDocuments record={record} chosen={props.chosen} />,
+          ])}
+          {forecast.map((outcome) => [
+            <Consequences outcome={outcome} only="warnings" />,
+            !isAccepted(outcome) && !lacksFunds && <Refusal {...outcome} state={state} />,
+          ])}
+          {props.funding}
+          {!lacksFunds && confirmation}
+          <Disclosure title={say.payment.records} open={hasChoice}>
+            <Records
+              records={records}
+              state={state}
+              noteAt={(index) => forecast[index] && <Consequences outcome={forecast[index]} only="effects" />}
+            />
+            {isReceived && <ReferencedFiles records={records} />}
+            {signers}
+          </Disclosure>
+        </Section>
+      </div>
+    );
+  }
+  return (
+    <Columns side={signers}>
       <Section title={reviewWords().review(records.length)}>
-        {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
-        {isReceived && <Postdated records={records} chainTimeMs={of.context.times.createdAtMs} />}
+        {warnings}
         <AgreedPrice records={records} state={state} />
         <Records records={records} state={state} noteAt={noteAt} />
         {props.total && records.length > 1 && (
           <Facts rows={[[reviewWords().total, <strong>{say.asInSummary(props.total)}</strong>]]} />
         )}
         {isReceived && <ReferencedFiles records={records} />}
-        {forecast.every(isAccepted) && isReadable(records) ? (
-          <Confirmation {...props} unlocked={unlocked} names={names} />
-        ) : (
-          <>
-            <p>{say.blocked}</p>
-            <div class="actions">
-              {buttons}
-              <Button onClick={recheck}>{say.recheck}</Button>
-            </div>
-          </>
-        )}
+        {props.funding}
+        {confirmation}
       </Section>
     </Columns>
   );
+}
+
+/** The names of the region and the industry, whose codes are signed. */
+function Admission({ record }: { record: LedgerRecord }) {
+  const { region = "", industry = "" } = bodyOf({ record }, "Org")?.register?.profile ?? {};
+  const say = words();
+  return region || industry ? (
+    <Facts
+      rows={[
+        [say.region, regionName(region)],
+        [say.industry, industryName(industry)],
+      ]}
+    />
+  ) : null;
 }
 
 /** The name of the key that a record revokes or replaces. */
@@ -153,8 +213,10 @@ function KeyName({ record, names }: { record: LedgerRecord; names: KeyNames }) {
   return name ? <Facts rows={[[reviewWords().keyName, <UserText text={name} />]]} /> : null;
 }
 
-function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNames }) {
-  const { of, missing, unlocked, names, action, buttons, fileButtons } = props;
+function Confirmation(
+  props: Props & { unlocked: readonly string[]; names: KeyNames; payment: Payment | undefined },
+) {
+  const { of, missing, unlocked, names, action, buttons, fileButtons, payment } = props;
   const { draft, forecast, state, context } = of;
   const say = words();
   const account = useAccount();
@@ -182,6 +244,8 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
   // The form closes as soon as the number of keys changes.
   const isUnlocking = canUnlock && needsKey && (!action || unlockingAt === unlocked.length);
   const cannotSign = !canSignHere && needsKey;
+  const pays = action === "signAndSubmit" && Boolean(payment?.nowMinor);
+  const texts = pays ? { label: say.payment.pay, effect: say.payment.effect } : action && say.actions[action];
   const cancel = <Button onClick={() => setUnlockingAt(undefined)}>{say.cancel}</Button>;
   if (props.uploads?.status)
     return (
@@ -228,16 +292,16 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
         <UnlockKeys needsOfficer actions={action ? cancel : buttons} />
       ) : (
         <>
-          {!cannotSign && <p class="quiet">{action ? say.actions[action].effect : say.othersSign}</p>}
+          {!cannotSign && <p class="quiet">{texts?.effect ?? say.othersSign}</p>}
           {isUnusual && (
             <Option checked={isChecked} onChange={setChecked}>
               {say.unusualChecked}
             </Option>
           )}
-          {action && needsPassword ? (
+          {texts && needsPassword ? (
             <div class="confirmation">
               <PasswordForm
-                submit={say.actions[action].label}
+                submit={texts.label}
                 isDisabled={isDisabled}
                 actions={buttons}
                 unlocks
@@ -246,9 +310,9 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
             </div>
           ) : (
             <div class="actions confirmation">
-              {action && (
+              {texts && (
                 <Button kind="primary" disabled={isDisabled} onClick={props.onConfirm}>
-                  {say.actions[action].label}
+                  {texts.label}
                 </Button>
               )}
               {buttons}
@@ -256,7 +320,7 @@ function Confirmation(props: Props & { unlocked: readonly string[]; names: KeyNa
           )}
         </>
       )}
-      {missing.length > 0 && (
+      {missing.length > 0 && !(payment && isSite) && (
         <Disclosure title={say.byFile} open={cannotSign || (!context.hasInbox && !action && !isUnlocking)}>
           <p>{say.byFileHow}</p>
           <div class="actions">{fileButtons}</div>

@@ -58,7 +58,7 @@ export const words = inBothLanguages(
     paused: "Signing is paused until the ledger is running again",
     pausedWhy:
       "Keep this page open: the review appears automatically. If the outage continues, contact your exchange.",
-    consequences: "Consequences, as predicted by the node",
+    consequences: "Expected result (unverified)",
     unusual: "Check this before you sign",
     unusualChecked: "I have checked the unusual values above, and they are correct",
     asInSummary: (amount: string) => amount,
@@ -130,6 +130,29 @@ export const words = inBothLanguages(
     viewDeal: "View deal",
     reviewAgain: "Review again",
     view: (kind: string) => `View ${kind.toLowerCase()}`,
+    payment: {
+      title: "Confirm your purchase",
+      pay: "Confirm and pay",
+      effect:
+        "The exchange holds the money until you accept the delivery. Once delivery starts, you cannot take it back yourself.",
+      now: "Paid now",
+      budget: "Budget",
+      until: (day: string) => `Not exclusive, until ${day}`,
+      by: (day: string) => `By ${day}`,
+      noDate: "No fixed date",
+      months: (count: number, first: string) => `${count} ${count === 1 ? "month" : "months"} from ${first}`,
+      acceptance: (days: number) =>
+        `Automatic, unless you reject the delivery within ${days} ${days === 1 ? "day" : "days"}`,
+      records: "Signed records",
+    },
+    losing: {
+      title: (count: number) =>
+        `${count} ${count === 1 ? "organisation loses" : "organisations lose"} access`,
+      nobody: "Nobody has a current licence that this order affects.",
+      effect:
+        "Their downloads and API calls are refused until the order is lifted. Their home pages show this, and their exchange's portal notifies them.",
+      partial: "The list covers only the licences that you may read, and the first 200 derived products.",
+    },
   },
   {
     actions: {
@@ -161,7 +184,7 @@ export const words = inBothLanguages(
 
     paused: "账本恢复运行前，暂时无法签署",
     pausedWhy: "请保持本页打开，恢复后将自动显示核对内容。如长时间未恢复，请联系数据交易机构。",
-    consequences: "生效后的结果（节点试算）",
+    consequences: "预计结果（未经验证）",
     unusual: "签署前请核实",
     unusualChecked: "我已核实上述异常，确认无误",
     asInSummary: (amount) => amount.replace(/\sCNY$/, "元"),
@@ -217,5 +240,24 @@ export const words = inBothLanguages(
     viewDeal: "查看交易",
     reviewAgain: "重新核对",
     view: (kind) => `查看${kind}`,
+    payment: {
+      title: "确认购买",
+      pay: "确认付款",
+      effect: "款项由数据交易机构保管，验收后支付给卖方。交付开始后，您不能自行取回。",
+      now: "本次支付",
+      budget: "预算",
+      until: (day) => `非独占许可，有效期至${day}`,
+      by: (day) => `${day}前`,
+      noDate: "未约定日期",
+      months: (count, first) => `自${first}起，共 ${count} 个月`,
+      acceptance: (days) => `交付后 ${days} 天内未拒收的，视为验收`,
+      records: "签署的记录",
+    },
+    losing: {
+      title: (count) => `${count} 家机构将无法访问数据`,
+      nobody: "本命令不涉及任何有效许可。",
+      effect: "命令解除前，其下载和接口调用将被拒绝。其首页会显示此情况，数据交易机构的门户也会发出通知。",
+      partial: "名单仅含您有权查看的许可，且只统计前 200 个衍生产品。",
+    },
   },
 );

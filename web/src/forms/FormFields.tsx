@@ -92,7 +92,7 @@ function Group({ inputs, values, prefix, context, onChange }: GroupProps) {
   const main = [
     ...new Set([
       ...shown.filter(({ oneof }) => oneof),
-      ...shown.filter((input) => input.required || input.prominent),
+      ...shown.filter((input) => (input.required || input.prominent) && !input.isRoutine),
     ]),
   ];
   const more = shown.filter((input) => !main.includes(input));

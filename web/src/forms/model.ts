@@ -36,6 +36,8 @@ export interface Traits {
   readonly sorted?: boolean;
   /** Optional, but displayed with the required inputs. */
   readonly prominent?: boolean;
+  /** Its default suits most users, so it is under "More options" even if it is required. */
+  readonly isRoutine?: boolean;
   /** Of an auxiliary input: the full path of a required input that it follows and, if filled in, replaces. */
   readonly replaces?: string;
   /** Fixed or computed. */

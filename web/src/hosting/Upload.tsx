@@ -23,7 +23,7 @@ interface Props {
   /** The product's id or, until there is one, the seller's code. */
   readonly subject: string;
   readonly value: Uploaded | undefined;
-  readonly onChange: (value: Uploaded | undefined) => void;
+  readonly onChange: (value: Uploaded | undefined, files?: Picked["files"]) => void;
   readonly onBusy?: (isBusy: boolean) => void;
   /** Buttons for the uploaded data. */
   readonly actions?: ComponentChildren;
@@ -39,7 +39,7 @@ export function Upload({ host, subject, value, onChange, onBusy, actions }: Prop
   if (picked) {
     const finish = (list?: FolderList) => {
       setPicked(undefined);
-      if (list) onChange({ ...list, name: picked.name, skipped: picked.skipped });
+      if (list) onChange({ ...list, name: picked.name, skipped: picked.skipped }, picked.files);
     };
     return <Transfer {...{ host, subject, picked }} onEnd={finish} />;
   }

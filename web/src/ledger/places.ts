@@ -82,3 +82,9 @@ function named(names: readonly [string, string] | undefined, code: string, isWho
 
 export const provinceCodes = () => Object.keys(provinces);
 export const industryCodes = () => Object.keys(sections);
+
+/** Without the code of a city or a division, which only regulators need. */
+export const provinceName = (code: string) =>
+  provinces[code.slice(0, 2)] ? regionName(code.slice(0, 2)) : code;
+export const sectorName = (code: string) =>
+  sections[code.slice(0, 1)] ? industryName(code.slice(0, 1)) : code;

@@ -32,6 +32,9 @@ export interface Balances {
   readonly nowMs: Milliseconds;
 }
 
+export const closingMs = ({ period, nowMs }: Balances) =>
+  period && Math.min(Number(period.toMs) - 1, Number(nowMs));
+
 const header = [
   "Date",
   "What",
@@ -60,7 +63,7 @@ export function statementCsv(
 ): string {
   const rows = lines.map((line) => rowOf(line, currency, names));
   if (!balances) return csvText([header, ...rows]);
-  const { period, openingMinor, closingMinor, nowMs } = balances;
+  const { period, openingMinor, closingMinor } = balances;
   const balance = (ms: Milliseconds | undefined, what: string, minor: bigint) => {
     const cells = [dayCell(ms), what, "", plainAmount(minor, currency), currency];
     return header.map((_, at) => cells[at] ?? "");
@@ -69,7 +72,7 @@ export function statementCsv(
     header,
     balance(period?.fromMs, "opening", openingMinor),
     ...rows,
-    balance(period && Math.min(Number(period.toMs) - 1, Number(nowMs)), "closing", closingMinor),
+    balance(closingMs(balances), "closing", closingMinor),
   ]);
 }
 

@@ -179,7 +179,7 @@ export function portalFault(fault: Error): ApiProblem {
   return new ApiProblem(problem.detail ? { ...problem, remedy: "" } : problem);
 }
 
-function noPortal(): ApiProblem {
+export function noPortal(): ApiProblem {
   return new ApiProblem({
     code: "NO_PORTAL",
     status: 0,

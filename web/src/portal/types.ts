@@ -21,6 +21,8 @@ export interface PortalIdentity {
   readonly site?: { readonly scheme: SignatureScheme };
   /** The origin of the connector with which the exchange hosts folders. Empty or absent without one. */
   readonly hosting?: string;
+  /** The ids of the listings for the front page. Absent in release 0.4.0. */
+  readonly featured?: readonly string[];
   readonly admits: boolean;
   readonly channels: readonly ChannelKind[];
   /** Absent in release 0.4.0, which reads an upload's name and salt only from the query. */
@@ -145,4 +147,12 @@ export interface Channel {
   readonly error?: string;
   /** `error` in translatable form. */
   readonly message?: UserMessage;
+}
+
+/** `GET /v1/invoice-details`. */
+export interface InvoiceDetails
+  extends Readonly<Partial<Record<"address" | "phone" | "bank" | "account", string>>> {
+  readonly name: string;
+  readonly taxpayer_number: string;
+  readonly kind: "ordinary" | "special";
 }

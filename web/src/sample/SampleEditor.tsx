@@ -19,6 +19,8 @@ import { words } from "./words.ts";
 interface Props {
   /** The seller's table. It never leaves the computer. */
   readonly source: File;
+  /** The seller chose it as its data, and has not asked for a sample. */
+  readonly isSuggested?: boolean;
   /** Receives the sample document after each change, or "" while there is none. */
   readonly onChange: (sample: File | "") => void;
 }
@@ -32,6 +34,8 @@ interface Choices {
 }
 
 const fileName = "sample.json";
+/** Unasked, a shorter table shows only its fields. */
+const shortTableRows = 50;
 
 /** Outlives the editor, which a form removes during its review. */
 const remembered = new WeakMap<File, Choices>();
@@ -42,20 +46,27 @@ export default function SampleEditor(props: Props) {
   return (
     <Answer of={useLoaded(load, [props.source])} isPart>
       {(read) =>
-        read instanceof Refusal ? <Unreadable cause={read} /> : <Editor {...props} sheets={read} />
+        read instanceof Refusal ? (
+          <Unreadable cause={read} isSuggested={props.isSuggested} />
+        ) : (
+          <Editor {...props} sheets={read} />
+        )
       }
     </Answer>
   );
 }
 
-const Unreadable = ({ cause }: { cause: Refusal }) => (
-  <Banner tone="down" title={words().unreadable}>
+const Unreadable = ({ cause, isSuggested }: { cause: Refusal; isSuggested: boolean | undefined }) => (
+  <Banner tone={isSuggested ? "info" : "down"} title={words().unreadable}>
     <UserText text={language() === "zh" ? cause.zh : cause.message} most={600} />
   </Banner>
 );
 
-function Editor({ source, sheets, onChange }: Props & { sheets: readonly Sheet[] }) {
-  const [choices, setChoices] = useState(remembered.get(source) ?? { sheet: 0, rows: 5, edits: {} });
+function Editor({ source, sheets, isSuggested, onChange }: Props & { sheets: readonly Sheet[] }) {
+  const givesMuchAway = isSuggested && (sheets[0]?.rows.length ?? 0) < shortTableRows;
+  const [choices, setChoices] = useState(
+    remembered.get(source) ?? { sheet: 0, rows: givesMuchAway ? 0 : 5, edits: {} },
+  );
   remembered.set(source, choices);
   const say = words();
   const sheet = sheets[choices.sheet] as Sheet;
@@ -121,7 +132,7 @@ function Editor({ source, sheets, onChange }: Props & { sheets: readonly Sheet[]
         </div>
       ))}
       {proposed instanceof Refusal ? (
-        <Unreadable cause={proposed} />
+        <Unreadable cause={proposed} isSuggested={isSuggested} />
       ) : (
         <Banner tone={sample ? "warning" : "down"} title={sample ? say.becomesPublic : say.noSample}>
           {sample && [rows >= all.rows.length && <strong>{say.isWhole} </strong>, say.checkRows]}

@@ -2,7 +2,7 @@
 
 export const fieldTypes = ["string", "integer", "number", "boolean", "date", "datetime"] as const;
 
-export const sampleLimits = { bytes: 1 << 20, fields: 256, rows: 20 };
+export const sampleLimits = { bytes: 1 << 20, fields: 256, rows: 20, example: 4000 };
 
 export interface SampleField {
   readonly name: string;
@@ -13,10 +13,12 @@ export interface SampleField {
 export interface Sample {
   readonly fields: readonly SampleField[];
   readonly rows: readonly (readonly string[])[];
+  /** Of a call to an API. With it, there need not be a table. */
+  readonly example?: string | undefined;
 }
 
-export const sampleText = ({ fields, rows }: Sample) =>
-  JSON.stringify({ schema: { fields }, data: [fields.map(({ name }) => name), ...rows] });
+export const sampleText = ({ fields, rows, example }: Sample) =>
+  JSON.stringify({ schema: { fields }, data: [fields.map(({ name }) => name), ...rows], example });
 
 const isField = (field: Partial<SampleField> | null) =>
   typeof field?.name === "string" &&
@@ -31,7 +33,8 @@ const asWritten = (_: string, value: unknown, context?: { source?: string }) =>
 export function readSample(text: string): Sample | undefined {
   if (new Blob([text]).size > sampleLimits.bytes) return undefined;
   try {
-    const { schema, data } = JSON.parse(text, asWritten);
+    const { schema, data, example } = JSON.parse(text, asWritten);
+    const call = typeof example === "string" && example.length <= sampleLimits.example ? example : "";
     const fields: SampleField[] = schema.fields;
     const [header, ...rows]: (string | null)[][] = data;
     const isRow = (row: unknown) =>
@@ -39,10 +42,10 @@ export function readSample(text: string): Sample | undefined {
       row.length === fields.length &&
       row.every((cell) => typeof (cell ?? "") === "string");
     const fits =
-      fields.length > 0 && fields.length <= sampleLimits.fields && rows.length <= sampleLimits.rows;
+      (fields.length > 0 || call) && fields.length <= sampleLimits.fields && rows.length <= sampleLimits.rows;
     if (!fits || ![header, ...rows].every(isRow)) return undefined;
     if (!fields.every((field, at) => isField(field) && field.name === header?.[at])) return undefined;
-    return { fields, rows: rows.map((row) => row.map((cell) => cell ?? "")) };
+    return { fields, rows: rows.map((row) => row.map((cell) => cell ?? "")), ...(call && { example: call }) };
   } catch {
     return undefined;
   }

@@ -24,6 +24,10 @@ export const words = inBothLanguages(
     noSample:
       "No sample will be published. Select at least one field, and fewer rows if the table is very wide.",
     wholeFile: "This is not a CSV file or workbook, so the whole file is uploaded.",
+    api: "API and sample data",
+    documentation: "API documentation",
+    example: "Example call",
+    exampleHint: "A request and its response, for the product page. Do not include a real key.",
   },
   {
     title: "样例数据",
@@ -47,5 +51,9 @@ export const words = inBothLanguages(
     unreadable: "无法从此文件生成样例",
     noSample: "目前不会发布样例。请至少勾选一个字段；字段很多时，请减少公开行数。",
     wholeFile: "此文件不是 CSV 或 Excel 文件，将整份上传。",
+    api: "接口与样例数据",
+    documentation: "接口文档",
+    example: "调用示例",
+    exampleHint: "一次请求及其响应，将显示在产品页。请勿填写真实密钥。",
   },
 );

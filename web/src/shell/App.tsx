@@ -1,12 +1,12 @@
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type PageProps, useAddress } from "../address.ts";
+import { type PageProps, to, useAddress } from "../address.ts";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
-import { homeOf } from "../navigation.ts";
+import { homeOf, ledgerLinks } from "../navigation.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";
@@ -20,11 +20,12 @@ export function App() {
   const { who, isKnown } = useWho(address.page);
   const [reloads, setReloads] = useState(0);
   const main = useRef<HTMLElement>(null);
-  const route = address.page === "" || address.page === "overview" ? homeOf(who) : address.page;
+  // A visitor's home page used to be the catalogue, so a link to it can have a search or filters.
+  const home = !who && address.query.size > 0 ? "catalogue" : homeOf(who);
+  const route = address.page === "" || address.page === "overview" ? home : address.page;
   // The home page depends on the reader.
   const page = usePage(isKnown || route === address.page ? route : undefined);
-  // For a visitor, "#/" and "#/catalogue" are one page, which must not reload when a filter is set.
-  const place = [isKnown && !who ? route : address.page, ...address.path].join("/");
+  const place = [address.page, ...address.path].join("/");
 
   // A new page begins at its top, for eyes and for screen readers; the first one does so by itself.
   const placeBefore = useRef(place);
@@ -57,6 +58,13 @@ export function App() {
         )}
       </main>
       <footer class="quiet">
+        <nav class="row" aria-label={words().ledger}>
+          {ledgerLinks.map((link) => (
+            <a key={link} href={to(link)}>
+              {words().pages[link]}
+            </a>
+          ))}
+        </nav>
         <LedgerLine />
         <div class="print-only">{publicLink(location.hash)}</div>
       </footer>

@@ -1,9 +1,9 @@
 // Purchases under standing offers, with only connectors acting for the seller. Prints the seconds from the confirmation to
 // the data. Each test continues from the one before it.
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, Download, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import {
   type Connector,
@@ -11,13 +11,14 @@ import {
   openMarket,
   startConnector,
 } from "../../../sdk/js/tests/connector/provider.ts";
-import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { barriers, chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
+import { downloadAfter } from "./download.ts";
 import { type Effort, measureFromNow } from "./effort.ts";
 import { newPerson, type PersonOptions } from "./people.ts";
 import { reviewAndSign, textFile } from "./selling.ts";
 import { submitOrder } from "./shopping.ts";
 import { confirm, signFromInbox } from "./signing.ts";
-import { completeTask, openPage, review } from "./tasks.ts";
+import { completeTask, openPage } from "./tasks.ts";
 
 const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
 
@@ -49,14 +50,7 @@ async function timed<Result>(
   return result;
 }
 
-/** The download may start in a new tab. */
-async function download(page: Page) {
-  const started: Download[] = [];
-  page.once("download", (one) => started.push(one));
-  page.context().once("page", (tab) => tab.once("download", (one) => started.push(one)));
-  const file = await vi.waitFor(() => started[0] ?? expect.fail("no download"), { timeout: waitMs });
-  return [file.suggestedFilename(), readFileSync(await file.path(), "utf8")];
-}
+const download = (page: Page) => downloadAfter(page, async () => undefined);
 
 describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
   let market: Market;
@@ -141,7 +135,6 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     file = await list(products.file, async () => {
       await seller.getByLabel("Price per file").fill("100");
       await seller.getByLabel("Let any member buy").check();
-      await seller.locator("section", { hasText: "Price and delivery" }).getByText("More options").click();
       await seller.getByLabel("Own unit of sale").fill("city");
       await seller.getByLabel("Business contact").fill("13800138000");
     });
@@ -153,7 +146,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
 
   test("one confirmation buys a file, and the download starts", async () => {
     await follow(buyer, "Buy");
-    await shows(buyer, "Non-exclusive licence");
+    await confirmation(buyer).waitFor();
     expect((await buyer.locator("main").innerText()).match(/[\d,.]+\sCNY/g)).toHaveLength(1);
     await inspect(buyer, "review-en");
     expect(await timed(buyer, "file", () => download(buyer))).toEqual(["trips.csv", "north,12\n"]);
@@ -196,11 +189,8 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     await inspect(page, "listing-zh");
     await follow(page, "购买");
     await page.getByLabel("数量").fill("13");
-    await review(page);
     await shows(page, "请输入 1 至 12 的整数");
     await page.getByLabel("数量").fill("4");
-    await inspect(page, "choices-zh");
-    await review(page);
     await confirmation(page).waitFor();
     await inspect(page, "review-zh");
     await timed(page, "hosted folder", () => shows(page, "tuesday.csv"));
@@ -215,7 +205,6 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     const choose = async () => {
       await openPage(buyer, `#/listing/${listing}/buy`);
       await buyer.getByLabel("Budget").fill("20");
-      await review(buyer);
     };
     await choose();
     const key = await timed(buyer, "API key", () => buyer.locator("pre.secret").first().innerText());
@@ -237,13 +226,10 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     const page = await signIn("merchant", { keys: ["cdo"] });
     onTestFinished(() => page.close());
     await openPage(page, `#/listing/${file}/buy`);
-    await page.getByRole("link", { name: "Add funds" }).waitFor();
+    await shows(page, /70\.00\sCNY/);
     expect(await confirmation(page).count()).toBe(0);
     await inspect(page, "shortfall-en");
-    await follow(page, "Add funds");
-    await page.waitForURL(/minor=7000/);
     deposit("70.00");
-    await openPage(page, `#/listing/${file}/buy`);
     await confirm(page);
     const colleague = await signIn("merchant", { keys: ["finance", "finance-2"] }); // the draft names either
     onTestFinished(() => colleague.close());
@@ -269,7 +255,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
       () => market.submit(sellers, `listing offer ${file} --acts view,download`),
       "The seller has changed its terms",
     );
-    await shows(buyer, "under version 2 of the standing offer");
+    await buyer.getByText("under version 2 of the standing offer").waitFor({ state: "attached" });
     await confirmAfter(async () => {
       for (const tab of ["offer", "withdraw"]) {
         await openPage(seller, `#/listings/${file}?tab=${tab}`);

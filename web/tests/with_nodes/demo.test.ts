@@ -4,7 +4,7 @@ import { chromiumPath, slowMachineMs } from "../browser.ts";
 import { useDemo } from "./demo/fixture.ts";
 import { program } from "./demo.ts";
 
-const files = import.meta.glob<() => void>(["./demo/*.ts", "!./demo/fixture.ts"], {
+const files = import.meta.glob<() => void>(["./demo/*.ts", "!./demo/{fixture,jargon}.ts"], {
   eager: true,
   import: "default",
 });

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { askText, openSession } from "circula";
-import type { Browser, Download, Page, Route } from "playwright-core";
+import type { Browser, Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import {
@@ -15,6 +15,7 @@ import {
 } from "../../../sdk/js/tests/connector/provider.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { idleLimit } from "../idle.ts";
+import { downloadAfter } from "./download.ts";
 import { browserProcesses, watchMemory } from "./memory.ts";
 import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
 import { startPortal, type TestPortal } from "./portal.ts";
@@ -33,15 +34,7 @@ if (measuredMiB) idleLimit.ms = waitMs;
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 const shows = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
-/** The download starts in a new tab. */
-async function download(page: Page, button: string) {
-  const started: Download[] = [];
-  page.once("download", (one) => started.push(one));
-  page.context().once("page", (tab) => tab.once("download", (one) => started.push(one)));
-  await press(page, button);
-  const file = await vi.waitFor(() => started[0] ?? expect.fail("no download"), { timeout: waitMs });
-  return [file.suggestedFilename(), readFileSync(await file.path(), "utf8")];
-}
+const download = (page: Page, button: string) => downloadAfter(page, () => press(page, button));
 
 /** Runs `start`, and returns the first request for the part at this offset, unsent. */
 async function stopAt(page: Page, offset: number, start: () => Promise<unknown>): Promise<Route> {
@@ -161,7 +154,7 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
       await chooseFolder();
       await submitKeys(seller, [join(market.directory, "homes/provider/keys/cdo.pem")]);
     });
-    expect(await seller.getByRole("button", { name: "核对", exact: true }).isDisabled()).toBe(true);
+    expect(await seller.getByRole("button", { name: "下一步", exact: true }).isDisabled()).toBe(true);
     await connector.kill();
     await held.continue();
     await shows(seller, "恢复后将自动续传");

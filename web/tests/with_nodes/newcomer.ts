@@ -1,12 +1,10 @@
-// A company goes from nothing to membership, a purchase at an agreed price and a dispute. Everybody works in circula.html
-// and finds their next step in a mail. The command line only prepares the seller's listing and connector.
-import { readFileSync } from "node:fs";
-import type { Download, Page } from "playwright-core";
-import { expect, inject, onTestFinished, test, vi } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, onTestFinished, test } from "vitest";
 import { checkCharacter } from "../../../sdk/js/src/values/organisation_code.ts";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { type Market, openMarket, startConnector } from "../../../sdk/js/tests/connector/provider.ts";
 import { chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { downloadAfter } from "./download.ts";
 import { measureEffort } from "./effort.ts";
 import { apply, firstSignIn, licence } from "./joining.ts";
 import { startMailServer } from "./mail.ts";
@@ -85,12 +83,7 @@ async function subscribe(page: Page, address: string): Promise<void> {
 
 /** The connector's link opens in a new tab. */
 export async function downloadData(page: Page): Promise<string> {
-  const started: Download[] = [];
-  page.once("download", (one) => started.push(one));
-  page.context().once("page", (tab) => tab.once("download", (one) => started.push(one)));
-  await press(page, /^(Download|下载)$/);
-  const file = await vi.waitFor(() => started[0] ?? expect.fail("no download"), { timeout: waitMs });
-  return readFileSync(await file.path(), "utf8");
+  return (await downloadAfter(page, () => press(page, /^(Download|下载)$/)))[1];
 }
 
 async function story({ locale, company: name, product, contract }: Words): Promise<void> {

@@ -56,6 +56,15 @@ export async function submitKeys(page: Page, files: readonly string[]): Promise<
   await page.locator("form", { has: input }).locator("[type=submit]").click();
 }
 
+/** Runs in the page. Shows all steps and options of the seller's form at once, so that a test can fill in any field. */
+function unfoldApplication(): void {
+  new MutationObserver(() => {
+    for (const step of document.querySelectorAll(".application div[hidden]")) step.removeAttribute("hidden");
+    for (const options of document.querySelectorAll(".application form details:not([open])"))
+      options.setAttribute("open", "");
+  }).observe(document, { subtree: true, childList: true, attributeFilter: ["hidden", "open"] });
+}
+
 /** By default, signs in to the signing app. */
 export async function newPerson(
   browser: Browser,
@@ -68,6 +77,7 @@ export async function newPerson(
   const run = (...words: string[]) => market.run(...words, "--home", home);
   const context = await browser.newContext({ locale, viewport: { width: 1280, height: 800 } });
   await prepare?.(context);
+  await context.addInitScript(unfoldApplication);
   const page = await context.newPage();
   page.setDefaultTimeout(waitMs);
   page.on("pageerror", (fault) => complain(`${member}: ${fault.message}`));

@@ -1,5 +1,7 @@
 // The seller's application, in either language.
 import type { Page } from "playwright-core";
+import { vi } from "vitest";
+import { waitMs } from "../browser.ts";
 import { confirm } from "./signing.ts";
 import { openPage } from "./tasks.ts";
 
@@ -9,8 +11,23 @@ export const textFile = (name: string, text: string) => ({
   buffer: Buffer.from(text),
 });
 
+/** Presses Next until the seller's form has no further step or shows an error, and then Review. */
+export async function reviewForm(page: Page): Promise<void> {
+  const next = page.getByRole("button", { name: /^(Next|下一步)$/ });
+  const review = page.getByRole("button", { name: /^(Review|核对)$/ });
+  const step = () => page.locator(".application .stepper .done").count();
+  const errors = () => page.locator(".application [aria-invalid=true]").count();
+  for (await next.or(review).waitFor(); await next.isVisible(); ) {
+    const before = await step();
+    await next.click();
+    await vi.waitUntil(async () => (await step()) !== before || (await errors()) > 0, { timeout: waitMs });
+    if ((await step()) <= before) return;
+  }
+  await review.click();
+}
+
 export async function reviewAndSign(page: Page): Promise<void> {
-  await page.getByRole("button", { name: /^(Review|核对)$/ }).click();
+  await reviewForm(page);
   await confirm(page);
 }
 

@@ -9,6 +9,7 @@ import { useDeployment } from "./site/deployment.ts";
 import journey from "./site/journey.ts";
 import members from "./site/members.ts";
 import released from "./site/released.ts";
+import shopping from "./site/shopping.ts";
 
 describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout: 3 * slowMachineMs }, () => {
   useDeployment();
@@ -17,6 +18,7 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("account settings", account);
   describe("seller's application", application);
   describe("existing members", members);
+  describe("shopping", shopping);
   describe("release 0.4.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);
 });

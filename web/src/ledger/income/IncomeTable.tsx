@@ -4,8 +4,8 @@ import { isoDay, shortDay } from "../../time.ts";
 import { type KnownNames, Named, soldId } from "../Named.tsx";
 import type { Balances } from "../statement_csv.ts";
 import { wordFor } from "../words.ts";
-import { incomeCsv } from "./csv.ts";
-import { kindOf, type Line, sumOf } from "./lines.ts";
+import { chineseIncomeCsv, describe, incomeCsv } from "./csv.ts";
+import { type Line, sumOf } from "./lines.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -60,12 +60,8 @@ export function IncomeTable({ lines, currency, names, balances, file, saleAt }: 
       total={[say.total, ...columns.slice(2).map(() => ""), figure(sumOf(lines), currency)]}
       file={file}
       csv={() => incomeCsv(lines, currency, names, balances)}
+      chineseCsv={() => chineseIncomeCsv(lines, currency, names, balances)}
       empty={say.none}
     />
   );
-}
-
-function describe(line: Line): string {
-  const kind = wordFor(words().kinds, kindOf(line));
-  return line.isRefund ? words().refund(kind) : kind;
 }

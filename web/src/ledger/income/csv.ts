@@ -1,8 +1,10 @@
 import { csvLabels } from "../../csv/labels.ts";
+import { chineseCsv } from "../chinese_csv.ts";
 import type { KnownNames } from "../Named.tsx";
 import { type Balances, statementCsv } from "../statement_csv.ts";
 import { wordFor } from "../words.ts";
 import { causeOf, kindOf, type Line } from "./lines.ts";
+import { words } from "./words.ts";
 
 export function incomeCsv(lines: readonly Line[], currency: string, names: KnownNames, balances?: Balances) {
   const rows = lines.map((line) => ({
@@ -13,4 +15,25 @@ export function incomeCsv(lines: readonly Line[], currency: string, names: Known
     group: line.place === "account" ? "paid" : line.place,
   }));
   return statementCsv(rows, currency, names, balances);
+}
+
+export function describe(line: Line): string {
+  const say = words();
+  const kind = wordFor(say.kinds, kindOf(line));
+  return line.isRefund ? say.refund(kind) : kind;
+}
+
+export function chineseIncomeCsv(
+  lines: readonly Line[],
+  currency: string,
+  names: KnownNames,
+  balances?: Balances,
+) {
+  const rows = lines.map((line) => ({
+    ...line,
+    what: `${describe(line)}（${wordFor(words.zh.places, line.place)}）`,
+    kind: "",
+    group: "",
+  }));
+  return chineseCsv(rows, currency, names, balances);
 }

@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
 import { Table } from "../../components/Table.tsx";
+import { chineseCsv } from "../../ledger/chinese_csv.ts";
 import { amountColumn, dateColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statementCsv } from "../../ledger/statement_csv.ts";
@@ -18,6 +19,13 @@ export function Movements({ of }: { of: Statement }) {
     const lines = movements.map((movement) => csvLine(movement, exchange));
     return statementCsv(lines, currency, of.names, { ...of, period: momentsOf(period) });
   };
+  const inChinese = () => {
+    const lines = movements.map((one) => ({
+      ...csvLine(one, exchange),
+      what: wordFor(say.causes, one.cause),
+    }));
+    return chineseCsv(lines, currency, of.names, { ...of, period: momentsOf(period) });
+  };
   return (
     <Table<Movement>
       caption={say.movements}
@@ -32,6 +40,7 @@ export function Movements({ of }: { of: Statement }) {
       total={[say.closingBalance, "", "", "", figure(of.closingMinor, currency)]}
       file={`${of.subject.replace(/[/@]/g, "-")}-${period}`}
       csv={csv}
+      chineseCsv={inChinese}
       empty={say.empty}
     />
   );

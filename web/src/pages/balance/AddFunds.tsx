@@ -10,8 +10,10 @@ import { publicSubjects, subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Portal, portals } from "../../portal/client.ts";
 import { ExchangeContact, OperatorName } from "../../portal/Operator.tsx";
+import type { AccountAt } from "./address.ts";
 import { ownAccounts } from "./load.ts";
 import { MoveFunds } from "./MoveFunds.tsx";
+import { TransferStatus } from "./TransferStatus.tsx";
 import { words } from "./words.ts";
 
 type Bank = RelatedSubject<Shape<"BankState">>;
@@ -41,22 +43,31 @@ function bankAccounts(found: readonly Portal[], banks: readonly Bank[]) {
   );
 }
 
+interface Props {
+  readonly oid: string;
+  /** Its members are empty if the member has not chosen. */
+  readonly at: AccountAt;
+  readonly missing: bigint;
+  /** Only the instructions. */
+  readonly isBrief?: boolean;
+}
+
 /** Only a settlement bank can record a deposit, so members get instructions instead of a form. */
-export function AddFunds({ oid, query }: { oid: string; query: URLSearchParams }) {
+export function AddFunds({ oid, at, missing, isBrief }: Props) {
   const say = words();
-  const at = { exchange: query.get("exchange") ?? "", currency: query.get("currency") ?? "" };
   const wanted = `${at.exchange}/${at.currency}`;
   const banks = useLoaded((signal) => loadBanks(oid, wanted, signal), [wanted]);
-  const minor = query.get("minor") ?? "";
-  const hasAmount = /^[1-9]\d{0,18}$/.test(minor) && banks.value?.[0]?.id === wanted;
+  const hasAmount = missing > 0n && banks.value?.[0]?.id === wanted;
+  const [exchange = "", currency = ""] = (banks.value?.length === 1 && banks.value[0]?.id.split("/")) || [];
   const accounts = bankAccounts(useLoaded(portals, []).value ?? [], banks.value ?? []);
   const unknown = banks.value?.filter(({ id }) => !accounts.some((account) => account.id === id)) ?? [];
   const toAsk = new Set(unknown.map(({ id }) => id.split("/")[0] ?? ""));
   return (
     <>
-      {hasAmount && <MoveFunds oid={oid} at={at} missing={BigInt(minor)} />}
+      {hasAmount && <MoveFunds oid={oid} at={at} missing={missing} />}
+      {exchange && !isBrief && <TransferStatus oid={oid} at={{ exchange, currency }} />}
       <Section title={say.byTransfer}>
-        {hasAmount && <p class="key-value">{say.toTransfer(money(minor, at.currency))}</p>}
+        {hasAmount && <p class="key-value">{say.toTransfer(money(missing, at.currency))}</p>}
         <ol>
           <li>
             {accounts.length > 0 ? say.steps.use : say.steps.ask}
@@ -82,15 +93,17 @@ export function AddFunds({ oid, query }: { oid: string; query: URLSearchParams }
           <p class="quiet">{say.unproven}</p>
         </Section>
       ))}
-      <LoadedTable<Bank>
-        of={banks}
-        caption={say.banks}
-        columns={[
-          organisationColumn(say.exchange, ({ id }) => id.split("/")[0]),
-          organisationColumn(say.bank, ({ fields }) => fields.bank),
-          textColumn(say.currency, ({ id }) => currencyName(id.split("/")[1] ?? "")),
-        ]}
-      />
+      {!isBrief && (
+        <LoadedTable<Bank>
+          of={banks}
+          caption={say.banks}
+          columns={[
+            organisationColumn(say.exchange, ({ id }) => id.split("/")[0]),
+            organisationColumn(say.bank, ({ fields }) => fields.bank),
+            textColumn(say.currency, ({ id }) => currencyName(id.split("/")[1] ?? "")),
+          ]}
+        />
+      )}
     </>
   );
 }

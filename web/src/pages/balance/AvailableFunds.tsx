@@ -3,9 +3,8 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { useLoaded } from "../../loaded.ts";
 import { type AccountAt, addFundsAddress } from "./address.ts";
-import { availableFunds } from "./load.ts";
+import { useAvailable } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -18,7 +17,7 @@ interface Props {
 
 /** The buyer's balance at an exchange, and any shortfall. */
 export function AvailableFunds({ buyer, at, required, ifShort }: Props) {
-  const loaded = useLoaded((signal) => availableFunds(buyer, at, signal), [buyer, at.exchange, at.currency]);
+  const loaded = useAvailable(buyer, at);
   const say = words();
   const text = (minor: bigint) => money(minor, at.currency);
   const available = (balance: bigint) => say.availableAt(text(balance), <Organisation oid={at.exchange} />);

@@ -24,7 +24,11 @@ export default membersOnly(({ who, query }) => {
   return (
     <>
       <PageHeader title={words().addFunds} context={<a href={to("balance")}>{words().balance}</a>} />
-      <AddFunds oid={who.oid} query={query} />
+      <AddFunds
+        oid={who.oid}
+        at={{ exchange: query.get("exchange") ?? "", currency: query.get("currency") ?? "" }}
+        missing={BigInt(/^\d{1,19}$/.exec(query.get("minor") ?? "")?.[0] ?? 0)}
+      />
     </>
   );
 });

@@ -2,6 +2,7 @@
 import { requiredAmount, type Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
 import { relatedTo, subjectFields } from "../../ledger/queries.ts";
+import { useLoaded } from "../../loaded.ts";
 import type { AccountAt } from "./address.ts";
 
 const empty = { avail: 0n, held: 0n, transit: 0n, susp: 0n, claw: 0n, due: 0n };
@@ -39,6 +40,10 @@ export async function availableFunds(oid: string, at: AccountAt, signal: AbortSi
   const account = await subjectFields<Shape<"AccountState">>(availableKey(oid, at), signal);
   return account ? requiredAmount(account, "balance_minor") : 0n;
 }
+
+/** Follows the balance, for a member that waits for its deposit. */
+export const useAvailable = (oid: string, at: AccountAt) =>
+  useLoaded((signal) => availableFunds(oid, at, signal), [oid, at.exchange, at.currency], { everyMs: 3000 });
 
 export async function loadFunds(oid: string, signal: AbortSignal) {
   const [accounts, holds, payouts] = await Promise.all([

@@ -47,6 +47,15 @@ export const words = inBothLanguages(
     unproven:
       "Reported by the exchange's portal, unverified. Confirm the account with the exchange before your first transfer.",
     banks: "Settlement banks",
+    continuesHere:
+      "No transfer that covers it has arrived yet. You can pay here as soon as it does, or come back from your home page.",
+    notReceived: "Waiting for your transfer",
+    received: (amount: string) => `${amount} has arrived`,
+    balanceNow: (amount: string) => `Available now: ${amount}. This page updates automatically.`,
+    stillMissing: (amount: string) => `Your purchase is waiting for a transfer of ${amount}`,
+    arrived: "Your transfer has arrived",
+    continuePurchase: "Continue the purchase",
+    dismiss: "Dismiss",
   },
   {
     covers: "证明涵盖所列各账户的余额。预留和在途金额由节点报告，未经验证。",
@@ -92,5 +101,13 @@ export const words = inBothLanguages(
     reference: "附言",
     unproven: "账户信息由交易机构的门户提供，未经账本验证。首次转账前，请向交易机构核实。",
     banks: "结算银行",
+    continuesHere: "所需款项尚未到账。到账后即可在本页付款，也可稍后从首页继续。",
+    notReceived: "等待您的转账到账",
+    received: (amount) => `${amount}已到账`,
+    balanceNow: (amount) => `当前可用余额 ${amount}。本页会自动更新。`,
+    stillMissing: (amount) => `您的购买还差 ${amount}，等待转账到账`,
+    arrived: "您的转账已到账",
+    continuePurchase: "继续购买",
+    dismiss: "不再提示",
   },
 );

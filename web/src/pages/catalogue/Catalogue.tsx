@@ -13,7 +13,6 @@ import { useLoaded } from "../../loaded.ts";
 import { EnquiryButton } from "../../messages/Enquiry.tsx";
 import { ExchangeContact, Invitation } from "../../portal/Operator.tsx";
 import { entries, exampleQueries, listings, loadOverview, searchText } from "./load.ts";
-import { Operators } from "./Operators.tsx";
 import { Results, setParameter } from "./Results.tsx";
 import { words } from "./words.ts";
 
@@ -26,7 +25,7 @@ export default function Catalogue({ query, who }: PageProps) {
   const say = words();
   return (
     <>
-      <div class="card hero stack">
+      <div class="stack">
         <PageHeader title={say.title}>{say.summary}</PageHeader>
         <SearchField
           isLarge
@@ -55,7 +54,6 @@ export default function Catalogue({ query, who }: PageProps) {
         )}
       </ExchangeContact>
       <FileField />
-      <Operators />
     </>
   );
 }

@@ -45,13 +45,15 @@ const categoryIcons = new Map(
   }),
 );
 
+export const categoryIcon = (category: string) => categoryIcons.get(category) ?? Database;
+
 export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
   const { id, offer, product, supplier } = entry;
   const { category = "", description } = entry.details;
   return (
     <Tile
       href={to("listing", id)}
-      icon={categoryIcons.get(category) ?? Database}
+      icon={categoryIcon(category)}
       title={<UserText text={product.title ?? id} />}
       subtitle={<UserText text={supplier} />}
       badges={

@@ -1,10 +1,11 @@
+import { useEffect } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button, PrintButton } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { Columns, Disclosure, Secondary, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
@@ -33,7 +34,7 @@ import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
 import { PriceNotice } from "./PriceNotice.tsx";
 import { NextAction, Progress } from "./Progress.tsx";
-import { DealStatus, dealStatus, isInProgress, ProductName } from "./status.tsx";
+import { DealStatus, dealStatus, isInProgress, licenceStatus, ProductName } from "./status.tsx";
 import { Usage } from "./Usage.tsx";
 import { words } from "./words.ts";
 
@@ -104,12 +105,13 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
   const canLeave =
     contract && isPurchase(contract) && milestones.slice(1).some(({ status }) => status === "funded");
   const toFund = own?.action === "hold" && milestones[(own.milestone ?? 1) - 1];
+  const list = [terms.buyer, terms.seller].includes(reader) ? "orders" : terms.exchange === reader && "desk";
+  // The menu's count must not lag behind this page.
+  useEffect(() => void dispatchEvent(new Event("circula-deal-changed")), [status, own?.id]);
   return (
     <>
       <PageHeader
-        context={
-          [terms.buyer, terms.seller].includes(reader) ? <a href={to("orders")}>{say.orders}</a> : say.deal
-        }
+        context={list ? <a href={to(list)}>{say.pages[list]}</a> : say.deal}
         title={<ProductName id={terms.product} />}
         status={<DealStatus of={status} />}
         at={String(deal.nowMs)}
@@ -152,7 +154,23 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
       {order && <PriceNotice order={order.id} reader={reader} />}
       <MissingFilings tasks={tasks.filter((task) => task !== own)} reader={reader} />
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
-      <Columns side={<History deal={deal} reader={reader} />}>
+      <Columns
+        side={[
+          contract && (
+            <Documents
+              of={[contract.subject, ...sales]}
+              version={contract.version}
+              sources={
+                isPurchase(contract) ? { [contract.subject]: `offer/${contract.fields.listing}` } : undefined
+              }
+            />
+          ),
+          licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />,
+          <Secondary title={say.timeline}>
+            <History deal={deal} reader={reader} />
+          </Secondary>,
+        ]}
+      >
         {deal.disputes?.map((dispute) => (
           <DisputeCase
             key={dispute.id}
@@ -162,12 +180,16 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
             proofs={proofs.map(({ href }) => href)}
           />
         ))}
-        {contract && licence && terms.buyer === reader && <GetData of={contract} onOutdated={reload} />}
+        {contract && licence && terms.buyer === reader && (
+          <GetData
+            of={contract}
+            onOutdated={reload}
+            isLicensed={licenceStatus(licence.fields, deal.nowMs) === "active"}
+          />
+        )}
         <Summary deal={deal} />
         {contract && <Milestones deal={deal} reader={reader} />}
-        {contract && <Documents of={[contract.subject, ...sales]} version={contract.version} />}
         {deal.metering && <Usage of={deal.metering} currency={terms.currency} />}
-        {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}
         {!deal.isForForum && <ThreadPanel id={order?.id ?? contract?.id ?? ""} />}
       </Columns>
     </>
@@ -192,6 +214,7 @@ function Summary({
       actions={order && <Button href={to("listing", order.fields.listing)}>{say.viewListing}</Button>}
     >
       <Facts
+        isPaired
         rows={[
           [say.orderNumber, number],
           [

@@ -1,8 +1,9 @@
 import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import { type Column, csvRows, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
+import { csvText } from "../../download.ts";
 import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
@@ -85,10 +86,10 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   const total = [say.total, "", "", "", figure(total_minor, currency)];
   return (
     <Table
-      caption={say.milestones}
-      columns={columns}
+      caption={rows.length > 1 ? say.milestones : say.deliveryAndPayment}
+      columns={rows.length > 1 ? columns : columns.slice(1)}
+      csv={() => csvText(csvRows(columns, rows, csvHeadings().milestones(currency)))}
       rows={rows}
-      headings={csvHeadings().milestones(currency)}
       file="deal-parts"
       {...(rows.length > 1 && { total })}
     />

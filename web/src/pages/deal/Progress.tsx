@@ -20,9 +20,15 @@ const stages = {
   settlement: ["accepted"],
 };
 
+type Stage = keyof typeof stages;
+
+/** Undefined for a deal that has ended, or is in dispute. */
+export const stageOf = (status: string) =>
+  (Object.keys(stages) as Stage[]).find((name) => stages[name].includes(status));
+
 /** Empty for a deal that ended early. */
 export function Progress({ status, isFree }: { status: string; isFree: boolean }) {
-  const names = (Object.keys(stages) as (keyof typeof stages)[]).filter(
+  const names = (Object.keys(stages) as Stage[]).filter(
     (name) => !(isFree && ["funding", "settlement"].includes(name)),
   );
   const current = ["settled", "closed"].includes(status)
@@ -60,7 +66,7 @@ export function NextAction({
     >
       {say.responsible(<Actors of={task} reader={reader} />)}
       {due_ms && (overdue ? say.wasDue : say.due)(lastMoment(Number(due_ms)))}
-      {otherwise && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
+      {otherwise && !blocked && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
       {blocked && <Obstacle of={blocked} />}
     </Banner>
   );

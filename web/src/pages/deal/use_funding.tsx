@@ -4,7 +4,6 @@
 // names every key that has yet to sign the contract, and the last signer submits both.
 import { buildRecord, fromView, Hold, newDraft, type Shape } from "circula";
 import { useState } from "preact/hooks";
-import { money } from "../../amount.ts";
 import { Option } from "../../components/Form.tsx";
 import { bytesOf } from "../../draft/context.ts";
 import { useOwnKeys } from "../../draft/own_keys.ts";
@@ -12,7 +11,7 @@ import { check, isAccepted } from "../../draft/prepare.ts";
 import { contractIn } from "../../draft/price_change.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { proveNames } from "../../draft/prove_names.ts";
-import type { Reviewed } from "../../draft/Review.tsx";
+import type { Reviewed } from "../../draft/reviewed.ts";
 import { type Demand, keyRing, keysFor } from "../../draft/signing_keys.ts";
 import { holdExpiry } from "../../ledger/deal/schedule.ts";
 import { subjectFields } from "../../ledger/queries.ts";
@@ -34,7 +33,7 @@ export function useFunding(of: Reviewed, missing: readonly string[]) {
     value &&
     (value.funded ? (
       <Option checked={isWanted} onChange={setWanted}>
-        <strong>{say.now(money(value.required, value.at.currency))}</strong>
+        {say.now}
         <div class="quiet">{say.nowWhy}</div>
       </Option>
     ) : (

@@ -65,7 +65,7 @@ export const words = inBothLanguages(
     ofMilestone: (step: string, number: number) => `${step} (milestone ${number})`,
     ofMonth: (step: string, month: string) => `${step} (${month})`,
     funding: {
-      now: (amount: string) => `Fund ${amount} with the same signature`,
+      now: "Pay with the same signature",
       nowWhy: "The exchange holds this first payment from your balance once everybody has signed.",
       later: "Add funds first to sign and fund in one step, or sign now and fund later.",
     },
@@ -105,6 +105,7 @@ export const words = inBothLanguages(
     validFrom: "Valid from",
     deletion: "Data deletion",
     withinDays: (days: number) => `Within ${days} ${days === 1 ? "day" : "days"} of expiry`,
+    deliveryAndPayment: "Delivery and payment",
   },
   {
     deal: "交易",
@@ -169,7 +170,7 @@ export const words = inBothLanguages(
     ofMilestone: (step, number) => `${step}（第 ${number} 个履约阶段）`,
     ofMonth: (step, month) => `${step}（${month}）`,
     funding: {
-      now: (amount) => `签署时一并预留 ${amount}`,
+      now: "签署时一并付款",
       nowWhy: "各方签署完毕后，数据交易机构即从您的余额中预留这笔首期款项。",
       later: "先入金，即可一次完成签约和预留；也可先签署，稍后再预留。",
     },
@@ -208,5 +209,6 @@ export const words = inBothLanguages(
     validFrom: "生效日期",
     deletion: "数据删除",
     withinDays: (days) => `到期后 ${days} 天内`,
+    deliveryAndPayment: "交付与付款",
   },
 );

@@ -6,6 +6,7 @@ import { Banner } from "../../components/Banner.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { paymentIn } from "../../draft/payment.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { RecordDocuments } from "../../draft/RecordDocuments.tsx";
 import { Refusal } from "../../draft/Refusal.tsx";
@@ -32,7 +33,7 @@ export default function Request({ id }: { id: string }) {
   return (
     <>
       <PageHeader
-        title={say.signatureRequest}
+        title={value && paymentIn(value) ? say.yourContract : say.signatureRequest}
         context={<a href={to("tasks")}>{say.pages.tasks}</a>}
         status={value && <RequestStatus of={value.request.status} />}
       >

@@ -100,7 +100,6 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
           {words().changedWhy}
         </Banner>
       )}
-      {notice}
       <Review
         of={reviewed}
         missing={missingIn([...group, ...holds])}
@@ -109,6 +108,7 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
         onConfirm={() => attempt(() => asAnswer(sign()))}
         isBusy={isBusy || isLoading}
         recheck={reload}
+        funding={notice}
         buttons={
           canDecline && (
             <Button kind="danger" onClick={() => setDeclining(true)}>

@@ -4,8 +4,8 @@ import { type SigningContext, signingContext } from "../../draft/context.ts";
 import type { SingleDraft } from "../../draft/envelopes.ts";
 import { check, isAccepted } from "../../draft/prepare.ts";
 import { proveNames } from "../../draft/prove_names.ts";
-import type { Reviewed } from "../../draft/Review.tsx";
 import { pendingRequests, statusAt } from "../../draft/requests.ts";
+import type { Reviewed } from "../../draft/reviewed.ts";
 import { requireRunning } from "../../draft/WhenRunning.tsx";
 import { linked } from "./linked.ts";
 

@@ -29,6 +29,7 @@ export const words = inBothLanguages(
     reasonHint:
       "Visible to all signers. Up to 200 letters or 66 Chinese characters. Omit personal information.",
     longReason: "The reason is too long. Shorten it.",
+    yourContract: "Your contract",
   },
   {
     noneWaiting: "暂无等待他方签署的请求",
@@ -57,5 +58,6 @@ export const words = inBothLanguages(
     declineKey: "拒签须先解锁指定的签署密钥、管理员密钥或首席数据官密钥。",
     reasonHint: "各签署方均可见。最多 66 个汉字或 200 个字母，请勿填写个人信息。",
     longReason: "理由过长，请删减。",
+    yourContract: "您的合同",
   },
 );

@@ -1,14 +1,16 @@
 import { DownloadButton } from "../../components/DownloadButton.tsx";
+import { words as shared } from "../../components/words.ts";
 import { fault } from "../../documents/fault.ts";
 import { downloadText } from "../../download.ts";
-import { incomeCsv } from "../../ledger/income/csv.ts";
+import { language } from "../../language.ts";
+import { chineseIncomeCsv, incomeCsv } from "../../ledger/income/csv.ts";
 import { documentOf } from "../../proof/check.ts";
 import { detailsOf } from "../../proof/details.ts";
 import { loadIncome, type Payee, type Statement } from "./load.ts";
 import { periodText } from "./periods.ts";
 import { words } from "./words.ts";
 
-type Format = "html" | "csv";
+type Format = "html" | "csv" | "zh.csv";
 
 /** Downloads a statement as one HTML file with its proof, or as CSV. In a list, the statement is loaded on demand. */
 export function Downloads({ of }: { of: Statement | (Payee & { period: string }) }) {
@@ -29,6 +31,7 @@ export function Downloads({ of }: { of: Statement | (Payee & { period: string })
   return (
     <div class="actions">
       {button("html", isLoaded ? say.download : say.statement)}
+      {language() === "zh" && button("zh.csv", shared().chineseCsv)}
       {button("csv", "CSV")}
     </div>
   );
@@ -39,6 +42,9 @@ async function save({ period, file, proven, lines, currency, names, nowMs }: Sta
   const text =
     format === "html"
       ? await documentOf([file], await detailsOf(proven))
-      : incomeCsv(lines, currency, names, { ...proven.income, nowMs });
-  downloadText(`income-${period}.${format}`, `text/${format}`, text);
+      : (format === "csv" ? incomeCsv : chineseIncomeCsv)(lines, currency, names, {
+          ...proven.income,
+          nowMs,
+        });
+  downloadText(`income-${period}.${format}`, format === "html" ? "text/html" : "text/csv", text);
 }

@@ -4,6 +4,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figures } from "../../components/Figure.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -17,6 +18,8 @@ import { IncomeFigures } from "./IncomeFigures.tsx";
 import { loadIncome } from "./load.ts";
 import { canSell, NoIncome } from "./NoIncome.tsx";
 import { words } from "./words.ts";
+
+const RecentDeals = lazy(() => import("../orders/RecentDeals.tsx"));
 
 export default membersOnly(({ who }) => {
   const say = words();
@@ -46,7 +49,12 @@ export default membersOnly(({ who }) => {
       <Answer of={loaded} isPart>
         {(statement) => {
           if (!proven) return <EmptyState title={say.hidden}>{say.invalidProof}</EmptyState>;
-          if (isNew) return <NoIncome of={payee} who={who} />;
+          if (isNew)
+            return (
+              <RecentDeals oid={who.oid}>
+                <NoIncome of={payee} who={who} />
+              </RecentDeals>
+            );
           return (
             <IncomeFigures of={statement}>
               <FundsFigures oid={who.oid} />

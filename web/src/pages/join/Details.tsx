@@ -53,7 +53,12 @@ export function Details({ application, ...access }: Props) {
           [say.region, shown(regionName(profile?.region ?? ""))],
           [say.industry, shown(capitalised(industryName(profile?.industry ?? "")))],
           [say.roles, shown(roleNames(profile?.kinds ?? []))],
-          [say.licence, licence && <DocumentLink document={licence} of={`thread/${id}`} {...access} />],
+          [
+            say.licence,
+            licence && (
+              <DocumentLink document={licence} of={`thread/${id}`} startsOpen={!access.seed} {...access} />
+            ),
+          ],
           [say.contact, shown(contact.name)],
           [say.email, shown(contact.email)],
           [say.phone, shown(contact.phone)],

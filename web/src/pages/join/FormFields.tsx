@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { FileButton } from "../../components/Button.tsx";
 import { Field, FieldError, TextInput } from "../../components/Field.tsx";
 import { Option } from "../../components/Form.tsx";
+import { Disclosure } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { isSite } from "../../connection.ts";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
@@ -169,19 +170,21 @@ function Schemes({ entries, change }: Pick<Props, "entries" | "change">) {
   const schemes = signatureSchemes(useLoaded(rulesInForce, []).value ?? 1);
   if (schemes.length === 1) return null;
   return (
-    <fieldset>
-      <legend>{say.scheme}</legend>
-      {schemes.map((scheme) => (
-        <Option
-          key={scheme}
-          group="scheme"
-          checked={entries.scheme === scheme}
-          onChange={() => change({ scheme })}
-        >
-          {choiceWord(scheme)} <span class="quiet">{say.schemeHints[scheme]}</span>
-        </Option>
-      ))}
-    </fieldset>
+    <Disclosure title={say.advanced}>
+      <fieldset>
+        <legend>{say.scheme}</legend>
+        {schemes.map((scheme) => (
+          <Option
+            key={scheme}
+            group="scheme"
+            checked={entries.scheme === scheme}
+            onChange={() => change({ scheme })}
+          >
+            {choiceWord(scheme)} <span class="quiet">{say.schemeHints[scheme]}</span>
+          </Option>
+        ))}
+      </fieldset>
+    </Disclosure>
   );
 }
 

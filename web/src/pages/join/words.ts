@@ -140,6 +140,7 @@ export const words = inBothLanguages(
       usageOf: (file: string) => `Usage of ${file}`,
       later: "Not now",
     },
+    advanced: "Advanced settings",
   },
   {
     titles: { join: "申请加入", key: "申请密钥", lost: "密钥丢失？" },
@@ -259,5 +260,6 @@ export const words = inBothLanguages(
       usageOf: (file) => `${file} 的用途`,
       later: "暂不登记",
     },
+    advanced: "高级设置",
   },
 );

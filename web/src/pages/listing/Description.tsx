@@ -10,10 +10,12 @@ import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { lastValid } from "../../time.ts";
+import { LastChange } from "./LastChange.tsx";
 import type { ProductPage } from "./load.ts";
 import { words } from "./words.ts";
 
-export function Description({ page: { details, product } }: { page: ProductPage }) {
+export function Description({ page }: { page: ProductPage }) {
+  const { details, product } = page;
   const { description, category, data_items = [], coverage, update_frequency = "unspecified" } = details;
   const say = words();
   const categories = [
@@ -40,12 +42,14 @@ export function Description({ page: { details, product } }: { page: ProductPage 
         <p class="quiet">{say.noDescription}</p>
       )}
       <Facts
+        isPaired
         rows={[
           [say.type, choiceTitle(product.kind)],
           [say.category, categories.length > 0 && listed(categories)],
           [say.dataItems, items.length > 0 && <div class="row">{items}</div>],
           [say.coverage, coverage && <UserText text={coverage} />],
-          [say.updates, update_frequency !== "unspecified" && choiceTitle(update_frequency)],
+          [say.updates, update_frequency === "unspecified" ? say.notStated : choiceTitle(update_frequency)],
+          [say.lastUpdate, product.inputs?.[0] && <LastChange page={page} />],
           [say.delivery, details.modes?.map(choiceTitle).join(" · ")],
           [say.personalInformation, choiceTitle(product.personal_information)],
         ]}

@@ -2,7 +2,7 @@ import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Columns, Secondary } from "../../components/Layout.tsx";
+import { Columns, Disclosure, Secondary } from "../../components/Layout.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
@@ -168,6 +168,7 @@ function Product({ page, reader, lacksOffer }: ProductProps) {
             <Seller page={page} />
             <Provenance page={page} />
           </Secondary>,
+          reader && isWide && <Enquiry {...enquiry} />,
         ]}
       >
         <Description page={page} />
@@ -177,13 +178,12 @@ function Product({ page, reader, lacksOffer }: ProductProps) {
           <TariffTable of={page.tariff} currency={offer.currency} {...(units > 0n && { calls: units })} />
         )}
         <Terms page={page} />
-        {reader && isWide && <Enquiry {...enquiry} />}
         <OtherOffers page={page} />
       </Columns>
       {attestations.length > 0 && (
-        <Secondary title={say.assessments}>
+        <Disclosure title={say.assessments}>
           <Assessments {...{ attestations, nowMs, reader }} version={offer.product_version} />
-        </Secondary>
+        </Disclosure>
       )}
     </>
   );

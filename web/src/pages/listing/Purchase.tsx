@@ -1,14 +1,12 @@
-// A purchase under a standing offer: the buyer's choices, if it has any, and then the review.
+// A purchase under a standing offer: the buyer's choices, if it has any, above the summary.
 import { objectText, type Shape } from "circula";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { readAddress, to } from "../../address.ts";
 import { count, money, titleWithUnit } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Facts } from "../../components/Facts.tsx";
 import { Field, TextInput } from "../../components/Field.tsx";
 import { Select } from "../../components/FilterBar.tsx";
-import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -21,7 +19,8 @@ import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { readAmount, readCount } from "../../numbers.ts";
 import { month } from "../../time.ts";
-import { AvailableFunds } from "../balance/AvailableFunds.tsx";
+import { forgetAwaited } from "../balance/awaited.ts";
+import { Shortfall } from "../balance/Shortfall.tsx";
 import { monthAfter, monthOf } from "../income/periods.ts";
 import type { ProductPage } from "./load.ts";
 import { OpenOrders } from "./OpenOrders.tsx";
@@ -32,6 +31,8 @@ import { words } from "./words.ts";
 const callsForOrder = ({ code, field }: Refused) =>
   ["E_NO_RIGHT", "E_TERMS", "E_DUPLICATE"].includes(code) ||
   (code === "E_POLICY" && field?.endsWith("listing"));
+
+const typingMs = 400;
 
 interface Props {
   readonly page: ProductPage;
@@ -54,10 +55,16 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
     first: months[0],
   });
   const hasChoices = purposes.length > 1 || least < most || tariff !== undefined;
-  const [wantsReview, setWantsReview] = useState(!hasChoices);
-  const [showsErrors, setShowsErrors] = useState(false);
+  // The summary follows the choices once the typing pauses.
+  const [settled, setSettled] = useState(typed);
+  useEffect(() => {
+    const timer = setTimeout(setSettled, typingMs, typed);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  const [deposits, setDeposits] = useState(0);
   const versions = `${offer.price_version} ${standing.version}`;
-  const [refused, setRefused] = useState<Refused & { versions: string }>();
+  const attempt = JSON.stringify([versions, typed, deposits]);
+  const [refused, setRefused] = useState<Refused & { attempt: string }>();
   const [seen] = useState({ versions, offer });
 
   const quantity = Number(readCount(typed.quantity));
@@ -68,9 +75,9 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
   const lacksBudget = tariff && total === 0n;
   const isValid = typed.purpose !== "" && isInRange && !lacksBudget;
   const edit = (name: keyof typeof typed) => (text: string) => setTyped({ ...typed, [name]: text });
-  const errorIf = (isWrong: unknown, error: string) => (showsErrors && isWrong ? error : undefined);
+  const errorIf = (isWrong: unknown, error: string) => (typed === settled && isWrong ? error : undefined);
   const order = <Button href={to("listing", id, "order")}>{say.orderInstead}</Button>;
-  const refusal = refused?.versions === versions ? refused : undefined;
+  const refusal = refused?.attempt === attempt ? refused : undefined;
   const buy = {
     listing: id,
     price_version: offer.price_version,
@@ -82,86 +89,69 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
   };
   const review = (
     <>
-      {refusal?.code === "E_FUNDS" && <AvailableFunds buyer={buyer} at={offer} required={total} />}
       {refusal && callsForOrder(refusal) && (
         <Banner tone="info" actions={order}>
           {say.needsOrder}
         </Banner>
       )}
       <DraftToSign
-        key={versions}
+        key={attempt}
         by={buyer}
         records={[{ body: "OfferedContract", fields: { buy } }]}
-        onBack={hasChoices ? () => setWantsReview(false) : undefined}
         onRefused={(outcome) => {
-          setRefused(outcome && { ...outcome, versions });
+          setRefused(outcome && { ...outcome, attempt });
           if (outcome?.code === "E_PRICE_CHANGED" || outcome?.code === "E_STATE") reload();
         }}
         onAccepted={([created]) => {
           if (!created) return;
+          forgetAwaited(buyer);
           justBought.add(objectText("contract", created));
           location.replace(to("deal", objectText("contract", created)));
         }}
       />
+      {refusal?.code === "E_FUNDS" && (
+        <div class="narrow stack">
+          <Shortfall buyer={buyer} at={offer} required={total} onCovered={() => setDeposits(deposits + 1)} />
+        </div>
+      )}
     </>
   );
-  const submit = () => {
-    setShowsErrors(true);
-    setRefused(undefined);
-    setWantsReview(isValid);
-  };
   const form = (
     <div class="narrow">
       <Section>
-        <Form submit={say.reviewPurchase} onSubmit={submit} actions={order}>
-          <Field label={say.purpose} error={errorIf(!typed.purpose, say.noPurposeChosen)}>
-            <select value={typed.purpose} onChange={(event) => edit("purpose")(event.currentTarget.value)}>
-              {[...(purposes.length > 1 ? [["", say.choose]] : []), ...purposes].map(([code, label]) => (
-                <option value={code}>{label}</option>
-              ))}
-            </select>
+        <Field label={say.purpose}>
+          <select value={typed.purpose} onChange={(event) => edit("purpose")(event.currentTarget.value)}>
+            {[...(purposes.length > 1 ? [["", say.choose]] : []), ...purposes].map(([code, label]) => (
+              <option value={code}>{label}</option>
+            ))}
+          </select>
+        </Field>
+        {(least < most || !isInRange) && (
+          <Field
+            label={tariff ? metering.months : say.quantity(unitName(product.unit))}
+            hint={snapshot_months ? say.subscription(snapshot_months) : undefined}
+            error={errorIf(!isInRange, say.inRange(count(least), count(most)))}
+          >
+            <TextInput inputMode="numeric" maxLength={12} value={typed.quantity} onText={edit("quantity")} />
           </Field>
-          {(least < most || !isInRange) && (
-            <Field
-              label={tariff ? metering.months : say.quantity(unitName(product.unit))}
-              hint={snapshot_months ? say.subscription(snapshot_months) : undefined}
-              error={errorIf(!isInRange, say.inRange(count(least), count(most)))}
-            >
-              <TextInput
-                inputMode="numeric"
-                maxLength={12}
-                value={typed.quantity}
-                onText={edit("quantity")}
-              />
-            </Field>
-          )}
-          {tariff ? (
-            <>
-              <Select
-                label={metering.firstMonth}
-                value={typed.first}
-                onChange={edit("first")}
-                options={months.map((one) => [one, month(one)])}
-              />
-              <Field
-                label={titleWithUnit(metering.budget, offer.currency)}
-                hint={metering.budgetHint}
-                error={errorIf(lacksBudget, metering.badBudget)}
-              >
-                <TextInput inputMode="decimal" maxLength={40} value={typed.budget} onText={edit("budget")} />
-              </Field>
-            </>
-          ) : (
-            <Facts
-              rows={[
-                [
-                  say.total,
-                  <output class="key-value">{isInRange ? money(total, offer.currency) : "—"}</output>,
-                ],
-              ]}
+        )}
+        {tariff && (
+          <>
+            <Select
+              label={metering.firstMonth}
+              value={typed.first}
+              onChange={edit("first")}
+              options={months.map((one) => [one, month(one)])}
             />
-          )}
-        </Form>
+            <Field
+              label={titleWithUnit(metering.budget, offer.currency)}
+              hint={metering.budgetHint}
+              error={errorIf(lacksBudget && typed.budget, metering.badBudget)}
+            >
+              <TextInput inputMode="decimal" maxLength={40} value={typed.budget} onText={edit("budget")} />
+            </Field>
+          </>
+        )}
       </Section>
     </div>
   );
@@ -178,7 +168,8 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
         </Banner>
       )}
       <OpenOrders buyer={buyer} product={offer.product} />
-      {wantsReview && isValid ? review : form}
+      {hasChoices && form}
+      {isValid && typed === settled && review}
       {tariff && <TariffTable of={tariff} currency={offer.currency} />}
     </>
   );

@@ -1,6 +1,7 @@
 import { ExternalLink } from "../../components/ExternalLink.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
+import { PlainText } from "../../components/PlainText.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { InlineDocument } from "../../documents/Documents.tsx";
 import { useHasPortal } from "../../documents/with_portal.tsx";
@@ -11,9 +12,10 @@ import type { ProductPage } from "./load.ts";
 
 export function Sample({ page: { offer, product, details } }: { page: ProductPage }) {
   const { digest, salted = false } = (useHasPortal() && product.schema) || {};
+  const isApi = product.kind === "api";
   if (!digest && !details.sample_url) return null;
   return (
-    <Section title={words().title}>
+    <Section title={isApi ? words().api : words().title}>
       {digest && (
         <InlineDocument
           subject={`product/${offer.product}/${offer.product_version}`}
@@ -22,7 +24,11 @@ export function Sample({ page: { offer, product, details } }: { page: ProductPag
           show={rowsAndFields}
         />
       )}
-      {details.sample_url && <Facts rows={[[words().link, <ExternalLink url={details.sample_url} />]]} />}
+      {details.sample_url && (
+        <Facts
+          rows={[[isApi ? words().documentation : words().link, <ExternalLink url={details.sample_url} />]]}
+        />
+      )}
     </Section>
   );
 }
@@ -33,15 +39,18 @@ function rowsAndFields(text: string) {
   const say = words();
   return (
     <>
+      {sample.example && [<h3>{say.example}</h3>, <PlainText text={sample.example} isDocument />]}
       {sample.rows.length > 0 && <SampleRows {...sample} />}
-      <Disclosure title={say.fields(sample.fields.length)} open={sample.rows.length === 0}>
-        <Facts
-          rows={sample.fields.map(({ name, type, description }) => [
-            <UserText text={name} most={60} />,
-            [say.types[type], description && [" · ", <UserText text={description} />]],
-          ])}
-        />
-      </Disclosure>
+      {sample.fields.length > 0 && (
+        <Disclosure title={say.fields(sample.fields.length)} open={sample.rows.length === 0}>
+          <Facts
+            rows={sample.fields.map(({ name, type, description }) => [
+              <UserText text={name} most={60} />,
+              [say.types[type], description && [" · ", <UserText text={description} />]],
+            ])}
+          />
+        </Disclosure>
+      )}
     </>
   );
 }

@@ -11,19 +11,18 @@ import type { OfferTerms } from "../../ledger/deal/standing_offer.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
-import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
 import { words as dealWords } from "../deal/words.ts";
 import type { ProductPage } from "./load.ts";
 import { Purposes } from "./offer.tsx";
+import { Permissions } from "./Permissions.tsx";
 import { words } from "./words.ts";
 
 function offeredRows(terms: OfferTerms, isMetered: boolean) {
-  const { acts, territory, licence_days = 0, retention_days, delivery_days = 0, acceptance_days = 0 } = terms;
+  const { territory, licence_days = 0, retention_days, delivery_days = 0, acceptance_days = 0 } = terms;
   const [say, deal] = [words(), dealWords()];
   return [
     [say.licence, say.offeredLicence(licence_days)],
-    [deal.acts, acts?.map(choiceTitle).join(" · ")],
     [deal.territory, territory?.map(regionName).join(" · ") || say.nationwide],
     [deal.deletion, retention_days ? deal.withinDays(retention_days) : undefined],
     [deal.stages.delivery, !isMetered && say.offeredDelivery(delivery_days, acceptance_days)],
@@ -41,6 +40,7 @@ export function Terms({ page }: { page: ProductPage }) {
   const payment = offered ? say.paidAtPurchase : tariff ? meteringWords().payment : say.paymentTerms;
   return (
     <Section title={say.terms}>
+      {offered && <Permissions acts={offered.acts} />}
       <Facts
         rows={[
           [say.purposes, <Purposes of={purposes} />],
@@ -61,13 +61,15 @@ export function Terms({ page }: { page: ProductPage }) {
           ],
         ]}
       />
-      {digest && (
-        <InlineDocument
-          subject={`${isListed ? "listing" : "offer"}/${id}`}
-          of={{ field: isListed ? "offer" : "text", digest, salted }}
-          isReadable={isPlainText}
-          show={(text) => <PlainText text={text} isDocument />}
-        />
+      {digest && hasPortal && (
+        <Disclosure title={say.fullTerms} open={!offered}>
+          <InlineDocument
+            subject={`${isListed ? "listing" : "offer"}/${id}`}
+            of={{ field: isListed ? "offer" : "text", digest, salted }}
+            isReadable={isPlainText}
+            show={(text) => <PlainText text={text} isDocument />}
+          />
+        </Disclosure>
       )}
       <Disclosure title={say.details} open={hasPortal === false}>
         {salted && <p class="quiet">{say.salted}</p>}

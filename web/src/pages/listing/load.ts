@@ -47,6 +47,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
     details: details?.fields ?? {},
     registration: product.fields,
     product: version.fields.description ?? {},
+    registeredMs: version.last.time_ms,
     sellers,
     operated: operated?.fields,
     purposes: offer.purposes.length > 0 ? offer.purposes : (operation?.fields.purposes ?? []),

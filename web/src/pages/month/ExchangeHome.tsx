@@ -6,16 +6,15 @@ import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, month } from "../../time.ts";
-import { monthAfter, monthOf } from "../income/periods.ts";
+import { changeOf } from "../market/figures.ts";
 import { loadMembers } from "../organisation/Directory.tsx";
 import { ToDo } from "../tasks/ToDo.tsx";
 import { BookFigures } from "./BookFigures.tsx";
 import { exchangesOnly } from "./exchanges_only.tsx";
 import { loadBooks } from "./load.ts";
-import { loadSales, totalOf } from "./sales.ts";
+import { loadTrend, type MonthSales, TrendChart } from "./trend.tsx";
 import { words } from "./words.ts";
 
 const currency = "CNY";
@@ -27,7 +26,7 @@ export default exchangesOnly(({ who }) => {
     [],
   );
   const books = loaded.value;
-  const nowMs = useLoaded(ledgerTime, []).value;
+  const trend = useLoaded((signal) => loadTrend(who.oid, currency, signal), []).value;
   const members = useLoaded((signal) => loadMembers(who.oid, signal), []).value;
   const reconcile = (
     <Button kind="primary" icon={CalendarCheck} href={to("month")}>
@@ -36,15 +35,26 @@ export default exchangesOnly(({ who }) => {
   );
   return (
     <>
-      <PageHeader title={<UserText text={who.name} />} actions={reconcile} />
+      <PageHeader
+        title={<UserText text={who.name} />}
+        actions={[<Button href={to("desk")}>{say.pages.desk}</Button>, reconcile]}
+      />
       <Figures>
-        {nowMs &&
-          [monthOf(nowMs), monthAfter(monthOf(nowMs), -1)].map((period) => (
-            <Turnover key={period} exchange={who.oid} period={period} />
+        {trend
+          ?.slice(-2)
+          .toReversed()
+          .map((one) => (
+            <Turnover
+              key={one.period}
+              of={one}
+              before={trend[trend.indexOf(one) - 1]}
+              isOpen={one === trend.at(-1)}
+            />
           ))}
         <Figure label={say.members} value={members ? count(members.length) : "—"} href={to("members")} />
       </Figures>
       <ToDo who={who} />
+      {trend && <TrendChart of={trend} currency={currency} />}
       <Answer of={loaded} isPart>
         {(value) => (
           <>
@@ -59,20 +69,27 @@ export default exchangesOnly(({ who }) => {
   );
 });
 
-function Turnover({ exchange, period }: { exchange: string; period: string }) {
+/** A month that is still open is not compared. */
+function Turnover({
+  of,
+  before,
+  isOpen,
+}: {
+  of: MonthSales;
+  before: MonthSales | undefined;
+  isOpen: boolean;
+}) {
   const say = words();
-  const { value, isCutShort } = useLoaded(
-    (signal) => loadSales({ exchange, chosen: period, currency }, signal),
-    [],
-  );
-  const sales = isCutShort ? undefined : value?.sales;
+  const { period, sales } = of;
+  const change = !isOpen && sales ? changeOf(sales.grossMinor, before?.sales?.grossMinor) : undefined;
   return (
     <Figure
       label={say.turnover(month(period))}
-      value={sales ? roughMoney(totalOf(sales, "gross_minor"), currency) : "—"}
+      value={sales ? roughMoney(sales.grossMinor, currency) : "—"}
       href={to("settlements", { period })}
     >
-      {sales ? say.saleCount(sales.length) : isCutShort && say.tooMany}
+      {sales ? say.saleCount(sales.count) : say.tooMany}
+      {change !== undefined && ` · ${say.monthOnMonth(`${change < 0 ? "−" : "+"}${Math.abs(change)}%`)}`}
     </Figure>
   );
 }

@@ -46,6 +46,8 @@ export const words = inBothLanguages(
     awaitingBank: "Awaiting the bank",
     paidOn: (day: string) => `Paid on ${day}`,
     returned: "Returned",
+    trend: "Turnover by month",
+    monthOnMonth: (change: string) => `${change} on the month before`,
   },
   {
     exchangesOnly: "本页仅供数据交易机构使用",
@@ -91,5 +93,7 @@ export const words = inBothLanguages(
     awaitingBank: "待银行处理",
     paidOn: (day) => `已于${day}出金`,
     returned: "已退回",
+    trend: "月度成交额",
+    monthOnMonth: (change) => `环比 ${change}`,
   },
 );

@@ -48,7 +48,7 @@ export default membersOnly(function BuyerHome({ who }) {
             <Figure
               label={say.activeLicences}
               value={count(held.filter(({ status }) => status === "active").length)}
-              href={to("licences", { tab: "held", only: "current" })}
+              href={to("purchases")}
             />
             <FundsFigures oid={who.oid} />
           </Figures>

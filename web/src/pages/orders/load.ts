@@ -14,9 +14,9 @@ export type OrderRow = Awaited<ReturnType<typeof loadOrders>>["purchases"][numbe
 export type LicenceRow = Awaited<ReturnType<typeof loadLicences>>["held"][number];
 
 /** One row per deal: its contract or, until there is one, its purchase order. */
-export async function loadOrders(oid: string, signal: AbortSignal) {
+export async function loadOrders(oid: string, signal: AbortSignal, { open: onlyOpen = false } = {}) {
   const [subjects, pending, disputes, nowMs] = await Promise.all([
-    relatedTo<Terms>(`org/${oid}`, ["order", "contract"], signal),
+    relatedTo<Terms>(`org/${oid}`, ["order", "contract"], signal, { open: onlyOpen }),
     loadTasks<Terms>({ kind: "order,contract" }, signal),
     openDisputes(oid, signal),
     ledgerTime(signal),

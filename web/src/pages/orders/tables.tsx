@@ -29,7 +29,22 @@ const productColumn = <Row extends { product: string }>(href: (row: Row) => stri
   ),
 });
 
-const statusColumn = (): Column<{ status: string }> => ({
+/** The product and the order number. */
+export function dealColumn(): Column<OrderRow> {
+  const product = productColumn<OrderRow>(({ id }) => to("deal", id));
+  return {
+    ...product,
+    show: (row) => (
+      <div>
+        {product.show(row)}
+        <div class="quiet">{row.number}</div>
+      </div>
+    ),
+    text: async (row) => `${await product.text?.(row)} ${row.number}`,
+  };
+}
+
+export const statusColumn = (): Column<{ status: string }> => ({
   title: dealWords().status,
   show: ({ status }) => <DealStatus of={status} />,
   csv: ({ status }) => wordFor(dealWords().statuses, status),
@@ -60,18 +75,8 @@ export function OrderTable({ isSeller = false, reader, held, ...table }: OrderPr
   const say = dealWords();
   const party = isSeller ? "buyer" : "seller";
   const counterparty = organisationColumn<OrderRow>(say[party], (row) => row[party] || soleActor(row));
-  const product = productColumn<OrderRow>(({ id }) => to("deal", id));
   const columns: Column<OrderRow>[] = [
-    {
-      ...product,
-      show: (row) => (
-        <div>
-          {product.show(row)}
-          <div class="quiet">{row.number}</div>
-        </div>
-      ),
-      text: async (row) => `${await product.text?.(row)} ${row.number}`,
-    },
+    dealColumn(),
     { ...counterparty, show: (row) => counterparty.show(row) || words().notAccepted, isMinor: !isSeller },
     statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },

@@ -22,6 +22,7 @@ export const words = inBothLanguages(
     activeLicences: "Active licences",
     recentOrders: "Recent orders",
     allOrders: "All orders",
+    inProgressOf: { sales: "Sales in progress", purchases: "Purchases in progress" },
   },
   {
     notAccepted: "无卖方接单",
@@ -44,5 +45,6 @@ export const words = inBothLanguages(
     activeLicences: "有效许可",
     recentOrders: "最近的订单",
     allOrders: "全部订单",
+    inProgressOf: { sales: "进行中的销售", purchases: "进行中的采购" },
   },
 );

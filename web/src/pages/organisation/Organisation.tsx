@@ -18,7 +18,7 @@ import { words as terms } from "../../ledger/assessments/words.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { loadRights } from "../../ledger/holdings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { industryName, regionName } from "../../ledger/places.ts";
+import { industryName, provinceName, regionName, sectorName } from "../../ledger/places.ts";
 import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { memberStatus, Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -36,6 +36,7 @@ import { Holdings } from "./Holdings.tsx";
 import { Products } from "./Products.tsx";
 import { roleNames, words } from "./words.ts";
 
+const MemberFile = lazy(() => import("./MemberFile.tsx"));
 const Approvals = lazy(() => import("./approvals/Approvals.tsx"));
 
 const statusEffects = [103, 106];
@@ -119,6 +120,10 @@ function Content({
         label: say.accredit,
       },
   ];
+  // A founder has no admitting exchange, and can have an account at any.
+  const isOwnMember = fields.admitted_by
+    ? who?.oid === fields.admitted_by
+    : who?.kinds.includes("exchange") && !fields.kinds.includes("exchange");
   const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
   const since = day((statusChange ?? subject.last).time_ms);
   const suspension = fields.suspending_exchange
@@ -153,7 +158,14 @@ function Content({
         </Banner>
       )}
       <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
-      {tab === "products" && <Products oid={oid} nowMs={nowMs} profile={<About {...profile} />} />}
+      {tab === "products" && who && isOwnMember && <MemberFile oid={oid} exchange={who.oid} />}
+      {tab === "products" && (
+        <Products
+          oid={oid}
+          nowMs={nowMs}
+          profile={<About {...profile} hasCodes={isSupervisor(who) || Boolean(isOwnMember)} />}
+        />
+      )}
       {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
       {tab === "credentials" && (
         <Answer of={attested} isPart>
@@ -181,7 +193,7 @@ function Content({
   );
 }
 
-function About({ oid, subject, admittedMs }: Profile) {
+function About({ oid, subject, admittedMs, hasCodes }: Profile & { hasCodes: boolean }) {
   const { kinds, profile = {}, admitted_by, suspended_by } = subject.fields;
   const portal = usePortal(oid);
   const say = words();
@@ -190,8 +202,8 @@ function About({ oid, subject, admittedMs }: Profile) {
       <Facts
         rows={[
           [say.role, roleNames(kinds)],
-          [say.region, regionName(profile.region ?? "") || say.nationwide],
-          [say.industry, industryName(profile.industry ?? "")],
+          [say.region, (hasCodes ? regionName : provinceName)(profile.region ?? "") || say.nationwide],
+          [say.industry, (hasCodes ? industryName : sectorName)(profile.industry ?? "")],
           [say.memberSince, day(admittedMs)],
           [say.admittedBy, admitted_by ? <Organisation oid={admitted_by} /> : say.consortium],
           [say.suspendedBy, suspended_by && <Organisation oid={suspended_by} />],

@@ -62,6 +62,10 @@ export const words = inBothLanguages(
     noProposals: "No consortium proposals",
     proposal: "Proposal",
     proposed: "Proposed",
+    contactAndLicence: "Contact and business licence",
+    contactPerson: "Contact person",
+    businessLicence: "Business licence",
+    noApplication: "This member did not apply through the portal, so its contact is not stored here.",
   },
   {
     allOrganisations: "全部机构",
@@ -112,5 +116,9 @@ export const words = inBothLanguages(
     noProposals: "暂无联盟提案",
     proposal: "提案",
     proposed: "提出日期",
+    contactAndLicence: "联系方式和营业执照",
+    contactPerson: "联系人",
+    businessLicence: "营业执照",
+    noApplication: "该成员未通过门户申请加入，此处没有其联系方式。",
   },
 );

@@ -57,7 +57,7 @@ export default membersOnly(({ who }) => {
               }
             />
             <RecoveryWarnings tasks={tasksIn(keys, who.oid)} hasLink={isRegulator(who)} />
-            {queue && <QueueBanners queue={queue} reader={who.oid} />}
+            {queue && <QueueBanners queue={queue} who={who} />}
             <Figures>
               <Figure
                 label={say.pages.tasks}

@@ -44,7 +44,7 @@ export function Plan({ seller: { rules, terms }, stage, turn }: Position & { sel
           note: at >= current && [say.plan[name], (name === "data" || name === "product") && registration],
         }));
         return (
-          <Section>
+          <Section title={turn === "seller" && say.procedure}>
             <Stepper current={current} steps={steps} />
             {turn === "seller" && current < 2 && <Facts rows={requirements} />}
           </Section>

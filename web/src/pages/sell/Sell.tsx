@@ -76,6 +76,7 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
   const restart = (stage: Stage) => (id ? to("sell", id, { stage }) : to("sell", { stage }));
   const isWaiting = turn === "registrar" || turn === "scheduled";
   const isUnderway = turn !== "done" && turn !== "ended" && turn !== "signers" && stage !== "split";
+  const plan = stage !== "split" && <Plan {...{ seller, stage, turn }} />;
   const { assessor } = saved?.entries.assessment ?? {};
   return (
     <>
@@ -94,7 +95,7 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
       >
         {!id && turn === "seller" && say.signatures(stage === "data" ? 3 : 2)}
       </PageHeader>
-      {stage !== "split" && <Plan {...{ seller, stage, turn }} />}
+      {turn !== "seller" && plan}
       {restriction && <RestrictionNotice of={restriction} />}
       {progress && <MissingFilings tasks={progress.tasks} reader={seller.oid} />}
       {progress && <Objections progress={progress} seller={seller} />}
@@ -120,6 +121,7 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
         </p>
       )}
       {turn === "seller" && <Application key={stage} {...{ flow, stage }} onSigned={reopen} />}
+      {turn === "seller" && plan}
       {progress && turn === "registrar" && <RegistrarThread title={progress.title} />}
       {progress && turn === "ended" && <Ended {...progress} />}
       {id && turn === "done" && <OnSale id={id} oid={seller.oid} />}

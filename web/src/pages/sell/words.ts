@@ -113,6 +113,7 @@ export const words = inBothLanguages(
     maker: "Made by",
     manage: "Manage",
     listAgain: "List again",
+    procedure: "From registration to sale",
   },
   {
     sell: "出售数据",
@@ -212,5 +213,6 @@ export const words = inBothLanguages(
     maker: "产品开发方",
     manage: "管理",
     listAgain: "重新挂牌",
+    procedure: "从登记到上架",
   },
 );

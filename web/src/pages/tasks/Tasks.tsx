@@ -5,6 +5,7 @@ import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
+import { isSite } from "../../connection.ts";
 import { useLoaded } from "../../loaded.ts";
 import { homeOf } from "../../navigation.ts";
 import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
@@ -45,10 +46,10 @@ function Queue({ who, query }: MemberPageProps) {
         <>
           <PageHeader
             title={say.pages.tasks}
-            actions={<Button href={to("draft")}>{say.openDraftFile}</Button>}
+            actions={!isSite && <Button href={to("draft")}>{say.openDraftFile}</Button>}
           />
           <RecoveryWarnings tasks={queue.tasks} hasLink />
-          <QueueBanners queue={queue} reader={who.oid} />
+          <QueueBanners queue={queue} who={who} />
           <Tabs label={say.pages.tasks} of={views} current={view} titles={say.views} href={address} />
           {view === "own" ? (
             <>

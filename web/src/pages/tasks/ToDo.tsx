@@ -22,7 +22,7 @@ export function ToDo({ who }: { who: Who }) {
         return (
           <>
             <RecoveryWarnings tasks={tasks} hasLink />
-            <QueueBanners queue={{ tasks, nowMs }} reader={who.oid} />
+            <QueueBanners queue={{ tasks, nowMs }} who={who} />
             <Table
               caption={say.pages.tasks}
               columns={taskColumns(rows)}

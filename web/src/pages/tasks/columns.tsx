@@ -56,7 +56,11 @@ export function Deadline({ task: { next } }: { task: Task }) {
   return (
     <>
       {lastMoment(Number(next.due_ms))}
-      {next.otherwise && <div class="quiet">{words().ifMissed(outcomeLabel(next.otherwise))}</div>}
+      {next.otherwise && (
+        <div class="quiet">
+          {words()[next.blocked ? "ifMissedAndUnblocked" : "ifMissed"](outcomeLabel(next.otherwise))}
+        </div>
+      )}
     </>
   );
 }

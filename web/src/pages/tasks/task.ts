@@ -108,6 +108,7 @@ const batchActions = [
   "finish",
   "accept",
   "settle",
+  "settle_instead",
   "pay",
   "accept_application",
   "examine",

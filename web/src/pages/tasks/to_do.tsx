@@ -18,7 +18,10 @@ const counts = new Map<string, number>();
 const slowMs = 60_000;
 
 /** The sources load separately, so that a portal's outage does not delay the ledger's tasks. */
-export function useToDo(who: Who, options: { everyMs: number; on?: string } = refresh): Loaded<ToDoQueue> {
+export function useToDo(
+  who: Who,
+  options: { everyMs: number; on?: readonly string[] } = refresh,
+): Loaded<ToDoQueue> {
   const { oid } = who;
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
   const portal = useLoaded((signal) => loadPortalWork(who, signal), [oid], options);
@@ -39,7 +42,7 @@ export function useToDo(who: Who, options: { everyMs: number; on?: string } = re
 
 /** Shows the latest count that any part of the page has loaded, so that the menu never disagrees with a list. */
 export function ToDoCount({ who }: { who: Who }) {
-  useToDo(who, { everyMs: slowMs, on: "circula-submitted" });
+  useToDo(who, { everyMs: 20_000, on: ["circula-submitted", "circula-deal-changed"] });
   useChanges();
 
   return counts.get(who.oid) ? <Badge>{counts.get(who.oid)}</Badge> : null;

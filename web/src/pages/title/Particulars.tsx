@@ -4,7 +4,7 @@ import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
-import { industryName, regionName } from "../../ledger/places.ts";
+import { provinceName, sectorName } from "../../ledger/places.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
@@ -25,14 +25,16 @@ export function Property({ register }: { register: Register }) {
           [say.type, wordFor(say.types, kind)],
           [say.description, summary && <UserText text={summary} />],
           [say.applicant, <Organisations of={applicantsOf(register)} />],
-          [say.region, region && regionName(region)],
-          [say.industry, industry && industryName(industry)],
+          [say.region, region && provinceName(region)],
+          [say.industry, industry && sectorName(industry)],
         ]}
       />
       <Disclosure title={say.details}>
         <Facts
           rows={[
             [say.id, <Id value={register.id} href={to("object", kind, register.id)} />],
+            [say.region, region],
+            [say.industry, industry],
             [say.digest, content && <Id value={content.digest} />],
           ]}
         />

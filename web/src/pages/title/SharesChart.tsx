@@ -1,4 +1,5 @@
 import type { TitleChange } from "circula";
+import { share } from "../../amount.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { shortDay } from "../../time.ts";
 import type { Right } from "./register.ts";
@@ -16,12 +17,14 @@ interface Props {
 
 // Heights in pixels. What lies on the axis of time is in percent, so that letters keep their size at any width.
 const labelHeight = 22;
-const bandHeight = 44;
+const bandHeight = 64;
+/** The smallest area that has room for its percentage. */
+const labelled = { width: 14, height: 12 };
 const laneHeight = labelHeight + bandHeight + 10;
 const axisHeight = 20;
 const shadesOfHolders = 4;
 
-/** Each right as a band through time, divided among its holders: the largest share is the darkest. */
+/** Each right as a band through time, divided among its holders. */
 export function SharesChart({ rights, ms, nowMs, endedMs }: Props) {
   const say = words();
   const order = holdersOf(rights);
@@ -89,14 +92,20 @@ function Holding({ change: { after }, order, x, width }: HoldingProps) {
         const y = labelHeight + top;
         top += height;
         return (
-          <rect
-            key={oid}
-            class={shadeOf(order.indexOf(oid))}
-            x={`${x}%`}
-            width={`${Math.max(width, 0)}%`}
-            y={y}
-            height={height}
-          />
+          <g key={oid}>
+            <rect
+              class={shadeOf(order.indexOf(oid))}
+              x={`${x}%`}
+              width={`${Math.max(width, 0)}%`}
+              y={y}
+              height={height}
+            />
+            {width >= labelled.width && height >= labelled.height && (
+              <text class="share" x={`${x + width / 2}%`} y={y + height / 2} dy="0.35em" text-anchor="middle">
+                {share(ppm)}
+              </text>
+            )}
+          </g>
         );
       })}
     </>

@@ -39,7 +39,11 @@ export async function open(address: string, locale: string, offline = false): Pr
     if (message.type() === "error" && !isAnswer) complaints.push(message.text());
   });
   const portal = output.match(/http:\S+(?=\/$)/gm)?.at(-1);
-  const origins = [new URL(address).origin, portal];
+  // The site also asks a node.
+  const origins = [
+    new URL(address).origin,
+    ...(address.startsWith(portal ?? "") ? (output.match(/http:\/\/[\d.:]+/g) ?? []) : [portal]),
+  ];
   page.on("request", (request) => {
     if (!origins.includes(new URL(request.url()).origin)) complaints.push(`asked for ${request.url()}`);
   });
@@ -63,3 +67,31 @@ export async function signIn(member: string, locale: string, to: Link) {
 }
 
 export const answer = (page: Page, name: RegExp) => page.getByRole("heading", { level: 1, name }).waitFor();
+
+/** Returns a function that waits until the page has finished its requests and rendered their results. */
+export function watchLoading(page: Page): () => Promise<void> {
+  const pending = new Set<unknown>();
+  let events = 0;
+  const end = (request: unknown) => {
+    pending.delete(request);
+    events += 1;
+  };
+  page.on("request", (request) => request.resourceType() === "fetch" && pending.add(request));
+  page.on("response", (response) => end(response.request())).on("requestfailed", end);
+  return async () => {
+    for (let seen = -1; seen !== events || pending.size > 0; ) {
+      seen = events;
+      await page.locator(".loading").first().waitFor({ state: "detached" });
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 100))));
+    }
+  };
+}
+
+/** Opens the demo's site with the member's printed link. */
+export async function openSite(member: string, locale: string): Promise<Page> {
+  const link = (name: string) =>
+    new RegExp(`${name}@demo\\.example.*\\s+(\\S+)`).exec(output)?.[1] ?? expect.fail(output);
+  const page = await open(member === "visitor" ? new URL(link("buyer")).origin : link(member), locale);
+  await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
+  return page;
+}

@@ -10,7 +10,8 @@ import { barriers, waitMs } from "../../browser.ts";
 import { csvHeadingsOn, releasedHeadings } from "../../csv_downloads.ts";
 import { openEachPart } from "../../opened_figures.ts";
 import { openPage } from "../tasks.ts";
-import { demo, open, picture, signIn } from "./fixture.ts";
+import { demo, open, picture, signIn, watchLoading } from "./fixture.ts";
+import { readAsCustomers } from "./jargon.ts";
 
 /** A directory for a screenshot of every page. */
 const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
@@ -45,25 +46,6 @@ function pageType(member: string, address: string): string {
   ]
     .filter(Boolean)
     .join("-");
-}
-
-/** Returns a function that waits until the page has finished its requests and rendered their results. */
-function watchLoading(page: Page): () => Promise<void> {
-  const pending = new Set<unknown>();
-  let events = 0;
-  const end = (request: unknown) => {
-    pending.delete(request);
-    events += 1;
-  };
-  page.on("request", (request) => request.resourceType() === "fetch" && pending.add(request));
-  page.on("response", (response) => end(response.request())).on("requestfailed", end);
-  return async () => {
-    for (let seen = -1; seen !== events || pending.size > 0; ) {
-      seen = events;
-      await page.locator(".loading").first().waitFor({ state: "detached" });
-      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 100))));
-    }
-  };
 }
 
 /** The shell checks the session whenever the route changes. */
@@ -152,6 +134,8 @@ export function crawl(locale: keyof typeof variants): void {
         }
       },
     );
+
+    readAsCustomers(locale);
 
     test("CSV downloads keep their released headings", () => {
       const released = releasedHeadings[locale] ?? {};

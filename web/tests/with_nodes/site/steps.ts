@@ -135,7 +135,8 @@ export async function placeOrder(page: Page, password?: string): Promise<string>
 
 /** Signs and funds the open contract request, and returns the mailed link to its delivery. */
 export async function signContract(page: Page, customer: Customer, password?: string): Promise<string> {
-  await page.getByRole("checkbox", { name: /100\.00/, checked: true }).waitFor();
+  await page.getByRole("checkbox", { checked: true }).waitFor();
+  await page.locator(".payment-total", { hasText: "100.00" }).waitFor();
   await sign(page, password);
   return mailedLink(customer, "/accept/1");
 }

@@ -1,10 +1,12 @@
 // The form for all remaining stages. It validates every part, signs those that are due, and saves the others.
 import { objectId, objectText } from "circula";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
+import { Button } from "../../../components/Button.tsx";
 import { Form } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
+import { Stepper } from "../../../components/Stepper.tsx";
 import { hasPortal } from "../../../documents/with_portal.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import type { NewRecord } from "../../../draft/new_record.ts";
@@ -16,8 +18,10 @@ import { deliveryMandate, mandateState } from "../../../hosting/mandate.ts";
 import { words as hostingWords } from "../../../hosting/words.ts";
 import { loadAssessors } from "../../../ledger/assessments/assessors.ts";
 import { TitleName } from "../../../ledger/NameLinks.tsx";
+import { isPersonal } from "../../../ledger/security/protection.ts";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
+import { SuggestedTable } from "../../../sample/suggested.ts";
 import type { Flow } from "../flow.ts";
 import { hostFor } from "../hostable.ts";
 import { isSignable, type Stage } from "../progress.ts";
@@ -41,6 +45,18 @@ const allParts = [
   ["listing", "listing", listingPart],
   ["split", "listing", splitPart],
 ] as const;
+
+type Step = keyof ReturnType<typeof words>["steps"];
+
+/** The page of the form that has each part. */
+const stepOf: Readonly<Record<PartName, Step>> = {
+  data: "data",
+  basis: "data",
+  product: "product",
+  assessment: "product",
+  listing: "price",
+  split: "price",
+};
 
 function partsFor(context: Omit<Context, "earlier">, edits: Entries) {
   const earlier: Partial<Record<PartName, Values>> = {};
@@ -116,16 +132,43 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
   const toPublish = stage === "listing" && host && id && uploaded && { host, id, uploaded };
   const [isPublishing, setPublishing] = useState(false);
   const canHost = host !== undefined;
-  const parts = partsFor({ seller, stage, progress, sale, chosen, canHost, uploaded, ...choices }, edits);
+  const content = edits.data?.["description.content"];
+  const file = hosting.file ?? (content instanceof File ? content : undefined);
+  const parts = partsFor(
+    { seller, stage, progress, sale, chosen, canHost, uploaded, fileName: file?.name, ...choices },
+    edits,
+  );
+  const steps = [...new Set(parts.map(({ name }) => stepOf[name]))];
+  const [wanted, setWanted] = useState(0);
+  const current = Math.min(wanted, steps.length - 1);
+  const isLast = current === steps.length - 1;
+  const top = useRef<HTMLDivElement>(null);
+  const goTo = (step: number) => {
+    setWanted(step);
+    top.current?.focus();
+  };
   // A listing refers to its agreement, which therefore comes first.
   const inSigningOrder = (stage === "listing" ? parts.toReversed() : parts).filter(({ isDue }) => isDue);
 
+  /** Validates the steps up to `last`, and opens the first that has an error. Undefined if there is one. */
+  async function readUpTo(last: number) {
+    const readings = new Map<PartName, Awaited<ReturnType<Part["read"]>>>();
+    for (const { name, read, values } of parts)
+      if (steps.indexOf(stepOf[name]) <= last) readings.set(name, await read(values));
+    setErrors(Object.fromEntries(Array.from(readings, ([name, { errors }]) => [name, errors])));
+    const [wrong] = [...readings].find(([, { errors }]) => Object.keys(errors).length > 0) ?? [];
+    if (wrong) setWanted(steps.indexOf(stepOf[wrong]));
+    return wrong ? undefined : readings;
+  }
+  async function next() {
+    setBusy(true);
+    if (await readUpTo(current)) goTo(current + 1);
+    setBusy(false);
+  }
   async function review() {
     setBusy(true);
-    const readings = new Map<PartName, Awaited<ReturnType<Part["read"]>>>();
-    for (const { name, read, values } of parts) readings.set(name, await read(values));
-    setErrors(Object.fromEntries(Array.from(readings, ([name, { errors }]) => [name, errors])));
-    if ([...readings.values()].every(({ errors }) => Object.keys(errors).length === 0)) {
+    const readings = await readUpTo(steps.length);
+    if (readings) {
       const [first, ...rest] = inSigningOrder.flatMap(({ name }) => readings.get(name)?.record ?? []);
       const key = isRegistering ? savedKey(seller, descriptionIn(first)) : undefined;
       const isSaved = !key || parts.every(({ isDue }) => isDue) || (await save(key, toSave()));
@@ -191,25 +234,39 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
       setErrors({ ...errors, [name]: remainingErrors(errors[name] ?? {}, values, next) });
     };
     return (
-      <Section key={name} title={say.parts[name]}>
-        <FormFields {...{ spec, values }} errors={errors[name] ?? {}} onChange={change} />
-        {notes?.(values)}
-      </Section>
+      // A hidden step keeps the state of its controls.
+      <div key={name} hidden={stepOf[name] !== steps[current]}>
+        <Section title={say.parts[name]}>
+          <FormFields {...{ spec, values }} errors={errors[name] ?? {}} onChange={change} startsCollapsed />
+          {notes?.(values)}
+        </Section>
+      </div>
     );
   };
   const products = listed(derived.map((product) => <TitleName id={product.id} page="sell" />));
+  const isPersonalData = isPersonal(parts[0]?.values["description.personal_information"]);
   return (
-    <>
-      {!isResuming && hosting.section}
-      <Form submit={formWords().review} onSubmit={review} isBusy={isBusy || !sale || hosting.isUploading}>
+    <div class="application narrow stack" ref={top} tabIndex={-1}>
+      {steps.length > 1 && !isResuming && (
+        <Stepper steps={steps.map((step) => ({ title: say.steps[step] }))} current={current} />
+      )}
+      {!isResuming && hosting.section && <div hidden={current > 0}>{hosting.section}</div>}
+      <Form
+        submit={isLast ? formWords().review : say.next}
+        onSubmit={isLast ? review : next}
+        isBusy={isBusy || !sale || hosting.isUploading}
+        actions={current > 0 && <Button onClick={() => goTo(current - 1)}>{say.back}</Button>}
+      >
         {derived.length > 0 && <Banner tone="info">{say.derived(products)}</Banner>}
-        {!isResuming && parts.map(section)}
+        <SuggestedTable value={isPersonalData ? undefined : file}>
+          {!isResuming && parts.map(section)}
+        </SuggestedTable>
         <Answer of={loaded} isPart>
-          {() => parts.some(({ isDue }) => !isDue) && <p class="quiet">{say.signedLater}</p>}
+          {() => isLast && parts.some(({ isDue }) => !isDue) && <p class="quiet">{say.signedLater}</p>}
         </Answer>
         {hosting.isUploading && <p class="quiet">{hostingWords().stillUploading}</p>}
       </Form>
-    </>
+    </div>
   );
 }
 

@@ -18,7 +18,7 @@ export const personalInformation = (rules: number) => (rules >= 3 ? {} : { choic
 
 export const registersOnly = () => ({ only: { kind: "flag", caption: words().registerOnly } }) as const;
 
-export function dataPart({ seller, canHost, uploaded }: Context): Part {
+export function dataPart({ seller, canHost, uploaded, fileName }: Context): Part {
   const say = words();
   const hasBasis = seller.rules >= 2;
   const fixed = uploaded && {
@@ -44,7 +44,7 @@ export function dataPart({ seller, canHost, uploaded }: Context): Part {
   });
   return {
     spec,
-    defaults: {},
+    defaults: { "description.title": (uploaded?.name ?? fileName)?.replace(/\.\w{1,7}$/, "") },
     read: async (values) => {
       const { "description.rights_claimed": rights, only } = values;
       return Array.isArray(rights) && !rights.includes("use") && !only

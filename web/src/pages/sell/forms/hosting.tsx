@@ -10,6 +10,7 @@ import { Upload, type Uploaded, UploadedFacts } from "../../../hosting/Upload.ts
 import { words } from "../../../hosting/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { readCount } from "../../../numbers.ts";
+import { isTable } from "../../../sample/suggested.ts";
 import { isHostable } from "../hostable.ts";
 import type { Entries } from "../saved.ts";
 
@@ -28,6 +29,11 @@ export function useHosting(
 ) {
   const say = words();
   const [value, setValue] = useState(saved);
+  const [file, setFile] = useState<File>();
+  const change = (next: Uploaded | undefined, files?: ReadonlyMap<string, File>) => {
+    setValue(next);
+    setFile([...(files?.values() ?? [])].find(isTable));
+  };
   const [isUploading, setUploading] = useState(false);
   const isAllowed =
     allowsHosting(edits.data, "description") && allowsHosting(edits.product, "register.description");
@@ -36,7 +42,7 @@ export function useHosting(
       {isAllowed ? (
         <>
           <p>{say.offer(<Organisation oid={host.exchange} />)}</p>
-          <Upload host={host} subject={seller} value={value} onChange={setValue} onBusy={setUploading} />
+          <Upload host={host} subject={seller} value={value} onChange={change} onBusy={setUploading} />
         </>
       ) : (
         <Banner tone={value ? "warning" : "info"}>
@@ -46,7 +52,7 @@ export function useHosting(
       )}
     </Section>
   );
-  return { section, isUploading, uploaded: host && isAllowed ? value : undefined };
+  return { section, isUploading, file, uploaded: host && isAllowed ? value : undefined };
 }
 
 /** False on a failure. The product's page then offers the saved data for publication, and explains a refusal. */

@@ -10,6 +10,7 @@ import { textOf, valuesFromView } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
 import { standardOffer } from "../../../ledger/deal/standing_offer.ts";
 import { wordFor } from "../../../ledger/words.ts";
+import { words as sampleWords } from "../../../sample/words.ts";
 import { words as listingWords } from "../../listing/words.ts";
 import { unsignedBy } from "../progress.ts";
 import {
@@ -62,6 +63,8 @@ export function listingPart(context: Context): Part | undefined {
   const unit = earlier.product
     ? (earlier.product["register.description.unit"] ?? "file")
     : sale.description?.unit;
+  const isApi = (earlier.product?.["register.description.kind"] ?? sale.description?.kind) === "api";
+  const summary = earlier.data?.["description.summary"] ?? chosen[0]?.fields.description?.summary;
   const hasDetails = seller.rules >= 3;
   const hasOffers = seller.rules >= 5;
   const path = (name: string) => offerPath(seller.rules, name);
@@ -74,7 +77,7 @@ export function listingPart(context: Context): Part | undefined {
   };
   const form = formSpec(hasDetails ? "DetailedListing.list" : "listing list", { by: seller.oid, fixed });
   const spec = withQuestions(form, {
-    [path("exchange")]: { source: { list: () => sale.exchanges } },
+    [path("exchange")]: { source: { list: () => sale.exchanges }, isRoutine: sale.exchanges.length === 1 },
     ...(hasDetails && { "list.metered": {}, "list.tariff.tiers": {}, "list.tariff.tolerance_ppm": {} }),
     ...(hasOffers && {
       "list.on_request": { when: ({ free, ...values }) => !values["list.metered"] && !free },
@@ -90,11 +93,19 @@ export function listingPart(context: Context): Part | undefined {
       required: true,
       when: (values) => priceIn(seller.rules, values) !== undefined,
     },
-    ...(hasDetails && { "list.details.description": { caption: say.pageText }, "list.details.category": {} }),
-    [path("purposes")]: { caption: say.purposes, hint: say.purposesHint },
+    ...(hasDetails && {
+      "list.details.description": { caption: say.pageText, isRoutine: Boolean(summary) },
+      "list.details.category": {},
+    }),
+    ...(hasDetails &&
+      isApi && { "list.details.sample_url": { caption: sampleWords().documentation, hint: undefined } }),
+    [path("purposes")]: { caption: say.purposes, hint: say.purposesHint, isRoutine: true },
     text: { ...typedDocument(context, path("offer")), caption: say.termsText, hint: say.termsTextHint },
-    [path("offer")]: { caption: say.terms, hint: say.termsHint },
-    ...(hasDetails && { "list.details.modes": {}, "list.connector": { when: () => !uploaded } }),
+    [path("offer")]: { caption: say.terms, hint: say.termsHint, isRoutine: context.hasPortal },
+    ...(hasDetails && {
+      "list.details.modes": { isRoutine: true },
+      "list.connector": { when: () => !uploaded, isRoutine: !isApi },
+    }),
     ...(hasOffers && {
       standing: {
         kind: "flag",
@@ -118,8 +129,10 @@ export function listingPart(context: Context): Part | undefined {
   const defaults = {
     [path("exchange")]: sale.exchange,
     [path("purposes")]: earlier.basis?.["basis.purposes"] ?? [""],
-    "list.details.description":
-      earlier.data?.["description.summary"] ?? chosen[0]?.fields.description?.summary,
+    "list.details.description": summary,
+    text: context.hasPortal ? say.standardTerms : "",
+    // Hosting exists to sell without the seller.
+    standing: hasOffers && uploaded !== undefined,
     ...valuesFromView(reusable, (unsigned ?? {}) as JsonObject, currency),
     free: unsigned?.list?.offer?.model === "free",
     "list.on_request": unsigned?.list?.offer?.model === "negotiated",
@@ -129,7 +142,10 @@ export function listingPart(context: Context): Part | undefined {
     spec,
     defaults,
     async read(values) {
-      const { record, errors } = await readForm(spec, withTypedDocument(values, path("offer"), "terms.txt"));
+      const { record, errors } = await readForm(
+        spec,
+        withTypedDocument(values, path("offer"), say.termsFile),
+      );
       if (!record) return { errors };
       const { forum } = values;
       const followedBy = wantsOffer(values)

@@ -20,6 +20,8 @@ export interface Context {
   readonly canHost: boolean;
   /** The data, if the exchange hosts it. */
   readonly uploaded: Uploaded | undefined;
+  /** The name of the data file, if it is not hosted. */
+  readonly fileName: string | undefined;
   readonly assessors: readonly Choice[];
   readonly sources: readonly Source[];
   /** Those of `sources` that the product uses. */

@@ -5,7 +5,7 @@ import standard from "../../../../../definitions/contract_defaults.json";
 import { Banner } from "../../../components/Banner.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { customInput } from "../../../forms/inputs.ts";
-import type { Values } from "../../../forms/model.ts";
+import type { Value, Values } from "../../../forms/model.ts";
 import { readForm } from "../../../forms/read_form.ts";
 import { readValues } from "../../../forms/read_values.ts";
 import { formSpec } from "../../../forms/spec.ts";
@@ -15,6 +15,8 @@ import { subjectFields } from "../../../ledger/queries.ts";
 import { personalRank } from "../../../ledger/security/protection.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { halfWidth } from "../../../numbers.ts";
+import { readSample, sampleLimits, sampleText } from "../../../sample/sample.ts";
+import { words as sampleWords } from "../../../sample/words.ts";
 import { personalInformation, registersOnly } from "./data.tsx";
 import { type Context, type Part, typedDocument, withQuestions, withTypedDocument } from "./part.ts";
 import type { Source } from "./sources.ts";
@@ -25,11 +27,18 @@ const sourcesMax = 16;
 
 const wholeNumber = (value: Values[string]) => Number.parseInt(halfWidth(textOf(value)), 10);
 
+/** The sample with an example call. Undefined if the seller chose a document that is not a sample. */
+async function withExample(chosen: Value, example: string): Promise<File | undefined> {
+  const sample = chosen instanceof File ? readSample(await chosen.text()) : { fields: [], rows: [] };
+  return sample && new File([sampleText({ ...sample, example })], "sample.json");
+}
+
 export function productPart(context: Context): Part {
   const { seller, progress, sources, chosen, hasPortal, earlier } = context;
   const { data } = earlier;
   const say = words();
   const form = formSpec("product", { by: seller.oid });
+  const isUnprocessed = hasPortal && chosen.length < 2;
   const label = ({ name, certificate, through }: Source) =>
     [name, through !== "right" && say.licensed, certificate].filter(Boolean).join(" · ");
   const spec = withQuestions(form, {
@@ -43,11 +52,24 @@ export function productPart(context: Context): Part {
       when: () => !data,
     },
     [path("title")]: { caption: say.productName },
-    [path("kind")]: {},
+    [path("kind")]: { isRoutine: Boolean(data) },
     [path("unit")]: { hint: say.unitHint },
-    text: { ...typedDocument(context, path("process")), caption: say.processText, hint: say.processTextHint },
-    [path("process")]: { caption: say.process, hint: say.processHint },
+    text: {
+      ...typedDocument(context, path("process")),
+      caption: say.processText,
+      hint: say.processTextHint,
+      isRoutine: isUnprocessed,
+    },
+    [path("process")]: { caption: say.process, hint: say.processHint, isRoutine: isUnprocessed },
     [path("schema")]: {},
+    example: {
+      ...typedDocument(context, ""),
+      required: false,
+      limit: { most: sampleLimits.example, unit: "characters" },
+      caption: sampleWords().example,
+      hint: sampleWords().exampleHint,
+      when: (values) => hasPortal && values[path("kind")] === "api",
+    },
     [path("personal_information")]: { ...personalInformation(seller.rules), prominent: !data },
     [path("grade")]: { prominent: false, default: "", hint: say.gradeHint },
     [path("inputs")]: { when: () => false },
@@ -57,7 +79,11 @@ export function productPart(context: Context): Part {
   const { "description.personal_information": level, api_address } = data ?? {};
 
   async function read(typed: Values) {
-    const values = withTypedDocument(typed, path("process"), "process.txt");
+    const { example, ...entered } = withTypedDocument(typed, path("process"), say.processFile);
+    const call = typed[path("kind")] === "api" ? textOf(example).trim() : "";
+    const schema = call ? await withExample(entered[path("schema")], call) : entered[path("schema")];
+    if (call && !schema) return { errors: { example: say.exampleNeedsTable } };
+    const values: Values = { ...entered, [path("schema")]: schema };
     const { parsed, errors } = await readValues(spec, values);
     const grade = Number(parsed[path("grade")] ?? least);
     if (chosen.length > sourcesMax) return { errors: { chosen: say.sourceHint(sourcesMax) } };
@@ -76,7 +102,7 @@ export function productPart(context: Context): Part {
     [path("kind")]: api_address ? "api" : "dataset",
     [path("unit")]: standard.units[api_address ? "api" : "file"],
     [path("personal_information")]: level ?? chosen[0]?.fields.description?.personal_information,
-    text: hasPortal && chosen.length < 2 ? say.unprocessed : "",
+    text: isUnprocessed ? say.unprocessed : "",
   };
   const notes = (values: Values) => [
     chosen

@@ -49,6 +49,7 @@ export function splitPart({
       sorted: true,
       shares: "share",
       hint: say.payeesHint,
+      isRoutine: listing !== undefined && sale.holders.length === 1,
       members: [
         required("party", say.organisation, { kind: "organisation" }),
         required("share", say.share, { kind: "ppm" }),

@@ -117,6 +117,14 @@ export const words = inBothLanguages(
       delist:
         "Withdrawal ends this listing permanently. Signed contracts continue, and the product can be listed again.",
     },
+    steps: { data: "Your data", product: "The product", price: "Price and terms" },
+    next: "Next",
+    processFile: "process.txt",
+    termsFile: "terms.txt",
+    standardTerms:
+      "The seller grants a non-exclusive licence to use the data for the purpose and the acts in the contract. The buyer must keep the data secure, and must not pass it on unless the licence permits that. The seller warrants that it may license the data.",
+    exampleNeedsTable:
+      "An example call can accompany only a sample table. Remove the sample document, or the example.",
   },
   {
     parts: {
@@ -227,5 +235,12 @@ export const words = inBothLanguages(
       resume: "卖方和数据交易机构均签署后，买方可再次下单。",
       delist: "摘牌后不可恢复。已签合同继续履行，产品可重新挂牌。",
     },
+    steps: { data: "提供数据", product: "产品信息", price: "价格与条款" },
+    next: "下一步",
+    processFile: "加工说明.txt",
+    termsFile: "销售条款.txt",
+    standardTerms:
+      "卖方授予买方非独占许可，买方可按合同约定的用途和方式使用数据。买方应妥善保管数据，未经许可不得向第三方提供。卖方保证其有权许可使用该数据。",
+    exampleNeedsTable: "调用示例只能与样例表格一同发布。请移除样例文件或调用示例。",
   },
 );

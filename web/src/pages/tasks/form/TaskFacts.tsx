@@ -6,6 +6,7 @@ import { to } from "../../../address.ts";
 import { count, money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
+import { withPortal } from "../../../documents/with_portal.tsx";
 import { capitalised } from "../../../language.ts";
 import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
 import { monthOf } from "../../../ledger/deal/contract.ts";
@@ -29,6 +30,8 @@ import { isDeal } from "../task.ts";
 import { words as listWords } from "../words.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
 import { words } from "./words.ts";
+
+const BuyerDetails = withPortal(() => import("../../invoices/BuyerDetails.tsx"));
 
 type Row = readonly [string, ComponentChildren];
 
@@ -75,12 +78,21 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
       next.occasion && !item.payment && <Occasion of={next.occasion} />,
     ],
   ];
-  if (isBrief) return <Facts rows={[...brief, ...applicationRows(item)]} />;
   const deadline: Row = [common.deadline, next.due_ms && <Deadline task={item} />];
+  const rows = isBrief
+    ? [...brief, ...applicationRows(item)]
+    : [...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline];
+  const sale = settledIn(item);
   return (
-    <Facts rows={[...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline]} />
+    <>
+      <Facts rows={rows} />
+      {sale && <BuyerDetails contract={item.id} exchange={sale.exchange} />}
+    </>
   );
 }
+
+const settledIn = (item: Item) =>
+  item.next.action.startsWith("settle") ? stateOf(item, "contract") : undefined;
 
 function sharingRows(item: Item): Row[] {
   const entry = stateOf(item, "catalogue");
@@ -94,7 +106,7 @@ function dealRows(item: Item): Row[] {
   const payout = stateOf(item, "payout");
   const dispute = stateOf(item, "dispute");
   const milestone = milestoneState(item);
-  const settled = item.next.action.startsWith("settle") ? stateOf(item, "contract") : undefined;
+  const settled = settledIn(item);
   const seller = (settled ?? dispute)?.seller;
   const split = settled && to("object", "agreement", settled.agreement, String(settled.agreement_version));
   return [

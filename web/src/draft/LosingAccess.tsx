@@ -1,0 +1,71 @@
+import type { LedgerRecord } from "circula";
+import { Answer } from "../components/Answer.tsx";
+import { Banner } from "../components/Banner.tsx";
+import { Organisation, TitleName } from "../ledger/NameLinks.tsx";
+import { titleSubject } from "../ledger/names.ts";
+import { ledgerTime, relatedTo, subjectFields } from "../ledger/queries.ts";
+import { listed } from "../listed.ts";
+import { useLoaded } from "../loaded.ts";
+import { loadEach } from "../pages/case/load_each.ts";
+import { type AnyLicence, licenceStatus } from "../pages/deal/status.tsx";
+import { allDerived } from "../pages/title/derived.ts";
+import { bodyOf } from "./requests.ts";
+import { words } from "./words.ts";
+
+interface Order {
+  readonly subject?: string;
+  readonly data?: string;
+  readonly with_products?: boolean;
+}
+
+/** The titles of each organisation whose licence is in force, or has yet to start. */
+async function loadLicensees({ subject, data, with_products }: Order, signal: AbortSignal) {
+  const named = subject
+    ? [subject]
+    : ((await subjectFields<{ assets: string[] }>(`data/${data}`, signal))?.assets ?? []);
+  const derived = with_products ? await loadEach(named, (id) => allDerived(id, signal)) : [];
+  const [licences, nowMs] = await Promise.all([
+    loadEach([...new Set([...named, ...derived.flat()])], (id) =>
+      relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
+    ),
+    ledgerTime(signal),
+  ]);
+  const titles = new Map<string, Set<string>>();
+  for (const { fields } of licences.flat()) {
+    const { licensee = "", product = fields.subject ?? "" } = fields;
+    if (["active", "upcoming"].includes(licenceStatus(fields, nowMs)))
+      titles.set(licensee, (titles.get(licensee) ?? new Set<string>()).add(product));
+  }
+  return [...titles];
+}
+
+/** For a freeze or a recall of data: the buyers that it cuts off. */
+export function LosingAccess({ record }: { record: LedgerRecord }) {
+  const order: Order | undefined =
+    bodyOf({ record }, "RegOrder")?.freeze ?? bodyOf({ record }, "RegEnforcement")?.recall;
+  return order?.subject || order?.data ? <Licensees order={order} /> : null;
+}
+
+function Licensees({ order }: { order: Order }) {
+  const say = words().losing;
+  return (
+    <Answer of={useLoaded((signal) => loadLicensees(order, signal), [JSON.stringify(order)])} isPart>
+      {(licensees) => (
+        <Banner
+          tone={licensees.length > 0 ? "warning" : "info"}
+          title={licensees.length > 0 && say.title(licensees.length)}
+        >
+          <p>{licensees.length > 0 ? say.effect : say.nobody}</p>
+          <ul>
+            {licensees.map(([oid, titles]) => (
+              <li key={oid}>
+                <Organisation oid={oid} /> · {listed(Array.from(titles, (id) => <TitleName id={id} />))}
+              </li>
+            ))}
+          </ul>
+          <p class="quiet">{say.partial}</p>
+        </Banner>
+      )}
+    </Answer>
+  );
+}
