@@ -6,6 +6,7 @@ import { isEmbedded } from "../browser.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
+import { Disclosure } from "../components/Layout.tsx";
 import { justBought } from "./just_bought.ts";
 import { copy, FileFacts, LinkCreated, Started, saveFile } from "./results.tsx";
 import { accessRows } from "./rows.tsx";
@@ -86,10 +87,20 @@ export function Actions({ of: entitlement, url, address, isFolder }: Props) {
     </Button>
   );
   const dataRows = isFolder || folder.view ? [[say.folder, folderButton] as const] : fileRows;
-  const keyRow = [say.apiKeys, keys.controls(allowed || entitlement.api.allowed)] as const;
+  const programRows = [
+    [say.apiKeys, keys.controls(allowed || entitlement.api.allowed)],
+    [say.connector, address],
+  ] as const;
+  // Most buyers of files only download them.
+  const isFolded = allowed && !entitlement.api.allowed && url !== "";
   return (
     <>
-      <Facts rows={[...dataRows, ...accessRows(entitlement), keyRow, [say.connector, address]]} />
+      <Facts rows={[...dataRows, ...accessRows(entitlement), ...(isFolded ? [] : programRows)]} />
+      {isFolded && (
+        <Disclosure title={say.forPrograms}>
+          <Facts rows={programRows} />
+        </Disclosure>
+      )}
       {allowed && isEmbedded() && <p class="quiet">{say.embedded}</p>}
       {notice}
       {keys.view}

@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Select } from "../components/FilterBar.tsx";
 import { Id } from "../components/Id.tsx";
 import { Disclosure } from "../components/Layout.tsx";
-import { Table } from "../components/Table.tsx";
+import { type Column, Table } from "../components/Table.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { revisionText } from "../ledger/deal/revision_text.ts";
 import { moment } from "../time.ts";
@@ -36,6 +36,11 @@ export function Folder({ folder, revision, isBusy, ...props }: Props) {
       onClick={() => props.onDownload(path)}
     />
   );
+  const fileColumn: Column<(typeof files)[number]> = {
+    title: say.file,
+    show: ({ path }) => <UserText text={path} />,
+    text: ({ path }) => path,
+  };
   return (
     <>
       <Select
@@ -65,13 +70,19 @@ export function Folder({ folder, revision, isBusy, ...props }: Props) {
         rows={files}
         rowKey={({ path }) => path}
         pageSize={10}
-        columns={[
-          { title: say.file, show: ({ path }) => <UserText text={path} />, text: ({ path }) => path },
-          { title: "SHA-256", show: ({ sha256 }) => <Id value={sha256} /> },
-          { title: say.download, show: ({ path }) => download(path), figures: true },
-        ]}
+        columns={[fileColumn, { title: say.download, show: ({ path }) => download(path), figures: true }]}
       />
-      <p class="quiet">{say.filesUnchecked}</p>
+      <Disclosure title={say.checksums}>
+        <p>{say.filesUnchecked}</p>
+        <Table
+          key={n}
+          caption={say.checksums}
+          rows={files}
+          rowKey={({ path }) => path}
+          pageSize={10}
+          columns={[fileColumn, { title: "SHA-256", show: ({ sha256 }) => <Id value={sha256} /> }]}
+        />
+      </Disclosure>
       <Disclosure title={say.rclone}>
         <p>{say.rcloneHow}</p>
         <pre class="secret">{props.rclone}</pre>

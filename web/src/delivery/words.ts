@@ -47,6 +47,8 @@ export const words = inBothLanguages(
     openFolder: "Open folder",
     filesOf: (n: number) => `Files of revision ${n}`,
     downloadFile: (path: string) => `Download ${path}`,
+    checksums: "Checksums",
+    forPrograms: "API keys and connector",
     filesUnchecked:
       "The browser does not check downloaded files. Compare their SHA-256 with this list, or use the command circula download.",
     rclone: "Keep a copy up to date with rclone",
@@ -171,6 +173,8 @@ export const words = inBothLanguages(
     openFolder: "打开文件夹",
     filesOf: (n) => `修订版 ${n} 的文件`,
     downloadFile: (path) => `下载 ${path}`,
+    checksums: "校验值",
+    forPrograms: "API 密钥和连接器",
     filesUnchecked: "浏览器不会校验下载的文件。请将其 SHA-256 与此清单比对，或使用 circula download 命令。",
     rclone: "用 rclone 保持同步",
     rcloneHow: "请将 API_KEY 替换为通过“创建 API 密钥”获得的密钥。该命令会删除目标目录中的其他文件。",

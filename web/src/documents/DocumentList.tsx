@@ -14,8 +14,6 @@ import { fieldName, words } from "./words.ts";
 export interface DocumentsProps {
   /** Subject keys, such as "contract/ct-…". */
   readonly of: readonly string[];
-  /** By subject: another one that has the same documents, as an offer has those of its purchases. */
-  readonly sources?: Readonly<Record<string, string>> | undefined;
   /** Changes when the subjects do. */
   readonly version?: string | undefined;
   /** By digest, where the field's name is not enough. */
@@ -39,15 +37,14 @@ export function PortalProblem({ problem, again }: { problem: ProblemDetails; aga
   );
 }
 
-export default function DocumentList({ of, sources, version, labels, isPart, hasCheck }: DocumentsProps) {
+export default function DocumentList({ of, version, labels, isPart, hasCheck }: DocumentsProps) {
   const say = words();
   const {
     value = [],
     problem,
     again,
   } = useLoaded(
-    async (signal) =>
-      (await Promise.all(of.map((subject) => documentsOf(subject, signal, sources?.[subject])))).flat(),
+    async (signal) => (await Promise.all(of.map((subject) => documentsOf(subject, signal)))).flat(),
     [of.join(), version],
   );
   if (value.length === 0 && !problem) return null;

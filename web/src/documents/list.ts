@@ -1,7 +1,9 @@
 // Asks the portals which documents they have.
 
+import type { Shape } from "circula";
+import { isPurchase } from "../ledger/deal/standing_offer.ts";
 import { historyOf } from "../ledger/history.ts";
-import { ifReadable } from "../ledger/queries.ts";
+import { ifFound, ifReadable, readSubject } from "../ledger/queries.ts";
 import { askPortal, type Portal } from "../portal/client.ts";
 import type { PortalDocument } from "../portal/types.ts";
 import { documentDigests, type RecordedDigest } from "./fields.ts";
@@ -64,8 +66,16 @@ export async function findDocuments(
   });
 }
 
-/** The documents in a subject's history, oldest first. `source` is the subject whose signers disclosed them. */
-export async function documentsOf(subject: string, signal: AbortSignal, source = subject): Promise<Listed[]> {
+/** The subject whose signers disclosed the documents. A purchase has those of its standing offer. */
+async function sourceOf(subject: string, signal: AbortSignal): Promise<string> {
+  if (!subject.startsWith("contract/")) return subject;
+  const contract = await ifFound(readSubject<Shape<"ContractState">>(subject, signal));
+  return contract && isPurchase(contract) ? `offer/${contract.fields.listing}` : subject;
+}
+
+/** The documents in a subject's history, oldest first. */
+export async function documentsOf(subject: string, signal: AbortSignal): Promise<Listed[]> {
   const wanted = documentDigests((await historyOf(subject, signal))?.rows);
-  return wanted.length > 0 ? findDocuments(source, wanted, await portalsOf(subject), signal) : [];
+  if (wanted.length === 0) return [];
+  return findDocuments(await sourceOf(subject, signal), wanted, await portalsOf(subject), signal);
 }

@@ -90,7 +90,7 @@ export const words = inBothLanguages(
         "The order's messages cannot be read at present. If they agree on another price, compare it with this draft yourself.",
     },
 
-    byFile: "Sign with a draft file",
+    byFile: "Other ways to sign",
     byFileHow:
       "Each signer opens the file in the signing app (To do, Open draft file) or offline in verify.html. Then add the signed copies to submit them.",
     download: "Download draft",
@@ -207,7 +207,7 @@ export const words = inBothLanguages(
       unchecked: "暂时无法读取订单消息。如双方另行商定过价格，请自行与待签内容核对。",
     },
 
-    byFile: "通过草稿文件签署",
+    byFile: "其他签署方式",
     byFileHow:
       "各签署方可在签署应用（待办 → 打开草稿文件）或离线的 verify.html 中签署。收齐后添加已签署的副本，即可提交。",
     download: "下载草稿",

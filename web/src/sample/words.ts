@@ -3,7 +3,7 @@ import { inBothLanguages } from "../language.ts";
 export const words = inBothLanguages(
   {
     title: "Sample data",
-    hint: "Choose a CSV file or workbook to show its fields and first rows on the product page. The rest of the file stays on your computer.",
+    hint: "Choose a CSV file or workbook to show its fields and first rows on the product page. The rest of the file is not published.",
     types: {
       string: "Text",
       integer: "Integer",
@@ -31,7 +31,7 @@ export const words = inBothLanguages(
   },
   {
     title: "样例数据",
-    hint: "选择 CSV 或 Excel 文件，其字段和前几行将显示在产品页。文件的其余内容不会上传。",
+    hint: "选择 CSV 或 Excel 文件，其字段和前几行将显示在产品页。文件的其余内容不会公开。",
     types: {
       string: "文本",
       integer: "整数",

@@ -156,6 +156,13 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     await inspect(buyer, "deal-en");
   });
 
+  test("a quantity that the offer does not sell is refused, not changed", async () => {
+    await openPage(buyer, `#/listing/${file}/buy?quantity=2`);
+    await shows(buyer, "This offer sells exactly 1");
+    expect(await confirmation(buyer).count()).toBe(0);
+    await openPage(buyer, "#/");
+  });
+
   test("the seller settles an accepted purchase at once", async () => {
     market.submit("buyer", `acceptance accept ${contract}`);
     await completeTask(seller, "settle");
@@ -305,7 +312,11 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
       .first()
       .click();
     await reviewAndSign(seller);
-    for (const member of ["vendor-b", "exchange-a"]) await signFromInbox(await signIn(member));
+    const [holder, exchange] = [await signIn("vendor-b"), await signIn("exchange-a")];
+    await signFromInbox(holder);
+    // The exchange also has the request from before the withdrawal, with the same deadline.
+    await openPage(exchange, new URL(holder.url()).hash);
+    await confirm(exchange);
     await openPage(buyer, `#/listing/${file}/buy`);
     await confirmation(buyer).waitFor();
   });

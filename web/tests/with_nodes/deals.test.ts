@@ -103,7 +103,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
       await completeTask(seller, "answer_order");
       if (last === "buyer") await signFromInbox(exchange);
       await openFromInbox(buyer);
-      await buyer.getByRole("checkbox", { name: /一并预留 100\.00/, checked: true }).waitFor();
+      await buyer.getByRole("checkbox", { name: /^签署时一并付款/, checked: true }).waitFor();
       await confirm(buyer);
       if (last === "exchange") await signFromInbox(exchange);
       contract = fieldsOf(id).contract;

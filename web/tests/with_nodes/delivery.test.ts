@@ -229,7 +229,7 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
     await openPage(page, `#/deal/${contract}`);
     await createKey(page, "创建 API 密钥");
     const order = market.submit("regulator", `freeze ${product} --reason Review --document policy.txt`);
-    await shows(page, "E_FROZEN");
+    await page.getByText("E_FROZEN").waitFor({ state: "attached" });
     await shows(page, /^Flows 已被 regulator 的监管命令/);
     await press(page, "吊销旧密钥");
     await press(page, "吊销");

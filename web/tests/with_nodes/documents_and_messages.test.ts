@@ -225,7 +225,7 @@ describe.skipIf(!program || !chromiumPath)(
       await field(seller, "Category").selectOption("transport");
       await fillOffer(seller, "1000");
       await review(seller);
-      await seller.getByText("Sign with a draft file").click();
+      await seller.getByText("Other ways to sign").click();
       const draft = await saved(seller, "Download draft");
 
       await openPage(exchange, "#/draft");
@@ -343,7 +343,8 @@ describe.skipIf(!program || !chromiumPath)(
     });
 
     test("each signer confirms the contract and its amendment once", async () => {
-      await shows(buyer, /^Price: 800\.00/);
+      await buyer.locator(".payment-total", { hasText: "800.00" }).waitFor();
+      await buyer.getByText("Signed records").click();
       await shows(buyer, /Amend contract .* to a total of .*800\.00.CNY/);
       await inspect(buyer, "request");
       await confirm(buyer);

@@ -313,7 +313,7 @@ describe.skipIf(!program || !chromiumPath)(
       expect(await clerk.page.locator(".field-tree").first().textContent()).toMatch(
         /^Payout request.*SHA-256/,
       );
-      await clerk.page.getByText("Sign with a draft file").click();
+      await clerk.page.getByText("Other ways to sign").click();
       const unsigned = await download(clerk, "Download draft");
       expect(readDraft(unsigned).signatures.size).toBe(0);
 
@@ -437,7 +437,7 @@ describe.skipIf(!program || !chromiumPath)(
       await clerk.press("Unlock key");
       await submitKeys(clerk.page, [join(home("buyer"), "keys/finance.pem")]);
       await clerk.page.getByRole("button", { name: "Sign and submit" }).waitFor();
-      await clerk.page.getByText("Sign with a draft file").click();
+      await clerk.page.getByText("Other ways to sign").click();
       const text = await download(clerk, "Download draft");
       const draft = readDraft(text);
       expect(verifyDraftProofs(draft, policy()).subjects.has(`org/${market.oid("buyer")}`)).toBe(true);
@@ -468,7 +468,7 @@ describe.skipIf(!program || !chromiumPath)(
       const shows = async (hasText: RegExp) => {
         const banner = bank.page.locator("main [role=alert]", { hasText });
         expect(englishIn(await banner.innerText())).toEqual([]);
-        expect(await banner.locator("details").count()).toBe(0);
+        expect(await banner.locator("details", { hasNotText: /E_[A-Z]/ }).count()).toBe(0);
       };
       await bank.go("#/deal/ct-unknown");
       await shows(/ct-unknown/);

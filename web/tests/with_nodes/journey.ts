@@ -65,7 +65,6 @@ async function journey({ locale, data, name, settled }: Words): Promise<void> {
     await fillProduct(provider, name);
     await fillOffer(provider, "10000");
     await addPayee(provider, market.oid("vendor-b"), 30);
-    await picture(provider, "sell");
   });
   await certify();
   await continueSelling(provider);

@@ -180,7 +180,8 @@ async function story({ locale, company: name, product, contract }: Words): Promi
   await shows(company, "9,000.00");
   await recordDeposit(bank, { oid: applicant.oid, amount: "9000", reference: "T-1" });
   await company.goBack();
-  await company.getByRole("checkbox", { name: /9,000\.00/, checked: true }).waitFor();
+  await company.getByRole("checkbox", { checked: true }).waitFor();
+  await company.locator(".payment-total", { hasText: "9,000.00" }).waitFor();
   await confirm(company);
   await openNotice(company, /\/accept\/1$/);
   await follow(company, /^(View details|查看详情)$/);

@@ -56,12 +56,13 @@ export async function submitKeys(page: Page, files: readonly string[]): Promise<
   await page.locator("form", { has: input }).locator("[type=submit]").click();
 }
 
-/** Runs in the page. Shows all steps and options of the seller's form at once, so that a test can fill in any field. */
-function unfoldApplication(): void {
+/** Runs in the page. Shows all steps and options of the seller's form, and the controls for API keys, so that a test can use any. */
+function unfoldOptions(): void {
   new MutationObserver(() => {
     for (const step of document.querySelectorAll(".application div[hidden]")) step.removeAttribute("hidden");
-    for (const options of document.querySelectorAll(".application form details:not([open])"))
-      options.setAttribute("open", "");
+    for (const options of document.querySelectorAll("details:not([open])"))
+      if (options.closest(".application form") || /^API (keys|密钥)/.test(options.textContent))
+        options.setAttribute("open", "");
   }).observe(document, { subtree: true, childList: true, attributeFilter: ["hidden", "open"] });
 }
 
@@ -77,7 +78,7 @@ export async function newPerson(
   const run = (...words: string[]) => market.run(...words, "--home", home);
   const context = await browser.newContext({ locale, viewport: { width: 1280, height: 800 } });
   await prepare?.(context);
-  await context.addInitScript(unfoldApplication);
+  await context.addInitScript(unfoldOptions);
   const page = await context.newPage();
   page.setDefaultTimeout(waitMs);
   page.on("pageerror", (fault) => complain(`${member}: ${fault.message}`));

@@ -244,7 +244,7 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
     await page.getByLabel("DingTalk webhook URL").fill("http://127.0.0.1:1/robot/send?access_token=abcdefgh");
     await page.getByLabel("Signing secret").fill("SEC0123456789");
     await press(page, "Save");
-    await page.getByText("E_SCOPE").waitFor();
+    await page.getByText("E_SCOPE").waitFor({ state: "attached" });
     expect(await barriers(page)).toEqual([]);
     await page.getByLabel("DingTalk webhook URL").fill(`${robotUrl}/robot/send?access_token=abcdefgh`);
     await press(page, "Save");

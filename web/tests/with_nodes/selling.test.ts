@@ -16,6 +16,7 @@ import {
   makeProduct,
   registerData,
   reviewAndSign,
+  reviewForm,
   textFile,
 } from "./selling.ts";
 import { confirm, signFromInbox } from "./signing.ts";
@@ -183,7 +184,7 @@ describe.skipIf(!program || !chromiumPath)(
         await page.getByLabel("Text of the product page").fill("Congestion by road");
         await page.getByLabel("Keep the terms confidential").check();
         await page.getByLabel("Connector address").fill("ftp://data");
-        await page.getByRole("button", { name: "Review" }).click();
+        await reviewForm(page);
         await shows(page, "Enter an HTTPS address");
         await page.getByLabel("Connector address").fill("");
       });
@@ -306,7 +307,7 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByLabel("Offer free of charge").check();
       await page.locator(".split-preview p", { hasText: /Weather.*1,000\.00/ }).waitFor();
       await page.getByLabel("Royalty for Weather").fill("9");
-      await page.getByRole("button", { name: "Review" }).click();
+      await reviewForm(page);
       await shows(page, /Choose a file/);
       await page.locator(".field-error", { hasText: /at least 10\s?%/ }).waitFor();
       await page.getByLabel("Royalty for Weather").fill("10");

@@ -17,8 +17,8 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("journey with Ed25519 in English", () => journey("ed25519", "en-GB"));
   describe("account settings", account);
   describe("seller's application", application);
+  describe("shopping", shopping); // while the exchange has only one key of each kind
   describe("existing members", members);
-  describe("shopping", shopping);
   describe("release 0.4.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);
 });

@@ -50,6 +50,7 @@ test.skipIf(!program || !chromiumPath)(
     await connectApp(buyer, market.url, policy);
     await follow(buyer, /^Apply to join$/);
     await fillApplication(buyer, applicant);
+    await buyer.getByText(/^(Advanced settings|高级设置)$/).click();
     await buyer.getByRole("radio", { name: /^SM2/ }).check();
     await inspect(buyer, "application");
     const backup = await saveBackup(buyer, market.directory);

@@ -156,15 +156,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
       <Columns
         side={[
-          contract && (
-            <Documents
-              of={[contract.subject, ...sales]}
-              version={contract.version}
-              sources={
-                isPurchase(contract) ? { [contract.subject]: `offer/${contract.fields.listing}` } : undefined
-              }
-            />
-          ),
+          contract && <Documents of={[contract.subject, ...sales]} version={contract.version} />,
           licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />,
           <Secondary title={say.timeline}>
             <History deal={deal} reader={reader} />

@@ -11,7 +11,8 @@ export const words = inBothLanguages(
     invalidProof: "The node's proof could not be verified. Try another node.",
     never: (currency: string) => `No income in ${currency} yet`,
     neverHint: "Income appears here when a sale is settled.",
-    sellHint: "Register your data, make a product and list it at an exchange.",
+    sellHint:
+      "List a product at an exchange. A sale appears here once the buyer has accepted it, and it is settled with your invoice.",
     sell: "Register data",
     empty: (period: string) => `No income in ${period}`,
 
@@ -65,7 +66,7 @@ export const words = inBothLanguages(
     invalidProof: "节点提供的证明未通过验证，请改用其他节点。",
     never: (currency) => `暂无${currencyName(currency)}收入`,
     neverHint: "交易结算后，收入将在此显示。",
-    sellHint: "登记数据、创建产品并在交易机构挂牌，即可开始销售。",
+    sellHint: "请在数据交易机构挂牌产品。买方验收、您上传发票并结算后，收入即显示在此。",
     sell: "登记数据",
     empty: (period) => `${period}无收入`,
 

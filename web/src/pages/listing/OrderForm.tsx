@@ -40,9 +40,12 @@ function wholeNumber(text: string, max: number): number | undefined {
   return number >= 1 && number <= max ? number : undefined;
 }
 
+/** "public-interest" has the same Chinese name as "public-welfare", and is the code that the rules know. */
+const usualPurposes = Object.keys(ledgerTerms.en.purposes).filter((code) => code !== "public-welfare");
+
 function purposeChoices({ purposes, operated }: ProductPage): readonly string[] {
   if (operated) return [...new Set([...purposes, ...publicPurposes])];
-  return purposes.length > 0 ? purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
+  return purposes.length > 0 ? purposes : ["", ...usualPurposes];
 }
 
 export const purposeOptions = (page: ProductPage) =>

@@ -46,15 +46,20 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
   const { quantity_min: least = 1, quantity_max: most = 1, snapshot_months } = standing.terms ?? {};
   const say = words();
   const metering = meteringWords();
-  const purposes = purposeOptions(page).filter(([code]) => code);
+  const forbidsTraining = page.purposes.length === 0 && !standing.terms?.acts?.includes("train");
+  const purposes = purposeOptions(page).filter(
+    ([code]) => code && !(forbidsTraining && code === "model-training"),
+  );
+  const asked = readAddress(location.hash).query.get("quantity") ?? String(least);
+  const choosesQuantity = least < most || asked !== String(least);
   const months = [monthOf(nowMs), monthAfter(monthOf(nowMs), 1)] as const;
   const [typed, setTyped] = useState({
     purpose: purposes.length === 1 ? (purposes[0]?.[0] ?? "") : "",
-    quantity: (least < most && readAddress(location.hash).query.get("quantity")) || String(least),
+    quantity: asked,
     budget: "",
     first: months[0],
   });
-  const hasChoices = purposes.length > 1 || least < most || tariff !== undefined;
+  const hasChoices = purposes.length > 1 || choosesQuantity || tariff !== undefined;
   // The summary follows the choices once the typing pauses.
   const [settled, setSettled] = useState(typed);
   useEffect(() => {
@@ -119,14 +124,14 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
   const form = (
     <div class="narrow">
       <Section>
-        <Field label={say.purpose}>
+        <Field label={say.purpose} hint={typed.purpose ? undefined : say.choosePurpose}>
           <select value={typed.purpose} onChange={(event) => edit("purpose")(event.currentTarget.value)}>
             {[...(purposes.length > 1 ? [["", say.choose]] : []), ...purposes].map(([code, label]) => (
               <option value={code}>{label}</option>
             ))}
           </select>
         </Field>
-        {(least < most || !isInRange) && (
+        {choosesQuantity && (
           <Field
             label={tariff ? metering.months : say.quantity(unitName(product.unit))}
             hint={snapshot_months ? say.subscription(snapshot_months) : undefined}

@@ -26,7 +26,11 @@ export const words = inBothLanguages(
     priceChanged: (before: string, now: string) =>
       `The unit price was ${before}, and is now ${now}. Review the purchase again.`,
     termsChanged: "The seller has changed its terms or tariff. Review the purchase again.",
-    inRange: (least: string, most: string) => `Enter a whole number from ${least} to ${most}.`,
+    choosePurpose: "Choose what you will use the data for. The summary and the payment then follow.",
+    inRange: (least: string, most: string) =>
+      least === most
+        ? `This offer sells exactly ${least}. Enter that number, or order on other terms.`
+        : `Enter a whole number from ${least} to ${most}.`,
     subscription: (months: number) =>
       `The current data costs ${months} ${months === 1 ? "month" : "months"}, and further months buy its updates. You can terminate at any time, and get back the money for periods that have not started.`,
     offeredLicence: (days: number) =>
@@ -154,7 +158,11 @@ export const words = inBothLanguages(
     changed: "要约已变更，本次未成交",
     priceChanged: (before, now) => `单价已由${before}调整为${now}，请重新核对。`,
     termsChanged: "卖方已变更条款或资费，请重新核对。",
-    inRange: (least, most) => `请输入 ${least} 至 ${most} 的整数。`,
+    choosePurpose: "请选择数据的用途，然后核对金额并付款。",
+    inRange: (least, most) =>
+      least === most
+        ? `直接购买的数量只能为 ${least}。请改为该数量，或按其他条款订购。`
+        : `请输入 ${least} 至 ${most} 的整数。`,
     subscription: (months) =>
       `现有数据按 ${months} 个月计价，其余月数用于购买更新。您可随时终止合同，尚未开始的各期款项将退回。`,
     offeredLicence: (days) => `非独占许可，自购买起 ${days} 天内有效，不得转许可。`,

@@ -108,6 +108,7 @@ export function crawl(locale: keyof typeof variants): void {
           // A later role opens the pages that require a session.
           if (/Sign-in required|请先登录/.test(await page.locator("main h1").first().innerText())) continue;
           if (type === "overview-visitor") await picture(page, "catalogue");
+          if (type === "sell") await picture(page, "sell");
           const route = readAddress(address).page || "overview";
           visited.set(type, route === "overview" ? homeOf(who) : route);
           for (const size of sizes) {

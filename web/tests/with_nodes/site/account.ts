@@ -130,6 +130,7 @@ export default function tests(): void {
   test("an API key needs the password, and survives the replacement of the system key", async () => {
     await phone.goto(delivery);
     await phone.reload();
+    await phone.getByText("API 密钥和连接器").click();
     await press(phone, "创建 API 密钥");
     await enterPassword(phone, customer.password);
     curl = await phone.locator("pre", { hasText: "curl" }).innerText();

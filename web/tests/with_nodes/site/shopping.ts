@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { slowMachineMs } from "../../browser.ts";
+import { jargonIn } from "../demo/jargon.ts";
 import { downloadAfter } from "../download.ts";
 import { type Effort, measureEffort, measureFromNow } from "../effort.ts";
 import { submitKeys } from "../people.ts";
@@ -60,7 +61,7 @@ export default function tests(): void {
     await apply(seller, vendor, /出售自有数据/);
     await act("approve", vendor.oid);
     await enterPassword(seller, vendor.password);
-    await signedIn(seller);
+    await seller.waitForURL(/payout-account/);
     await openPage(seller, "#/");
     const effort = await measureFromNow(seller);
     await seller.locator("main a[href='#/sell']").first().click();
@@ -107,10 +108,13 @@ export default function tests(): void {
     await follow(buyer, "提交第一笔订单");
     await follow(buyer, product);
     await shows(buyer, "下载并保存副本");
+    await buyer.getByRole("cell", { name: "B4", exact: true }).waitFor();
     await buyer.locator(".facts > div", { hasText: /^最近更新\d{4}年/ }).waitFor();
     await inspect(buyer, "product");
     await follow(buyer, /^购买$/);
     await field(buyer, "用途").selectOption("research");
+    const purposes = await field(buyer, "用途").locator("option").allInnerTexts();
+    expect(purposes.filter((name) => /模型训练|公益事业/.test(name))).toEqual(["公益事业"]);
     await shows(buyer, "6222 0000 1111");
     await inspect(buyer, "shortfall");
     await act("deposit", customer.oid, "300.00");
@@ -159,6 +163,7 @@ export default function tests(): void {
     await inspect(buyer, "invoice-details");
     for (const _ of contracts) {
       await openTask(buyer, "accept");
+      await buyer.getByRole("button", { name: "销售条款.txt" }).waitFor();
       await review(buyer);
       await sign(buyer);
     }
@@ -186,7 +191,7 @@ export default function tests(): void {
       seller.getByRole("button", { name: /^中文表格/ }).click(),
     );
     expect(table).toMatch(/^\ufeff记账日期,摘要,金额.*收益分成（场内结算）,100\.00,.*期末余额,,300\.00/s);
-    expect(table.replaceAll(/\b\w\w-\w{26}\b/g, "")).not.toMatch(/[a-z]{3}/);
+    expect(table.replaceAll(/\b\w\w-\w{26}\b|exchange/g, "")).not.toMatch(/[a-z]{3}/);
   });
 
   test("My purchases downloads a file, and revokes one of two named keys", async () => {
@@ -194,6 +199,7 @@ export default function tests(): void {
     const card = buyer.locator("article").first();
     const download = () => card.getByRole("button", { name: "下载", exact: true }).click();
     expect((await downloadAfter(buyer, download))[1]).toBe(data);
+    await buyer.getByText("API 密钥和连接器").click();
     const keys = new Map<string, string>();
     for (const name of ["报表", "测试"]) {
       await field(buyer, "密钥名称").fill(name);
@@ -203,6 +209,7 @@ export default function tests(): void {
       await press(buyer, "完成");
     }
     await inspect(buyer, "purchases");
+    expect(jargonIn(await buyer.locator("main").innerText(), false)).toEqual([]);
     await press(buyer, "吊销密钥“测试”");
     await buyer.locator(".banner .danger").click();
     await shows(buyer, "密钥已吊销");
@@ -243,7 +250,7 @@ export default function tests(): void {
   });
 
   test("the exchange sees the member's contact, licence and balance", async () => {
-    const exchange = await startApp("exchange");
+    const exchange = await startApp("clerk");
     await submitKeys(exchange, [join(site.directory, "homes/exchange/keys/cdo.pem")]);
     await signedIn(exchange);
     await openPage(exchange, `#/organisation/${customer.oid}`);

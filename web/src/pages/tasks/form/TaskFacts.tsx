@@ -15,7 +15,7 @@ import { quantityText } from "../../../ledger/deal/quantity.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { words as meteringWords } from "../../../ledger/metering/words.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
-import { industryName, regionName } from "../../../ledger/places.ts";
+import { industryName, provinceName, regionName, sectorName } from "../../../ledger/places.ts";
 import { Occasion } from "../../../ledger/security/duty_columns.tsx";
 import { words as securityWords } from "../../../ledger/security/words.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
@@ -134,6 +134,7 @@ function applicationRows(item: Item): Row[] {
   const description = asset ?? product;
   if (!description) return [];
   const { basis, restrictions, rights = asset?.rights_claimed ?? [] } = item.registration ?? {};
+  const isOwn = item.next.actors?.includes(stateOf(item, "asset")?.applicant ?? "");
   const sources = [
     ...(asset?.sources ?? []).map(({ how, asset: id }) => (id ? <TitleName id={id} /> : choice("how", how))),
     ...(product?.inputs ?? []).map(({ subject = "" }) => <TitleName id={subject} />),
@@ -144,8 +145,8 @@ function applicationRows(item: Item): Row[] {
     [say.dataClass, choice("asset_class", asset?.asset_class)],
     [say.grade, description.grade],
     [words().personalInformation, choice("personal_information", description.personal_information)],
-    [words().industry, text(industryName(asset?.industry ?? ""))],
-    [words().region, text(regionName(asset?.region ?? ""))],
+    [words().industry, text((isOwn ? sectorName : industryName)(asset?.industry ?? ""))],
+    [words().region, text((isOwn ? provinceName : regionName)(asset?.region ?? ""))],
     [words().sources, sources.length > 0 && listed(sources)],
     [
       say.rights,
