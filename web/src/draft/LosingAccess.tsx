@@ -1,14 +1,14 @@
 import type { LedgerRecord } from "circula";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
+import { type AnyLicence, licenceStatus } from "../ledger/deal/licence_status.ts";
+import { allDerived } from "../ledger/derived.ts";
+import { loadEach } from "../ledger/load_each.ts";
 import { Organisation, TitleName } from "../ledger/NameLinks.tsx";
 import { titleSubject } from "../ledger/names.ts";
 import { ledgerTime, relatedTo, subjectFields } from "../ledger/queries.ts";
 import { listed } from "../listed.ts";
 import { useLoaded } from "../loaded.ts";
-import { loadEach } from "../pages/case/load_each.ts";
-import { type AnyLicence, licenceStatus } from "../pages/deal/status.tsx";
-import { allDerived } from "../pages/title/derived.ts";
 import { bodyOf } from "./requests.ts";
 import { words } from "./words.ts";
 

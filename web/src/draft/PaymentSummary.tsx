@@ -1,11 +1,11 @@
 import { count, money } from "../amount.ts";
 import { Facts } from "../components/Facts.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { Purposes } from "../ledger/deal/Purposes.tsx";
+import { words as dealWords } from "../ledger/deal/term_words.ts";
 import { Organisation } from "../ledger/NameLinks.tsx";
 import { regionName } from "../ledger/places.ts";
 import { choiceTitle } from "../ledger/words.ts";
-import { words as dealWords } from "../pages/deal/words.ts";
-import { Purposes } from "../pages/listing/offer.tsx";
 import { day, isoDay, lastValid, month } from "../time.ts";
 import type { Payment } from "./payment.ts";
 import { nameIn, type ProvenState } from "./review/proven.ts";

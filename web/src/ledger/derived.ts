@@ -1,6 +1,6 @@
-import { titleSubject } from "../../ledger/names.ts";
-import { relatedTo } from "../../ledger/queries.ts";
-import { itemsMax, loadEach } from "../case/load_each.ts";
+import { itemsMax, loadEach } from "./load_each.ts";
+import { titleSubject } from "./names.ts";
+import { relatedTo } from "./queries.ts";
 
 export async function derivedFrom(id: string, signal: AbortSignal): Promise<string[]> {
   const related = await relatedTo(titleSubject(id), ["product", "asset"], signal);

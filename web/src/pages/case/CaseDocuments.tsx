@@ -8,10 +8,10 @@ import { words as documentWords, fieldName } from "../../documents/words.ts";
 import { capitalised } from "../../language.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
+import { itemsMax } from "../../ledger/load_each.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import type { Loaded } from "../../loaded.ts";
 import type { loadDocuments } from "./documents.ts";
-import { itemsMax } from "./load_each.ts";
 import { words } from "./words.ts";
 
 export type CaseDocuments = Loaded<Awaited<ReturnType<typeof loadDocuments>> | undefined>;

@@ -4,9 +4,9 @@ import { ApiProblem } from "../../api.ts";
 import { documentsOf, type Listed } from "../../documents/list.ts";
 import { download } from "../../documents/transfer.ts";
 import { csvText } from "../../download.ts";
+import { itemsMax, loadEach } from "../../ledger/load_each.ts";
 import { relatedTo } from "../../ledger/queries.ts";
 import type { CaseRecord } from "./load.ts";
-import { itemsMax, loadEach } from "./load_each.ts";
 
 const relatedKinds = ["product", "listing", "attestation", "filing", "title_request", "pledge"];
 

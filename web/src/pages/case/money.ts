@@ -5,8 +5,8 @@ import { ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { History, HistoryRow } from "../../ledger/history.ts";
 import { historyOf } from "../../ledger/history.ts";
+import { itemsMax, loadEach } from "../../ledger/load_each.ts";
 import { ifReadable, readSubject } from "../../ledger/queries.ts";
-import { itemsMax, loadEach } from "./load_each.ts";
 
 export type Deal = RelatedSubject<Shape<"ContractState">>;
 export type AgreementSubject = RelatedSubject<Shape<"AgreementState">>;

@@ -12,6 +12,7 @@ import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
+import { licenceStatus } from "../../ledger/deal/licence_status.ts";
 import { quantityText } from "../../ledger/deal/quantity.ts";
 import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
@@ -34,7 +35,7 @@ import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
 import { PriceNotice } from "./PriceNotice.tsx";
 import { NextAction, Progress } from "./Progress.tsx";
-import { DealStatus, dealStatus, isInProgress, licenceStatus, ProductName } from "./status.tsx";
+import { DealStatus, dealStatus, isInProgress, ProductName } from "./status.tsx";
 import { Usage } from "./Usage.tsx";
 import { words } from "./words.ts";
 

@@ -1,11 +1,12 @@
 import { count } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
+import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import { regionName } from "../../ledger/places.ts";
 import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
-import { Purposes } from "../listing/offer.tsx";
-import { type AnyLicence, DealStatus, licenceStatus } from "./status.tsx";
+import { DealStatus } from "./status.tsx";
 import { words } from "./words.ts";
 
 export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }) {

@@ -1,8 +1,10 @@
 import { inBothLanguages, type Part } from "../../language.ts";
+import { words as terms } from "../../ledger/deal/term_words.ts";
 import { words as shared } from "../../ledger/deal/words.ts";
 
 export const words = inBothLanguages(
   {
+    ...terms.en,
     deal: "Deal",
     publicPart: "A settled deal has a public trade certificate, which shows the product, seller and date.",
     covers:
@@ -31,14 +33,6 @@ export const words = inBothLanguages(
       upcoming: "Not started",
       active: "Active",
     },
-    stages: {
-      order: "Order",
-      contract: "Contract",
-      funding: "Funding",
-      delivery: "Delivery",
-      acceptance: "Acceptance",
-      settlement: "Settlement",
-    },
     next: "Next step",
     nextStep: (action: string) => `Next step: ${action}`,
     option: (action: string) => `Optional: ${action}`,
@@ -53,7 +47,6 @@ export const words = inBothLanguages(
     yourTurn: "Your turn",
     optional: "Optional",
     settled: "Amount settled",
-    quantity: "Quantity",
     reported: "None (reported deal)",
     orderNumber: "Order number",
     orderId: "Order ID",
@@ -99,15 +92,10 @@ export const words = inBothLanguages(
       payout_paid: "Paid out",
     },
     conditional: "Starts with the delivery",
-    acts: "Permitted acts",
-    territory: "Territory",
-    uses: "Maximum uses",
-    validFrom: "Valid from",
-    deletion: "Data deletion",
-    withinDays: (days: number) => `Within ${days} ${days === 1 ? "day" : "days"} of expiry`,
     deliveryAndPayment: "Delivery and payment",
   },
   {
+    ...terms.zh,
     deal: "交易",
     publicPart: "已结算的交易有公开的交易凭证，载明产品、卖方和日期。",
     covers:
@@ -136,14 +124,6 @@ export const words = inBothLanguages(
       upcoming: "待生效",
       active: "有效",
     },
-    stages: {
-      order: "订单",
-      contract: "合同",
-      funding: "预留款项",
-      delivery: "交付",
-      acceptance: "验收",
-      settlement: "结算",
-    },
     next: "下一步",
     nextStep: (action) => `下一步：${action}`,
     option: (action) => `可选操作：${action}`,
@@ -158,7 +138,6 @@ export const words = inBothLanguages(
     yourTurn: "待您办理",
     optional: "可选",
     settled: "已结算金额",
-    quantity: "数量",
     reported: "无（申报交易）",
     orderNumber: "订单号",
     orderId: "订单编号",
@@ -203,12 +182,6 @@ export const words = inBothLanguages(
       payout_paid: "完成出金",
     },
     conditional: "自交付起生效",
-    acts: "许可行为",
-    territory: "地域",
-    uses: "使用次数上限",
-    validFrom: "生效日期",
-    deletion: "数据删除",
-    withinDays: (days) => `到期后 ${days} 天内`,
     deliveryAndPayment: "交付与付款",
   },
 );

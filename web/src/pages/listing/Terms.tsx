@@ -7,6 +7,7 @@ import { PlainText } from "../../components/PlainText.tsx";
 import { InlineDocument } from "../../documents/Documents.tsx";
 import { isPlainText } from "../../documents/fields.ts";
 import { useHasPortal } from "../../documents/with_portal.tsx";
+import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import type { OfferTerms } from "../../ledger/deal/standing_offer.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -14,7 +15,6 @@ import { regionName } from "../../ledger/places.ts";
 import { day, lastValid } from "../../time.ts";
 import { words as dealWords } from "../deal/words.ts";
 import type { ProductPage } from "./load.ts";
-import { Purposes } from "./offer.tsx";
 import { Permissions } from "./Permissions.tsx";
 import { words } from "./words.ts";
 

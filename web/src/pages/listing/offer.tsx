@@ -2,11 +2,9 @@
 import type { Shape } from "circula";
 import { shortMoney, unitPrice } from "../../amount.ts";
 import { UserText } from "../../components/UserText.tsx";
-import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { listingPrice } from "../../ledger/listing_price.ts";
 import { type Tariff, tiersOf } from "../../ledger/metering/tariff.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { listed } from "../../listed.ts";
 import { words } from "./words.ts";
 
 export type Offer = Shape<"ListingState">;
@@ -50,10 +48,4 @@ export function Price({ of: offer, unit, details, tariff }: PriceProps) {
       </span>
     </span>
   );
-}
-
-export function Purposes({ of: codes = [] }: { of: readonly string[] | undefined }) {
-  return codes.length > 0
-    ? listed(codes.map((code) => <CodeLabel list="purposes" code={code} />))
-    : words().anyPurpose;
 }

@@ -79,7 +79,6 @@ export const words = inBothLanguages(
     licenceTerms:
       "Not exclusive, and no sublicensing. The contract sets the permitted acts, territory and duration.",
     purposes: "Permitted use",
-    anyPurpose: "Any purpose",
     payment: "Payment",
     paymentTerms: "From your balance at the exchange, after the contract is signed",
     from: "Available from",
@@ -206,7 +205,6 @@ export const words = inBothLanguages(
     perMonth: "每月费用",
     licenceTerms: "非独占许可，不得转许可。使用方式、地域和期限在合同中约定。",
     purposes: "许可用途",
-    anyPurpose: "不限用途",
     payment: "付款方式",
     paymentTerms: "合同签署后，从您在数据交易机构的余额中支付",
     from: "挂牌日期",

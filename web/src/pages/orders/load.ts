@@ -1,11 +1,12 @@
 import type { Shape } from "circula";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { disputeAbout, openDisputes } from "../../ledger/deal/disputed.ts";
+import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
 import type { AccountAt } from "../balance/address.ts";
-import { type AnyLicence, dealStatus, licenceStatus } from "../deal/status.tsx";
+import { dealStatus } from "../deal/status.tsx";
 import { dealTasks } from "../deal/tasks.ts";
 
 type Terms = Shape<"OrderState"> | Contract;

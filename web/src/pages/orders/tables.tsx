@@ -9,10 +9,10 @@ import {
   organisationColumn,
   titleColumn,
 } from "../../ledger/columns.tsx";
+import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { DealStatus, NextTask, ProductName } from "../deal/status.tsx";
 import { words as dealWords } from "../deal/words.ts";
-import { Purposes } from "../listing/offer.tsx";
 import type { LicenceRow, OrderRow } from "./load.ts";
 import { words } from "./words.ts";
 

@@ -1,11 +1,11 @@
 import { Answer } from "../../components/Answer.tsx";
 import { Table } from "../../components/Table.tsx";
 import { textColumn, titleColumn } from "../../ledger/columns.tsx";
+import { derivedFrom } from "../../ledger/derived.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { derivedFrom } from "./derived.ts";
 import type { Register } from "./register.ts";
 import { typeName, words } from "./words.ts";
 
