@@ -51,10 +51,12 @@ class Store(FolderTest):
 
     def test_anybody_learns_when_a_products_folder_last_changed(self) -> None:
         offer, _, reader = self.sell_folder(TREES[0])
+        seller, first = self.seller.oid("provider"), reader.folder()["revisions"][0]["time_s"]
+        target = f"/v1/updates/{seller}/{offer.product}/1"
+        self.assertEqual(json_of(self.connector.get(target)), {"time_s": first})
+        self.seller.advance("--by", "1d")
         self.publish(TREES[1], offer.product)
-        reader.await_revisions(1, 2)
-        seller, newest = self.seller.oid("provider"), reader.folder()["revisions"][0]["time_s"]
-        self.assertEqual(json_of(self.connector.get(f"/v1/updates/{seller}/{offer.product}/1")), {"time_s": newest})
+        await_value(lambda: int(json_of(self.connector.get(target))["time_s"]) > int(first), True)
         for rest in f"{seller}/{offer.product}/2", f"{seller}/{offer.asset}/0", f"stranger/{offer.product}/1":
             self.assertEqual(self.connector.get(f"/v1/updates/{rest}").outcome, "404 E_NOT_FOUND")
 

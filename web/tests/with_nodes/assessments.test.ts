@@ -119,6 +119,7 @@ describe.skipIf(!program || !chromiumPath)(
         .locator(".tile", { hasText: /Quality 94%–99%.*Compliance passed.*Standard attested/ })
         .getByRole("link")
         .click();
+      await page.locator("summary", { hasText: "Assessment reports" }).click();
       await page
         .locator("section", { hasText: /Data quality.*In force.*29\sDecember\s2026.*Accuracy97\.5%/ })
         .waitFor();

@@ -6,6 +6,7 @@ import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, slowMachineMs } from "../browser.ts";
 import { importFixture } from "./importing.ts";
 import { submitKeys } from "./people.ts";
+import { openPage } from "./tasks.ts";
 
 describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
   const { pathOf, run, upToDate, write, importer, oid, url, chainId } = importFixture();
@@ -393,14 +394,14 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await press("Save answers");
     await credits("400.00");
 
-    await page.reload();
+    await openPage(page, "#/import/deposits");
     await check(statement("second.csv", "E4012", "0000", "0001"));
     await page.getByLabel('"0001" ×1').selectOption("Credit these rows");
     expect(await page.getByRole("button", { name: "This column does not matter" }).count()).toBe(0);
     await press("Save answers");
     await credits("500.00");
 
-    await page.reload();
+    await openPage(page, "#/import/deposits");
     await choose("first.csv");
     await press("Decide again");
     await press("Check rows");

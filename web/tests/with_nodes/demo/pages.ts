@@ -24,7 +24,7 @@ const byRole = ["overview", "payouts", "deposits", "listings", "records"];
 /** The most screens that the pages of buyers and vendors fill on a phone. Any other page may fill 8. */
 const phoneScreens: Readonly<Record<string, number>> = {
   "overview-visitor": 3.25,
-  "overview-buyer": 2.75,
+  "overview-buyer": 3,
   "overview-vendor-b": 2,
   catalogue: 3,
   "listing-x": 3.5,

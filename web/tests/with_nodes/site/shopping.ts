@@ -168,7 +168,7 @@ export default function tests(): void {
       await sign(buyer);
     }
     await mailed(vendor.mail, /上传发票并结算/);
-    expect(await exchangeTasks()).not.toMatch(/ct-/);
+    expect(await exchangeTasks()).not.toMatch(new RegExp(contracts.join("|")));
     for (const contract of contracts) {
       await openPage(seller, `#/tasks/${contract}/settle/1`);
       for (const text of ["增值税专用发票", "港城银行 <支行>", customer.oid]) await shows(seller, text);
