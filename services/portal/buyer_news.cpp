@@ -67,9 +67,11 @@ Result<void> add_news(Nodes& nodes, const boost::json::object& change, News& new
     for (const std::string& oid : licensees)
       news.emplace_back(oid, freeze_notice(signed_at(value, "lifted_at_s") != 0));
   } else if (number_at(effect, "type") == ledger::kEffectMilestoneSettled &&
-             !text_at(value, "exchange").empty() &&
-             signed_at(object_at(effect, "fields"), "settled_minor") != 0) {
-    news.emplace_back(text_at(value, "buyer"), invoice_notice(text_at(change, "id")));
+             !text_at(value, "exchange").empty()) {
+    const boost::json::object& settlement = object_at(effect, "fields");
+    if (!settlement.contains("settled_minor")) return {};  // a zero may be omitted
+    CIRCULA_TRY(const auto settled_minor, amount_at(settlement, "settled_minor"));
+    if (settled_minor != 0) news.emplace_back(text_at(value, "buyer"), invoice_notice(text_at(change, "id")));
   }
   return {};
 }
