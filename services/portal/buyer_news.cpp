@@ -5,6 +5,7 @@
 #include <set>
 
 #include "ledger/trade/contract.h"
+#include "node/runtime/event_log.h"
 #include "services/portal/notices.h"
 
 namespace circula::cli::portal {
@@ -76,6 +77,12 @@ Result<void> add_news(Nodes& nodes, const boost::json::object& change, News& new
   return {};
 }
 
+// Repeating the request would only hold up all later notices.
+bool is_lasting(const Error& failure) {
+  constexpr Code kLasting[] = {Code::E_REQUEST, Code::E_NOT_PARTY, Code::E_NOT_FOUND};
+  return std::ranges::count(kLasting, failure.code) != 0;
+}
+
 }  // namespace
 
 Result<void> announce_news(Site& site, Nodes& nodes) {
@@ -87,7 +94,10 @@ Result<void> announce_news(Site& site, Nodes& nodes) {
   if (after.empty() || after == position) return {};
   News news;
   for (const boost::json::value& change : array_at(page, "changes")) {
-    CIRCULA_TRY(add_news(nodes, object_in(change), news));
+    const auto added = add_news(nodes, object_in(change), news);
+    if (added) continue;
+    if (!is_lasting(added.error())) return added;
+    node::log_event(node::LogLevel::kWarn, "notice_not_sent", {{"reason", added.error().detail.text()}});
   }
   return site.store.write([&](Sql& sql) -> Result<void> {
     for (const auto& [oid, notice] : news) notify(sql, oid, notice);

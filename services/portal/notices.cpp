@@ -36,6 +36,8 @@ std::string task_text(const std::string& id, const boost::json::object& task, bo
     text +=
         "\n" + tr("One party drafts it, normally the seller. The others then receive a signature request.");
   if (text_at(task, "action") == "accept") text += "\n" + tr("Download or try the data first, and check it.");
+  if (text_at(task, "action") == "deliver")
+    text += "\n" + tr("If the product is delivered automatically, no action is needed.");
   if (text_at(task, "action") == "review_policy")
     text += "\n" + tr("If you agree with the change, no action is needed. Joining on a site causes one, "
                       "which protects your payouts.");

@@ -125,7 +125,8 @@ export const words = inBothLanguages(
       "parameter.before": "Required only for the first change of a registration deadline.",
       possession: "The key's owner provides this with the public key.",
       product_version: "The default is the latest version.",
-      "register.salt": "Send this file and the account details to your settlement bank.",
+      "register.salt":
+        "This random value keeps your account number off the ledger. Send the file and the account details to your settlement bank, which needs both to confirm the account.",
       "resolve.document": "Required if the objection is upheld.",
       retention_days: "Counted from the end of the licence. Leave empty if the data may be kept.",
       royalty_ppm: "A share of the gross income of derived products.",
@@ -253,7 +254,8 @@ export const words = inBothLanguages(
       "parameter.before": "仅在首次变更登记期限时需要填写。",
       possession: "由密钥持有人随公钥一并提供。",
       product_version: "默认为最新版本。",
-      "register.salt": "请将此文件和账户信息发送给结算银行。",
+      "register.salt":
+        "此文件是一个随机值，用于避免账号在账本上泄露。请将它和账户信息一并发送给结算银行，银行凭两者确认账户。",
       "resolve.document": "异议成立时必须提供。",
       retention_days: "自许可终止时起算。允许保留数据则留空。",
       royalty_ppm: "按衍生产品毛收入计算的比例。",

@@ -46,7 +46,7 @@ export const words = inBothLanguages(
     withListing: "Your confirmation also signs and publishes this data",
     publishing: "Publishing the revision…",
     mandateScope:
-      "The mandate lets the exchange record deliveries of this product, and nothing else. You can revoke it at any time.",
+      "The mandate lets the exchange record deliveries of this product, and nothing else. It moves no money: its limits only have to exceed any price. You can revoke it at any time.",
     noMandate: "The exchange cannot deliver this product",
     noMandateWhy: "It needs a mandate for deliveries, which you and the exchange sign.",
     grant: "Grant mandate",
@@ -105,7 +105,8 @@ export const words = inBothLanguages(
 
     withListing: "确认后将同时签署并发布以下数据",
     publishing: "正在发布修订版…",
-    mandateScope: "该授权委托仅允许交易机构记录此产品的交付，您可随时撤销。",
+    mandateScope:
+      "该授权委托仅允许交易机构记录此产品的交付，不涉及资金划转；其中的限额只需高于任何成交价。您可随时撤销。",
     noMandate: "交易机构尚不能交付此产品",
     noMandateWhy: "须由您与交易机构共同签署交付的授权委托。",
     grant: "授权交付",

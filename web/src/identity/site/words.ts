@@ -82,7 +82,7 @@ export const words = inBothLanguages(
     setupWhy:
       "Enter your password to register your keys. To protect your money, this also limits payouts to your registered bank accounts. That policy appears under To do until it takes effect, and needs no action.",
     setupBank:
-      "Next, register the bank account for your income. If you do so later, you will need the recovery code.",
+      "Next, register the bank account for your income. You can also sell first and register it later, with the recovery code. From 24 hours after activation, payouts go only to registered accounts.",
     activate: "Activate",
     ready: "Your account is ready",
   },
@@ -157,7 +157,8 @@ export const words = inBothLanguages(
     setup: "启用账号",
     setupWhy:
       "请输入密码，登记您的密钥。为保护资金，出金将仅限于本机构已登记的银行账户。此策略生效前会显示在“待办”中，无需处理。",
-    setupBank: "下一步可登记收款银行账户；如日后再登记，需输入恢复码。",
+    setupBank:
+      "下一步可登记收款银行账户。也可先出售数据，日后凭恢复码登记。启用满 24 小时后，只能向已登记的账户出金。",
     activate: "启用",
     ready: "账号已可使用",
   },

@@ -9,7 +9,7 @@ import { site } from "./deployment.ts";
 import { takeLeaks, watchSecrets } from "./secrets.ts";
 
 const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
-const width = 390;
+const phone = { width: 390, height: 844 };
 const open = new Map<string, BrowserContext>();
 const errors: string[] = [];
 
@@ -19,7 +19,7 @@ export async function startDevice(profile: string, options: { locale?: string; u
   const context = await chromium.launchPersistentContext(join(site.directory, "profiles", profile), {
     executablePath: chromiumPath ?? "",
     args: [...offlineOptions, site.trust],
-    viewport: { width, height: 844 },
+    viewport: phone,
     locale: "zh-CN",
     ...options,
   });
@@ -66,8 +66,12 @@ export async function inspect(page: Page, screen: string): Promise<void> {
   const name = `site-${screen}.${await page.locator("html").getAttribute("lang")}`;
   if (inspected.has(name)) return;
   inspected.add(name);
-  if (screenshots) await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage: true });
+  if (screenshots)
+    for (const size of [{ width: 1366, height: 768 }, phone]) {
+      await page.setViewportSize(size);
+      await page.screenshot({ path: join(screenshots, `${name}.${size.width}.png`), fullPage: true });
+    }
   for (const barrier of await barriers(page)) errors.push(`${name}: ${barrier}`);
-  if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width)
+  if ((await page.evaluate(() => document.documentElement.scrollWidth)) > phone.width)
     errors.push(`${name} is too wide`);
 }

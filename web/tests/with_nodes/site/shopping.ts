@@ -38,6 +38,8 @@ function clicksIn(job: string, { clicks, files, signatures, fields }: Effort): n
 }
 
 const exchangeTasks = async () => JSON.stringify(await act("command", "exchange", "tasks"));
+const expectNoJargon = async (page: Page) =>
+  expect(jargonIn(await page.locator("main").innerText(), false)).toEqual([]);
 const idIn = (page: Page) => page.url().split("/").at(-1) ?? "";
 
 export default function tests(): void {
@@ -164,7 +166,10 @@ export default function tests(): void {
     for (const _ of contracts) {
       await openTask(buyer, "accept");
       await buyer.getByRole("button", { name: "销售条款.txt" }).waitFor();
+      await inspect(buyer, "acceptance");
       await review(buyer);
+      await shows(buyer, "验收通过，其预留款项");
+      await expectNoJargon(buyer);
       await sign(buyer);
     }
     await mailed(vendor.mail, /上传发票并结算/);
@@ -175,6 +180,8 @@ export default function tests(): void {
       await inspect(seller, "invoice-task");
       await attach(seller, `${contract}.pdf`);
       await review(seller);
+      await shows(seller, "按收益分配协议结算");
+      await expectNoJargon(seller);
       await sign(seller);
     }
     for (const contract of contracts) {
@@ -209,7 +216,7 @@ export default function tests(): void {
       await press(buyer, "完成");
     }
     await inspect(buyer, "purchases");
-    expect(jargonIn(await buyer.locator("main").innerText(), false)).toEqual([]);
+    await expectNoJargon(buyer);
     await press(buyer, "吊销密钥“测试”");
     await buyer.locator(".banner .danger").click();
     await shows(buyer, "密钥已吊销");

@@ -176,13 +176,14 @@ export function TaskForm({ items, entries: all, by }: Props) {
       ))}
       {single ? (
         <div class="columns halves">
+          {toAccept && form}
           <Background item={single}>{checks.fields(single)}</Background>
           {expiring ? (
             <Renewal of={expiring} />
           ) : name === "deidentification" ? (
             <AskAssessor item={single} />
           ) : (
-            form
+            !toAccept && form
           )}
         </div>
       ) : (
