@@ -65,7 +65,7 @@ Result<std::vector<std::string>> recovery_officers(const Ledger& ledger, std::ui
     if (!organisation) return organisation.error();
     if (std::ranges::count(members->now.members(), *organisation, &proto::Member::oid) == 0)
       return error(Code::E_POLICY, UserMessage("{} does not run a node", *organisation), "approvals");
-    if (std::ranges::count(organisations, *organisation) != 0)
+    if (std::ranges::count(organisations, *organisation) != 0 && !may_recover_alone(members->now))
       return error(
           Code::E_POLICY,
           UserMessage("both officers belong to {}; they must be from different organisations", *organisation),

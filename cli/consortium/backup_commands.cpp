@@ -1,7 +1,6 @@
 // backup, restore: copy the final chain from a running node, and rebuild a node from it (node/chain/backup.h).
 #include <boost/json.hpp>
 #include <chrono>
-#include <set>
 #include <thread>
 
 #include "cli/audit/node_chain.h"
@@ -47,12 +46,10 @@ void report_backup(Shell& shell, std::string_view schema, const std::string& dir
   const std::string time = ledger::format_time_ms(contents.time_ms);
   shell.answer(schema, {{"directory", directory}, {"blocks", contents.height}, {"time", time}},
                tr("{}: final chain up to block {} ({})\n", directory, contents.height, time) + advice);
-  std::set<std::string> owners;
-  for (const ledger::proto::Member& member : contents.members.members()) owners.insert(member.oid());
-  if (std::ssize(owners) < ledger::kRecoveryOfficers)
+  if (ledger::has_one_operator(contents.members) && !ledger::may_recover_alone(contents.members))
     shell.terminal().note(
-        tr("Only one organisation runs nodes, and a recovery requires two. If all voters are lost,\nthis "
-           "backup can be read and audited, but the chain cannot resume from it."));
+        tr("Only one organisation runs nodes, and before rules 5 a recovery requires two. If all voters are "
+           "lost,\nthis backup can be read and audited, but the chain cannot resume from it."));
 }
 
 Result<int> run_backup(Shell& shell, const Arguments& arguments) {

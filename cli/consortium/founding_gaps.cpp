@@ -5,6 +5,7 @@
 
 #include "client/text/quoted_text.h"
 #include "ledger/format/genesis.h"
+#include "ledger/format/recovery.h"
 #include "ledger/members/genesis_switches.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/calendar.h"
@@ -26,6 +27,7 @@ class Gaps {
   std::vector<Gap> found() && {
     look_at_registrars();
     look_at_exchanges();
+    look_at_independence();
     look_at_banks();
     look_at_switches();
     look_at_others();
@@ -68,10 +70,26 @@ class Gaps {
             "decide standing ORG --registrar-code CODE");
     }
     if (exchanges.size() == 1)
-      add(UserMessage("If {} loses its last officer key, the key cannot be replaced: recovery requires a "
-                      "second exchange",
+      add(UserMessage("If {} loses its last officer key, the key cannot be replaced without a second "
+                      "exchange; keep a spare officer key offline",
                       name(*exchanges.front())),
           kAdmit);
+  }
+  void look_at_independence() {
+    for (const auto* exchange : all_of(proto::ORG_KIND_EXCHANGE)) {
+      const auto is_also = [&](proto::OrgKind kind) {
+        return std::ranges::count(exchange->kinds(), kind) != 0;
+      };
+      if (is_also(proto::ORG_KIND_BANK))
+        add(UserMessage("Nobody else confirms the deposits at {}: it is also a bank", name(*exchange)),
+            kAdmit);
+      if (is_also(proto::ORG_KIND_REGISTRAR))
+        add(UserMessage("{} certifies the products that it lists: it is also a registrar", name(*exchange)),
+            kAdmit);
+      if (is_also(proto::ORG_KIND_ARBITRATOR))
+        add(UserMessage("{} decides disputes in its own market: it is also an arbitrator", name(*exchange)),
+            kAdmit);
+    }
   }
   void look_at_banks() {
     const auto& banks = genesis_.settlement_banks();
@@ -129,6 +147,11 @@ class Gaps {
   void look_at_voters() {
     const std::uint32_t voters = ledger::voter_count(genesis_.configuration());
     const std::uint32_t needed = ledger::finality_quorum(voters, genesis_.parameters().finality_extra());
+    if (ledger::has_one_operator(genesis_.configuration()) &&
+        !ledger::may_recover_alone(genesis_.configuration()))
+      add("The chain cannot resume from a backup: before rules 5, a recovery requires two organisations that "
+          "run nodes",
+          "voter add INVITE");
     if (voters < 4)
       add(needed == voters ? "Finality stops if one voter is down, and no Byzantine fault is tolerated; four "
                              "voters tolerate one faulty node"

@@ -50,6 +50,25 @@ std::string others_text(Terminal& terminal, const boost::json::object& status) {
          (status.contains("summary") ? "" : survives_text(status)) + programs_text(terminal, status);
 }
 
+// The organisations that run the voters, each with its nodes.
+Result<std::string> operators_text(NodeClient& client) {
+  CIRCULA_TRY(const auto answer, client.get("/v1/nodes"));
+  std::map<std::pair<std::string, std::string>, std::string> nodes;
+  for (const boost::json::value& item : array_at(answer, "nodes")) {
+    const boost::json::object& node = object_in(item);
+    if (text_at(node, "role") != "voter") continue;
+    std::string& listed = nodes[{text_at(node, "name"), text_at(node, "oid")}];
+    listed += (listed.empty() ? "" : ", ") + text_at(node, "node_id");
+  }
+  std::string text;
+  for (const auto& [owner, listed] : nodes) {
+    text += status_row(text.empty() ? tr("run by") : "",
+                       nodes.size() == 1 ? tr("{}: all voters", quoted_text(owner.first))
+                                         : tr("{}: nodes {}", quoted_text(owner.first), listed));
+  }
+  return text;
+}
+
 std::string status_text(Terminal& terminal, const boost::json::object& status) {
   const std::string of_itself = does_not_count(status, number_at(status, "node"))
                                     ? tr("{} excluded from the quorum", terminal.bad())
@@ -95,6 +114,7 @@ Result<int> status(Shell& shell, const Arguments&) {
   std::string text = status_text(shell.terminal(), answer);
   // A node that cannot serve the ledger must still report its health.
   if (!shell.json() && flag_at(answer, "ready")) {
+    if (const auto operators = operators_text(client)) text += *operators;
     if (const auto stops = active_stops_text(client, number_at(answer, "ledger_time_ms"))) text += *stops;
   }
   shell.answer("status", answer, text);

@@ -265,7 +265,8 @@ Proposed propose_standing(const Typed& typed) {
   }
   after.set_region(arguments.text("region", before.region()));
   after.set_industry(arguments.text("industry", before.industry()));
-  after.set_registrar_code(arguments.text("registrar-code", before.registrar_code()));
+  const bool is_registrar = std::ranges::count(after.kinds(), proto::ORG_KIND_REGISTRAR) != 0;
+  after.set_registrar_code(arguments.text("registrar-code", is_registrar ? before.registrar_code() : ""));
   return proposal;
 }
 

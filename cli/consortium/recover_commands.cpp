@@ -66,7 +66,8 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
       shell, path, planned,
       recovery_text(shell, planned) +
           tr("{}: plan saved\n1. Stop every other surviving node, and check the plan there:\n  {}\n2. Have "
-             "officers of two organisations sign it:\n  {}\n3. Apply it on this node:\n  {}\n",
+             "two officers sign it, of different organisations unless one runs every node:\n  {}\n3. Apply "
+             "it on this node:\n  {}\n",
              path, shell.terminal().command({"recover", "check", path, "--config", "node.toml"}),
              shell.terminal().command({"sign", path}),
              shell.terminal().command({"recover", "apply", path, "--config", arguments.text("config")})));

@@ -6,6 +6,7 @@
 #include "crypto/hash.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -18,6 +19,15 @@ bool same_identity(const proto::Member& one, const proto::Member& other) {
 }
 
 }  // namespace
+
+bool has_one_operator(const proto::Configuration& members) {
+  return std::ranges::adjacent_find(members.members(), std::not_equal_to(), &proto::Member::oid) ==
+         members.members().end();
+}
+
+bool may_recover_alone(const proto::Configuration& members) {
+  return has_feature(rules_of(members), Feature::kLoneRecovery) && has_one_operator(members);
+}
 
 Result<proto::Configuration> members_after_loss(const proto::Configuration& now, std::uint32_t survivor,
                                                 const std::set<std::uint32_t>& lost,

@@ -1,6 +1,6 @@
 // Going on after a majority of the voters is lost for good (docs/operations/runbook.md, "Loss of a majority").
 //
-// No protocol can answer that safely: what the lost voters alone knew is gone. Officers of two organisations
+// No protocol can answer that safely: what the lost voters alone knew is gone. Two officers
 // sign which node goes on alone, after which block and without whom. The block that carries their signatures
 // is the first of what follows, so everybody who reads the chain meets it; and a node takes it only when its
 // own operator has said so.
@@ -16,7 +16,12 @@
 
 namespace circula::ledger {
 
-inline constexpr int kRecoveryOfficers = 2;  // of different organisations
+inline constexpr int kRecoveryOfficers = 2;
+
+// Whether one organisation runs every node, learners included.
+[[nodiscard]] bool has_one_operator(const proto::Configuration& members);
+// Otherwise the two officers must belong to different organisations.
+[[nodiscard]] bool may_recover_alone(const proto::Configuration& members);
 
 // A recovery that the operator of a node has accepted, by the height of its block.
 struct AcceptedRecovery {

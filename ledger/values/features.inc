@@ -244,3 +244,5 @@ CIRCULA_FEATURE(kOrdinaryText, 5, "[The scan for personal data](common.md#person
                 "Also refuses some quantities, links, file names and company mailboxes", "Accepts these")
 CIRCULA_FEATURE(kDescribedProducts, 5, "A [product without inputs](rights.md#products-that-are-only-described)",
                 "Refused", "Can be listed and ordered, but has no standing offer")
+CIRCULA_FEATURE(kLoneRecovery, 5, "The officers who sign a [recovery block](../formats.md#recovery-blocks)",
+                "Belong to two organisations", "Can both belong to an organisation that runs every node")

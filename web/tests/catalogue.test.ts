@@ -59,7 +59,7 @@ describePages("the catalogue", (pages) => {
     const page = await pages.open("", market(2).answers);
     await page.locator(".tile", { hasText: /Product 1.*River Ltd.*Grid load.*600\.00.*Frozen/ }).waitFor();
     await page.locator(".tile", { hasText: /Product 0.*Scientific research.*Free/ }).waitFor();
-    await page.getByText("Operated by Harbour Exchange").waitFor();
+    await page.getByText("Operated by Harbour Exchange. No other organisation confirms").waitFor();
   });
 
   test("combines filters on a phone, and keeps them in the address", async () => {

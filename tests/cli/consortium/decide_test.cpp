@@ -323,9 +323,8 @@ TEST_F(Deciding, is_not_signed_by_a_draft_that_reads_otherwise) {
 }
 
 TEST_F(Deciding, has_those_among_the_signers_who_get_duties) {
-  const std::string text = flat(told("exchange",
-                                     "decide standing registrar --kind arbitrator --successor registrar-2"
-                                     " --registrar-code '' --dry-run"));
+  const std::string text =
+      flat(told("exchange", "decide standing registrar --kind arbitrator --successor registrar-2 --dry-run"));
   EXPECT_NE(text.find("officers @exchange, @registrar-2, @exchange-2\n"), std::string::npos) << text;
   EXPECT_EQ(text.find("cannot issue certificates"), std::string::npos) << "it is no registrar any more";
   EXPECT_NE(told("exchange", "decide standing registrar --registrar-code '' --dry-run").find("cannot issue"),

@@ -6,6 +6,8 @@
 #include "ledger/format/membership.h"
 #include "ledger/officers.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/identity_records.h"
+#include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger {
 namespace {
@@ -127,6 +129,28 @@ TEST_F(RecoveryTest, officers_of_two_organisations_that_run_nodes_sign) {
   sign({"exchange", "bank"});
   next_.mutable_recovery()->set_final_height(1);
   EXPECT_EQ(officers(), Code::E_SIG) << "they signed something else";
+}
+
+TEST(LoneRecovery, needs_rules_5_and_no_other_operator) {
+  const auto outcome = [](std::uint32_t rules, const std::string& learner_owner) {
+    TestChain chain(
+        {.rules = rules, .learners = 1, .voters = 2, .owners = {"exchange", "exchange", learner_owner}});
+    const auto second = testing::addition(chain, "second", chain.oid("exchange"), proto::KEY_USAGE_OFFICER);
+    testing::require_ok(chain.submit(testing::spec("exchange", testing::kKey, second)));
+    // Leaving the other operator's node out of the plan changes nothing.
+    proto::Configuration next = members_after_loss(chain.genesis().configuration(), 1, {2, 3}, 0).value();
+    const Bytes text = recovery_statement(chain.genesis().chain_id(), 9, {}, next);
+    for (const char* officer : {"exchange", "second"}) {
+      proto::RecoveryApproval& approval = *next.mutable_recovery()->add_approvals();
+      approval.set_officer(std::string(chain.key(officer).public_key().text()));
+      approval.set_signature(std::string(chain.key(officer).sign(text).text()));
+    }
+    const auto found = recovery_officers(chain.ledger(), 9, {}, next);
+    return found ? Code::E_OK : found.error().code;
+  };
+  EXPECT_EQ(outcome(5, "exchange"), Code::E_OK);
+  EXPECT_EQ(outcome(5, "regulator"), Code::E_POLICY);
+  EXPECT_EQ(outcome(4, "exchange"), Code::E_POLICY);
 }
 
 // A recovery is never silent: it breaks no rule, and every audit names it.

@@ -19,7 +19,7 @@ import { parseObject } from "./json_file.ts";
 import type { ConfiguredAt } from "./member_log.ts";
 
 const fileFormat = "circula-recovery-1";
-const officers = 2; // of different organisations
+const officers = 2;
 
 /** A recovery that people who run nodes have accepted. */
 export interface AcceptedRecovery extends ConfiguredAt {

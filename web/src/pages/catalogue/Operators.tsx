@@ -20,5 +20,9 @@ export function Operators() {
     .slice(0, maxNames)
     .map(([name, oid]) => <UserText key={name} text={name} href={to("organisation", oid)} />);
   if (names.size > maxNames) links.push(<a href={to("nodes")}>{say.more(names.size - maxNames)}</a>);
-  return <p class="quiet">{say.operatedBy(listed(links))}</p>;
+  return (
+    <p class="quiet">
+      {say.operatedBy(listed(links))} {names.size === 1 && say.soleOperator}
+    </p>
+  );
 }

@@ -46,6 +46,7 @@ export const words = inBothLanguages(
     sendRequest: "Request data",
     empty: "No products are listed yet",
     operatedBy: (names: Part) => ["Operated by ", names, "."],
+    soleOperator: "No other organisation confirms its records, so keep your receipts and statements.",
     more: (count: number) => `${count} more`,
   },
   {
@@ -87,6 +88,7 @@ export const words = inBothLanguages(
     sendRequest: "提交数据需求",
     empty: "暂无挂牌产品",
     operatedBy: (names) => ["本账本由", names, "运营。"],
+    soleOperator: "没有其他机构确认账本记录，请自行保存回执和对账单。",
     more: (count) => `另外 ${count} 家机构`,
   },
 );
