@@ -25,6 +25,8 @@ std::vector<FoundingSwitch> founding_switches() {
       {"operation-required", tr("Public data resources can be used only through authorised operations.")}};
 }
 
+}  // namespace
+
 Result<void> check_switch_names(const std::vector<std::string>& names) {
   const std::vector<FoundingSwitch> switches = founding_switches();
   for (const std::string& name : names) {
@@ -33,13 +35,10 @@ Result<void> check_switch_names(const std::vector<std::string>& names) {
     std::string known;
     for (const FoundingSwitch& each : switches) known += (known.empty() ? "" : ", ") + each.name;
     return error(Code::E_USAGE,
-                 UserMessage("invalid switch {}; use --switches all, --switches none, or a list of: {}",
-                             quoted_text(name), known));
+                 UserMessage("invalid switch {}; use all, none, or a list of: {}", quoted_text(name), known));
   }
   return {};
 }
-
-}  // namespace
 
 Result<boost::json::object> choose_switches(Shell& shell, const Arguments& arguments,
                                             ledger::proto::Genesis& genesis) {

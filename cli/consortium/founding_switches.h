@@ -9,6 +9,8 @@
 
 namespace circula::cli {
 
+[[nodiscard]] ledger::Result<void> check_switch_names(const std::vector<std::string>& names);
+
 // Adds the chosen switches to the genesis, and returns the state of each by its field name. If nobody chooses, they
 // stay off, because scripts written for earlier releases obtain no assessments.
 [[nodiscard]] ledger::Result<boost::json::object> choose_switches(Shell& shell, const Arguments& arguments,

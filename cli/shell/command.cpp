@@ -85,7 +85,7 @@ std::span<const Command> all_commands() {
           policy_commands(),   digest_commands(),       org_commands(),        genesis_commands(),
           key_commands(),      node_commands(),         invite_commands(),     withhold_commands(),
           rules_commands(),    backup_commands(),       recover_commands(),    bench_commands(),
-          context_commands(),  about_commands()}) {
+          deploy_commands(),   context_commands(),      about_commands()}) {
       rows.insert(rows.end(), group.begin(), group.end());
     }
     return rows;

@@ -78,6 +78,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> backup_commands();
 [[nodiscard]] std::span<const Command> context_commands();
 [[nodiscard]] std::span<const Command> node_commands();
+[[nodiscard]] std::span<const Command> deploy_commands();
 [[nodiscard]] std::span<const Command> digest_commands();
 [[nodiscard]] std::span<const Command> draft_commands();
 [[nodiscard]] std::span<const Command> feed_commands();

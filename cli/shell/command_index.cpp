@@ -21,6 +21,7 @@ constexpr std::pair<std::string_view, std::string_view> kGroupSummaries[] = {
     {"key", "Create, list and move signing keys"},
     {"context", "Select and configure homes"},
     {"policy", "Update the voters and witnesses of a trust policy"},
+    {"deploy", "Write, check and repair an exchange's deployment"},
     {"genesis", "Found a new chain"},
     {"decide", "Propose and vote on decisions of the consortium"},
     {"voter", "List, add, replace and remove nodes"},
@@ -65,7 +66,8 @@ std::span<const HelpTopic> help_topics() {
       {"Govern a consortium", {}, {"genesis", "decide", "voter", "rules"}},
       {"Operate a node",
        {},
-       {"node", "config", "status", "rejections", "evidence", "backup", "restore", "recover", "bench"}},
+       {"deploy", "node", "config", "status", "rejections", "evidence", "backup", "restore", "recover",
+        "bench"}},
       {"Get help", {}, {"explain", "manual", "completion", "version"}},
   };
   return topics;

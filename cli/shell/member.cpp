@@ -1,5 +1,6 @@
 #include "cli/shell/member.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/shell/fingerprint.h"
@@ -8,7 +9,9 @@
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/format/genesis.h"
+#include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
+#include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
 namespace {
@@ -31,6 +34,33 @@ ledger::Result<std::string> key_of(const boost::json::object& node, std::string_
 }
 
 }  // namespace
+
+ledger::Result<ledger::proto::OrgKind> kind_from_text(const std::string& text) {
+  std::vector<std::string> names;
+  const auto* descriptor = ledger::proto::OrgKind_descriptor();
+  for (int at = 0; at < descriptor->value_count(); ++at) {
+    const auto& value = *descriptor->value(at);
+    if (value.number() == 0) continue;
+    const std::string name = ledger::enum_text(value);
+    if (name == text) return static_cast<ledger::proto::OrgKind>(value.number());
+    names.push_back(name);
+  }
+  std::string all;
+  for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
+  return error(Code::E_USAGE, UserMessage("the kind must be one of {}, not \"{}\"", all, text)
+                                  .followed_by(ledger::nearest_name_hint(text, names)));
+}
+
+ledger::Result<void> add_founding_key(const ledger::KeyHandle& key, ledger::proto::KeyUsage usage,
+                                      ledger::proto::GenesisOrganisation& organisation) {
+  CIRCULA_TRY(const auto possession, key.sign(ledger::possession_statement({}, organisation.oid())));
+  ledger::proto::GenesisKey& entry = *organisation.add_keys();
+  entry.set_public_key(std::string(key.public_key().text()));
+  entry.set_usage(usage);
+  entry.set_possession(std::string(possession.text()));
+  std::ranges::sort(*organisation.mutable_keys(), {}, &ledger::proto::GenesisKey::public_key);
+  return {};
+}
 
 std::string write_member(const MemberFile& member) {
   const auto& node = member.node;

@@ -11,6 +11,7 @@
 
 #include "crypto/bytes.h"
 #include "ledger/format/genesis.pb.h"
+#include "ledger/format/key_handle.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
@@ -20,6 +21,23 @@ struct MemberFile {
   ledger::proto::Member node;  // its four keys
   std::string address;         // host:port of the node for its peers
 };
+
+struct RecordKey {
+  std::string_view name;
+  std::string_view usage;
+  ledger::proto::KeyUsage number;
+};
+// Large payouts and holds take two finance keys, so every organisation begins with two.
+inline constexpr RecordKey kFirstRecordKeys[] = {{"officer", "officer", ledger::proto::KEY_USAGE_OFFICER},
+                                                 {"cdo", "cdo", ledger::proto::KEY_USAGE_CDO},
+                                                 {"finance", "finance", ledger::proto::KEY_USAGE_FINANCE},
+                                                 {"finance-2", "finance", ledger::proto::KEY_USAGE_FINANCE}};
+
+[[nodiscard]] ledger::Result<ledger::proto::OrgKind> kind_from_text(const std::string& text);
+// Keeps the keys sorted. No chain is known yet, so the proof of possession is for a chain id of zeros.
+[[nodiscard]] ledger::Result<void> add_founding_key(const ledger::KeyHandle& key,
+                                                    ledger::proto::KeyUsage usage,
+                                                    ledger::proto::GenesisOrganisation& organisation);
 
 [[nodiscard]] std::string write_member(const MemberFile& member);
 // The proofs are checked when a genesis is made of it.

@@ -14,8 +14,8 @@
 #include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/format/json_field.h"
+#include "ledger/format/organisation_profile.h"
 #include "ledger/members/identity.h"
-#include "ledger/values/nearest_name.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/text.h"
 
@@ -23,23 +23,6 @@ namespace circula::cli {
 namespace {
 
 namespace proto = ledger::proto;
-constexpr std::size_t kNameBytesMax = 120;  // docs/reference/records/members.md, "ORG"
-
-Result<proto::OrgKind> kind_from_text(const std::string& text) {
-  std::vector<std::string> names;
-  const auto* descriptor = proto::OrgKind_descriptor();
-  for (int at = 0; at < descriptor->value_count(); ++at) {
-    const auto& value = *descriptor->value(at);
-    if (value.number() == 0) continue;
-    const std::string name = ledger::enum_text(value);
-    if (name == text) return static_cast<proto::OrgKind>(value.number());
-    names.push_back(name);
-  }
-  std::string all;
-  for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-  return error(Code::E_USAGE, UserMessage("the kind must be one of {}, not \"{}\"", all, text)
-                                  .followed_by(ledger::nearest_name_hint(text, names)));
-}
 
 Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments) {
   proto::GenesisOrganisation organisation;
@@ -52,7 +35,9 @@ Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments)
     kinds[kind] = 1;
   }
   for (const auto& [kind, unused] : kinds) organisation.add_kinds(static_cast<proto::OrgKind>(kind));
-  if (auto good = ledger::check_text(typed_name(arguments.text("name")), kNameBytesMax, "--name"); !good) {
+  if (auto good =
+          ledger::check_text(typed_name(arguments.text("name")), ledger::kProfileNameBytesMax, "--name");
+      !good) {
     return good.error();
   }
   organisation.mutable_profile()->set_name(typed_name(arguments.text("name")));
@@ -62,33 +47,13 @@ Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments)
   return organisation;
 }
 
-// Large payouts and holds take two finance keys, so every organisation begins with two.
-struct RecordKey {
-  std::string_view name;
-  std::string_view usage;
-  proto::KeyUsage number;
-};
-constexpr RecordKey kRecordKeys[] = {{"officer", "officer", proto::KEY_USAGE_OFFICER},
-                                     {"cdo", "cdo", proto::KEY_USAGE_CDO},
-                                     {"finance", "finance", proto::KEY_USAGE_FINANCE},
-                                     {"finance-2", "finance", proto::KEY_USAGE_FINANCE}};
-
-// Record keys, ascending by key as genesis wants them, each with its proof of possession: no chain is known
-// yet, so the proof is for a chain id of zeros.
 Result<void> make_record_keys(Shell& shell, const Home& home, bool encrypted, crypto::Scheme scheme,
                               proto::GenesisOrganisation& organisation) {
-  std::map<std::string, proto::GenesisKey> ordered;
-  for (const RecordKey& wanted : kRecordKeys) {
+  for (const RecordKey& wanted : kFirstRecordKeys) {
     CIRCULA_TRY(const auto key,
                 make_key_once(shell, home, std::string(wanted.name), wanted.usage, encrypted, scheme));
-    CIRCULA_TRY(const auto possession, key.sign(ledger::possession_statement({}, organisation.oid())));
-    proto::GenesisKey entry;
-    entry.set_public_key(std::string(key.public_key().text()));
-    entry.set_usage(wanted.number);
-    entry.set_possession(std::string(possession.text()));
-    ordered[entry.public_key()] = entry;
+    CIRCULA_TRY(add_founding_key(key, wanted.number, organisation));
   }
-  for (const auto& [key, entry] : ordered) *organisation.add_keys() = entry;
   return {};
 }
 

@@ -56,6 +56,8 @@ void adapt_to_tarball() {
   find_certificate_authorities();
 }
 
+std::string tarball_directory() { return tarball_libraries().parent_path().parent_path(); }
+
 // Not through bin/circula: run_offline() forbids sockets, and some shells open one when they start.
 std::vector<std::string> own_command() {
   if (tarball_libraries().empty()) return {"circula"};

@@ -11,6 +11,9 @@ namespace circula::cli {
 // tarball. REQUIRES: no other thread is running.
 void adapt_to_tarball();
 
+// The unpacked tarball. Empty outside it.
+[[nodiscard]] std::string tarball_directory();
+
 // The first arguments with which /proc/self/exe runs this program again.
 [[nodiscard]] std::vector<std::string> own_command();
 

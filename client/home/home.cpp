@@ -127,7 +127,7 @@ Result<Home> open_home(const std::string& directory, std::string_view context) {
   return home;
 }
 
-Result<void> write_settings(const std::string& home, const Settings& settings) {
+std::string settings_text(const Settings& settings) {
   boost::json::object object{{"name", settings.name},         {"oid", settings.oid},
                              {"url", settings.url},           {"operator_url", settings.operator_url},
                              {"chain_id", settings.chain_id}, {"origin", settings.origin},
@@ -135,7 +135,11 @@ Result<void> write_settings(const std::string& home, const Settings& settings) {
                              {"policy", settings.policy},     {"genesis", settings.genesis}};
   boost::json::array kinds(settings.kinds.begin(), settings.kinds.end());
   object["kinds"] = std::move(kinds);
-  return write_text(home + "/" + std::string(kSettingsFile), pretty(object));
+  return pretty(object);
+}
+
+Result<void> write_settings(const std::string& home, const Settings& settings) {
+  return write_text(home + "/" + std::string(kSettingsFile), settings_text(settings));
 }
 
 }  // namespace circula::cli

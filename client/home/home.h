@@ -71,6 +71,7 @@ struct Contexts {
 [[nodiscard]] ledger::Result<void> write_contexts(const std::string& directory, const Contexts& contexts);
 
 [[nodiscard]] ledger::Result<Home> open_home(const std::string& directory, std::string_view context);
+[[nodiscard]] std::string settings_text(const Settings& settings);
 [[nodiscard]] ledger::Result<void> write_settings(const std::string& home, const Settings& settings);
 
 }  // namespace circula::cli

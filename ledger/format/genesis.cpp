@@ -114,6 +114,17 @@ Result<void> check_organisation(std::uint32_t rules, const proto::GenesisOrganis
   return {};
 }
 
+Result<void> check_origin(const std::string& origin) {
+  // It is the log's name in every checkpoint: what no signed note can hold would never become final.
+  if (origin.size() > kOriginBytesMax || !crypto::is_key_name(origin) ||
+      !check_plain_text(origin, kOriginBytesMax, "origin")) {
+    return error(Code::E_FORMAT,
+                 "the origin must be 1 to 128 bytes long, without spaces, plus signs or control characters",
+                 "origin");
+  }
+  return {};
+}
+
 bool has_sm2_key(const proto::GenesisOrganisation& organisation) {
   return std::ranges::any_of(organisation.keys(), [](const proto::GenesisKey& key) {
     return crypto::scheme_of_signature(key.possession()) == Scheme::kSm2;
@@ -147,13 +158,7 @@ Result<void> Genesis::check() const {
       serialise_canonical(configuration().rules()) != serialise_canonical(founding_rules(message_.rules())))
     return error(Code::E_FORMAT, "the configuration and the genesis specify different rules",
                  "configuration.rules");
-  // It is the log's name in every checkpoint: what no signed note can hold would never become final.
-  if (message_.origin().size() > kOriginBytesMax || !crypto::is_key_name(message_.origin()) ||
-      !check_plain_text(message_.origin(), kOriginBytesMax, "origin")) {
-    return error(Code::E_FORMAT,
-                 "the origin must be 1 to 128 bytes long, without spaces, plus signs or control characters",
-                 "origin");
-  }
+  CIRCULA_TRY(check_origin(message_.origin()));
   if (message_.clock() == proto::CLOCK_UNSPECIFIED || message_.profile() == proto::PROFILE_UNSPECIFIED) {
     return error(Code::E_FORMAT, "clock and profile are required", "clock");
   }

@@ -65,6 +65,7 @@ class Genesis {
                                               const proto::GenesisOrganisation& organisation,
                                               const std::string& field, std::set<std::string>& keys);
 
+[[nodiscard]] Result<void> check_origin(const std::string& origin);
 [[nodiscard]] bool has_sm2_key(const proto::GenesisOrganisation& organisation);
 
 // The waiting periods of a profile.

@@ -310,6 +310,8 @@ Result<NodeConfig> parse_config(std::string_view text, const std::filesystem::pa
   return without_faults(parse_text(text, directory));
 }
 
+std::vector<ledger::Error> config_faults(std::string_view text) { return parse_text(text, {}).faults; }
+
 ConfigReading read_whole_config(const std::filesystem::path& file) {
   const auto text = read_whole(file);
   if (!text) return {{}, {error(Code::E_FILE, unreadable_file(file))}, {}};

@@ -80,6 +80,7 @@ struct ConfigReading {
   std::filesystem::path named_keys_dir;  // as the file has it; the node's keys may lie apart from it by now
 };
 [[nodiscard]] ConfigReading read_whole_config(const std::filesystem::path& file);
+[[nodiscard]] std::vector<ledger::Error> config_faults(std::string_view text);
 
 // With the first fault for an error.
 [[nodiscard]] ledger::Result<NodeConfig> read_config(const std::filesystem::path& file);

@@ -213,6 +213,7 @@ void HttpClient::State::configure(ClientExchange& exchange) const {
     curl_easy_setopt(curl, path, nullptr);
   curl_easy_setopt(curl, CURLOPT_SSL_CTX_FUNCTION, &prepare_tls);
   curl_easy_setopt(curl, CURLOPT_SSL_CTX_DATA, authorities.get());
+  curl_easy_setopt(curl, CURLOPT_CERTINFO, long{options.keeps_certificates});
   if (!options.server_key) return;
   // A pin replaces the checks of chain, dates and name.
   const std::string pin = "sha256//" + crypto::to_base64(*options.server_key);
@@ -259,6 +260,7 @@ ledger::Result<HttpReply> HttpClient::State::send(ClientExchange& exchange, std:
   if (code == CURLE_SEND_ERROR && exchange.dialled_port.empty() && exchange.header_bytes == 0)
     code = run(exchange);
   if (code != CURLE_OK || exchange.reply.status == 0) return failure(exchange, code);
+  exchange.reply.certificates = presented_chain(exchange.handle.get());
   return std::move(exchange.reply);
 }
 

@@ -25,6 +25,7 @@ struct HttpReply {
   std::uint16_t status = 0;
   std::map<std::string, std::string> headers;  // names in lower case
   std::string body;
+  std::string certificates = {};  // in PEM; only with `keeps_certificates`, on a new connection
 };
 using HttpHeaders = std::map<std::string, std::string>;
 
@@ -36,6 +37,7 @@ struct HttpClientOptions {
   // For https: SHA-256 of the server key's SubjectPublicKeyInfo. Without one the system's authorities and
   // the host name decide.
   std::optional<crypto::Digest> server_key = std::nullopt;
+  bool keeps_certificates = false;
 };
 
 class HttpClient {

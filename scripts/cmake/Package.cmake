@@ -20,6 +20,7 @@ install(FILES ${CMAKE_BINARY_DIR}/web/files/verify.html ${CMAKE_BINARY_DIR}/web/
         DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(FILES scripts/packaging/connector-nginx.conf scripts/packaging/portal-nginx.conf scripts/packaging/portal.toml
+              scripts/packaging/node-nginx.conf scripts/packaging/download-nginx.conf scripts/packaging/exchange.toml
         DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(FILES scripts/packaging/circula.service scripts/packaging/circula-connector.service
               scripts/packaging/circula-portal.service DESTINATION lib/systemd/system COMPONENT program)

@@ -16,6 +16,7 @@ class Certificate {
   // By the wall clock. Includes the intermediate certificates that a client needs. E_CONFIG.
   [[nodiscard]] Result<void> check_period() const;
   [[nodiscard]] Result<void> check_name() const;
+  [[nodiscard]] ledger::Seconds end_s() const { return period_.to; }
 
  private:
   std::string origin_;

@@ -54,6 +54,15 @@ class ConfigReader : protected node::SettingsReader {
   }
 };
 
+template <class Reader>
+[[nodiscard]] std::vector<Error> faults_of(std::string_view text) {
+  const auto table = node::parse_settings(text);
+  if (!table) return {table.error()};
+  std::vector<Error> faults;
+  (void)Reader(*table, "", faults).read();
+  return faults;
+}
+
 // Calls `parse` with the file's text and directory. Without a path, the file is the home's `name`, and is optional.
 template <class Parsed>
 [[nodiscard]] Result<Parsed> read_config_file(const Home& home, const std::string& path,

@@ -136,6 +136,10 @@ Result<Config> parse_config(std::string_view text, const std::string& directory)
   return config;
 }
 
+std::vector<Error> config_faults(std::string_view text) {
+  return service::faults_of<ConnectorConfigReader>(text);
+}
+
 Result<Config> read_config(const Home& home, const std::string& path) {
   return service::read_config_file(home, path, "connector.toml", &parse_config);
 }

@@ -41,6 +41,7 @@ struct Config : service::Config {
 
 // Paths are relative to `directory`. E_CONFIG.
 [[nodiscard]] Result<Config> parse_config(std::string_view text, const std::string& directory);
+[[nodiscard]] std::vector<Error> config_faults(std::string_view text);
 // Without a path, reads the home's connector.toml if there is one.
 [[nodiscard]] Result<Config> read_config(const Home& home, const std::string& path);
 

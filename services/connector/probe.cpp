@@ -31,20 +31,6 @@ int note_server(CURL* /*curl*/, curl_infotype type, char* /*data*/, std::size_t 
   return 0;
 }
 
-std::string presented_chain(CURL* curl) {
-  constexpr std::string_view kPemField = "Cert:";
-  curl_certinfo* certificates = nullptr;
-  curl_easy_getinfo(curl, CURLINFO_CERTINFO, &certificates);
-  std::string chain;
-  for (int at = 0; certificates != nullptr && at < certificates->num_of_certs; ++at) {
-    for (const curl_slist* field = certificates->certinfo[at]; field != nullptr; field = field->next) {
-      if (const std::string_view text = field->data; text.starts_with(kPemField))
-        chain += text.substr(kPemField.size());
-    }
-  }
-  return chain;
-}
-
 // On a new connection, so that it sees the current certificate. It follows no redirect.
 ProbeReply send_probe(const std::string& origin) {
   ProbeReply reply;
@@ -70,7 +56,7 @@ ProbeReply send_probe(const std::string& origin) {
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
   reply.outcome = status != 0 ? "HTTP " + std::to_string(status) : curl_easy_strerror(code);
-  reply.chain = presented_chain(curl);
+  reply.chain = node::presented_chain(curl);
   return reply;
 }
 

@@ -15,6 +15,16 @@ namespace {
 
 constexpr std::string_view kAppFile = "circula.html";
 
+node::Route public_route(Site& site, std::string pattern, std::function<node::Response()> answer) {
+  return {node::Method::get, std::move(pattern), node::Visibility::public_, "",
+          [&site, answer = std::move(answer)](const node::Request& request, const node::Respond& respond) {
+            const auto taken = site.address_quota.take(request.remote, node::mono_ms());
+            respond(taken ? answer() : node::Response::problem(taken.error(), request.trace));
+          }};
+}
+
+}  // namespace
+
 // Pages show it in an <img>, where an SVG's scripts do not run.
 Result<std::string> logo_url(const std::string& path) {
   constexpr std::size_t kLogoBytesMax = 65'536;
@@ -28,16 +38,6 @@ Result<std::string> logo_url(const std::string& path) {
     return error(Code::E_CONFIG, UserMessage("{} is not a PNG, JPEG or SVG image", path), "identity.logo");
   return fmt::format("data:image/{};base64,{}", type, crypto::to_base64(crypto::as_bytes(image)));
 }
-
-node::Route public_route(Site& site, std::string pattern, std::function<node::Response()> answer) {
-  return {node::Method::get, std::move(pattern), node::Visibility::public_, "",
-          [&site, answer = std::move(answer)](const node::Request& request, const node::Respond& respond) {
-            const auto taken = site.address_quota.take(request.remote, node::mono_ms());
-            respond(taken ? answer() : node::Response::problem(taken.error(), request.trace));
-          }};
-}
-
-}  // namespace
 
 Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& policy_path) {
   const Config& config = site.config;

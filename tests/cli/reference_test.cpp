@@ -2,6 +2,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include "cli/deploy/description.h"
 #include "cli/shell/command_index.h"
 #include "node/chain/config.h"
 #include "services/connector/config.h"
@@ -165,14 +166,18 @@ TEST(Reference, of_settings_is_current) {
   expect_reference(
       "settings.md",
       "# Settings\n\n"
-      "These are the keys of `node.toml`. [Installation](../operations/install.md) explains the file.\n\n" +
+      "These are the keys of `node.toml`. [Running a node](../operations/own-node.md) explains the "
+      "file.\n\n" +
           table(node::config_keys()) +
           "\n## Connector\n\nThese are the keys of a [connector's](../guides/delivery.md) `connector.toml`. "
           "Paths are relative to the file.\n\n" +
           table(connector::config_keys()) +
           "\n## Portal\n\nThese are the keys of a [portal's](../operations/portal.md) `portal.toml`. "
           "Paths are relative to the file.\n\n" +
-          table(portal::config_keys()));
+          table(portal::config_keys()) +
+          "\n## Deployment\n\nThese are the keys of the description that [`circula deploy`](deployment.md) "
+          "reads.\n\n" +
+          table(deploy::description_keys()));
 }
 
 }  // namespace

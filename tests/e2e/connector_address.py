@@ -2,7 +2,6 @@
 """Deliveries and readiness while the connector's certificate, public address, node or key is unusable."""
 import contextlib
 import os
-import re
 import socket
 import subprocess
 import unittest
@@ -24,7 +23,7 @@ from connector_market import (
 from one_node import circula
 from reverse_proxy import free_port, nginx, replaced
 
-[PROXY] = re.findall(r"```nginx\n(.*?)```", (ROOT / "docs/reference/connector.md").read_text(), re.S)
+PROXY = (ROOT / "scripts/packaging/download-nginx.conf").read_text()
 EXPIRED = 0  # days
 
 

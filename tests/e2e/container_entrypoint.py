@@ -55,7 +55,7 @@ def check_waits(node: OneNode, process: "subprocess.Popen[bytes]", code: int) ->
 
 def check_exit_codes(node: OneNode) -> None:
     permanent = permanent_codes(PACKAGING / "circula.service")
-    assert {20, 21, 40} <= set(permanent) and permanent == permanent_codes(ROOT / "docs/operations/install.md")
+    assert {20, 21, 40} <= set(permanent) and permanent == permanent_codes(ROOT / "docs/reference/deployment.md")
     for code in permanent:
         with container(node, node.directory, "node", "run", code) as process:
             check_waits(node, process, code)

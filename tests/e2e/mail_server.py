@@ -58,9 +58,9 @@ def make_certificate(directory: Path, name: str) -> tuple[Path, Path]:
 class MailServer:
     """Serves on its own thread. A test can replace `answer`, which returns a refusal of a command, or nothing."""
 
-    def __init__(self, directory: Path, security: str = "starttls") -> None:
+    def __init__(self, directory: Path, security: str = "starttls", address: str = "127.0.0.1") -> None:
         """`security` is `starttls`, `smtps` or `none`."""
-        self.security, self.port, self.user = security, 0, USER
+        self.security, self.address, self.port, self.user = security, address, 0, USER
         self.certificate, key = make_certificate(directory, "mail-ca")
         self.tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         self.tls.load_cert_chain(self.certificate, key)
@@ -88,7 +88,7 @@ class MailServer:
     def start(self) -> None:
         """After `stop`, it listens on the same port again."""
         tls = self.tls if self.security == "smtps" else None
-        listening = self.loop.create_server(self.new_session, "127.0.0.1", self.port, ssl=tls)
+        listening = self.loop.create_server(self.new_session, self.address, self.port, ssl=tls)
         self.server = asyncio.run_coroutine_threadsafe(listening, self.loop).result()
         self.port = self.server.sockets[0].getsockname()[1]
 

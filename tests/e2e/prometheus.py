@@ -52,9 +52,8 @@ def running(log: Path, *command: str) -> Iterator[None]:
 
 def configuration(operator_ports: list[int]) -> str:
     """Returns the manual's configuration with this test's ports and paths, and shorter intervals."""
-    block, relabelling = re.findall(
-        r"(?s)```yaml\n(.*?)```", (ROOT / "docs/operations/prometheus.md").read_text("utf-8")
-    )
+    pages = ((ROOT / "docs" / page).read_text("utf-8") for page in ("operations/prometheus.md", "reference/alerts.md"))
+    block, relabelling = re.findall(r"(?s)```yaml\n(.*?)```", "".join(pages))
     ports = iter(operator_ports)
     text = re.sub(r"127\.0\.0\.1:\d+", lambda _: f"127.0.0.1:{next(ports)}", textwrap.dedent(block))
     text += textwrap.indent(relabelling, "    ")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A node behind nginx as docs/operations/install.md tells operators, with the configuration that stands there.
+"""A node behind nginx as docs/reference/deployment.md tells operators, with the configuration that stands there.
 
 Only ports, paths and the name are others. nginx is a process of this test, with a directory of its own. Without nginx
 the test is skipped.
@@ -16,16 +16,17 @@ from pathlib import Path
 
 from one_node import PATIENCE, connect, eventually, is_ready, make_certificate, one_node, run
 
-PAGE = Path(__file__).resolve().parents[2] / "docs/operations/install.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/reference/deployment.md"
+NODE_PROXY = (PAGE.parents[2] / "scripts/packaging/node-nginx.conf").read_text()
 STATEMENT = "statement", "--account", "--exchange", "@exchange-a", "--json"
 
 
 def blocks_of_the_manual():
     """What stands there to be copied: node.toml, the site, a command for a certificate, the other way to the node."""
-    section = PAGE.read_text().split("\n## Behind a reverse proxy\n")[1].split("\n## ")[0]
+    section = PAGE.read_text().split("\n### A node behind a reverse proxy\n")[1].split("\n### ")[0]
     found = re.findall(r"```(\w+)\n(.*?)```", section, re.S)
-    assert [language for language, _ in found] == ["toml", "nginx", "sh", "nginx"], found
-    return [text for _, text in found]
+    assert [language for language, _ in found] == ["toml", "sh", "nginx"], found
+    return [found[0][1], NODE_PROXY, found[1][1], found[2][1]]
 
 
 def replaced(text, *pairs):

@@ -11,7 +11,7 @@ from network import HOST
 from one_node import circula, run
 from parties import Party
 from processes import Machine, Nginx, Process
-from reverse_proxy import blocks_of_the_manual, replaced
+from reverse_proxy import NODE_PROXY, replaced
 
 PRODUCT, PRICE, DATA = "港口吞吐量", "100.00", "port,containers\nnorth,12\n"
 PORTAL_SETTINGS = """
@@ -27,10 +27,9 @@ class Deployment:
         self.machine, self.homes = machine, machine.directory / "homes"
         self.policy, self.mail = machine.directory / "policy.txt", MailServer(machine.directory)
         self.parties: dict[str, Party] = {}
-        [connector_proxy] = re.findall(r"```nginx\n(.*?)```", (ROOT / "docs/reference/connector.md").read_text(), re.S)
-        self.node_url = self.start_proxy("ledger", 0, blocks_of_the_manual()[1])
+        self.node_url = self.start_proxy("ledger", 0, NODE_PROXY)
         self.site_url = self.start_proxy("portal", 1, (ROOT / "scripts/packaging/portal-nginx.conf").read_text())
-        self.connector_url = self.start_proxy("data", 2, connector_proxy)
+        self.connector_url = self.start_proxy("data", 2, (ROOT / "scripts/packaging/download-nginx.conf").read_text())
         self.found()
         self.seller = self.admit("seller", "provider")
         self.exchange.create_service_home(machine.directory / "portal")

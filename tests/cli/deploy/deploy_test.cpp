@@ -1,0 +1,224 @@
+// `circula deploy write`, without a running chain. tests/deployment runs what it writes.
+#include <gmock/gmock.h>
+
+#include <boost/algorithm/string/replace.hpp>
+#include <boost/json.hpp>
+#include <filesystem>
+
+#include "ledger/format/genesis.h"
+#include "ledger/format/genesis_file.h"
+#include "tests/cli/command_run.h"
+#include "tests/ledger/scratch_directory.h"
+#include "tests/paths.h"
+
+namespace circula::cli::testing {
+namespace {
+
+using ledger::test::read_text;
+using ledger::test::write_text;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+class Deploying : public ::testing::Test {
+ protected:
+  using Files = std::map<std::string, std::string>;
+
+  // Nothing listens on these ports.
+  Deploying() {
+    edit("node1.example.org", "localhost:1");
+    edit("node2.example.org", "localhost:2");
+    edit("node3.example.org", "localhost:3");
+    edit("example.org", "harbour.test");
+    edit("示例", "港城");
+    edit("oid = \"\"", "oid = \"" + test_oid(1) + "\"");
+    edit("= \"\"", "= \"X1\"");
+  }
+
+  void edit(const std::string& from, const std::string& to) {
+    ASSERT_THAT(description_, HasSubstr(from));
+    boost::replace_all(description_, from, to);
+  }
+  CommandRun deploy(const std::string& verb = "write", const std::vector<std::string>& more = {}) {
+    write_text(scratch_ / "exchange.toml", description_);
+    std::vector<std::string> words{"deploy", verb, scratch_ / "exchange.toml", "--home", scratch_ / home_};
+    words.insert(words.end(), more.begin(), more.end());
+    return run(words);
+  }
+  void add_institution(const std::string& kind, const std::string& settings = "") {
+    ASSERT_EQ(run({"org", "init", "--home", scratch_ / kind, "--name", kind, "--oid",
+                   test_oid(++institutions_), "--kind", kind, "--address", "10.0.1.1:7400"})
+                  .exit,
+              0);
+    description_ += fmt::format("[institutions.{0}]\nmember = \"{0}/member.json\"\n{1}\n", kind, settings);
+  }
+  // Without the description.
+  [[nodiscard]] Files files(const std::string& directory = "") const {
+    Files all;
+    const std::filesystem::path top = scratch_ / directory;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(top)) {
+      if (entry.is_regular_file() && entry.path().filename() != "exchange.toml")
+        all[entry.path().lexically_relative(top)] = read_text(entry.path());
+    }
+    return all;
+  }
+  [[nodiscard]] std::set<std::string> private_keys(const std::string& directory) const {
+    std::set<std::string> keys;
+    for (const auto& [path, text] : files(directory)) {
+      if (path.ends_with(".pem")) keys.insert(text);
+    }
+    return keys;
+  }
+  [[nodiscard]] ledger::proto::Genesis genesis() const {
+    const auto file = ledger::read_genesis_file(read_text(scratch_ / "deployment/genesis.json")).value();
+    return ledger::Genesis::decode(file.genesis).value().message();
+  }
+  [[nodiscard]] std::string line_with(const std::string& text) const {
+    const std::string before = description_.substr(0, description_.find(text));
+    return fmt::format("line {}: ", std::ranges::count(before, '\n') + 1);
+  }
+
+  ledger::test::ScratchDirectory scratch_;
+  std::string description_ = read_text(paths::source("scripts/packaging/exchange.toml")), home_ = "home";
+  unsigned institutions_ = 1;
+};
+
+TEST_F(Deploying, gives_each_host_only_its_own_keys) {
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_EQ(private_keys("").size(), 20U) << "6 for staff, 2 for services, and 4 for each node";
+  EXPECT_EQ(private_keys("deployment/hosts/a").size(), 6U);
+  EXPECT_EQ(private_keys("deployment/hosts/b"), private_keys("deployment/private/nodes/2"));
+  EXPECT_EQ(std::filesystem::status(scratch_ / "deployment").permissions(),
+            std::filesystem::perms::owner_all);
+  const Files home = files("home/keys");
+  for (const std::string& other :
+       {home.at("second-officer.pub"), read_text(scratch_ / "deployment/spare/keys/spare.pub")})
+    EXPECT_LT(home.at("officer.pub"), other) << "drafts name the lowest key";
+}
+
+TEST_F(Deploying, again_changes_nothing_even_without_the_spare_key) {
+  ASSERT_EQ(deploy().exit, 0);
+  std::filesystem::remove_all(scratch_ / "deployment/spare");
+  const Files before = files();
+  EXPECT_THAT(deploy().out, HasSubstr("is up to date"));
+  EXPECT_EQ(files(), before);
+}
+
+TEST_F(Deploying, shows_an_edit_but_no_secret) {
+  ASSERT_EQ(deploy().exit, 0);
+  const auto keys = private_keys("");
+  edit("phone = \"X1\"", "phone = \"021-5555\"");
+  edit("password = \"X1\"", "password = 'new \"$secret'");
+  edit("AWS_ACCESS_KEY_ID = \"X1\"", "AWS_ACCESS_KEY_ID = 'a\"$`\\b'");
+  const std::string text = deploy().out;
+  EXPECT_THAT(text, HasSubstr("portal.toml\n    - phone = \"X1\"\n    + phone = \"021-5555\"\n"));
+  EXPECT_THAT(text, HasSubstr("portal/mail.password_file\n"));
+  EXPECT_THAT(text, Not(HasSubstr("$secret")));
+  EXPECT_THAT(files().at("deployment/hosts/b/backup.conf"), HasSubstr(R"(AWS_ACCESS_KEY_ID="a\"\$\`\\b")"));
+  EXPECT_EQ(private_keys(""), keys);
+}
+
+TEST_F(Deploying, keeps_the_keys_of_a_host_that_was_deleted_by_mistake) {
+  ASSERT_EQ(deploy().exit, 0);
+  const Files before = files();
+  const std::string whole = description_;
+  edit("[hosts.c]\naddress = \"10.0.0.3\"\nnode = \"localhost:3\"", "");
+  EXPECT_THAT(deploy().out, HasSubstr("removed " + (scratch_ / "deployment/hosts/c/install")));
+  description_ = whole;
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_EQ(files(), before);
+}
+
+TEST_F(Deploying, lists_every_mistake_with_its_line_and_writes_nothing) {
+  const std::vector<std::array<std::string, 3>> mistakes{
+      {"notice_days = 5", "notice_days = \"5\"", "chain.notice_days: expected a number without quotes"},
+      {"\"bank\", ", "\"bnak\", ", "exchange.kinds: the kind must be one of"},
+      {test_oid(1), "91310000MA1FL5HN0X", "exchange.oid: "},
+      {"portal = \"www", "protal = \"www",
+       "hosts.a.protal: unknown setting protal; did you mean \"portal\"?"},
+      {"connector = \"data.harbour.test\"", "connector = \"a;b\"", "hosts.a.connector: expected a host name"},
+      {"address = \"10.0.0.2\"", "address = '10.0.0.1'",
+       "hosts.b.address: hosts.a.address has the same value"},
+      {"node = \"localhost:3\"", "node = \"10.0.0.3\"", "hosts.c.node: certbot needs a host name"},
+      {"s3:https://s3.harbour.test/circula", "backups", "backup.repository: expected an absolute path"},
+      {"ops@harbour.test", "ops@example.org", "email: this is the sample's value"}};
+  for (const auto& [right, wrong, message] : mistakes) edit(right, wrong);
+  description_ += "[node]\nlisten.http = \"0.0.0.0:80\"\nlog.level = \"loud\"\n";
+  const CommandRun done = deploy();
+  for (const auto& [right, wrong, message] : mistakes)
+    EXPECT_THAT(done.err, HasSubstr(line_with(wrong) + message));
+  EXPECT_THAT(done.err,
+              HasSubstr(line_with("listen.http") + "node.listen: `circula deploy` chooses this value"));
+  EXPECT_THAT(done.err, HasSubstr(line_with("log.level") + "node.log.level: invalid value \"loud\""));
+  EXPECT_NE(done.exit, 0);
+  EXPECT_EQ(files(), Files());
+}
+
+TEST_F(Deploying, checks_the_portals_settings_and_files) {
+  edit("smtps://", "https://");
+  edit("# logo", "logo");
+  edit("currency = \"CNY\"", "currency = \"yuan\"");
+  const std::string text = deploy().err;
+  EXPECT_THAT(text, HasSubstr(line_with("https://mail") + "portal.mail.url: expected smtp://"));
+  EXPECT_THAT(text, HasSubstr(line_with("logo =") + "portal.identity.logo: "));
+  EXPECT_THAT(text, HasSubstr(line_with("\"yuan\"") + "portal.bank_accounts[0].currency: "));
+}
+
+TEST_F(Deploying, reads_a_file_from_windows) {
+  edit("\n", "\r\n");
+  description_.insert(0, "\xEF\xBB\xBF");
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_EQ(genesis().organisations(0).profile().name(), "港城数据交易所");
+}
+
+TEST_F(Deploying, never_founds_a_second_chain_or_renames_a_host) {
+  ASSERT_EQ(deploy().exit, 0);
+  const Files before = files();
+  const std::string whole = description_;
+  edit("notice_days = 5", "notice_days = 0");
+  edit("[hosts.b]", "[hosts.second]");
+  const std::string text = deploy().err;
+  EXPECT_THAT(text, HasSubstr(line_with("notice_days") + "chain.notice_days: the chain was founded with 5"));
+  EXPECT_THAT(text, HasSubstr("this is the address of hosts.b"));
+  description_ = whole;
+  home_ = "another";
+  EXPECT_THAT(deploy().err, HasSubstr("is not the home of this deployment"));
+  EXPECT_EQ(files(), before);
+  home_ = "home";
+  std::filesystem::remove_all(scratch_ / "deployment");
+  EXPECT_THAT(deploy().err, HasSubstr("is already on a chain"));
+}
+
+TEST_F(Deploying, exchanges_one_file_each_way_with_another_founder) {
+  add_institution("bank", "node = \"voter\"");
+  add_institution("regulator");
+  edit("notice_days = 5", "notice_days = 0\nsettlement_bank = \"bank\"");
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_EQ(private_keys("deployment").size(), 15U) << "none for the others";
+  EXPECT_EQ(files("deployment/institutions").size(), 2U);
+  EXPECT_EQ(genesis().organisations_size(), 3);
+  EXPECT_EQ(genesis().settlement_banks(0).bank(), test_oid(2));
+  EXPECT_EQ(genesis().parameters().notice_working_days(), 0U);
+  const CommandRun joined = run({"node", "join", scratch_ / "deployment/institutions/bank/invite.json",
+                                 "--no-run", "--home", scratch_ / "bank"});
+  EXPECT_THAT(joined.out, HasSubstr("Node 100 is set up")) << joined.err;
+}
+
+TEST_F(Deploying, refuses_institutions_that_the_ledger_would) {
+  add_institution("regulator", "node = \"voter\"");
+  add_institution("buyer");
+  const std::string text = deploy().err;
+  EXPECT_THAT(text, HasSubstr("institutions.regulator.node: only exchanges, banks and node operators"));
+  EXPECT_THAT(text, HasSubstr("institutions.buyer.member: this member is not an institution"));
+}
+
+TEST_F(Deploying, replaces_no_node_without_a_quorum_or_a_backup_of_all) {
+  ASSERT_EQ(deploy().exit, 0);
+  const Files before = files();
+  EXPECT_THAT(deploy("replace", {"a"}).err, HasSubstr("no node has a quorum"));
+  EXPECT_THAT(deploy("replace", {"a", "b", "--backup", "chain"}).err, HasSubstr("hosts.c is not named"));
+  EXPECT_THAT(deploy("replace", {"d"}).err, HasSubstr("has no host"));
+  EXPECT_EQ(files(), before);
+}
+
+}  // namespace
+}  // namespace circula::cli::testing
