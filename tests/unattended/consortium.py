@@ -1,10 +1,11 @@
-"""A production chain of four neutral voters, founded and changed as in docs/operations/membership.md."""
+"""A production chain that one exchange founds, and that is changed as in docs/operations/membership.md."""
 import itertools
 import json
 import re
 import socket
 import sys
 import tomllib
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -12,11 +13,13 @@ from urllib.parse import urlsplit
 
 import clock
 from clock import wait_until
+from exchange import Exchange, OwnNode
+from mail_server import MailServer
 from network import HOST, ask, json_of
 from one_node import circula
 from parties import Party
 from processes import Machine, Nginx, Process
-from reverse_proxy import blocks_of_the_manual, replaced
+from reverse_proxy import NODE_PROXY, replaced
 
 PROXIED_NODE = 2
 # A longer gap between blocks would be an outage, which extends every deadline. This is the parameter's maximum.
@@ -25,6 +28,10 @@ OUTAGE_AFTER, LONGEST_JUMP = "7d", timedelta(days=6)
 
 def peer_address(number: int) -> str:
     return f"{HOST}:{7400 + number}"
+
+
+def node_url(number: int) -> str:
+    return f"https://{HOST}:{9400 + number}"
 
 
 class Node(Process):
@@ -37,16 +44,16 @@ class Node(Process):
         self.owner, self.config = owner, directory / "node.toml"
         self.id = tomllib.loads(self.config.read_text())["node_id"]  # an invite may skip numbers
         name, address = f"node-{number}", f"{HOST}:{9400 + number}"
-        self.url, http = f"https://{address}", machine.authority.settings(name)
+        self.url, http = node_url(number), machine.authority.settings(name)
         if number == PROXIED_NODE:
             site = replaced(
-                blocks_of_the_manual()[1],
+                NODE_PROXY,
                 ("listen 443", f"listen {address}"),
                 ("/etc/letsencrypt/live/ledger.example.org", machine.authority.directory / name),
-                ("127.0.0.1:", f"{HOST}:"),
+                ("127.0.0.1:8400", f"{HOST}:8402"),
             )
             Nginx(machine, "node-proxy", site)
-            address, http = f"{HOST}:8400", f'origin = "{self.url}"\naddress_header = "X-Real-IP"\n'
+            address, http = f"{HOST}:8402", f'origin = "{self.url}"\naddress_header = "X-Real-IP"\n'
         text = re.sub(r"(?m)^http = .*", f'http = "{address}"', self.config.read_text())
         text = re.sub(r"(?m)^operator = .*", f'operator = "{HOST}:{9500 + number}"', text)
         self.config.write_text(f"{text}\n[http]\n{http}")
@@ -61,39 +68,27 @@ class Node(Process):
 
 
 class Consortium:
-    def __init__(self, machine: Machine) -> None:
-        self.machine, self.homes = machine, machine.directory / "homes"
-        self.hosts = [
-            Party(self.homes, f"host-{number}", "node_operator", f"--address {peer_address(number)}")
-            for number in range(1, 5)
-        ]
-        others = [Party(self.homes, kind, kind) for kind in ("exchange", "bank", "regulator", "arbitrator")]
-        self.exchange, self.bank, self.regulator, self.arbitrator = others
-        self.registrar = Party(self.homes, "registrar", "registrar", "--registrar-code REG")
-        founders = [*self.hosts, *others, self.registrar]
-        self.policy = self.found(founders)
-        self.nodes = [Node(machine, n, host, host.home / "node") for n, host in enumerate(self.hosts, 1)]
-        self.numbers = itertools.count(len(self.nodes) + 1)
-        self.observer = self.nodes[-1]  # for the test's own reads; it is never restarted or replaced
-        self.urls = [node.url for node in self.other_nodes()]  # no client ever learns of a later node
-        self.token = ""
-        for founder in founders:
-            founder.connect(self.urls, self.policy)
-        self.await_ready()
-        self.decide(f"decide parameter outage-after {OUTAGE_AFTER} --signer {self.regulator.oid}")
+    """Until handover.py has run, only the regulator is independent of the exchange."""
 
-    def found(self, founders: list[Party]) -> Path:
-        """Returns the trust policy."""
-        terms = "--origin ledger.example.org/main --switches all --holidays official"
-        terms += f" --settlement-bank exchange=bank/CNY --voters {','.join(host.name for host in self.hosts)}"
-        draft = self.exchange.draft(f"genesis assemble {terms}", *(one.home / "member.json" for one in founders))
-        for host in self.hosts:
-            host.run("sign", draft)
-        genesis = self.machine.directory / "genesis.json"
-        self.exchange.run("genesis finish", draft, "-o", genesis)
-        for host in self.hosts:
-            host.run("node join --no-run", genesis)
-        return genesis.with_name("policy.txt")
+    def __init__(self, machine: Machine) -> None:
+        self.machine, self.homes, self.mail = machine, machine.directory / "homes", MailServer(machine.directory)
+        self.exchange, self.regulator = Exchange(machine, self.mail), Party(self.homes, "regulator", "regulator")
+        self.bank = self.registrar = self.arbitrator = self.exchange
+        self.exchange.describe(self.regulator)
+        self.exchange.write()
+        self.policy = self.exchange.written / "institutions/regulator/policy.txt"
+        self.nodes = [OwnNode(self.exchange, host) for host in self.exchange.node_hosts]
+        self.operators, self.members = [self.exchange], []
+        self.numbers = itertools.count(1)
+        self.observer = self.nodes[-1]  # for the test's own reads; after the handover, it is never restarted
+        self.urls, self.token = [node.url for node in self.nodes], ""
+        self.connect(self.regulator)
+        self.await_ready()
+        self.decide(f"decide parameter outage-after {OUTAGE_AFTER}", partners=[self.regulator])
+
+    def connect(self, member: Party) -> None:
+        member.connect(self.urls, self.policy)
+        self.members.append(member)
 
     def await_ready(self) -> None:
         for node in self.nodes:
@@ -101,7 +96,7 @@ class Consortium:
 
     def admit(self, name: str, kind: str) -> Party:
         member = Party(self.homes, name, kind)
-        member.connect(self.urls, self.policy)
+        self.connect(member)
         key = member.run(f"key show officer --possession {member.oid}")
         first_key = f"--first-key {key['key']} --possession {key['possession']}"
         self.exchange.submit(f"org register --oid {member.oid} --name {name} --kind {kind} {first_key}")
@@ -109,13 +104,15 @@ class Consortium:
             member.submit(f"key add {usage}")
         return member
 
-    def decide(self, words: str, *more: object) -> None:
-        draft = self.observer.owner.draft(words, *more, *(f"--signer={host.oid}" for host in self.hosts))
+    def decide(self, words: str, *more: object, partners: Sequence[Party] = ()) -> None:
+        """Without the regulator among `partners`, the veto window follows."""
+        author = self.observer.owner
+        draft = author.draft(words, *more, *(f"--signer={one.oid}" for one in [*self.operators, *partners]))
         required = {one["key"] for one in json.loads(draft.read_text())["required"]}
-        for party in *self.hosts, self.regulator:
+        for party in {*self.operators, *partners}:
             if party.key.public in required:
                 party.run("sign", draft)
-        self.observer.owner.run("submit", draft)
+        author.run("submit", draft)
 
     def replace_voter(self, old: Node) -> None:
         """Takes the 48 hours of the veto window. The former voter keeps running."""
@@ -162,7 +159,7 @@ class Consortium:
         assert until > clock.now(), f"the calendar's entries overlap at {until}"
         while clock.now() < until:
             clock.set_to(min(until, clock.now() + LONGEST_JUMP))
-            self.deposit(self.arbitrator, "0.01")  # replaces the idle chain's blocks, which OUTAGE_AFTER makes rare
+            self.deposit(self.regulator, "0.01")  # replaces the idle chain's blocks, which OUTAGE_AFTER makes rare
 
     def deposit(self, owner: Party, amount: str) -> None:
         transfer = f"--amount {amount} --reference T-{clock.now():%m%d-%H%M%S-%f} --value-date {clock.day(-1)}"

@@ -72,7 +72,7 @@ class DailyFolder:
 class Folders:
     def __init__(self, market: Market) -> None:
         chain, (seller, studio) = market.chain, market.folder_products
-        self.chain, self.host = chain, Connector(chain, "host", chain.exchange, 8590, "[hosting]\nenabled = true\n")
+        self.chain, self.host = chain, market.hosting
         own = DailyFolder(market, seller, market.buyers[0], market.connector, None)
         hosted = DailyFolder(market, studio, market.buyers[1], self.host, studio.home)
         self.all = own, hosted

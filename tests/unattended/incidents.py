@@ -132,7 +132,7 @@ def database_and_mail_are_down(market: Market) -> None:
 
 
 def proxies_are_down(market: Market) -> None:
-    proxies = [process for process in market.chain.machine.processes if isinstance(process, Nginx)]
+    proxies = [one for one in market.chain.machine.processes if isinstance(one, Nginx) and one.is_up]
     for proxy in proxies:
         proxy.stop()
     clock.advance(hours=2)

@@ -14,7 +14,7 @@ from clock import wait_until
 from consortium import Consortium
 from network import ask, json_of
 from parties import Party
-from services import Connector, Feed, Gateway, Portal
+from services import Feed, Gateway, HostingConnector, Portal, SellersConnector
 
 NOTICE_PERIOD = timedelta(days=8)
 
@@ -34,7 +34,7 @@ class Market:
     def __init__(self, chain: Consortium, books: Books, months: list[str], sells_folders: bool) -> None:
         """Takes two notice periods. The API is sold for `months`."""
         self.chain, self.books, self.months, self.exchange = chain, books, months, chain.exchange
-        self.feed, self.portal = Feed(chain), Portal(chain)
+        self.feed, self.portal, self.hosting = Feed(chain), Portal(chain), HostingConnector(chain)
         self.portal.mail.received = books.receive
         self.seller, self.vendor = chain.admit("seller", "provider"), chain.admit("vendor", "provider")
         self.assessor = chain.admit("assessor", "assessor")
@@ -51,7 +51,7 @@ class Market:
         file, api, *folders = self.register_products(folder_sellers)
         self.folder_products = dict(zip(folder_sellers, folders))
         self.gateway = Gateway(chain.machine, api)
-        self.connector = Connector(chain, "connector", self.seller, 8490, self.gateway.connector_settings(api))
+        self.connector = SellersConnector(chain, self.seller, self.gateway.connector_settings(api))
         self.connector.publish(self.data, file)
         self.file_listing = self.list_product(self.seller, file, "--price", yuan(FILE_PRICE_MINOR))
         tariff = self.seller.file(f"up_to,price\n,{yuan(CALL_PRICE_MINOR)}")

@@ -9,6 +9,7 @@ import clock
 from books import Books
 from consortium import Consortium
 from folders import Folders
+from handover import hand_over
 from incidents import Event
 from market import Market
 from network import Authority
@@ -21,6 +22,8 @@ BEGAN = time.monotonic()
 def play(market: Market, calendar: dict[str, Event]) -> None:
     customer = SiteCustomer(market)
     folders = Folders(market) if market.folder_products else None
+    print(f"{time.monotonic() - BEGAN:4.0f} s  {clock.day()}  handover")
+    hand_over(market)
     for day, event in calendar.items():
         print(f"{time.monotonic() - BEGAN:4.0f} s  {day}  {event.__name__.replace('_', ' ')}")
         market.gateway.rotate()

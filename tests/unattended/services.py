@@ -4,6 +4,7 @@ import os
 import re
 import subprocess
 import time
+import tomllib
 from pathlib import Path
 from typing import Any
 
@@ -12,9 +13,9 @@ from clock import wait_until
 from connector_gateway import Api
 from connector_market import GATEWAY, ROOT, Reply
 from consortium import Consortium
-from mail_server import MailServer
+from exchange import HOSTING_URL, PORTAL_URL
 from network import HOST, ask, json_of
-from one_node import circula
+from one_node import circula, run
 from parties import Party
 from postgres import postgres
 from processes import Machine, Nginx, Process
@@ -22,16 +23,14 @@ from reverse_proxy import replaced
 
 
 class Service(Process):
-    """In a home that has only a system key. It listens on `port`, and for its operator on the next one."""
+    """In a home that has only a system key."""
 
     url: str
     program: str
 
-    def __init__(self, chain: Consortium, name: str, owner: Party, port: int, settings: str) -> None:
-        self.home = owner.create_service_home(chain.machine.directory / name)
-        self.operator_url = f"http://{HOST}:{port + 1}"
-        listen = f'listen = {{http = "{HOST}:{port}", operator = "{HOST}:{port + 1}"}}'
-        (self.home / f"{self.program}.toml").write_text(f"nodes = {json.dumps(chain.urls)}\n{listen}\n{settings}")
+    def __init__(self, chain: Consortium, name: str, home: Path) -> None:
+        self.home, self.config = home, home / f"{self.program}.toml"
+        self.operator_url = "http://" + tomllib.loads(self.config.read_text())["listen"]["operator"]
         super().__init__(chain.machine, name, circula, self.program, "run", "--home", self.home)
         self.await_ready(self.url)
 
@@ -41,22 +40,16 @@ class Service(Process):
 
 
 class Portal(Service):
-    url, program = f"https://{HOST}:9480", "portal"
+    url, program = PORTAL_URL, "portal"
 
     def __init__(self, chain: Consortium) -> None:
-        self.authority, self.mail = chain.machine.authority, MailServer(chain.machine.directory)
+        self.exchange, self.authority, self.mail = chain.exchange, chain.machine.authority, chain.mail
         self.renew_mail_certificate()
-        site = replaced(
-            (ROOT / "scripts/packaging/portal-nginx.conf").read_text(),
-            ("listen 443", f"listen {HOST}:9480"),
-            ("/etc/letsencrypt/live/portal.example.org", self.authority.issue("portal")[0].parent),
-            ("127.0.0.1:", f"{HOST}:"),
-        )
-        self.proxy = Nginx(chain.machine, "portal-proxy", site)
-        settings = (
-            f'site = true\nhttp.origin = "{self.url}"\n{self.mail.settings(ca_file=self.authority.certificate)}\n'
-        )
-        super().__init__(chain, "portal", chain.exchange, 8480, settings)
+        self.proxy = chain.exchange.start_proxy("a", "portal", self.authority.issue("portal")[0].parent)
+        super().__init__(chain, "portal", chain.exchange.install("a", "portal"))
+
+    def use_nodes(self, _urls: list[str]) -> None:
+        self.exchange.install("a", "portal")
 
     def renew_mail_certificate(self) -> None:
         self.mail.tls.load_cert_chain(*self.authority.issue("mail", "127.0.0.1"))
@@ -113,11 +106,6 @@ class Gateway(Nginx):
 class Connector(Service):
     program = "connector"
 
-    def __init__(self, chain: Consortium, name: str, owner: Party, port: int, settings: str) -> None:
-        self.url = f"https://{HOST}:{port}"
-        http = f'[http]\norigin = "{self.url}"\n{chain.machine.authority.settings(name)}'
-        super().__init__(chain, name, owner, port, http + settings)
-
     def publish(self, path: Path, product: str, home: Path | None = None, *options: str) -> None:
         """From another home, it uploads."""
         place = ["--home", home, "--to", self.url] if home else ["--home", self.home]
@@ -129,15 +117,44 @@ class Connector(Service):
         return [problem for problem in listed if wanted.items() <= problem.items()]
 
 
+class SellersConnector(Connector):
+    url = f"https://{HOST}:8490"
+
+    def __init__(self, chain: Consortium, seller: Party, settings: str) -> None:
+        home = seller.create_service_home(chain.machine.directory / "connector")
+        listen = f'listen = {{http = "{HOST}:8490", operator = "{HOST}:8491"}}'
+        http = f'[http]\norigin = "{self.url}"\n{chain.machine.authority.settings("connector")}'
+        (home / "connector.toml").write_text(f"nodes = {json.dumps(chain.urls)}\n{listen}\n{http}{settings}")
+        super().__init__(chain, "connector", home)
+
+    def use_nodes(self, urls: list[str]) -> None:
+        self.config.write_text(re.sub("^nodes = .*", f"nodes = {json.dumps(urls)}", self.config.read_text()))
+
+
+class HostingConnector(Connector):
+    url = HOSTING_URL
+
+    def __init__(self, chain: Consortium) -> None:
+        self.exchange = chain.exchange
+        chain.exchange.start_proxy("b", "connector")
+        super().__init__(chain, "host", chain.exchange.install("b", "connector"))
+
+    def use_nodes(self, _urls: list[str]) -> None:
+        self.exchange.install("b", "connector")
+
+
 class Feed(Process):
     """The regulator's copy of the whole ledger."""
 
     def __init__(self, chain: Consortium) -> None:
         self.server = chain.machine.enter_context(postgres())
         self.database = self.server.database("market")
-        home = chain.regulator.create_service_home(chain.machine.directory / "feed")
-        super().__init__(chain.machine, "feed", circula, "feed", "--to", self.database.url, "--home", home)
+        self.home = chain.regulator.create_service_home(chain.machine.directory / "feed")
+        super().__init__(chain.machine, "feed", circula, "feed", "--to", self.database.url, "--home", self.home)
         self.chain = chain
+
+    def use_nodes(self, urls: list[str]) -> None:
+        run("context", "set", "--node", ",".join(urls), "--home", self.home, SSL_CERT_FILE=os.environ["SSL_CERT_FILE"])
 
     def await_ledger(self) -> None:
         query = f"SELECT FROM feed WHERE log_size >= {self.chain.read('/v1/changes?limit=1')['log_size']}"

@@ -1,0 +1,289 @@
+"""Opens an exchange as the manual describes, destroys its machines and brings it back. See README.md."""
+import json
+import os
+import signal
+import subprocess
+import sys
+import threading
+from pathlib import Path
+from socketserver import ThreadingUnixStreamServer
+
+from actions import Handler
+from clock import wait_until
+from connector_market import ROOT
+from machines import DOMAIN, NAMES, World
+from network import ask, json_of
+from operator_steps import Operator, blocks_under
+from portal_market import Key, new_oid
+from processes import Process
+
+SITE, ACCESS = f"https://www.{DOMAIN}", f"https://data.{DOMAIN}/v1/access"
+UNITS = "circula circula-portal circula-connector"
+
+
+class Actions:
+    def __init__(self, world: World) -> None:
+        self.world = world
+
+    def help(self) -> list[str]:
+        """Lists the actions."""
+        return [f"{name}: {action.__doc__}" for name, action in vars(Actions).items() if not name.startswith("_")]
+
+    def describe(self) -> object:
+        """Returns the addresses and accounts that an operator has prepared."""
+        mail = self.world.mail
+        return {
+            "url": SITE,
+            "names": {f"{name}.{DOMAIN}": host for name, host in NAMES.items()},
+            "hosts": {"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3"},
+            "smtp": {"url": f"smtps://{mail.address}:{mail.port}", "user": mail.user, "password": mail.password},
+            "acme": f"https://{mail.address}:14000/dir",
+            "backup volume": "/mnt/backup",
+            "unused credit code": new_oid(),
+            "operator's home directory": str(self.world.operator.root / "home/admin"),
+            "trust": "--ignore-certificate-errors",
+        }
+
+    def oid(self) -> str:
+        """Returns an unused credit code."""
+        return new_oid()
+
+    def mails(self, address: str) -> list[str]:
+        """ADDRESS: returns its mails, oldest first."""
+        return [f"{mail.subject}\n{mail.text}" for mail in self.world.mail.mails if address in mail.recipients]
+
+    def operator(self, command: str) -> list[str]:
+        """COMMAND: runs it in a new shell on the operator's machine, and returns the lines of its output."""
+        return self.world.operator.run(f"{{ {command}\n}}; echo exit $?", None, "admin").splitlines()
+
+    def destroy(self, host: str) -> None:
+        """HOST: replaces a, b or c with an empty machine."""
+        self.world.machines[host].destroy()
+
+
+def passed(what: str) -> None:
+    print(f"ok    {what}")
+
+
+def in_browser(operator: Operator, test: str) -> dict[str, str]:
+    """Returns what the customers keep between the tests."""
+    world = operator.world
+    variables = {"CIRCULA_SITE": str(world.directory / "customers"), "CIRCULA_OPERATOR": str(operator.files)}
+    command = [ROOT / "scripts/web", "run", "npx", "vitest", "run", "with_nodes/opening", "--testNamePattern", test]
+    subprocess.run(
+        command, check=True, cwd=ROOT, env=os.environ | variables | {"CIRCULA_BIN": os.environ["CIRCULA_BINARY"]}
+    )
+    return json.loads((operator.files / "customer.json").read_text())
+
+
+def back_up(world: World, hosts: str) -> None:
+    for host in hosts:
+        world.machines[host].run("circula-backup")
+
+
+def repeats_without_change(operator: Operator) -> None:
+    host = operator.world.machines["a"]
+    processes = host.run(f"systemctl show --property MainPID {UNITS}")
+    assert operator.json("deploy write exchange.toml")["changes"] == []
+    operator.install("a")
+    assert host.run(f"systemctl show --property MainPID {UNITS}") == processes
+    passed("writing and installing again change nothing")
+
+    served = operator.world.certificate("www")
+    host.run("systemctl is-enabled certbot.timer && certbot renew --force-renewal --no-random-sleep-on-renew")
+    wait_until("nginx serves the renewed certificate", lambda: operator.world.certificate("www") != served)
+    host.run("logrotate --force /etc/logrotate.d/circula")
+    operator.run(f"circula statement --income --url https://node1.{DOMAIN}")
+    host.run("test -s /var/log/circula/access.log && test -s /var/log/circula/access.log.1")
+    assert host.run(f"systemctl show --property MainPID {UNITS}") == processes
+    passed("certificates renew and logs rotate without a restart")
+
+
+def is_monitored(operator: Operator) -> None:
+    world, directory = operator.world, operator.world.directory / "prometheus"
+    directory.mkdir()
+    for file in operator.files / "deployment/prometheus.yml", ROOT / "monitoring/alerts.yml":
+        (directory / file.name).write_text(file.read_text())
+    options = f"--config.file={directory}/prometheus.yml", f"--storage.tsdb.path={directory}/data"
+    server = Process(world, "prometheus", "prometheus", *options, "--web.listen-address=127.0.0.1:9090")
+
+    def targets_up() -> int:
+        reply = ask("http://127.0.0.1:9090/api/v1/query?query=up==1")
+        return len(json_of(reply)["data"]["result"]) if reply.status == 200 else 0
+
+    wait_until("Prometheus scrapes 3 nodes, the portal and the connector", lambda: targets_up() == 5)
+    server.stop()
+    assert ask(f"{SITE}/.well-known/circula/metrics", "guess").status == 401
+    passed("Prometheus scrapes every service, and nobody else can")
+
+
+def check_finds_faults(operator: Operator) -> None:
+    world, host = operator.world, operator.world.machines["b"]
+    host.run("systemctl stop circula-backup.timer && echo 1 >/var/www/circula/node.backup")
+    world.set_names(NAMES | {"node3": "a"})
+    world.mail.stop()
+    assert operator.failed_checks() == {("node2", "backup"), ("node3", "name"), ("www", "mail")}
+    world.mail.start()
+    world.set_names(NAMES)
+    host.power_off()
+    host.boot()
+    wait_until("the timer backs up after a reboot", lambda: host.run("cat /var/www/circula/node.backup") != "1\n")
+    passed("the check finds an old backup, a wrong DNS record and a mail outage")
+
+
+def upload(operator: Operator, name: str) -> str:
+    """Returns the document's URL."""
+    token = Key(operator.files / ".circula/keys/cdo.pem").token(SITE)
+    return f"{SITE}/v1/documents/" + json_of(ask(f"{SITE}/v1/documents?name={name}", token, name.encode()))["digest"]
+
+
+def has_document(operator: Operator, url: str) -> bool:
+    return ask(url, Key(operator.files / ".circula/keys/cdo.pem").token(SITE)).status == 200
+
+
+def register(operator: Operator, title: str) -> str:
+    """Returns the receipt's path."""
+    operator.run(f"echo {title} >{title}.txt")
+    return operator.json(f"submit asset --title {title} --content {title}.txt --yes")["receipt"]
+
+
+def loses_a_host(operator: Operator, api_key: str) -> None:
+    world, earlier = operator.world, upload(operator, "earlier")
+    world.machines["a"].run("systemctl stop circula-backup.timer")
+    back_up(world, "a")
+    later = upload(operator, "later")
+    register(operator, "after-the-backup")
+    in_browser(operator, "revoke")
+    assert ask(ACCESS, api_key).status == 401
+    world.machines["a"].destroy()
+    assert "has run before" in operator.install("a", expected=1)
+    count = operator.follow(blocks_under("runbook.md", "Loss of a host")[0])
+    assert count <= 5
+    assert has_document(operator, earlier) and not has_document(operator, later)
+    assert ask(ACCESS, api_key).status == 200, "the manual says that a later revocation is lost"
+    wait_until(
+        "the ledger has lost nothing", lambda: "after-the-backup" in operator.run("circula find after-the-backup", None)
+    )
+    in_browser(operator, "returns")
+    passed(f"a destroyed host returns with {count} commands")
+
+
+def moves_the_portal(operator: Operator) -> None:
+    newest, line = upload(operator, "newest"), f'portal = "www.{DOMAIN}"'
+    operator.edit((line, "#"), ("[hosts.b]", f"[hosts.b]\n{line}"))
+    operator.run("circula deploy write exchange.toml")
+    operator.install("a")
+    operator.world.set_names(NAMES | {"www": "b"})
+    operator.install("b")
+    assert operator.failed_checks() == set() and has_document(operator, newest)
+    passed("the portal moves to another host, and loses nothing")
+
+
+def loses_every_host(operator: Operator) -> None:
+    back_up(operator.world, "abc")
+    for host in "abc":
+        operator.world.machines[host].destroy()
+    operator.follow(blocks_under("runbook.md", "Loss of a host")[1][:1])
+    operator.run("circula deploy replace exchange.toml a b c --backup chain --yes")
+    for host in "abc":
+        operator.install(host)
+    for step in operator.json("deploy check exchange.toml", 8)["steps"]:
+        operator.run(f"circula {' '.join(step['command'])} --yes")
+        wait_until("the change takes effect", lambda: not operator.json("voter list")["next"])
+    assert operator.failed_checks() == set() and operator.json("status")["voters_up"] == 3
+    in_browser(operator, "returns")
+    passed("three destroyed hosts return from their backups")
+
+
+def three_hosts(world: World) -> None:
+    operator, database = Operator(world, "exchange"), world.database.database("market")
+    feed = '[feed]\ndatabase = "postgresql:///market?host=/run/database&user=admin"'
+    count = operator.open_exchange("abc")
+    assert count <= 10
+    passed(f"a website with three voters opens with {count} commands")
+    customer = in_browser(operator, "sells")
+    assert operator.failed_checks(f"--link '{customer['link']}'") == set()
+    passed("a stranger downloads its purchase, and nobody has typed a command")
+    repeats_without_change(operator)
+    is_monitored(operator)
+    operator.edit(("[hosts.c]", f"{feed}\n[hosts.c]\nfeed = true"))
+    [step] = operator.json("deploy write exchange.toml")["steps"]
+    operator.run(f"circula {' '.join(step['command'])} --yes")
+    operator.install("c")
+    wait_until("the feed has its tables", lambda: database.rows("SELECT FROM pg_views WHERE viewname = 'sales'"))
+    wait_until(
+        "the feed has the purchase", lambda: database.rows("SELECT FROM subjects WHERE subject LIKE 'contract/%'")
+    )
+    passed("a feed is added later")
+    check_finds_faults(operator)
+    loses_a_host(operator, customer["key"])
+    moves_the_portal(operator)
+    loses_every_host(operator)
+
+
+def verifiers_notice_the_restart(operator: Operator) -> None:
+    node, policy = f"--url https://node1.{DOMAIN} --home stranger", "--policy stranger/policy.txt"
+    operator.run("mkdir stranger && cp deployment/policy.txt deployment/genesis.json stranger")
+    renew = f"circula policy renew {node} {policy} --genesis stranger/genesis.json"
+    assert "recovery" in operator.run(f"! {renew}")
+    operator.run(f"{renew} --recovery deployment/recovery-*.json")
+    operator.world.machines["a"].run("circula-backup")
+    operator.run("sudo deployment/hosts/a/circula-backup fetch node restarted")
+    assert "recover" in operator.run("circula audit restarted/chain.export --genesis deployment/genesis.json")
+    passed("a verifier must accept the restart, and the audit reports it")
+
+
+def uses_the_spare_key(operator: Operator) -> None:
+    lost = [
+        (operator.files / f".circula/keys/{name}.pub").read_text().split()[0] for name in ("officer", "second-officer")
+    ]
+    operator.run("rm .circula/keys/*officer.*")
+    for words in "key new second", "submit key add second --yes", *(f"submit key revoke {key} --yes" for key in lost):
+        operator.run(f"circula {words} --home deployment/spare")
+    operator.run("circula key move second .circula --home deployment/spare")
+    operator.run("circula submit org update --region 31 --yes")
+    passed("the spare key replaces both lost officer keys")
+
+
+def one_host(world: World) -> None:
+    operator = Operator(world, "alone")
+    operator.open_exchange("a")
+    kept, document = register(operator, "before-the-backup"), upload(operator, "kept")
+    back_up(world, "a")
+    lost = register(operator, "after-the-backup")
+    world.machines["a"].destroy()
+    assert "has run before" in operator.install("a", expected=1)
+    count = operator.follow(blocks_under("runbook.md", "Loss of a host")[1])
+    assert count <= 5 and has_document(operator, document)
+    found = operator.run("circula find the-backup")
+    assert "before-the-backup" in found and "after-the-backup" not in found
+    for receipt in kept, lost:
+        operator.run(f"circula verify {receipt}")
+    passed(f"a lone host returns with {count} commands")
+    verifiers_notice_the_restart(operator)
+    uses_the_spare_key(operator)
+
+
+def main(directory: Path, image: Path, tarball: Path, story: str) -> None:
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+    with World(directory, image, tarball) as world, ThreadingUnixStreamServer(
+        str(directory / "customers/actions"), Handler
+    ) as server:
+        world.start()
+        Handler.actions = Actions(world)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        if story == "serve":
+            print("The machines are running.")
+            signal.pause()
+        if story in ("all", "three"):
+            three_hosts(world)
+        if story == "all":
+            world.set_names(NAMES)
+            for machine in "abc":
+                world.machines[machine].destroy()
+        if story in ("all", "one"):
+            one_host(world)
+
+
+if __name__ == "__main__":
+    main(*map(Path, sys.argv[1:4]), sys.argv[4])
