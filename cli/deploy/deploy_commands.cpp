@@ -50,6 +50,9 @@ std::string steps_text(Shell& shell, const std::vector<LedgerStep>& steps, boost
     views.push_back(
         boost::json::object{{"cause", cause.text()}, {"command", boost::json::value_from(command)}});
   }
+  if (std::ranges::any_of(steps,
+                          [](const LedgerStep& step) { return std::ranges::count(step.command, "-o") != 0; }))
+    text += tr("  Each draft takes effect once its officers have run `circula sign FILE --submit`.\n");
   return text.empty() ? "" : tr("\nThe ledger needs these changes:\n") + text;
 }
 

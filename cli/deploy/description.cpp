@@ -61,15 +61,24 @@ Error Description::refusal(const std::vector<Error>& faults) const {
   UserMessage text("{} has mistakes, so nothing was written", path);
   for (const auto& [line, fault] : by_line)
     text = UserMessage("{}\nline {}: {}: {}", text, line, fault->field, fault->detail);
-  return error(Code::E_CONFIG, text);
+  return error(Code::E_CONFIG,
+               UserMessage("{}\ncorrect these lines; then run `circula deploy write {}` again", text, path));
 }
 
 Result<Description> read_description(const std::string& path) {
   CIRCULA_TRY(const auto bytes, read_text(path, kDescriptionBytesMax));
-  CIRCULA_TRY(const auto decoded, tables::decoded_text(bytes));
+  const auto decoded = tables::decoded_text(bytes);
+  if (!decoded)
+    return error(Code::E_CONFIG, UserMessage("the encoding of {} is unclear; save it as UTF-8", path));
   Description description;
   description.path = path;
-  CIRCULA_TRY(description.source, node::parse_settings(decoded.text));
+  auto parsed = node::parse_settings(decoded->text);
+  if (!parsed)
+    return error(
+        Code::E_CONFIG,
+        parsed.error().detail.followed_by(
+            "write each key once, as key = \"text\", with ASCII quotation marks, commas and spaces"));
+  description.source = std::move(*parsed);
   std::vector<Error> faults;
   DescriptionReader(description, faults).read();
   if (!faults.empty()) return description.refusal(faults);

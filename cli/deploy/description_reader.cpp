@@ -126,7 +126,10 @@ std::string DescriptionReader::text_of(const std::string& key) {
 
 std::string DescriptionReader::required_text(const std::string& key, std::string_view example) {
   std::string text = text_of(key);
-  if (text.empty()) fault(UserMessage("a value is required, such as \"{}\"", example), key);
+  if (text.empty())
+    fault(
+        example.empty() ? "a value is required" : UserMessage("a value is required, such as \"{}\"", example),
+        key);
   return text;
 }
 
@@ -298,6 +301,8 @@ void DescriptionReader::read_institution(const std::string& name) {
   if (table_.at_path(node_key))
     institution.role = one_of(node_key, {"voter", "learner"}) == "voter" ? proto::MEMBER_ROLE_VOTER
                                                                          : proto::MEMBER_ROLE_LEARNER;
+  if (!institution.url.empty() && institution.role != proto::MEMBER_ROLE_VOTER)
+    fault("only a voter has a URL here; remove this line, or add node = \"voter\"", url_key);
   if (required_text(member_key, "bank.member.json").empty()) return;
   institution.member_file = path_of(member_key);
   const auto member = read_member(institution.member_file);
@@ -362,7 +367,8 @@ void DescriptionReader::read_backup() {
   for (const auto& [name, unused] : *variables.as_table()) {
     const std::string variable(name.str()), key = "backup.environment." + variable;
     if (!RE2::FullMatch(variable, kVariable)) fault(form, key);
-    out_.backup_environment[variable] = required_text(key, "…");
+    if ((out_.backup_environment[variable] = text_of(key)).empty())
+      fault("the value is empty; fill it in, or remove the line if the repository is a directory", key);
   }
 }
 

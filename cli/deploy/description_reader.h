@@ -14,7 +14,7 @@ class DescriptionReader : node::SettingsReader {
 
  private:
   std::string text_of(const std::string& key);
-  // `example` shows how to write it.
+  // `example` can be empty.
   std::string required_text(const std::string& key, std::string_view example);
   // The contents of the file that `key` names, or of `name` in that directory.
   std::string file_of(const std::string& key, const std::string& name = "");

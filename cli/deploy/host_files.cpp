@@ -108,9 +108,11 @@ class HostFiles {
     set_key(table, "log.access", "/var/log/circula/access.log");
     if (const std::string portal = description_.origin_of(kPortal); !portal.empty())
       table["http"].as_table()->emplace<toml::array>("portals").first->second.as_array()->push_back(portal);
+    // The genesis and invites have each node's first address, and a new node calls the older ones. A replacement
+    // therefore restarts no other voter.
     toml::array peers;
     for (const Node& other : inventory_.current_nodes(description_)) {
-      if (other.id() != own.id())
+      if (other.id() != own.id() && other.address != inventory_.node_of(other.place)->address)
         peers.push_back(toml::table{{"id", other.id()}, {"address", other.address}});
     }
     if (!peers.empty()) set_key(table, "peers", std::move(peers));

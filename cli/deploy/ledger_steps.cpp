@@ -9,7 +9,6 @@
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/format/membership.h"
-#include "ledger/format/recovery.h"
 
 namespace circula::cli::deploy {
 namespace {
@@ -41,8 +40,8 @@ class StepFinder {
     for (const Institution& other : deployment_.description.institutions) {
       CIRCULA_TRY(const bool is_member, has_subject(names_, "org/" + other.member.organisation.oid()));
       if (!is_member)
-        steps_.push_back(
-            {UserMessage("{} is not admitted", other.key()), {"decide", "admit", other.member_file}});
+        steps_.push_back({UserMessage("{} is not admitted", other.key()),
+                          {"decide", "admit", other.member_file, "-o", "admit-" + other.name + ".json"}});
     }
     const std::vector<Node> current = inventory_.current_nodes(deployment_.description);
     for (const Node& node : current) {
@@ -53,7 +52,7 @@ class StepFinder {
           std::ranges::count(current, node.place, &Node::place) == 0)
         steps_.push_back({UserMessage("Node {} of {} is no longer described, but is still a member",
                                       node.id(), node.place),
-                          change("remove", {std::to_string(node.id())})});
+                          change("remove", node.id(), {std::to_string(node.id())})});
     }
     return std::move(steps_);
   }
@@ -67,7 +66,8 @@ class StepFinder {
   }
 
   // `circula voter` writes a draft for several officers. An exchange that decides alone needs none.
-  [[nodiscard]] std::vector<std::string> change(const char* verb, const std::vector<std::string>& rest,
+  [[nodiscard]] std::vector<std::string> change(const char* verb, std::uint32_t node_id,
+                                                const std::vector<std::string>& rest,
                                                 bool is_own = true) const {
     const bool is_alone =
         is_own && std::ranges::all_of(members_.members(), [&](const auto& member) {
@@ -76,6 +76,7 @@ class StepFinder {
     auto words =
         is_alone ? std::vector<std::string>{"submit", "node", verb} : std::vector<std::string>{"voter", verb};
     words.insert(words.end(), rest.begin(), rest.end());
+    if (!is_alone) words.insert(words.end(), {"-o", fmt::format("{}-node-{}.json", verb, node_id)});
     return words;
   }
 
@@ -84,7 +85,7 @@ class StepFinder {
     if (const ledger::proto::Member* member = member_like(node)) {
       if (is_voter && !ledger::votes(*member))
         steps_.push_back({UserMessage("Node {} of {} is not a voter", member->node_id(), node.place),
-                          change("promote", {std::to_string(member->node_id())}, is_own)});
+                          change("promote", member->node_id(), {std::to_string(member->node_id())}, is_own)});
       return {};
     }
     CIRCULA_TRY(const bool was_used,
@@ -103,9 +104,11 @@ class StepFinder {
       return one.place == node.place && member_like(one) != nullptr;
     });
     auto command =
-        change("add", is_voter ? std::vector<std::string>{invite, "--vote"} : std::vector{invite}, is_own);
+        change("add", node.id(), is_voter ? std::vector<std::string>{invite, "--vote"} : std::vector{invite},
+               is_own);
     if (former != inventory_.nodes.end())
-      command = change("replace", {std::to_string(member_like(*former)->node_id()), invite}, is_own);
+      command =
+          change("replace", node.id(), {std::to_string(member_like(*former)->node_id()), invite}, is_own);
     steps_.push_back(
         {UserMessage("Node {} of {} is not a member", node.id(), node.place), std::move(command)});
     return {};

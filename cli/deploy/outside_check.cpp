@@ -120,8 +120,7 @@ class ServiceCheck {
   Checked readiness() {
     CIRCULA_TRY(const auto ready, client_.get("/readyz"));
     if (ready.status != 200)
-      return failure(
-          UserMessage("the {} is not ready (HTTP {})", service_, ready.status).followed_by(see_log()));
+      return failure(UserMessage("not ready (HTTP {})", ready.status).followed_by(see_log()));
     // Only this deployment's proxies know the token.
     if (const auto metrics = monitored(kMetricsPath); !metrics) return unreachable(metrics.error());
     if (service_ == kNode) {
@@ -130,7 +129,7 @@ class ServiceCheck {
         return failure(UserMessage("the former node {} is running; install {} again", text_at(status, "node"),
                                    host_.key()));
     }
-    return UserMessage("the {} is ready", service_);
+    return UserMessage("ready");
   }
 
   Checked backup_time() {

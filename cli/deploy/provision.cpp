@@ -8,9 +8,9 @@
 #include "cli/consortium/official_holidays.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
+#include "client/nodes/names.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
-#include "crypto/private_file.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/json_field.h"
@@ -191,6 +191,17 @@ Result<void> connect_home(const Deployment& deployment, const std::string& direc
   return write_settings(directory, home_settings(deployment));
 }
 
+// So that commands accept @exchange and the institutions' names. An existing alias is kept.
+Result<void> add_aliases(const Deployment& deployment) {
+  CIRCULA_TRY(auto aliases, read_aliases(deployment.home));
+  const std::size_t known = aliases.size();
+  aliases.emplace("exchange", deployment.description.exchange.oid());
+  for (const Institution& other : deployment.description.institutions)
+    aliases.emplace(other.name, other.member.organisation.oid());
+  if (aliases.size() == known) return {};
+  return write_text(deployment.home.path("aliases.json"), pretty(boost::json::value_from(aliases)));
+}
+
 }  // namespace
 
 Result<void> provision(Shell& shell, Deployment& deployment, const std::set<std::string>& lost) {
@@ -213,6 +224,7 @@ Result<void> provision(Shell& shell, Deployment& deployment, const std::set<std:
   if (known != inventory.nodes.size() || !service_keys.empty()) {
     CIRCULA_TRY(save_inventory(inventory));
   }
+  CIRCULA_TRY(add_aliases(deployment));
   if (deployment.home.settings.url == home_settings(deployment).url) return {};
   CIRCULA_TRY(connect_home(deployment, deployment.home.directory));
   return exists(inventory.path("spare/keys")) ? connect_home(deployment, inventory.path("spare"))

@@ -60,7 +60,7 @@ void DescriptionReader::read_settings(std::string_view service) {
     check(portal::logo_url(path_of("portal.identity.logo")), "portal.identity.logo");
     if (toml::table* mail = table["mail"].as_table(); mail != nullptr && mail->erase("password") != 0) {
       const std::string key = "portal.mail.password";
-      if (!settings.files.emplace("mail.password_file", required_text(key, "…")).second)
+      if (!settings.files.emplace("mail.password_file", required_text(key, "")).second)
         fault("set either password or password_file, not both", key);
       mail->insert_or_assign("password_file", "mail.password_file");
     }

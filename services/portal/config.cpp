@@ -154,14 +154,14 @@ class PortalConfigReader : service::ConfigReader {
     for (std::size_t at = 0; list[at]; ++at) {
       const std::string entry = fmt::format("bank_accounts[{}]", at);
       boost::json::object account;
-      bool is_complete = list[at].is_table() && list[at].as_table()->size() == 4;
+      std::string wrong = list[at].is_table() && list[at].as_table()->size() == 4 ? "" : entry;
       for (const std::string_view field : {"currency", "bank", "holder", "number"}) {
-        const std::string text = line_of(fmt::format("{}.{}", entry, field));
-        is_complete = is_complete && !text.empty();
+        const std::string key = fmt::format("{}.{}", entry, field), text = line_of(key);
+        if (text.empty() && wrong.empty()) wrong = key;
         account[field] = text;
       }
-      if (!is_complete)
-        return fault("an account must have the keys currency, bank, holder and number", entry);
+      if (!wrong.empty())
+        return fault("an account must have the keys currency, bank, holder and number", wrong);
       if (!ledger::currency_decimals(account["currency"].get_string()))
         fault("expected a currency code such as CNY", entry + ".currency");
       config.bank_accounts.push_back(std::move(account));

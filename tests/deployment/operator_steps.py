@@ -29,8 +29,10 @@ class Operator:
         return json.loads(self.run(f"circula {words} --json 2>/dev/null", expected))
 
     def follow(self, commands: list[str]) -> int:
+        self.printed = []
         for command in commands:
-            print(f"$ {command}\n{self.run(command)}")
+            self.printed.append(self.run(command))
+            print(f"$ {command}\n{self.printed[-1]}")
         return len(commands)
 
     def edit(self, *changes: tuple[str, str]) -> None:
@@ -47,7 +49,7 @@ class Operator:
             ("notice_days = 5", "notice_days = 0"),
             ('oid = ""', f'oid = "{new_oid()}"'),
             ('registrar_code = ""', 'registrar_code = "HDE"'),
-            ("# [certificates]", f'[certificates]\nserver = "https://{GATEWAY}:14000/dir"'),
+            ('# server = "https://acme.example.org/directory"', f'server = "https://{GATEWAY}:14000/dir"'),
             ('repository = "s3:https://s3.example.org/circula"\nenvironment', 'repository = "/mnt/backup"\n# '),
             ("mail.example.org:465", f"{GATEWAY}:{mail.port}"),
             ('user = "portal@example.org"', f'user = "{USER}"'),

@@ -158,7 +158,7 @@ def loses_a_host(operator: Operator, api_key: str) -> None:
     world.machines["a"].destroy()
     assert "has run before" in operator.install("a", expected=1)
     count = operator.follow(blocks_under("runbook.md", "Loss of a host")[0])
-    assert count <= 5
+    assert count <= 5 and "hosts/b" not in operator.printed[0], "restarting a second voter would end the quorum"
     assert has_document(operator, earlier) and not has_document(operator, later)
     assert ask(ACCESS, api_key).status == 200, "the manual says that a later revocation is lost"
     wait_until(
@@ -241,7 +241,7 @@ def uses_the_spare_key(operator: Operator) -> None:
     for words in "key new second", "submit key add second --yes", *(f"submit key revoke {key} --yes" for key in lost):
         operator.run(f"circula {words} --home deployment/spare")
     operator.run("circula key move second .circula --home deployment/spare")
-    operator.run("circula submit org update --region 31 --yes")
+    operator.run("circula submit org update --name Harbour --yes")
     passed("the spare key replaces both lost officer keys")
 
 

@@ -9,7 +9,7 @@ def follow_steps(market: Market, *partners: Party) -> None:
     """Runs the commands that `circula deploy write` prints. The regulator signs, so no veto window follows."""
     chain = market.chain
     for step in chain.exchange.write():
-        words = " ".join(step["command"]).replace("submit node", "voter")
+        words = " ".join(step["command"]).split(" -o ")[0].replace("submit node", "voter")
         owners = [one for one in partners if "member" in step["cause"] and f"institutions.{one.name} " in step["cause"]]
         chain.decide(words, partners=[chain.regulator, *owners])
         for owner in owners:
@@ -28,9 +28,9 @@ def give_up_roles(market: Market) -> None:
         exchange.describe(party)
         chain.connect(party)
     follow_steps(market)
-    chain.decide(f"decide bank {exchange.oid} CNY {bank.oid}", partners=[chain.regulator, bank])
+    chain.decide("decide bank @exchange CNY @bank", partners=[chain.regulator, bank])
     market.trade()
-    standing = f"decide standing {exchange.oid} --kind exchange,arbitrator --successor {registrar.oid}"
+    standing = "decide standing @exchange --kind exchange,arbitrator --successor @registrar"
     chain.decide(standing, partners=[chain.regulator, registrar])
     chain.bank, chain.registrar, chain.arbitrator = bank, registrar, arbitrator
 

@@ -128,6 +128,18 @@ TEST_F(Deploying, keeps_the_keys_of_a_host_that_was_deleted_by_mistake) {
   EXPECT_EQ(files(), before);
 }
 
+TEST_F(Deploying, tells_the_other_nodes_only_of_a_moved_one) {
+  ASSERT_EQ(deploy().exit, 0);
+  const Files before = files("deployment/hosts/a");
+  description_ += "[hosts.d]\naddress = \"10.0.0.4\"\nnode = \"localhost:4\"\n";
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_EQ(files("deployment/hosts/a").at("node/node.toml"), before.at("node/node.toml"));
+  edit("10.0.0.2", "10.0.0.22");
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_THAT(files("deployment/hosts/a").at("node/node.toml"),
+              HasSubstr("address = \"10.0.0.22:7400\"\nid = 2"));
+}
+
 TEST_F(Deploying, lists_every_mistake_with_its_line_and_writes_nothing) {
   const std::vector<std::array<std::string, 3>> mistakes{
       {"notice_days = 5", "notice_days = \"5\"", "chain.notice_days: expected a number without quotes"},
@@ -156,11 +168,11 @@ TEST_F(Deploying, lists_every_mistake_with_its_line_and_writes_nothing) {
 TEST_F(Deploying, checks_the_portals_settings_and_files) {
   edit("smtps://", "https://");
   edit("# logo", "logo");
-  edit("currency = \"CNY\"", "currency = \"yuan\"");
+  edit("number = \"X1\"", "number = \"\"");
   const std::string text = deploy().err;
   EXPECT_THAT(text, HasSubstr(line_with("https://mail") + "portal.mail.url: expected smtp://"));
   EXPECT_THAT(text, HasSubstr(line_with("logo =") + "portal.identity.logo: "));
-  EXPECT_THAT(text, HasSubstr(line_with("\"yuan\"") + "portal.bank_accounts[0].currency: "));
+  EXPECT_THAT(text, HasSubstr(line_with("number =") + "portal.bank_accounts[0].number: "));
 }
 
 TEST_F(Deploying, reads_a_file_from_windows) {
@@ -168,6 +180,25 @@ TEST_F(Deploying, reads_a_file_from_windows) {
   description_.insert(0, "\xEF\xBB\xBF");
   ASSERT_EQ(deploy().exit, 0);
   EXPECT_EQ(genesis().organisations(0).profile().name(), "港城数据交易所");
+}
+
+TEST_F(Deploying, explains_chinese_quotation_marks) {
+  edit("\"港城数据交易所\"\noid", "“港城数据交易所”\noid");
+  const std::string text = deploy().err;
+  EXPECT_THAT(text, HasSubstr(line_with("“")));
+  EXPECT_THAT(text, HasSubstr("with ASCII quotation marks"));
+}
+
+TEST_F(Deploying, encrypts_the_sm2_keys_of_staff_but_no_key_of_a_service) {
+  edit("[exchange]\n", "[exchange]\nscheme = \"sm2\"\n");
+  write_text(scratch_ / "passphrase", "correct horse battery");
+  std::filesystem::permissions(scratch_ / "passphrase", std::filesystem::perms::owner_read);
+  const CommandRun done = deploy("write", {"--passphrase-file", scratch_ / "passphrase"});
+  ASSERT_EQ(done.exit, 0) << done.err;
+  EXPECT_TRUE(ledger::has_sm2_key(genesis().organisations(0)));
+  const auto is_encrypted = [](const std::string& key) { return key.find("ENCRYPTED") != std::string::npos; };
+  EXPECT_EQ(std::ranges::count_if(private_keys(""), is_encrypted), 6);
+  EXPECT_EQ(std::ranges::count_if(private_keys("deployment/hosts"), is_encrypted), 0);
 }
 
 TEST_F(Deploying, never_founds_a_second_chain_or_renames_a_host) {
@@ -205,9 +236,10 @@ TEST_F(Deploying, exchanges_one_file_each_way_with_another_founder) {
 
 TEST_F(Deploying, refuses_institutions_that_the_ledger_would) {
   add_institution("regulator", "node = \"voter\"");
-  add_institution("buyer");
+  add_institution("buyer", "url = \"https://buyer.test\"");
   const std::string text = deploy().err;
   EXPECT_THAT(text, HasSubstr("institutions.regulator.node: only exchanges, banks and node operators"));
+  EXPECT_THAT(text, HasSubstr("institutions.buyer.url: only a voter has a URL"));
   EXPECT_THAT(text, HasSubstr("institutions.buyer.member: this member is not an institution"));
 }
 
