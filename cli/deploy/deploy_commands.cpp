@@ -2,6 +2,7 @@
 #include <boost/json.hpp>
 
 #include "cli/consortium/founding_gaps.h"
+#include "cli/consortium/member_plan.h"
 #include "cli/deploy/host_files.h"
 #include "cli/deploy/ledger_steps.h"
 #include "cli/deploy/outside_check.h"
@@ -172,6 +173,20 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
   return failures == 0 ? 0 : exit_code(Code::E_FINDINGS);
 }
 
+// Installing a host stops its former node, which may be needed to decide its own replacement.
+Result<void> check_majority_remains(NodeClient& client, const Deployment& deployment,
+                                    const std::set<std::string>& lost) {
+  Names names(client, deployment.home);
+  CIRCULA_TRY(const auto members, members_now(names));
+  const auto leaving = std::ranges::count_if(deployment.inventory.nodes, [&](const Node& node) {
+    return lost.contains(node.place) && ledger::is_voter(members, node.id());
+  });
+  if (2 * leaving < ledger::voter_count(members)) return {};
+  return error(Code::E_STATE,
+               "the chain is running, and would lose its majority with these nodes; add other hosts "
+               "first, or replace one node at a time");
+}
+
 Result<int> replace(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto deployment, open_written(shell, arguments));
   const std::vector<Host>& hosts = deployment.description.hosts;
@@ -185,14 +200,17 @@ Result<int> replace(Shell& shell, const Arguments& arguments) {
                                quoted_text(name)));
     lost.insert(host->key());
   }
-  const bool is_running = current_node(shell, deployment).has_value();
+  auto client = current_node(shell, deployment);
   if (!arguments.has("backup")) {
-    if (is_running) return write_deployment(shell, deployment, lost);
+    if (client) {
+      CIRCULA_TRY(check_majority_remains(*client, deployment, lost));
+      return write_deployment(shell, deployment, lost);
+    }
     return error(Code::E_UNAVAILABLE,
                  "no node has a quorum. If all nodes are lost, name their hosts and add --backup; "
                  "otherwise see \"Loss of a majority\" in docs/operations/runbook.md");
   }
-  if (is_running)
+  if (client)
     return error(Code::E_STATE, "the chain is still running, and a restart would fork it; omit --backup");
   for (const Host& host : hosts) {
     if (host.names.contains(kNode) && !lost.contains(host.key()))

@@ -248,6 +248,10 @@ def uses_the_spare_key(operator: Operator) -> None:
 def one_host(world: World) -> None:
     operator = Operator(world, "alone")
     operator.open_exchange("a")
+    assert "would lose its majority" in operator.run("! circula deploy replace exchange.toml a")
+    operator.edit(("[backup]", '[node]\nhttp.filing_number = "No. 1"\n[backup]'))
+    operator.run("circula deploy write exchange.toml")
+    assert "not ready" not in operator.install("a") and operator.json("status")["filing_number"] == "No. 1"
     kept, document = register(operator, "before-the-backup"), upload(operator, "kept")
     back_up(world, "a")
     lost = register(operator, "after-the-backup")
