@@ -36,7 +36,7 @@ std::string changes_text(const Inventory& inventory, const std::vector<FileChang
   std::string text;
   for (const auto& [path, change, lines] : changes) {
     const std::string label = change == "added"     ? tr("added")
-                              : change == "changed" ? tr("changed")
+                              : change == "changed" ? tr("modified")
                                                     : tr("removed");
     text += fmt::format("{} {}\n{}", label, inventory.path(path), lines);
   }
@@ -132,7 +132,7 @@ Result<Deployment> open_written(Shell& shell, const Arguments& arguments) {
 
 std::string check_label(const std::string& check) {
   const std::map<std::string, std::string> labels{
-      {"name", tr("DNS name")},     {"certificate", tr("certificate")},
+      {"name", tr("DNS name")},     {"certificate", tr("TLS certificate")},
       {"clock", tr("clock")},       {"service", tr("service")},
       {"backup", tr("backup")},     {"mail", tr("mail")},
       {"download", tr("download")}, {"ledger", tr("ledger")}};
@@ -157,7 +157,7 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
     const std::string mark = found.verdict == kPassed    ? terminal.good()
                              : found.verdict == kSkipped ? terminal.attention()
                                                          : terminal.bad();
-    text += fmt::format("  {} {}{}\n", mark, align_left(check_label(found.check), 13),
+    text += fmt::format("  {} {}{}\n", mark, align_left(check_label(found.check), 17),
                         shown_sentence(translated(found.detail)));
     views.push_back(boost::json::object{{"subject", found.subject},
                                         {"check", found.check},

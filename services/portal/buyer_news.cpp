@@ -94,7 +94,7 @@ Result<void> announce_news(Site& site, Nodes& nodes) {
   if (after.empty() || after == position) return {};
   News news;
   for (const boost::json::value& change : array_at(page, "changes")) {
-    const auto added = add_news(nodes, object_in(change), news);
+    auto added = add_news(nodes, object_in(change), news);
     if (added) continue;
     if (!is_lasting(added.error())) return added;
     node::log_event(node::LogLevel::kWarn, "notice_not_sent", {{"reason", added.error().detail.text()}});

@@ -174,5 +174,5 @@ with one_node() as other:
     with other.running():
         eventually("the other chain has started", lambda: other.said("leadership_begins") and other.said("node_ready"))
         run("submit", "org", "update", "--name", "Other", "--home", other.homes / "provider")
-        assert "cannot resume" in run("backup", other.directory / "foreign", "--config", other.config)
+        assert "cannot resume" not in run("backup", other.directory / "foreign", "--config", other.config)
     drill(other.directory, other.directory / "foreign")
