@@ -100,7 +100,7 @@ class Market:
         return self.exchange.approve(seller.request_signatures(listing, seller.file(), *price))
 
     def make_offer(self, seller: Party, listing: str) -> None:
-        self.exchange.approve(seller.request_signatures(f"listing offer {listing}"))
+        self.exchange.approve(seller.request_signatures(f"listing offer {listing} --forum {self.chain.arbitrator.oid}"))
 
     def order(self, buyer: Party, listing: str, options: str = "") -> str:
         return buyer.submit(f"order place {listing} --purpose research --through {clock.day(30)} --again {options}")

@@ -21,9 +21,9 @@ BEGAN = time.monotonic()
 
 def play(market: Market, calendar: dict[str, Event]) -> None:
     customer = SiteCustomer(market)
-    folders = Folders(market) if market.folder_products else None
     print(f"{time.monotonic() - BEGAN:4.0f} s  {clock.day()}  handover")
     hand_over(market)
+    folders = Folders(market) if market.folder_products else None
     for day, event in calendar.items():
         print(f"{time.monotonic() - BEGAN:4.0f} s  {day}  {event.__name__.replace('_', ' ')}")
         market.gateway.rotate()
