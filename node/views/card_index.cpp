@@ -11,36 +11,35 @@ bool is_cumulative_facet(std::string_view name) { return name == "assessed" || n
 
 ledger::Seconds end_of(const proto::BrowseCard& card) { return card.to_s() == 0 ? INT64_MAX : card.to_s(); }
 
+// Lasts until the year 2106.
+std::uint32_t short_time(ledger::Seconds time_s) {
+  return static_cast<std::uint32_t>(std::clamp<ledger::Seconds>(time_s, 0, UINT32_MAX));
+}
+
 }  // namespace
 
-// Gives each card a bit for every filter that it fails.
 class CardIndex::Search {
  public:
   Search(const CardIndex& index, const BrowseQuery& query) : index_(index), query_(query) {
-    failed_.reserve(index.figures_.size());
-    for (const Figures& card : index.figures_) {
-      const bool is_candidate = !card.is_gone && card.is_entry == query.wants_entries &&
-                                card.from_s <= query.now && query.now < card.to_s &&
-                                (query.with_unpublished || !card.is_unpublished);
-      failed_.push_back(is_candidate ? 0 : kExcluded);
-    }
-    for (const Position card : index.withheld(query.withholding)) failed_[card] = kExcluded;
-    for (const std::string& term : query.terms) require_term(term);
+    for (Position at = 0; const Presence& card : index.presences_)
+      candidates_[at++] = card.from_s <= now_ && now_ < card.until_s &&
+                          card.is_entry == query.wants_entries &&
+                          (query.with_unpublished || !card.is_unpublished);
+    for (const Position card : index.withheld(query.withholding)) candidates_.reset(card);
+    for (const std::string& term : query.terms) candidates_ &= with_term(term);
     for (const auto& [name, values] : query.filters) require_values(name, values);
   }
 
   [[nodiscard]] BrowseResult result() const {
     BrowseResult result;
-    std::vector<Position> matches;
-    // The newest first, which spares the default order most of its sorting.
-    for (auto card = static_cast<Position>(failed_.size()); card-- > 0;) {
-      if (failed_[card] == 0) matches.push_back(card);
-    }
-    result.total = matches.size();
+    const NumberSet matches = matches_without({});
+    result.total = matches.count();
     const std::size_t end = std::min(result.total, query_.offset + query_.limit);
-    std::ranges::partial_sort(matches, matches.begin() + static_cast<std::ptrdiff_t>(end),
-                              [this](Position one, Position other) { return precedes(one, other); });
-    for (std::size_t at = query_.offset; at < end; ++at) result.hits.push_back(hit(matches[at]));
+    std::size_t rank = 0;
+    for (const Position card : index_.sorted(query_.order)) {
+      if (rank == end) break;
+      if (matches[card] && rank++ >= query_.offset) result.hits.push_back(hit(card));
+    }
     for (const auto& facet : index_.facets_) result.facets[facet.first] = options(facet.first);
     for (const auto& filter : query_.filters) {
       if (!result.facets.contains(filter.first)) result.facets[filter.first] = options(filter.first);
@@ -49,88 +48,86 @@ class CardIndex::Search {
   }
 
  private:
-  using Bits = std::uint16_t;
-  using Values = std::map<std::string, std::vector<Posting>>;
-  static constexpr Bits kExcluded = 1;
-
-  [[nodiscard]] const Values& values_of(const std::string& facet) const {
-    static const Values none;
+  [[nodiscard]] const FacetValues& values_of(const std::string& facet) const {
+    static const FacetValues none;
     const auto found = index_.facets_.find(facet);
     return found == index_.facets_.end() ? none : found->second;
   }
 
-  // 0 unless the query selects alternatives of this facet.
-  [[nodiscard]] Bits bit_of(const std::string& facet) const {
-    const auto filter = query_.filters.find(facet);
-    if (filter == query_.filters.end() || is_cumulative_facet(facet)) return 0;
-    return static_cast<Bits>(2U << std::distance(query_.filters.begin(), filter));
+  [[nodiscard]] NumberSet widened(NumberSet cards) const {
+    cards.resize(candidates_.size());
+    return cards;
   }
 
-  void fail_unless_found(Bits bit) {
-    for (std::size_t card = 0; card < found_.size(); ++card) failed_[card] |= found_[card] != 0 ? 0 : bit;
-    std::ranges::fill(found_, 0);
-  }
-
-  void require_term(const std::string& term) {
-    index_.words_.find(term, found_);
+  [[nodiscard]] NumberSet with_term(const std::string& term) const {
+    NumberSet found = widened({});
+    index_.words_.find(term, found);
     for (const auto& [oid, owner] : index_.owners_) {
       if (owner.cards.empty() || owner.name.find(term) == std::string::npos) continue;
-      for (const Position card : owner.cards) found_[card] = 1;
+      for (const Position card : owner.cards) found.set(card);
     }
-    fail_unless_found(kExcluded);
+    return found;
+  }
+
+  void add_cards(const FacetValue& value, NumberSet& cards) const {
+    if (!value.bits.empty()) cards |= widened(value.bits);
+    for (const Posting& posting : value.postings) {
+      if (now_ < posting.until_s) cards.set(posting.card);
+    }
   }
 
   void require_values(const std::string& facet, const std::set<std::string>& selected) {
-    const Values& values = values_of(facet);
-    for (const std::string& value : selected) {
-      const auto postings = values.find(value);
-      if (postings != values.end()) {
-        for (const Posting& posting : postings->second)
-          found_[posting.card] |= query_.now < posting.until_s ? 1 : 0;
-      }
+    const FacetValues& values = values_of(facet);
+    NumberSet found = widened({});
+    for (const std::string& name : selected) {
+      const auto value = values.find(name);
+      if (value != values.end()) add_cards(value->second, found);
       if (!is_cumulative_facet(facet)) continue;
-      fail_unless_found(kExcluded);
-      if (postings == values.end()) return;
+      candidates_ &= found;
+      if (value == values.end()) return;
+      found.reset();
     }
-    if (!is_cumulative_facet(facet)) fail_unless_found(bit_of(facet));
+    if (!is_cumulative_facet(facet)) alternatives_[facet] = std::move(found);
   }
 
-  [[nodiscard]] bool precedes(Position one, Position other) const {
-    const Figures &a = index_.figures_[one], &b = index_.figures_[other];
-    if (query_.order == BrowseOrder::kNewest && a.from_s != b.from_s) return a.from_s > b.from_s;
-    const Texts &x = index_.texts_[one], &y = index_.texts_[other];
-    if (query_.order == BrowseOrder::kNewest) return x.key < y.key;
-    if (query_.order == BrowseOrder::kName) return std::tie(x.name, x.key) < std::tie(y.name, y.key);
-    if (x.currency != y.currency) return x.currency < y.currency;
-    if (a.price_minor == b.price_minor) return x.key < y.key;
-    return (a.price_minor < b.price_minor) == (query_.order == BrowseOrder::kCheapest);
+  [[nodiscard]] NumberSet matches_without(const std::string& ignored_facet) const {
+    NumberSet matches = candidates_;
+    for (const auto& [facet, cards] : alternatives_) {
+      if (facet != ignored_facet) matches &= cards;
+    }
+    return matches;
+  }
+
+  [[nodiscard]] std::ptrdiff_t count_among(const NumberSet& matches, const FacetValue& value) const {
+    const auto listed = std::ranges::count_if(value.postings, [&](const Posting& posting) {
+      return static_cast<int>(matches[posting.card]) & static_cast<int>(now_ < posting.until_s);
+    });
+    return listed +
+           static_cast<std::ptrdiff_t>(value.bits.empty() ? 0 : (widened(value.bits) &= matches).count());
   }
 
   [[nodiscard]] BrowseHit hit(Position card) const {
-    const Texts& texts = index_.texts_[card];
+    const Summary& summary = index_.summaries_[card];
     std::map<std::string, ledger::SubjectKey> by_kind;
-    for (const auto& [key, attestation] : index_.versions_.at(texts.version).attestations) {
+    for (const auto& [key, attestation] : index_.versions_.at(summary.version).attestations) {
       for (const std::string& facet : attestation.facets()) {
         if (query_.now < end_of(attestation) && facet.starts_with("assessed:")) by_kind.emplace(facet, key);
       }
     }
-    BrowseHit hit{texts.key, {}};
+    BrowseHit hit{summary.key, {}};
     for (const auto& [facet, key] : by_kind) hit.attestations.push_back(key);
     return hit;
   }
 
   [[nodiscard]] std::vector<FacetOption> options(const std::string& facet) const {
-    const auto others = static_cast<Bits>(~bit_of(facet));
+    const NumberSet matches = matches_without(facet);
     const auto filter = query_.filters.find(facet);
     std::set<std::string> selected =
         filter == query_.filters.end() ? std::set<std::string>() : filter->second;
     std::vector<std::pair<std::ptrdiff_t, std::string_view>> ranked;  // the count is negated
-    const Values& values = values_of(facet);
-    for (const auto& [value, postings] : values) {
-      const auto count = std::ranges::count_if(postings, [&, now = query_.now](const Posting& posting) {
-        return static_cast<int>((failed_[posting.card] & others) == 0) &
-               static_cast<int>(now < posting.until_s);
-      });
+    const FacetValues& values = values_of(facet);
+    for (const auto& [value, cards] : values) {
+      const std::ptrdiff_t count = count_among(matches, cards);
       if (count != 0 || selected.contains(value)) ranked.emplace_back(-count, value);
     }
     for (const std::string& value : selected) {
@@ -151,39 +148,52 @@ class CardIndex::Search {
 
   const CardIndex& index_;
   const BrowseQuery& query_;
-  std::vector<Bits> failed_;
-  std::vector<std::uint8_t> found_ = std::vector<std::uint8_t>(index_.figures_.size());
+  const std::uint32_t now_ = short_time(query_.now);
+  NumberSet candidates_ = NumberSet(index_.presences_.size());  // pass all but the alternatives
+  std::map<std::string, NumberSet> alternatives_;               // by facet: the cards with any selected value
 };
+
+void CardIndex::FacetValue::add(Position card) {
+  constexpr std::size_t kBitsPerPosting = 8 * sizeof(Posting);
+  if (bits.empty() && (postings.size() < kBitsPerPosting || postings.size() * kBitsPerPosting < card))
+    return add_until(card, UINT32_MAX);
+  bits.resize(card + 1);
+  bits.set(card);
+  for (const Posting& earlier : std::exchange(postings, {})) bits.set(earlier.card);
+}
+
+void CardIndex::FacetValue::add_until(Position card, std::uint32_t until_s) {
+  if (postings.empty() || postings.back().card != card) postings.push_back({card, 0});
+  postings.back().until_s = std::max(postings.back().until_s, until_s);
+}
 
 void CardIndex::put(const ledger::SubjectKey& key, const proto::BrowseCard* card) {
   if (const auto earlier = positions_.extract(key)) {
-    figures_[earlier.mapped()].is_gone = true;
-    versions_[texts_[earlier.mapped()].version].listings.erase(key);
+    presences_[earlier.mapped()].until_s = 0;
+    versions_[summaries_[earlier.mapped()].version].listings.erase(key);
   }
   if (card == nullptr) return;
-  const auto position = static_cast<Position>(figures_.size());
+  const auto position = static_cast<Position>(presences_.size());
   positions_[key] = position;
   const bool is_entry = key.starts_with("catalogue/");
-  figures_.push_back({card->from_s(), end_of(*card), card->price_minor(), is_entry, card->is_unpublished()});
-  texts_.push_back({key, card->name(), card->currency(), card->version()});
+  presences_.push_back(
+      {short_time(card->from_s()), short_time(end_of(*card)), is_entry, card->is_unpublished()});
+  summaries_.push_back({key, card->name(), card->currency(), card->version(), card->price_minor()});
   words_.add(position, card->name());
   words_.add(position, card->text());
   owners_[card->owner()].cards.push_back(position);
 
-  const auto add_facets = [&](const proto::BrowseCard& source) {
-    const auto until_s =
-        static_cast<std::uint32_t>(std::clamp<ledger::Seconds>(end_of(source), 0, UINT32_MAX));
-    for (const std::string& facet : source.facets()) {
-      const std::size_t colon = facet.find(':');
-      std::vector<Posting>& postings = facets_[facet.substr(0, colon)][facet.substr(colon + 1)];
-      if (postings.empty() || postings.back().card != position) postings.push_back({position, 0});
-      postings.back().until_s = std::max(postings.back().until_s, until_s);
-    }
+  const auto value_of = [this](const std::string& facet) -> FacetValue& {
+    const std::size_t colon = facet.find(':');
+    return facets_[facet.substr(0, colon)][facet.substr(colon + 1)];
   };
-  add_facets(*card);
+  for (const std::string& facet : card->facets()) value_of(facet).add(position);
   ProductVersion& version = versions_[card->version()];
   if (!is_entry) version.listings.insert(key);
-  for (const auto& attestation : version.attestations) add_facets(attestation.second);
+  for (const auto& [id, attestation] : version.attestations) {
+    for (const std::string& facet : attestation.facets())
+      value_of(facet).add_until(position, short_time(end_of(attestation)));
+  }
 }
 
 std::vector<ledger::SubjectKey> CardIndex::attest(const ledger::SubjectKey& key,
@@ -202,20 +212,48 @@ void CardIndex::name_owner(const std::string& oid, std::string folded_name) {
 
 bool CardIndex::is_mostly_gone() const {
   constexpr std::size_t kGoneMin = 1'000;
-  return figures_.size() > 2 * positions_.size() + kGoneMin;
+  return presences_.size() > 2 * positions_.size() + kGoneMin;
 }
 
 std::vector<CardIndex::Position> CardIndex::withheld(const Withholding& withholding) const {
   if (!withholding.list) return {};
   const Lock lock(verdicts_mutex_);
   if (verdicts_.list != withholding.list) verdicts_ = {withholding.list};
-  for (; verdicts_.checked < texts_.size(); ++verdicts_.checked)
+  for (; verdicts_.checked < summaries_.size(); ++verdicts_.checked)
     verdicts_.withheld.push_back(verdicts_.checked);
   // A card can cease to be withheld without a change, because the verdict also depends on its product.
   std::erase_if(verdicts_.withheld, [&](Position card) {
-    return figures_[card].is_gone || !withholding.includes(texts_[card].key);
+    return presences_[card].until_s == 0 || !withholding.includes(summaries_[card].key);
   });
   return verdicts_.withheld;
+}
+
+bool CardIndex::precedes(BrowseOrder order, Position one, Position other) const {
+  const Summary &a = summaries_[one], &b = summaries_[other];
+  switch (order) {
+    case BrowseOrder::kNewest:
+      return std::tie(presences_[other].from_s, a.key) < std::tie(presences_[one].from_s, b.key);
+    case BrowseOrder::kName:
+      return std::tie(a.name, a.key) < std::tie(b.name, b.key);
+    case BrowseOrder::kCheapest:
+      return std::tie(a.currency, a.price_minor, a.key) < std::tie(b.currency, b.price_minor, b.key);
+    case BrowseOrder::kDearest:
+      break;
+  }
+  return std::tie(a.currency, b.price_minor, a.key) < std::tie(b.currency, a.price_minor, b.key);
+}
+
+std::span<const CardIndex::Position> CardIndex::sorted(BrowseOrder order) const {
+  constexpr std::size_t kInsertedMax = 1'000;
+  const auto by_order = std::bind_front(&CardIndex::precedes, this, order);
+  const Lock lock(sorting_);
+  std::vector<Position>& cards = sorted_.at(static_cast<std::size_t>(order));
+  // An insertion moves many positions but reads few cards, whereas a merge would read them all.
+  const bool is_far_behind = summaries_.size() > cards.size() + kInsertedMax;
+  for (auto card = static_cast<Position>(cards.size()); card < summaries_.size(); ++card)
+    cards.insert(is_far_behind ? cards.end() : std::ranges::upper_bound(cards, card, by_order), card);
+  if (is_far_behind) std::ranges::sort(cards, by_order);
+  return cards;
 }
 
 BrowseResult CardIndex::find(const BrowseQuery& query) const { return Search(*this, query).result(); }

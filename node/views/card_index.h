@@ -1,14 +1,16 @@
-// Faceted search over cards of listings and catalogue entries, in memory. Each facet value and word lists its cards, so a
-// query reads no card but those that it sorts.
+// Faceted search over cards of listings and catalogue entries, in memory. Each facet value, word and order lists its
+// cards, so a query reads only the cards that it returns.
 //
 // A changed card gets a new position, and its old one is marked as gone. The owner replaces the index once most are.
 // Thread rule: find() and withheld() may run beside each other.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <map>
 #include <memory>
 #include <set>
+#include <span>
 
 #include "ledger/format/subject_key.h"
 #include "ledger/values/calendar.h"
@@ -29,7 +31,7 @@ struct Withholding {
 struct BrowseQuery {
   bool wants_entries = false;                            // of the catalogue, instead of listings
   std::vector<std::string> terms;                        // all must match
-  std::map<std::string, std::set<std::string>> filters;  // values by facet; at most 15 facets
+  std::map<std::string, std::set<std::string>> filters;  // values by facet
   bool with_unpublished = false;
   BrowseOrder order = BrowseOrder::kNewest;
   std::size_t offset = 0, limit = 0;
@@ -76,15 +78,24 @@ class CardIndex {
     Position card;
     std::uint32_t until_s;
   };
-  // What every query reads, apart from the texts.
-  struct Figures {
-    ledger::Seconds from_s, to_s;
-    std::int64_t price_minor;
-    bool is_entry, is_unpublished, is_gone = false;
+  // The cards with one value of a facet. A frequent value moves them to `bits`, except in the facets of attestations, which can expire.
+  struct FacetValue {
+    std::vector<Posting> postings;
+    NumberSet bits;
+
+    void add(Position card);
+    void add_until(Position card, std::uint32_t until_s);
   };
-  struct Texts {
+  using FacetValues = std::map<std::string, FacetValue>;
+  // What every query reads of every card.
+  struct Presence {
+    std::uint32_t from_s, until_s;  // until_s is 0 once the card is gone
+    bool is_entry, is_unpublished;
+  };
+  struct Summary {
     ledger::SubjectKey key;
     std::string name, currency, version;
+    std::int64_t price_minor;
   };
   struct Owner {
     std::string name;
@@ -97,11 +108,14 @@ class CardIndex {
   class Search;
 
   [[nodiscard]] std::vector<Position> withheld(const Withholding& withholding) const;
+  [[nodiscard]] bool precedes(BrowseOrder order, Position one, Position other) const;
+  // Includes the cards that are gone. Valid until the next put().
+  [[nodiscard]] std::span<const Position> sorted(BrowseOrder order) const;
 
-  std::vector<Figures> figures_;
-  std::vector<Texts> texts_;
+  std::vector<Presence> presences_;
+  std::vector<Summary> summaries_;
   std::unordered_map<ledger::SubjectKey, Position> positions_;
-  std::map<std::string, std::map<std::string, std::vector<Posting>>> facets_;  // by name and value
+  std::map<std::string, FacetValues> facets_;
   WordIndex words_;
   std::map<std::string, Owner> owners_;
   std::unordered_map<std::string, ProductVersion> versions_;
@@ -113,6 +127,8 @@ class CardIndex {
   };
   mutable Mutex verdicts_mutex_;
   mutable Verdicts verdicts_ CIRCULA_GUARDED_BY(verdicts_mutex_);
+  mutable Mutex sorting_;
+  mutable std::array<std::vector<Position>, 4> sorted_ CIRCULA_GUARDED_BY(sorting_);  // by BrowseOrder
 };
 
 }  // namespace circula::node::views

@@ -46,12 +46,12 @@ void WordIndex::add(std::uint32_t number, std::string_view text) {
   });
 }
 
-void WordIndex::find(std::string_view term, std::span<std::uint8_t> found) const {
+void WordIndex::find(std::string_view term, NumberSet& found) const {
   auto word = words_.begin();
   for (std::size_t at = spellings_.find(term); at != std::string::npos;
        at = spellings_.find(term, word->end)) {
     word = std::ranges::upper_bound(word, words_.end(), at, {}, &Word::end);
-    for (const std::uint32_t number : word->texts) found[number] = 1;
+    for (const std::uint32_t number : word->texts) found.set(number);
   }
 }
 

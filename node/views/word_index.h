@@ -4,14 +4,16 @@
 // All texts are folded (node/api/folded_text.h). Thread rule: find() may run beside itself.
 #pragma once
 
+#include <boost/dynamic_bitset.hpp>
 #include <cstdint>
-#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
 
 namespace circula::node::views {
+
+using NumberSet = boost::dynamic_bitset<std::uint64_t>;
 
 [[nodiscard]] std::vector<std::string> search_terms(std::string_view question);
 
@@ -20,7 +22,7 @@ class WordIndex {
   // REQUIRES: numbers never decrease.
   void add(std::uint32_t number, std::string_view text);
   // Sets `found[number]` for each text that contains the term, which comes from search_terms().
-  void find(std::string_view term, std::span<std::uint8_t> found) const;
+  void find(std::string_view term, NumberSet& found) const;
 
  private:
   struct Word {

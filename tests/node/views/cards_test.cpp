@@ -147,6 +147,21 @@ TEST_F(BrowsedCards, answer_as_a_scan_does_while_they_change) {
   EXPECT_GT(hits, 1'000U);
 }
 
+TEST_F(BrowsedCards, are_sorted_again_after_thousands_of_new_ones) {
+  for (int round = 0; round < 2; ++round) {
+    for (int n = 0; n < 1'100; ++n) {
+      BrowseCard card;
+      card.set_name(some_text());
+      put(fmt::format("listing/{}-{}", n, round), card);
+    }
+    BrowseQuery query;
+    query.order = BrowseOrder::kName;
+    query.offset = 1'000;
+    query.limit = 100;
+    expect_result_of_scan(query);
+  }
+}
+
 TEST_F(BrowsedCards, offer_the_most_frequent_and_the_selected_values) {
   for (int n = 0; n < 300; ++n) {
     BrowseCard card;
