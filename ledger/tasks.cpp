@@ -96,8 +96,9 @@ bool can_be_open(const SubjectKindRow& kind) {
 
 Openness openness_of(const SubjectKey& key, const std::string& fields, const RuleBook& book) {
   const auto list = run_task_rules(book.newest(), key, fields, nullptr, {});
-  if (!list) return {.is_open = true, .can_have_tasks = true, .obligor = std::string()};
-  return {list->is_open, list->can_have_tasks, list->obligor};
+  if (!list)
+    return {.is_open = true, .can_have_tasks = true, .obligor = std::string(), .has_own_duties = true};
+  return {list->is_open, list->can_have_tasks, list->obligor, list->has_own_duties};
 }
 
 std::vector<Task> tasks_of(BlockState& state, const ChainContext& chain, const SubjectKey& key) {

@@ -11,6 +11,7 @@ struct Openness {
   bool is_open = false;
   bool can_have_tasks = false;
   Obligor obligor = {};
+  bool has_own_duties = false;
 };
 // After a rule fault the subject counts as open, so that it stays in the lists and find_tasks() reports the fault.
 [[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields,

@@ -195,10 +195,16 @@ Obligor reported_buyer_of(const proto::ContractState& contract) {
 }
 Obligor grantee_of(const proto::GrantState& grant) { return grant.licensee(); }
 
+template <class Licence>
+bool may_keep_data(const Licence& licence) {
+  return licence.terms().retention_days() == 0;
+}
+bool has_no_terms(const proto::ContractState& /*reported*/) { return true; }
+
 void erasure_duties(TaskList& list) {
-  duty_rule<proto::LicenceState, purchaser_of, add_erasure_duties>(list);
-  duty_rule<proto::ContractState, reported_buyer_of, add_erasure_duties>(list);
-  duty_rule<proto::GrantState, grantee_of, add_erasure_duties>(list);
+  duty_rule<proto::LicenceState, purchaser_of, add_erasure_duties, may_keep_data<proto::LicenceState>>(list);
+  duty_rule<proto::ContractState, reported_buyer_of, add_erasure_duties, has_no_terms>(list);
+  duty_rule<proto::GrantState, grantee_of, add_erasure_duties, may_keep_data<proto::GrantState>>(list);
 }
 
 }  // namespace

@@ -64,6 +64,7 @@ class TaskList {
   bool can_have_tasks = false;
   std::vector<Task> tasks = {};
   Obligor obligor = {};
+  bool has_own_duties = false;  // that need no recall and no withdrawal of consent
   std::vector<Duty> duties = {};
 
   // REQUIRES: the key is <kind>/<id>.
@@ -86,8 +87,10 @@ void task_rule(TaskList& list) {
   if (list.execution != nullptr) (add(*list.execution, fields, list), ...);
 }
 
-// The same for duties. `obligor` takes the fields alone, so that nodes can index the subject.
-template <class Fields, Obligor (*obligor)(const Fields&), auto add>
+// The same for duties. `obligor` and `needs_cause` take the fields alone, so that nodes can index the subject.
+// `needs_cause` tells whether only a recall or a withdrawal of consent can give it a duty.
+template <class Fields, Obligor (*obligor)(const Fields&), auto add,
+          auto needs_cause = [](const Fields&) { return false; }>
 void duty_rule(TaskList& list) {
   if (list.type != Fields::descriptor()) return;
   list.has_rule = true;
@@ -95,6 +98,7 @@ void duty_rule(TaskList& list) {
   const Obligor found = fields.ParseFromString(list.fields) ? obligor(fields) : std::nullopt;
   if (!found) return;
   list.obligor = !list.obligor || list.obligor == found ? *found : std::string();
+  list.has_own_duties |= !needs_cause(fields);
   if (list.execution != nullptr) add(*list.execution, fields, list);
 }
 

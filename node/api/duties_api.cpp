@@ -55,12 +55,12 @@ ledger::Result<DutyFilter> parse_duty_filter(const Backend& backend, const Reque
       "of");
 }
 
-// The title and those derived from it. If they are too many to merge their lists, the list of all duties.
+constexpr std::size_t kListsMax = 256;
+
+// The titles and those derived from them. If they are too many to merge their lists, the list of all duties.
 ledger::Result<std::set<views::Name>> downstream_lists(const ledger::WriteBehind& rows,
-                                                       const ledger::TracedTitle& title) {
-  constexpr std::size_t kListsMax = 256;
-  std::set names{views::Name(title.id.text())};
-  for (std::vector pending{*names.begin()}; title.with_products && !pending.empty();) {
+                                                       std::set<views::Name> names) {
+  for (std::vector pending(names.begin(), names.end()); !pending.empty();) {
     const views::Name next = std::move(pending.back());
     pending.pop_back();
     for (const SubjectKind kind : {SubjectKind::kAsset, SubjectKind::kProduct}) {
@@ -75,13 +75,36 @@ ledger::Result<std::set<views::Name>> downstream_lists(const ledger::WriteBehind
   return names;
 }
 
-ledger::Result<std::set<views::Name>> duty_lists(const Caller& caller, const TaskQuery& query,
-                                                 const DutyFilter& filter, const ledger::WriteBehind& rows) {
+// The titles that were ever recalled or had a consent withdrawn. Stops beyond kListsMax.
+ledger::Result<std::set<views::Name>> titles_with_cause(const Backend& backend) {
+  std::set<views::Name> titles;
+  for (const std::string prefix : {"recall/", "withdrawal/"}) {
+    for (SubjectKey after; titles.size() <= kListsMax;) {
+      CIRCULA_TRY(const auto keys, backend.index().subjects(prefix, after, 1));
+      if (keys.empty()) break;
+      const std::string id = keys.front().substr(prefix.size(), 2 * ledger::ShortId::kSize);
+      after = prefix + id + "0";  // beyond the numbered withdrawals
+      const auto order = read<ledger::proto::RegOrderState>(backend, "reg_order/" + id);
+      titles.insert(order ? order->freeze().subject() : views::name_in_key(id));
+    }
+  }
+  return titles;
+}
+
+ledger::Result<std::set<views::Name>> duty_lists(const Backend& backend, const Caller& caller,
+                                                 const TaskQuery& query, const DutyFilter& filter,
+                                                 const ledger::WriteBehind& rows) {
   if (!supervises_members(caller)) return std::set{caller.oid(), views::owed_by({})};
   if (!query.actor.empty() && caller.may_read({query.actor}))
     return std::set{views::owed_by(query.actor), views::owed_by({})};
-  if (filter.title) return downstream_lists(rows, *filter.title);
-  return std::set{views::Name(views::kWithDuties)};
+  if (filter.title) {
+    std::set names{views::Name(filter.title->id.text())};
+    return filter.title->with_products ? downstream_lists(rows, std::move(names)) : names;
+  }
+  CIRCULA_TRY(auto titles, titles_with_cause(backend));
+  CIRCULA_TRY(auto names, downstream_lists(rows, std::move(titles)));
+  names.emplace(views::kWithOwnDuties);
+  return names;
 }
 
 ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& caller, const TaskQuery& query,
@@ -94,7 +117,7 @@ ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& c
     return page;
   }
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
-  CIRCULA_TRY(const auto names, duty_lists(caller, query, filter, rows));
+  CIRCULA_TRY(const auto names, duty_lists(backend, caller, query, filter, rows));
   const std::string& party = supervises_members(caller) ? query.actor : caller.oid();
   std::vector<views::RelatedList> lists;
   for (const SubjectKind kind : kinds) {

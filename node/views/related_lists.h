@@ -32,6 +32,8 @@ inline constexpr std::string_view kWithTasks = "tasks";
 // The same for duties, and for those of one obligor (ledger/state/task.h).
 inline constexpr std::string_view kWithDuties = "duties";
 [[nodiscard]] inline Name owed_by(const std::string& obligor) { return "duties/" + obligor; }
+// Those that can have duties without a recall or a withdrawal of consent.
+inline constexpr std::string_view kWithOwnDuties = "own duties";
 
 [[nodiscard]] constexpr bool is_for_registrars(ledger::SubjectKind kind) {
   using enum ledger::SubjectKind;

@@ -95,6 +95,7 @@ ledger::Result<bool> RelatedView::put(const SubjectKey& key, const ledger::Subje
   RelatedSubject now{subject.newest_entry, openness.is_open, seams_.names(key, subject)};
   if (openness.can_have_tasks) now.names.emplace(kWithTasks);
   if (openness.obligor) now.names.insert({Name(kWithDuties), owed_by(*openness.obligor)});
+  if (openness.has_own_duties) now.names.emplace(kWithOwnDuties);
   std::optional<RelatedSubject> before;
   if (!is_new) {
     CIRCULA_TRY(before, find_related(rows, key));

@@ -65,6 +65,29 @@ TEST_F(DutiesApi, trace_a_title_and_its_recall) {
   EXPECT_EQ(listed("status=late,done", "provider"), "merchant:late buyer:done ");
 }
 
+TEST_F(DutiesApi, examine_no_licence_that_lacks_a_cause) {
+  const ledger::ShortId other = chain.product("provider", "rivers");
+  for (int n = 0; n < 3; ++n) grant(other);
+  const auto is_one_page = [&](const std::string& limit) {
+    backend.finalise();
+    return !get("/v1/duties?limit=" + limit, "auditor").json().contains("next");
+  };
+  EXPECT_TRUE(is_one_page("3"));
+  for (int n = 1; n <= 2; ++n) chain.must(fixtures::consent_spec(asset_, n));
+  EXPECT_EQ(listed(""), "merchant:open buyer:open ");
+  EXPECT_TRUE(is_one_page("3"));
+  chain.must(fixtures::recall_spec(other));
+  EXPECT_EQ(listed("limit=2"), "merchant:open merchant:open merchant:open merchant:open buyer:open ");
+}
+
+TEST_F(DutiesApi, list_all_duties_when_hundreds_of_titles_are_recalled) {
+  for (int n = 0; n < 257; ++n)
+    chain.must(fixtures::recall_spec(
+        fixtures::certified(chain, "provider", fixtures::asset_body(std::to_string(n)))));
+  chain.must(fixtures::consent_spec(asset_, 1));
+  EXPECT_EQ(listed(""), "merchant:open buyer:open ");
+}
+
 TEST_F(DutiesApi, show_a_withdrawal_only_to_the_parties_and_never_the_basis) {
   chain.must(fixtures::consent_spec(asset_, 1));
   const std::string asset = ledger::shown_key(ledger::asset_key(asset_));
