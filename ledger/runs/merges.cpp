@@ -1,6 +1,7 @@
 #include "ledger/runs/merges.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "crypto/try.h"
 
@@ -9,8 +10,11 @@ namespace {
 
 constexpr std::uint64_t kNewerTimes = 3;
 constexpr std::uint64_t kSmallestBytes =
-    16 << 10;                            // smaller runs count as this large: each costs a look-up as much
-constexpr std::uint64_t kFreeTimes = 4;  // three stores may merge at once
+    16 << 10;                                // smaller runs count as this large: each costs a look-up as much
+constexpr std::uint64_t kFreeTimes = 4;      // three stores may merge at once
+constexpr std::uint64_t kPassedMin = 1'000;  // fewer removals do not delay a scan
+// Passing a removal takes as long as merging some tens of bytes. The merge comes earlier, because nobody waits for it.
+constexpr std::uint64_t kWastedBytesPerRemoval = 256;
 
 Result<bool> any_may_have(const Runs& runs, ByteView key) {
   for (const RunPtr& run : runs) {
@@ -46,6 +50,12 @@ Result<bool> Merges::step() {
   return true;
 }
 
+bool Merges::note_passed(std::uint64_t removals) {
+  if (removals < kPassedMin) return false;
+  wasted_bytes_ += removals * kWastedBytesPerRemoval;
+  return true;
+}
+
 Result<void> Merges::begin_what_is_due() {
   const auto runs = list_.now();
   const std::uint64_t busy_to = begun_.empty() ? 0 : begun_.back().writes.last;
@@ -55,7 +65,10 @@ Result<void> Merges::begin_what_is_due() {
   }
   const auto free = list_.free_bytes();
   if (!free) return free.error();
-  const std::size_t due = due_for_merging(sizes, *free);
+  const std::uint64_t bytes = std::reduce(sizes.begin(), sizes.end());
+  const bool is_all_due =
+      begun_.empty() && sizes.size() > 1 && bytes <= std::min(wasted_bytes_.load(), *free / kFreeTimes);
+  const std::size_t due = is_all_due ? sizes.size() : due_for_merging(sizes, *free);
   if (due == 0) return {};
   const auto first = runs->end() - static_cast<std::ptrdiff_t>(due);
   Runs from(first, runs->end());
@@ -83,6 +96,7 @@ Result<void> Merges::go_on() {
   }
   if (auto finished = merge.writer->finish(); !finished) return finished;
   const Writes writes = merge.writes;
+  if (merge.older.empty()) wasted_bytes_ = 0;
   begun_.pop_back();
   return list_.add(writes);
 }

@@ -5,10 +5,12 @@
 // behind a merge of gigabytes. A merge takes at most a quarter of the free room; larger ones are left undone.
 //
 // A removal is dropped once no older run has its key. Otherwise a scan of a list would pass all that ever left it.
+// All runs are merged once scans have spent a good part of that merge's cost on passing the remaining removals.
 //
-// Crash: what was merged so far is lost, and no row. Threads: step() from any.
+// Crash: what was merged so far is lost, and no row. Threads: both functions from any.
 #pragma once
 
+#include <atomic>
 #include <mutex>
 #include <span>
 
@@ -26,6 +28,8 @@ class Merges {
 
   // False: there was nothing to do. After an error nothing more is done.
   [[nodiscard]] Result<bool> step();
+  // Counts the removals that a scan has passed. Returns whether a merge may be due.
+  bool note_passed(std::uint64_t removals);
 
  private:
   struct Merge {
@@ -39,8 +43,9 @@ class Merges {
 
   RunList& list_;
   const std::size_t step_bytes_;
-  std::mutex mutex_;          // guards the two below
-  std::vector<Merge> begun_;  // each of newer runs than the one before it
+  std::atomic<std::uint64_t> wasted_bytes_{0};  // of scans, since the last merge of all runs
+  std::mutex mutex_;                            // guards the two below
+  std::vector<Merge> begun_;                    // each of newer runs than the one before it
   Result<void> outcome_;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <condition_variable>
 
+#include "crypto/try.h"
 #include "ledger/runs/merges.h"
 
 namespace circula::ledger {
@@ -73,17 +74,20 @@ struct RunStorage::Core {
     return value;
   }
 
-  [[nodiscard]] Result<void> scan(const runs::Runs& runs, const KeyRange& range, Direction direction,
-                                  const RowVisitor& visit) const {
+  // Returns the number of removals that it passed.
+  [[nodiscard]] Result<std::uint64_t> scan(const runs::Runs& runs, const KeyRange& range, Direction direction,
+                                           const RowVisitor& visit) const {
     if (latch.tripped()) return latch.cause();
     auto rows = runs::MergedRows::start(runs, range, direction);
     if (!rows) return directory.read_failed(rows.error());
+    std::uint64_t removals = 0;
     while (!rows->at_end()) {
       const runs::Change& row = rows->row();
+      removals += row.value ? 0 : 1;
       if (row.value && !visit(row.key, *row.value)) break;
       if (auto stepped = rows->step(); !stepped) return directory.read_failed(stepped.error());
     }
-    return {};
+    return removals;
   }
 
   void fail(Error cause) { latch.trip(directory.noted(std::move(cause))); }
@@ -99,7 +103,8 @@ class RunStorage::View final : public Snapshot {
 
   Result<std::optional<Bytes>> get(ByteView key) const override { return core_->get(*runs_, key); }
   Result<void> scan(const KeyRange& range, Direction direction, const RowVisitor& visit) const override {
-    return core_->scan(*runs_, range, direction, visit);
+    CIRCULA_TRY(core_->scan(*runs_, range, direction, visit));
+    return {};
   }
 
  private:
@@ -126,6 +131,10 @@ class RunStorage::Merging {
     const std::lock_guard lock(mutex_);
     has_news_ = true;
     if (!std::exchange(is_scheduled_, true)) schedule();
+  }
+
+  void note_passed(std::uint64_t removals) {
+    if (merges_.note_passed(removals)) wake();
   }
 
   // False: there was nothing to do.
@@ -183,7 +192,10 @@ Result<std::optional<Bytes>> RunStorage::get(ByteView key) const {
 }
 
 Result<void> RunStorage::scan(const KeyRange& range, Direction direction, const RowVisitor& visit) const {
-  return core_->scan(*core_->list.now(), range, direction, visit);
+  CIRCULA_TRY(const auto removals, core_->scan(*core_->list.now(), range, direction, visit));
+  // Reading must not change the other stores, which audits and backups open too.
+  if (core_->directory.options().instance == Instance::kViews) merging_->note_passed(removals);
+  return {};
 }
 
 Result<void> RunStorage::write(const WriteBatch& batch) {

@@ -115,6 +115,24 @@ TEST_F(Merged, a_removal_goes_with_its_row_before_the_oldest_run_is_merged) {
   EXPECT_EQ(count_rows(*store_).value(), 4'999U);
 }
 
+TEST_F(Merged, removals_that_delay_scans_are_merged_away_in_views_alone) {
+  for (const auto& [instance, merged] :
+       {std::pair(Instance::kState, "1-1 2-2"), std::pair(Instance::kViews, "1-2")}) {
+    options_.instance = instance;
+    options_.directory = scratch_ / merged;
+    ASSERT_TRUE(open());
+    ASSERT_TRUE(store_->write(numbered(0, 5'000)));
+    WriteBatch batch;
+    for (std::uint32_t number = 0; number < 1'000; ++number) batch.remove(key_of(number));
+    ASSERT_TRUE(store_->write(batch));
+    for (const char* expected : {"1-1 2-2", "1-1 2-2", merged}) {
+      EXPECT_EQ(count_rows(*store_).value(), 4'000U);
+      work_.run();
+      EXPECT_EQ(files(), expected);
+    }
+  }
+}
+
 TEST_F(Merged, runs_stay_readable_for_a_snapshot) {
   ASSERT_TRUE(open());
   write_runs(3, 100);
