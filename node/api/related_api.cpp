@@ -106,9 +106,10 @@ ledger::Result<std::string> read_named(const Backend& backend, const Caller& cal
                  UserMessage("\"to\" takes up to {} ids with one public kind, and otherwise one", kNamedMax),
                  "to");
   std::string canonical;
-  for (const std::string& id : ids) {
+  for (std::set<SubjectKey> seen; const std::string& id : ids) {
     CIRCULA_TRY(auto key, subject_key_in_path(backend, typed.substr(0, slash), id,
                                               std::bind_front(&Caller::may_read_subject, &caller)));
+    if (!seen.insert(key).second) continue;
     const bool is_first = canonical.empty();
     canonical += is_first ? key : "," + key.substr(slash + 1);
     (is_first ? asked.to : asked.also_to.emplace_back()) = std::move(key);
