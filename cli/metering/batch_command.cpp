@@ -53,15 +53,16 @@ Result<int> run_contract_batch(Shell& shell, Names& names, const Arguments& argu
   options.author_key = arguments.text("key");
   options.signers = arguments.list("signer");
   CIRCULA_TRY(const auto home, shell.home());
-  CIRCULA_TRY(send_steps(names, options, batch.record, batch.steps, BatchPass::kDryRun));
   bool is_dry_run = arguments.has("dry-run");
-  if (!is_dry_run && !batch.question.empty() && shell.terminal().has_person() &&
-      std::ranges::any_of(batch.steps, is_pending_step)) {
+  const bool asks = !is_dry_run && !batch.question.empty() && shell.terminal().has_person();
+  CIRCULA_TRY(send_steps(names, options, batch.record, batch.steps,
+                         is_dry_run || asks ? BatchPass::kDryRun : BatchPass::kBoth));
+  if (asks && std::ranges::any_of(batch.steps, is_pending_step)) {
     CIRCULA_TRY(const bool agrees,
                 shell.terminal().confirm_typed(steps_text(names, batch, home.settings.oid), batch.question));
     is_dry_run = !agrees;
   }
-  if (!is_dry_run) {
+  if (asks && !is_dry_run) {
     CIRCULA_TRY(send_steps(names, options, batch.record, batch.steps, BatchPass::kSubmit));
   }
   boost::json::array& rows = batch.facts["contracts"].emplace_array();

@@ -1,6 +1,7 @@
 #include "client/drafts/contract_batch.h"
 
 #include <boost/json.hpp>
+#include <future>
 #include <thread>
 
 #include "client/home/key_store.h"
@@ -16,6 +17,7 @@ namespace {
 // A dry run takes 64 records.
 constexpr std::size_t kStepsPerDryRun = 32;
 constexpr std::size_t kStepsPerEnvelope = 250;
+constexpr std::chrono::seconds kSubmissionTimeout{20};  // a node waits 10 seconds for finality
 
 Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const> steps) {
   CIRCULA_TRY(auto model, draft.decode());
@@ -38,18 +40,24 @@ Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const>
   return draft;
 }
 
-Result<boost::json::object> post_batch(NodeClient& client, DraftFile draft, BatchPass pass) {
+Result<Bytes> envelope_of_steps(ClientContext& context, const DraftFile& model,
+                                std::span<ContractStep* const> steps, BatchPass pass) {
+  CIRCULA_TRY(auto draft, draft_of_steps(model, steps));
   if (pass == BatchPass::kSubmit) {
-    CIRCULA_TRY(const auto home, client.context().home());
-    CIRCULA_TRY(sign_with_own_keys(client.context(), home, draft));
+    CIRCULA_TRY(const auto home, context.home());
+    CIRCULA_TRY(sign_with_own_keys(context, home, draft));
   } else {
     CIRCULA_TRY(const auto keys, draft.required());
     for (const PublicKey& key : keys) draft.signatures[key] = Signature{};
   }
-  CIRCULA_TRY(const auto envelope, draft.seal());
+  return draft.seal();
+}
+
+Result<boost::json::object> post_batch(NodeClient& client, const DraftFile& model, const Bytes& envelope,
+                                       BatchPass pass) {
   const std::string target =
       (pass == BatchPass::kSubmit ? "/v1/records?wait=final&chain=" : "/v1/dryrun?chain=") +
-      crypto::to_hex(draft.chain_id.view());
+      crypto::to_hex(model.chain_id.view());
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   while (std::chrono::steady_clock::now() < deadline) {
     auto answer = client.post_bytes(target + (pass == BatchPass::kDryRun ? "&brief=1" : ""), envelope);
@@ -79,6 +87,42 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
     }
   }
   return {};
+}
+
+Result<void> send_in_turn(NodeClient& client, const DraftFile& model, std::span<ContractStep* const> pending,
+                          BatchPass pass) {
+  const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
+  for (std::size_t at = 0; at < pending.size(); at += size) {
+    const auto steps = pending.subspan(at, std::min(size, pending.size() - at));
+    CIRCULA_TRY(const auto envelope, envelope_of_steps(client.context(), model, steps, pass));
+    CIRCULA_TRY(const auto answer, post_batch(client, model, envelope, pass));
+    CIRCULA_TRY(note_refusals(array_at(answer, "records"), steps));
+  }
+  return {};
+}
+
+// A second thread submits each envelope while this one tries the next steps, and signs them.
+Result<void> send_overlapped(NodeClient& client, const DraftFile& model,
+                             std::span<ContractStep* const> pending) {
+  NodeClient submitter = client.for_service(kSubmissionTimeout);
+  const auto submit = [&](const Bytes& envelope, const std::vector<ContractStep*>& steps) -> Result<void> {
+    CIRCULA_TRY(const auto answer, post_batch(submitter, model, envelope, BatchPass::kSubmit));
+    return note_refusals(array_at(answer, "records"), steps);
+  };
+  std::future<Result<void>> submitted;
+  const auto await = [&] { return submitted.valid() ? submitted.get() : Result<void>(); };
+  for (std::size_t at = 0; at < pending.size(); at += kStepsPerEnvelope) {
+    const auto tried = pending.subspan(at, std::min(kStepsPerEnvelope, pending.size() - at));
+    CIRCULA_TRY(send_in_turn(client, model, tried, BatchPass::kDryRun));
+    std::vector<ContractStep*> steps;
+    std::ranges::copy_if(tried, std::back_inserter(steps),
+                         [](const ContractStep* step) { return !step->refusal; });
+    if (steps.empty()) continue;
+    CIRCULA_TRY(auto envelope, envelope_of_steps(client.context(), model, steps, BatchPass::kSubmit));
+    CIRCULA_TRY(await());
+    submitted = std::async(std::launch::async, submit, std::move(envelope), std::move(steps));
+  }
+  return await();
 }
 
 // A node explains only the first record of a dry run to an agent, which cannot read all that the later ones touch.
@@ -121,14 +165,8 @@ Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput
   }
   NodeClient& client = names.client();
   CIRCULA_TRY(const auto model, draft_record(client.context(), client, names, record, options));
-  const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
-  for (std::size_t at = 0; at < pending.size(); at += size) {
-    const auto steps = std::span(pending).subspan(at, std::min(size, pending.size() - at));
-    CIRCULA_TRY(auto draft, draft_of_steps(model.draft, steps));
-    CIRCULA_TRY(const auto answer, post_batch(client, std::move(draft), pass));
-    CIRCULA_TRY(note_refusals(array_at(answer, "records"), steps));
-  }
-  return {};
+  return pass == BatchPass::kBoth ? send_overlapped(client, model.draft, pending)
+                                  : send_in_turn(client, model.draft, pending, pass);
 }
 
 RecordInput count_record() {

@@ -31,7 +31,8 @@ struct ContractStep {
 [[nodiscard]] Result<void> add_count(ContractStep& step, std::uint64_t units,
                                      const std::optional<Digest>& log = {});
 
-enum class BatchPass : std::uint8_t { kDryRun, kSubmit };
+// kBoth submits the steps that pass a dry run, and does not wait for the dry runs of later ones.
+enum class BatchPass : std::uint8_t { kDryRun, kSubmit, kBoth };
 
 // Sends the pending steps, and notes each refusal in its step.
 [[nodiscard]] Result<void> send_steps(Names& names, DraftingOptions options, const RecordInput& record,

@@ -7,8 +7,8 @@
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "readers/logs/log_bytes.h"
-#include "readers/logs/log_file.h"
 #include "readers/logs/log_overlaps.h"
+#include "readers/logs/parsed_lines.h"
 
 namespace circula::cli {
 namespace {
@@ -21,7 +21,7 @@ class CallCounter {
     counts_.logs.push_back({path});
     files_.emplace_back();
     is_in_diagnostic_ = false;
-    CIRCULA_TRY(read_log_lines(path, [&](const LogLine& line) { return add_line(line); }));
+    CIRCULA_TRY(read_parsed_lines(path, rules_.layout, std::bind_front(&CallCounter::add_line, this)));
     const FileTally& file = files_.back();
     if (counts_.logs.back().requests == 0 && !file.fault.empty())
       return error(Code::E_FORMAT,
@@ -95,7 +95,7 @@ class CallCounter {
                  UserMessage("{}; {}", fault.detail, "--skip-unreadable leaves such lines out"));
   }
 
-  Result<void> add_line(const LogLine& line) {
+  Result<void> add_line(const LogLine& line, Result<std::optional<LoggedCall>>& parsed) {
     if (line.text.find('\r') != std::string_view::npos) {
       CIRCULA_TRY(check_no_embedded_file(line.text));
       return error(Code::E_FORMAT,
@@ -104,7 +104,6 @@ class CallCounter {
     if (line.follows_hole) {
       CIRCULA_TRY(note(counts_.holes, line));
     }
-    auto parsed = parse_log_line(line.text, rules_.layout);
     if (!parsed) {
       CIRCULA_TRY(check_no_embedded_file(line.text));
     }
@@ -135,6 +134,13 @@ class CallCounter {
     return note(lines, line);
   }
 
+  // `id` comes from keys_. Its address finds the contract without comparing texts.
+  ContractCalls& calls_of(std::string_view id) {
+    ContractCalls*& known = by_address_[id.data()];
+    if (known == nullptr) known = &counts_.by_contract[std::string(id)];
+    return *known;
+  }
+
   Result<void> add_call(const LogLine& line, const LoggedCall& call) {
     const std::size_t hash = std::hash<std::string_view>()(line.text);
     files_.back().checksum += hash;
@@ -153,9 +159,7 @@ class CallCounter {
     const auto [id, differs_in_case] = keys_.find(call.key);
     if (id.empty()) return note(call.key.empty() ? counts_.without_key : counts_.unknown_key, line, call.key);
 
-    auto found = counts_.by_contract.find(id);
-    if (found == counts_.by_contract.end()) found = counts_.by_contract.try_emplace(std::string(id)).first;
-    ContractCalls& contract = found->second;
+    ContractCalls& contract = calls_of(id);
     files_.back().calls_are_json = call.is_json;
     ++contract.calls;
     ++contract.by_day.at(static_cast<std::size_t>((call.time - rules_.month.from) / ledger::kSecondsPerDay));
@@ -168,6 +172,7 @@ class CallCounter {
   const CountingRules& rules_;
   ContractKeys keys_;
   CallCounts counts_;
+  boost::unordered_flat_map<const void*, ContractCalls*> by_address_;
   std::vector<FileTally> files_;
   std::array<bool, 2> has_keys_ = {};  // like FileTally::lacks_keys, in any file
   std::map<std::size_t, std::string> by_checksum_;

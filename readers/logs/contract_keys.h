@@ -4,10 +4,10 @@
 // must not avoid its bill by using one of them.
 #pragma once
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <map>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 
 namespace circula::cli {
 
@@ -17,7 +17,7 @@ using ContractsByKey = std::map<std::string, std::string, std::less<>>;
 class ContractKeys {
  public:
   struct Match {
-    std::string_view contract;  // empty if the key is unknown or ambiguous
+    std::string_view contract;  // empty if the key is unknown or ambiguous; lives as long as the keys
     bool differs_in_case = false;
   };
 
@@ -26,7 +26,7 @@ class ContractKeys {
   [[nodiscard]] Match find(const std::string& key) const;
 
  private:
-  std::unordered_map<std::string, std::string> exact_, by_lower_case_;
+  boost::unordered_flat_map<std::string, std::string, std::hash<std::string>> exact_, by_lower_case_;
 };
 
 // For an error message. Shortens a long key, which may be a secret.

@@ -114,7 +114,7 @@ class LogLineSplitter {
     const Result<void> visited =
         visit_({text, bare_log_line(evidence), number_, is_terminated, std::exchange(follows_hole_, false)});
     if (visited) return {};
-    return error(visited.error().code, UserMessage("{}:{}: {}", path_, number_, visited.error().detail));
+    return at_log_line(path_, number_, visited.error());
   }
 
   const std::string& path_;
@@ -126,6 +126,10 @@ class LogLineSplitter {
 };
 
 }  // namespace
+
+Error at_log_line(const std::string& path, std::uint64_t number, const Error& fault) {
+  return error(fault.code, UserMessage("{}:{}: {}", path, number, fault.detail));
+}
 
 Result<void> read_log_lines(const std::string& path, const LogLineVisitor& visit) {
   LogLineSplitter splitter(path, visit);

@@ -21,6 +21,8 @@ struct LogLine {
 
 using LogLineVisitor = std::function<Result<void>(const LogLine&)>;
 
+[[nodiscard]] Error at_log_line(const std::string& path, std::uint64_t number, const Error& fault);
+
 // "-" is standard input. Stops at the first error of `visit`, and adds the line's position to it. E_FILE,
 // E_FORMAT.
 [[nodiscard]] Result<void> read_log_lines(const std::string& path, const LogLineVisitor& visit);

@@ -27,7 +27,7 @@ std::optional<ledger::Seconds> cut_logged_clock(std::string_view& text) {
   const bool names_month = text.size() > 2 && text[2] == '/';
   const std::size_t clock = names_month ? 12 : 11;
   if (text.size() < clock + 8) return std::nullopt;
-  std::string standard = "YYYY-MM-DDTHH:MM:SSZ";
+  char standard[] = "YYYY-MM-DDTHH:MM:SSZ";
   if (names_month) {
     const std::size_t name = kMonths.find(text.substr(3, 3));
     if (name == std::string_view::npos || name % 3 != 0) return std::nullopt;

@@ -336,6 +336,19 @@ TEST_F(GatewayLogs, a_half_written_line_stops_only_a_final_count) {
   EXPECT_EQ(count({path}).value().by_contract.at("A").calls, 1U);
 }
 
+TEST_F(GatewayLogs, report_the_first_fault_although_later_lines_are_read_ahead) {
+  const std::string overlong(kLogLineBytesMax + 200'000, 'x');
+  for (const int before : {3, 30'000}) {
+    const std::string path =
+        plain(calls_between(0, before) + "broken\n" + calls_between(before, 60'000) + overlong);
+    rules_.skips_unreadable = false;
+    EXPECT_THAT(refusal({path}), HasSubstr(fmt::format("{}:{}: ", path, before + 1)));
+    rules_.skips_unreadable = true;
+    EXPECT_THAT(refusal({path}), HasSubstr("line 60002 "));
+  }
+  EXPECT_EQ(calls(calls_between(0, 60'000)), 60'000U);
+}
+
 TEST(KeyTable, each_key_has_one_contract) {
   const std::string one = "ct-" + std::string(26, '0'), other = "ct-1" + std::string(25, '0');
   EXPECT_EQ(read_key_table("客户;合同编号;API key\r\n甲;" + one + ";007\r\n").value(),
