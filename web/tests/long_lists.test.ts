@@ -92,4 +92,11 @@ describePages("a list of 15,000 rows", (pages) => {
     await page.getByText("Index 120", { exact: true }).waitFor();
     expect(pageSizes).toHaveLength(2);
   });
+
+  test("gives a buyer's home page its newest orders from one short page", async () => {
+    const { pageSizes, answers } = market("contract", "buyer");
+    const page = await pages.open("#/sign-in/abc", answers);
+    await page.getByText("Index 3", { exact: true }).waitFor();
+    expect(pageSizes).toEqual([20]);
+  });
 });

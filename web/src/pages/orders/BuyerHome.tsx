@@ -9,10 +9,9 @@ import { UserText } from "../../components/UserText.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { FundsFigures } from "../balance/FundsFigures.tsx";
 import { words as balanceWords } from "../balance/words.ts";
-import { isInProgress } from "../deal/status.tsx";
 import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
 import { ToDo } from "../tasks/ToDo.tsx";
-import { loadLicences, loadOrders } from "./load.ts";
+import { loadLicences, loadRecentPurchases } from "./load.ts";
 import { OrderTable } from "./tables.tsx";
 import { words } from "./words.ts";
 
@@ -20,10 +19,11 @@ const recentRows = 3;
 
 export default membersOnly(function BuyerHome({ who }) {
   const loaded = useLoaded(
-    (signal) => Promise.all([loadOrders(who.oid, signal), loadLicences(who.oid, signal)]),
+    (signal) =>
+      Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadLicences(who.oid, signal)]),
     [who.oid],
   );
-  const recent = loaded.value?.[0].purchases.slice(0, recentRows);
+  const recent = loaded.value?.[0].recent;
   const say = words();
   return (
     <>
@@ -38,11 +38,11 @@ export default membersOnly(function BuyerHome({ who }) {
       />
       <FirstSteps who={who} />
       <Answer of={loaded} isPart>
-        {([{ purchases }, { held }]) => (
+        {([{ inProgress }, { held }]) => (
           <Figures>
             <Figure
               label={say.inProgress}
-              value={count(purchases.filter(({ status }) => isInProgress(status)).length)}
+              value={count(inProgress.length)}
               href={to("orders", { tab: "purchases", only: "current" })}
             />
             <Figure

@@ -1,13 +1,14 @@
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
+import { allRows } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { disputeAbout, openDisputes } from "../../ledger/deal/disputed.ts";
 import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
-import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
+import { ledgerTime, relatedPath, relatedTo } from "../../ledger/queries.ts";
 import type { AccountAt } from "../balance/address.ts";
-import { dealStatus } from "../deal/status.tsx";
+import { dealStatus, isInProgress } from "../deal/status.tsx";
 import { dealTasks } from "../deal/tasks.ts";
 
 type Terms = Shape<"OrderState"> | Contract;
@@ -56,6 +57,29 @@ export function orderSides(
 export async function loadOrders(oid: string, signal: AbortSignal, { open = false } = {}) {
   const subjects = relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open });
   return orderSides(...(await Promise.all([subjects, loadPending(oid, signal)])));
+}
+
+/** The purchases in progress, and the `count` that changed last. */
+export async function loadRecentPurchases(oid: string, count: number, signal: AbortSignal) {
+  const [open, pending] = await Promise.all([
+    relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open: true }),
+    loadPending(oid, signal),
+  ]);
+  const recent: OrderRow[] = [];
+  const add = ({ subjects }: { subjects: RelatedSubject<Terms>[] }) => {
+    recent.push(...orderSides(subjects, pending).purchases);
+    return subjects;
+  };
+  await allRows(
+    relatedPath(`org/${oid}`, dealKinds, { limit: "20" }),
+    add,
+    signal,
+    () => recent.length >= count,
+  );
+  return {
+    inProgress: orderSides(open, pending).purchases.filter(({ status }) => isInProgress(status)),
+    recent: recent.slice(0, count),
+  };
 }
 
 /** The purchases with money on hold at an exchange. */

@@ -1,5 +1,5 @@
 // The one list behind every "To do" count.
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Who } from "../../api_types.ts";
 import { changeNotifier } from "../../changes.ts";
 import { Badge } from "../../components/Badge.tsx";
@@ -16,12 +16,13 @@ export interface ToDoQueue extends Queue {
 const { notify, useChanges } = changeNotifier();
 const counts = new Map<string, number>();
 const slowMs = 60_000;
+const changeEvents = ["circula-submitted", "circula-deal-changed"];
+/** The parts of the page that load the list. */
+let lists = 0;
 
 /** The sources load separately, so that a portal's outage does not delay the ledger's tasks. */
-export function useToDo(
-  who: Who,
-  options: { everyMs: number; on?: readonly string[] } = refresh,
-): Loaded<ToDoQueue> {
+function useSources(who: Who, everyMs: number): Loaded<ToDoQueue> {
+  const options = { everyMs, on: changeEvents };
   const { oid } = who;
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
   const portal = useLoaded((signal) => loadPortalWork(who, signal), [oid], options);
@@ -40,10 +41,31 @@ export function useToDo(
   return { ...queue, value, again, problem: queue.problem ?? portal.problem ?? sales.problem };
 }
 
-/** Shows the latest count that any part of the page has loaded, so that the menu never disagrees with a list. */
-export function ToDoCount({ who }: { who: Who }) {
-  useToDo(who, { everyMs: 20_000, on: ["circula-submitted", "circula-deal-changed"] });
-  useChanges();
+export function useToDo(who: Who): Loaded<ToDoQueue> {
+  useLayoutEffect(() => {
+    lists += 1;
+    notify();
+    return () => {
+      lists -= 1;
+      notify();
+    };
+  }, []);
+  return useSources(who, refresh.everyMs);
+}
 
-  return counts.get(who.oid) ? <Badge>{counts.get(who.oid)}</Badge> : null;
+function CountLoader({ who }: { who: Who }) {
+  useSources(who, 20_000);
+  return null;
+}
+
+/** Shows the count of the page's list, so that the menu never disagrees with it. Without one, it loads its own. */
+export function ToDoCount({ who }: { who: Who }) {
+  useChanges();
+  const count = counts.get(who.oid);
+  return (
+    <>
+      {lists === 0 && <CountLoader who={who} />}
+      {count ? <Badge>{count}</Badge> : null}
+    </>
+  );
 }
