@@ -32,7 +32,7 @@ SUPPLIERS = 1000
 TOPICS = "公交 天气 电力 港口 物流 医疗 金融 旅游 农业 企业".split()
 QUERIES = {
     "No filter": "",
-    "Three facets": "type=dataset&price=CNY-0&supplier={supplier}",
+    "Three facets, one row": "type=dataset&price=CNY-0&supplier={supplier}&limit=1",
     "Two words and a facet": f"type=dataset&q={quote('公交天气')}",
     "By name": "sort=name",
 }
@@ -137,7 +137,8 @@ def measure_idle_services(_: Path, size: int, seconds: int = 60) -> None:
         ids = run_steps(market, market.deal_steps()[:-1], offer.listing, size)
         ending = f"contract terminate {id_text('ct', ids[0])}"
         submit_copies(market, "provider", ending, ids)
-        with running(portal):  # it reads each change once
+        with running(portal):  # it reads each change once, and its scans make the node merge its views
+            time.sleep(seconds)
             processes.wait_until_quiet([node_pid(market), portal.process.pid], patience_s=3600, step_s=5)
         for name, service in services.items():
             after = idle_work(market, service, seconds)
