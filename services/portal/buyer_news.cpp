@@ -85,25 +85,26 @@ bool is_lasting(const Error& failure) {
 
 }  // namespace
 
-Result<void> announce_news(Site& site, Nodes& nodes) {
+Result<bool> announce_news(Site& site, Nodes& nodes) {
   CIRCULA_TRY(const auto position, site.store.read([](Sql& sql) -> Result<std::string> {
     return sql.texts("SELECT position FROM feed").at(0);
   }));
   CIRCULA_TRY(const auto page, nodes.get(fmt::format("/v1/changes?after={}&limit={}", position, kNewsPage)));
   const std::string after = text_at(page, "after");
-  if (after.empty() || after == position) return {};
+  if (after.empty() || after == position) return false;
   News news;
   for (const boost::json::value& change : array_at(page, "changes")) {
     auto added = add_news(nodes, object_in(change), news);
     if (added) continue;
-    if (!is_lasting(added.error())) return added;
+    if (!is_lasting(added.error())) return added.error();
     node::log_event(node::LogLevel::kWarn, "notice_not_sent", {{"reason", added.error().detail.text()}});
   }
-  return site.store.write([&](Sql& sql) -> Result<void> {
+  CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
     for (const auto& [oid, notice] : news) notify(sql, oid, notice);
     sql.run("UPDATE feed SET position = ?", after);
     return {};
-  });
+  }));
+  return flag_at(page, "more");
 }
 
 }  // namespace circula::cli::portal

@@ -8,7 +8,7 @@
 
 namespace circula::cli::portal {
 
-// Reads one page of the change feed. A new store starts at the feed's end.
-[[nodiscard]] Result<void> announce_news(Site& site, Nodes& nodes);
+// Reads one page of the change feed, and returns whether it has more. A new store starts at the feed's end.
+[[nodiscard]] Result<bool> announce_news(Site& site, Nodes& nodes);
 
 }  // namespace circula::cli::portal

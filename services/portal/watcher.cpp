@@ -41,13 +41,20 @@ Result<void> Watcher::poll() {
     sweeps_owed_ = 2;
   CIRCULA_TRY(tasks_.read_head(ledger_ms_));
   CIRCULA_TRY(duties_.read_head(ledger_ms_));
-  // Tasks must be announced even if the feed is not available.
-  if (const auto announced = announce_news(site_, nodes_); !announced)
-    node::log_event(node::LogLevel::kWarn, "ledger_not_followed",
-                    {{"reason", announced.error().detail.text()}});
+  follow_feed();
   if (node::mono_ms() < next_housekeeping_ms_) return {};
   next_housekeeping_ms_ = node::mono_ms() + kHousekeepingMs;
   return keep_house();
+}
+
+// After a month end or an outage, it reads for a quarter of the time. Tasks must be announced even if it fails.
+void Watcher::follow_feed() {
+  const std::uint64_t until_ms = node::mono_ms() + kPollMs / kSweepRestFactor;
+  Result<bool> has_more = true;
+  while (has_more && *has_more && node::mono_ms() < until_ms) has_more = announce_news(site_, nodes_);
+  if (!has_more)
+    node::log_event(node::LogLevel::kWarn, "ledger_not_followed",
+                    {{"reason", has_more.error().detail.text()}});
 }
 
 Result<void> Watcher::keep_house() {

@@ -23,6 +23,7 @@ class Watcher {
   void tick();
   void maintain_store();
   [[nodiscard]] Result<void> poll();
+  void follow_feed();
   [[nodiscard]] Result<void> keep_house();
   [[nodiscard]] Result<void> sweep();
 
