@@ -49,8 +49,6 @@ Result<Balances> scan_balances(const Context& context, const Caller& caller) {
   for (const std::string_view prefix : kScannedPrefixes) {
     for (SubjectKey after;;) {
       CIRCULA_TRY(const auto keys, context.backend.index().subjects(prefix, after, kLimitMax));
-      if (keys.empty()) break;
-      after = keys.back();
       if ((scanned += keys.size()) > context.options.report_subjects_max)
         return error(Code::E_LIMIT,
                      UserMessage("the market report is limited to {} subjects; use the monthly statistics "
@@ -61,6 +59,8 @@ Result<Balances> scan_balances(const Context& context, const Caller& caller) {
         CIRCULA_TRY(const auto subject, context.backend.subject(key));
         if (subject) balances.put(key, *subject);
       }
+      if (keys.size() < kLimitMax) break;
+      after = keys.back();
     }
   }
   return balances;
