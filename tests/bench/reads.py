@@ -114,35 +114,41 @@ def measure_reports(_: Path, size: int) -> None:
             assert all(before.get(name) == after.get(name) for name in ("sellers", "trades", "settled_minor"))
 
 
-def idle_work(market, service: Connector | Portal, seconds: int) -> float:
-    """The processor time of the service and the node, from the service's start."""
+def work_seconds(market, service: Connector | Portal | None = None) -> float:
+    """The processor time of the service and the node, without the node's scrub of its old blocks."""
+    threads = Path(f"/proc/{node_pid(market)}/task").iterdir()
+    own = [thread for thread in threads if (thread / "comm").read_text() != "scrub\n"]
+    node = sum(int((thread / "schedstat").read_text().split()[0]) for thread in own) / 1e9
+    return node + (processes.cpu_seconds(service.process.pid) if service else 0)
+
+
+def idle_services(market, contracts: int) -> dict[str, Connector | Portal]:
+    """The portal's store is new, so it has no changes to catch up with."""
+    seller = Seller(market)
+    offer, logs = seller.metered_offer(), seller.folder()
+    if contracts:
+        ids = run_steps(market, market.deal_steps()[:-1], offer.listing, contracts)
+        submit_copies(market, "provider", f"contract terminate {id_text('ct', ids[0])}", ids)
+    (logs / "calls.log").touch()
+    connector = Connector(seller)
+    connector.configure(api_setting(offer.product, logs), log_level="info")
     await_views(signed_in(market, "regulator"))
-    processes.wait_until_quiet([node_pid(market)], patience_s=600)
-    before = processes.cpu_seconds(node_pid(market))
-    with running(service):
-        time.sleep(seconds)
-        return processes.cpu_seconds(node_pid(market)) - before + processes.cpu_seconds(service.process.pid)
+    return {"Connector": connector, "Portal": Portal(Members(market))}
 
 
 def measure_idle_services(_: Path, size: int, seconds: int = 60) -> None:
     print(f"The first {seconds} idle seconds without and with {size:,} closed contracts (target: 1.2)")
-    with metered_market(voters=1) as market:
-        seller = Seller(market)
-        offer, logs = seller.metered_offer(), seller.folder()
-        (logs / "calls.log").touch()
-        connector, portal = Connector(seller), Portal(Members(market))
-        connector.configure(api_setting(offer.product, logs), log_level="info")
-        services = {"Connector": connector, "Portal": portal}
-        before = {name: idle_work(market, service, seconds) for name, service in services.items()}
-        ids = run_steps(market, market.deal_steps()[:-1], offer.listing, size)
-        ending = f"contract terminate {id_text('ct', ids[0])}"
-        submit_copies(market, "provider", ending, ids)
-        with running(portal):  # it reads each change once, and its scans make the node merge its views
+    with metered_market(voters=1) as small, metered_market(voters=1) as large:
+        few, many = idle_services(small, 0), idle_services(large, size)
+        with running(few["Portal"]), running(many["Portal"]):  # their scans make the node merge its views
             time.sleep(seconds)
-            processes.wait_until_quiet([node_pid(market), portal.process.pid], patience_s=3600, step_s=5)
-        for name, service in services.items():
-            after = idle_work(market, service, seconds)
-            print(f"{name}: {before[name]:.2f} s, {after:.2f} s, ratio {after / before[name]:.2f}")
+            processes.wait_until_quiet([node_pid(large)], patience_s=600, step_s=5)
+        for name in few:
+            before = work_seconds(small), work_seconds(large)
+            with running(few[name]), running(many[name]):
+                time.sleep(seconds)
+                without, with_many = work_seconds(small, few[name]) - before[0], work_seconds(large, many[name]) - before[1]
+            print(f"{name}: {without:.2f} s, {with_many:.2f} s, ratio {with_many / without:.2f}")
 
 
 def main() -> None:
