@@ -240,6 +240,8 @@ Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
   std::optional<node::HttpReply> stale;
   for (std::size_t tried = 0; tried < urls_.size(); ++tried, next_node()) {
     auto reply = send_signed_in(request);
+    // It may be restarting, and would then ignore the session if it runs 0.4.0.
+    if (is_service_ && !reply && reply.error().code == Code::E_CONNECT) sessions_[current_] = {};
     if (reply && !another_node_may_serve(request.method, reply->status)) {
       if (!avoids_stale || !reply->headers.contains("ledger-stale")) return reply;
       if (!stale) stale = std::move(*reply);
