@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Runs the commands of the READMEs, the quick starts and the guides in bash, as a reader would paste them.
+"""Runs the commands of the quick starts and the guides in bash, as a reader would paste them.
 
 A line such as `ASSET=as-…` takes the last such id that was printed. Each line of a `text` block must appear in the
 output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
 
 A translation that is not in PAGES must have the commands of its source, and is not run again. To check its sample
-output as well, name it as an argument. With --released, it runs the English pages of the newest release instead.
+output as well, name it as an argument. With --released, it runs the newest release's README and English pages instead.
 """
 import os
 import re
@@ -19,8 +19,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 BINARY = Path(os.environ["CIRCULA_BINARY"])
 PAGES = [
-    "README.md",
-    "README.zh.md",
     "docs/quick-start.md",
     "docs/zh/quick-start.md",
     "docs/guides/selling.md",
@@ -47,8 +45,7 @@ RELEASE = "812d8a42"
 def run_script(script, directory):
     (directory / "build/release").mkdir(parents=True)
     (directory / "build/release/bin").symlink_to(BINARY.parent)
-    for name in ("README.md", "README.zh.md"):
-        (directory / name).symlink_to(ROOT / name)
+    (directory / "README.md").symlink_to(ROOT / "README.md")  # the released one sells itself
     log = directory / "output.log"
     script = re.sub(r"(?m)^(\w+)=(\w\w-)….*", r"""\1=$(grep -oE '\2[0-9a-z]{26}' "$LOG" | tail -n 1)""", script)
     environment = {"PATH": os.defpath, "HOME": str(directory), "LANG": "C.UTF-8", "LOG": str(log)}
@@ -133,7 +130,8 @@ def released_page(page):
 
 if __name__ == "__main__":
     is_released = sys.argv[1:] == ["--released"]
-    for name in [page for page in PAGES if "zh" not in page] if is_released else sys.argv[1:] or PAGES:
+    released_pages = ["README.md", *(page for page in PAGES if "zh" not in page)]
+    for name in released_pages if is_released else sys.argv[1:] or PAGES:
         if not sys.argv[1:]:
             check_translation(name)
         text = released_page(name) if is_released else (ROOT / name).read_text(encoding="utf-8")
