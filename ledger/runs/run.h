@@ -42,7 +42,8 @@ class Run {
     Cursor(const Run& run, Direction direction) : run_(&run), is_forward_(direction == Direction::kForward) {}
 
     // To the first row that has not been left behind when the range is gone through in the cursor's direction.
-    [[nodiscard]] Result<void> start(const KeyRange& range);
+    // With `is_cached` its page is kept, because lists are scanned from the same places again and again.
+    [[nodiscard]] Result<void> start(const KeyRange& range, bool is_cached);
     [[nodiscard]] Result<void> step();
     [[nodiscard]] bool at_end() const { return at_end_; }
     [[nodiscard]] const Change& row() const { return row_; }  // lives until the next step
@@ -53,7 +54,7 @@ class Run {
       std::size_t at = 0;
     };
     // From a level down to a row: by the key, or else to the outermost one.
-    [[nodiscard]] Result<void> descend(std::size_t from, std::optional<ByteView> key);
+    [[nodiscard]] Result<void> descend(std::size_t from, std::optional<ByteView> key, bool is_cached = false);
 
     const Run* run_;
     bool is_forward_;
