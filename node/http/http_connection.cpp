@@ -26,7 +26,8 @@ constexpr std::size_t kOneWriteBytes = std::size_t{32} * 1024;
 // After a refusal the rest of what the client sends is read and dropped for a moment: closing at once would
 // reset the connection, and the client would not see the answer.
 constexpr std::chrono::milliseconds kLingerDeadline{1'000};
-constexpr std::size_t kLingerBytes = std::size_t{256} * 1024;
+// A client that sends a body just over the limit must be able to finish, or it never reads the refusal.
+constexpr std::size_t kLingerBytes = std::size_t{4} << 20;
 // For the handshake and request of somebody who finds no room: others wait to hear the same.
 constexpr std::chrono::milliseconds kTurnedAwayDeadline{1'000};
 
