@@ -141,6 +141,7 @@ def measure_idle_services(_: Path, size: int, seconds: int = 60) -> None:
     with metered_market(voters=1) as small, metered_market(voters=1) as large:
         few, many = idle_services(small, 0), idle_services(large, size)
         with running(few["Portal"]), running(many["Portal"]):  # their scans make the node merge its views
+            many["Portal"].await_idle()
             time.sleep(seconds)
             processes.wait_until_quiet([node_pid(large)], patience_s=600, step_s=5)
         for name in few:
