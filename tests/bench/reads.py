@@ -148,7 +148,10 @@ def measure_idle_services(_: Path, size: int, seconds: int = 60) -> None:
             before = work_seconds(small), work_seconds(large)
             with running(few[name]), running(many[name]):
                 time.sleep(seconds)
-                without, with_many = work_seconds(small, few[name]) - before[0], work_seconds(large, many[name]) - before[1]
+                without, with_many = (
+                    work_seconds(small, few[name]) - before[0],
+                    work_seconds(large, many[name]) - before[1],
+                )
             print(f"{name}: {without:.2f} s, {with_many:.2f} s, ratio {with_many / without:.2f}")
 
 

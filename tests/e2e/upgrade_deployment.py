@@ -47,7 +47,9 @@ class Deployment:
         self.start_feed(binary)
 
     def start_feed(self, binary):
-        self.feed = subprocess.Popen([binary, "feed", "--home", self.cluster.home("regulator"), "--to", self.database.url])
+        self.feed = subprocess.Popen(
+            [binary, "feed", "--home", self.cluster.home("regulator"), "--to", self.database.url]
+        )
 
     def stop_feed(self):
         if self.feed:
