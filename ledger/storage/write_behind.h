@@ -1,5 +1,5 @@
-// Rows that are visible at once and written in few large synced batches: one a flush, with at most a second
-// of blocks or 32 MB. What is not flushed yet is re-made from chain/ after a crash.
+// Rows that are visible at once and written in few large synced batches: one for each flush, which the caller
+// schedules. What is not flushed yet is re-made from chain/ after a crash.
 //
 // Invariants
 //  1. a reader sees whole publications, in order: never half of a block's rows;
