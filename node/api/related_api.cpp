@@ -41,8 +41,9 @@ bool is_object(const FieldDescriptor& field, const std::string& value) {
 std::set<views::Name> names_in_subject(const Backend& backend, const SubjectKey& key,
                                        const ledger::Subject& subject) {
   std::set<views::Name> found;
-  // Those of a public one are whom it names.
-  if (visibility_of(ledger::kind_of(key)) != Visibility::public_) found = parties_of_subject(backend, key);
+  // The fields of a public subject or a contract name all its parties.
+  if (subject.kind != SubjectKind::kContract && visibility_of(subject.kind) != Visibility::public_)
+    found = parties_of_subject(backend, key);
   if (const auto fields = subject_message(key, subject.fields)) {
     each_string(*fields, [&found](const FieldDescriptor& field, const std::string& value) {
       if (is_organisation(field, value) || is_object(field, value)) found.insert(value);

@@ -37,23 +37,24 @@ DealReaders readers_of(std::string_view group) {
   return readers;
 }
 
-void put_unless_empty(ledger::WriteBehind& rows, const Bytes& row, const Bytes& value) {
-  ledger::WriteBatch batch;
+void put_unless_empty(ledger::WriteBatch& batch, const Bytes& row, const Bytes& value) {
   value.empty() ? batch.remove(row) : batch.put(row, value);
-  rows.publish(batch);
 }
 
-// `counted` is the value of a subject's row.
-Result<void> add_to_totals(ledger::WriteBehind& rows, ByteView counted, int sign) {
+// `counted` is the value of a subject's row. `changed` collects the new totals, by row.
+Result<void> add_to_totals(const ledger::WriteBehind& rows, ByteView counted, int sign,
+                           std::map<Bytes, MarketTotals>& changed) {
   if (counted.empty()) return {};
   crypto::Reader in(counted);
   const Bytes group = deal_row(DealRow::kGroup, crypto::as_text(in.bytes(in.u16be())));
   const MarketTotals part = MarketTotals::decode(in.bytes(in.remaining()));
   for (const Bytes& row : {group, deal_row(DealRow::kAll)}) {
-    CIRCULA_TRY(const auto stored, rows.get(row));
-    MarketTotals totals = MarketTotals::decode(stored.value_or(Bytes()));
-    totals.add(part, sign);
-    put_unless_empty(rows, row, totals.encode());
+    const auto [totals, is_first] = changed.try_emplace(row);
+    if (is_first) {
+      CIRCULA_TRY(const auto stored, rows.get(row));
+      if (stored) totals->second = MarketTotals::decode(*stored);
+    }
+    totals->second.add(part, sign);
   }
   return {};
 }
@@ -70,30 +71,43 @@ Result<void> DealTotalsView::note(const Change& change, ledger::WriteBehind& row
   const SubjectKind kind = change.subject.kind;
   if (kind == SubjectKind::kEvent && !is_sale(change.key)) return {};
   if (kind != SubjectKind::kAgent && kind != SubjectKind::kDisputed)
-    return count(change.key, change.subject, rows);
+    return count(change, change.key, change.subject, rows);
   const ledger::SubjectKey key = ledger::contract_key(change.key.substr(change.key.find('/') + 1));
   CIRCULA_TRY(const auto contract, seams_.subject(key));
-  return contract ? count(key, *contract, rows) : Result<void>();
+  return contract ? count(change, key, *contract, rows) : Result<void>();
 }
 
-Result<void> DealTotalsView::count(const ledger::SubjectKey& key, const ledger::Subject& subject,
-                                   ledger::WriteBehind& rows) const {
+std::string DealTotalsView::find_group(const ledger::SubjectKey& key) const {
+  const DealReaders readers = seams_.readers(key);
+  return group_of(readers.parties.size() <= kGroupPartiesMax ? readers : DealReaders{{}, key});
+}
+
+Result<void> DealTotalsView::count(const Change& cause, const ledger::SubjectKey& key,
+                                   const ledger::Subject& subject, ledger::WriteBehind& rows) const {
+  const Bytes own = deal_row(DealRow::kSubject, key);
+  // A new contract may already be counted, through a change of its agents.
+  const bool is_uncounted = cause.is_new && subject.kind != SubjectKind::kContract;
+  CIRCULA_TRY(const auto stored, is_uncounted ? std::optional<Bytes>() : rows.get(own));
+  const Bytes before = stored.value_or(Bytes());
   Bytes counted;
   if (const MarketTotals part(key, subject); !part.empty()) {
-    const DealReaders readers = seams_.readers(key);
+    crypto::Reader in(before);
+    const bool keeps_readers = stored && cause.subject.kind == SubjectKind::kContract;
     const std::string group =
-        group_of(readers.parties.size() <= kGroupPartiesMax ? readers : DealReaders{{}, key});
+        keeps_readers ? std::string(crypto::as_text(in.bytes(in.u16be()))) : find_group(key);
     crypto::put_u16be(counted, static_cast<std::uint16_t>(group.size()));
     crypto::put_bytes(counted, group);
     crypto::put_bytes(counted, part.encode());
   }
-  const Bytes own = deal_row(DealRow::kSubject, key);
-  CIRCULA_TRY(const auto stored, rows.get(own));
-  const Bytes before = stored.value_or(Bytes());
   if (before == counted) return {};
-  CIRCULA_TRY(add_to_totals(rows, before, -1));
-  put_unless_empty(rows, own, counted);
-  return add_to_totals(rows, counted, 1);
+  std::map<Bytes, MarketTotals> changed;
+  CIRCULA_TRY(add_to_totals(rows, before, -1, changed));
+  CIRCULA_TRY(add_to_totals(rows, counted, 1, changed));
+  ledger::WriteBatch batch;
+  put_unless_empty(batch, own, counted);
+  for (const auto& [row, totals] : changed) put_unless_empty(batch, row, totals.encode());
+  rows.publish(batch);
+  return {};
 }
 
 Result<MarketTotals> totals_of_all_deals(const ledger::WriteBehind& rows) {

@@ -26,7 +26,7 @@ class DealTotalsView final : public View {
  public:
   struct Seams {
     std::function<ledger::Result<std::optional<ledger::Subject>>(const ledger::SubjectKey&)> subject;
-    // Must be asked again only after a change of the subject, or of a contract's agents or disputes.
+    // A contract's readers change only with its agents or disputes, and other subjects' only with the subject.
     std::function<DealReaders(const ledger::SubjectKey&)> readers;
   };
   explicit DealTotalsView(Seams seams) : seams_(std::move(seams)) {}
@@ -36,8 +36,9 @@ class DealTotalsView final : public View {
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 
  private:
-  [[nodiscard]] ledger::Result<void> count(const ledger::SubjectKey& key, const ledger::Subject& subject,
-                                           ledger::WriteBehind& rows) const;
+  [[nodiscard]] std::string find_group(const ledger::SubjectKey& key) const;
+  [[nodiscard]] ledger::Result<void> count(const Change& cause, const ledger::SubjectKey& key,
+                                           const ledger::Subject& subject, ledger::WriteBehind& rows) const;
 
   const Seams seams_;
 };

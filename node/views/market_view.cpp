@@ -171,8 +171,17 @@ void add_part(proto::MarketSale& sale, ledger::proto::OrgKind role, std::int64_t
   given.set_amount_minor(capped_sum(given.amount_minor(), amount_minor));
 }
 
+Result<ledger::proto::OrgKind> first_role(const ledger::LogIndex& index, const std::string& oid,
+                                          MarketView::Roles& known) {
+  if (const auto found = known.find(oid); found != known.end()) return found->second;
+  CIRCULA_TRY(const auto registered, first_effect<ledger::proto::OrgRegistered>(index, ledger::org_key(oid)));
+  if (registered.kinds().empty()) return ledger::proto::ORG_KIND_UNSPECIFIED;
+  return known[oid] = static_cast<ledger::proto::OrgKind>(registered.kinds(0));
+}
+
 // What the sale of `change` gave to each role.
-Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::EventState& event) {
+Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::EventState& event,
+                                   MarketView::Roles& roles) {
   proto::MarketSale sale;
   sale.set_exchange(event.exchange());
   CIRCULA_TRY(const auto nodes, change.index.subjects(change.key + "/", {}, event.nodes()));
@@ -180,10 +189,7 @@ Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::Ev
     CIRCULA_TRY(const auto made, first_effect<ledger::proto::NodeDistributed>(change.index, key));
     for (const ledger::proto::NodeLine& line : made.node().lines()) {
       if (line.payee().empty() || line.amount_minor() == 0) continue;  // a royalty is the next node's
-      CIRCULA_TRY(const auto payee,
-                  first_effect<ledger::proto::OrgRegistered>(change.index, ledger::org_key(line.payee())));
-      const auto role = payee.kinds().empty() ? ledger::proto::ORG_KIND_UNSPECIFIED
-                                              : static_cast<ledger::proto::OrgKind>(payee.kinds(0));
+      CIRCULA_TRY(const auto role, first_role(change.index, line.payee(), roles));
       add_part(sale, role, line.amount_minor());
     }
   }
@@ -191,13 +197,13 @@ Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::Ev
 }
 
 // A sale counts once, as it was settled: a refund does not take it back.
-Result<void> note_sale(const Change& change, WriteBehind& rows) {
+Result<void> note_sale(const Change& change, MarketView::Roles& roles, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
-  CIRCULA_TRY(const auto counted, is_counted(rows, change.key));
+  CIRCULA_TRY(const auto counted, change.is_new ? false : is_counted(rows, change.key));
   if (counted) return {};
   const auto& event = change.fields<ledger::proto::EventState>();
   CIRCULA_TRY(const auto name, first_month(change));
-  CIRCULA_TRY(const auto sale, parts_of(change, event));
+  CIRCULA_TRY(const auto sale, parts_of(change, event, roles));
   return count_sale(rows, change.key, event.currency(), name, sale,
                     trading_pair(event.seller(), event.buyer()));
 }
@@ -220,7 +226,7 @@ Result<void> MarketView::note(const Change& change, WriteBehind& rows) {
     case SubjectKind::kAgreement:
       return note_agreement(change, rows);
     case SubjectKind::kEvent:
-      return note_sale(change, rows);
+      return note_sale(change, roles_, rows);
     case SubjectKind::kProduct:
       return note_product(change, rows);
     case SubjectKind::kListing:
