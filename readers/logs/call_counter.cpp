@@ -21,7 +21,7 @@ class CallCounter {
     counts_.logs.push_back({path});
     files_.emplace_back();
     is_in_diagnostic_ = false;
-    CIRCULA_TRY(read_parsed_lines(path, rules_.layout, std::bind_front(&CallCounter::add_line, this)));
+    CIRCULA_TRY(read_parsed_lines(path, rules_.layout, keys_, std::bind_front(&CallCounter::add_line, this)));
     const FileTally& file = files_.back();
     if (counts_.logs.back().requests == 0 && !file.fault.empty())
       return error(Code::E_FORMAT,
@@ -95,7 +95,8 @@ class CallCounter {
                  UserMessage("{}; {}", fault.detail, "--skip-unreadable leaves such lines out"));
   }
 
-  Result<void> add_line(const LogLine& line, Result<std::optional<LoggedCall>>& parsed) {
+  Result<void> add_line(const LogLine& line, const Result<std::optional<LoggedCall>>& parsed,
+                        ContractKeys::Match match) {
     if (line.text.find('\r') != std::string_view::npos) {
       CIRCULA_TRY(check_no_embedded_file(line.text));
       return error(Code::E_FORMAT,
@@ -113,10 +114,7 @@ class CallCounter {
       return note(counts_.diagnostics, line);
     }
     if (!parsed) return skip_unreadable(line, parsed.error());
-    LoggedCall& call = **parsed;
-    if (!call.former_key.empty() && keys_.find(call.key).contract.empty() &&
-        !keys_.find(call.former_key).contract.empty())
-      call.key = call.former_key;
+    const LoggedCall& call = **parsed;
     // The second request is never counted: Envoy does not escape headers, so a caller could have written it.
     if (call.has_second_request) {
       CIRCULA_TRY(skip_unreadable(
@@ -125,12 +123,11 @@ class CallCounter {
       if (counts_.logs.back().requests == 0 && !line.is_terminated) return {};
     }
     counts_.logs.back().add(call.time, rules_.month);
-    return add_call(line, call);
+    return add_call(line, call, match);
   }
 
-  Result<void> note_unbilled(NotedLines& lines, const LogLine& line, const LoggedCall& call) {
-    if (const auto [id, differs_in_case] = keys_.find(call.key); !id.empty())
-      ++counts_.unbilled[std::string(id)];
+  Result<void> note_unbilled(NotedLines& lines, const LogLine& line, std::string_view id) {
+    if (!id.empty()) ++counts_.unbilled[std::string(id)];
     return note(lines, line);
   }
 
@@ -141,22 +138,19 @@ class CallCounter {
     return *known;
   }
 
-  Result<void> add_call(const LogLine& line, const LoggedCall& call) {
+  Result<void> add_call(const LogLine& line, const LoggedCall& call, ContractKeys::Match match) {
+    const auto [id, differs_in_case] = match;
     const std::size_t hash = std::hash<std::string_view>()(line.text);
     files_.back().checksum += hash;
     if (!rules_.month.contains(call.time)) return note(counts_.other_months, line);
-    if (call.time >= rules_.recent_from) {
-      if (const auto [id, differs_in_case] = keys_.find(call.key); !id.empty())
-        ++counts_.recent[std::string(id)];
-    }
-    if (!rules_.billable.test(call.status)) return note_unbilled(counts_.not_billable, line, call);
+    if (call.time >= rules_.recent_from && !id.empty()) ++counts_.recent[std::string(id)];
+    if (!rules_.billable.test(call.status)) return note_unbilled(counts_.not_billable, line, id);
     if (call.method.empty() && !rules_.methods.empty())
       return error(Code::E_FORMAT, "the line has no HTTP method, so --method cannot be applied");
     if (rules_.methods.empty() ? call.method == "OPTIONS"
                                : std::ranges::count(rules_.methods, call.method) == 0)
-      return note_unbilled(counts_.other_methods, line, call);
+      return note_unbilled(counts_.other_methods, line, id);
     (call.key.empty() ? files_.back().lacks_keys : has_keys_)[call.is_json] = true;
-    const auto [id, differs_in_case] = keys_.find(call.key);
     if (id.empty()) return note(call.key.empty() ? counts_.without_key : counts_.unknown_key, line, call.key);
 
     ContractCalls& contract = calls_of(id);

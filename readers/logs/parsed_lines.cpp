@@ -1,5 +1,6 @@
 #include "readers/logs/parsed_lines.h"
 
+#include <deque>
 #include <future>
 #include <memory_resource>
 
@@ -8,7 +9,8 @@
 namespace circula::cli {
 namespace {
 
-constexpr std::size_t kBatchBytes = 4 << 20;
+constexpr std::size_t kBatchBytes = 2 << 20;
+constexpr std::size_t kBatchesAhead = 2;  // parsing takes longer than counting
 
 struct LineBatch {
   std::pmr::monotonic_buffer_resource texts{kBatchBytes};
@@ -38,32 +40,50 @@ LineBatchPtr parse_batch(LineBatchPtr batch, const LogLayout& layout) {
   return batch;
 }
 
+ContractKeys::Match match_key(LoggedCall& call, const ContractKeys& keys) {
+  const ContractKeys::Match match = keys.find(call.key);
+  if (!match.contract.empty() || call.former_key.empty()) return match;
+  const ContractKeys::Match former = keys.find(call.former_key);
+  if (!former.contract.empty()) call.key = call.former_key;
+  return former;
+}
+
+// The keys have their own loop, in which their table stays in the processor's cache.
+Result<void> visit_batch(const std::string& path, LineBatch& batch, const ContractKeys& keys,
+                         const ParsedLineVisitor& visit) {
+  std::vector<ContractKeys::Match> matches;
+  matches.reserve(batch.calls.size());
+  for (auto& call : batch.calls)
+    matches.push_back(call && *call ? match_key(**call, keys) : ContractKeys::Match());
+  for (std::size_t at = 0; at < batch.lines.size(); ++at) {
+    if (const auto visited = visit(batch.lines[at], batch.calls[at], matches[at]); !visited)
+      return at_log_line(path, batch.lines[at].number, visited.error());
+  }
+  return {};
+}
+
 }  // namespace
 
-Result<void> read_parsed_lines(const std::string& path, const LogLayout& layout,
+Result<void> read_parsed_lines(const std::string& path, const LogLayout& layout, const ContractKeys& keys,
                                const ParsedLineVisitor& visit) {
   auto filling = std::make_unique<LineBatch>();
-  std::future<LineBatchPtr> parsing;
-  const auto advance = [&](std::launch launch) -> Result<void> {
-    const LineBatchPtr parsed = parsing.valid() ? parsing.get() : nullptr;
-    parsing = std::async(launch, parse_batch, std::exchange(filling, std::make_unique<LineBatch>()),
-                         std::cref(layout));
-    for (std::size_t at = 0; parsed && at < parsed->lines.size(); ++at) {
-      if (const auto visited = visit(parsed->lines[at], parsed->calls[at]); !visited)
-        return at_log_line(path, parsed->lines[at].number, visited.error());
+  std::deque<std::future<LineBatchPtr>> parsing;
+  const auto advance = [&](std::launch launch, std::size_t ahead) -> Result<void> {
+    parsing.push_back(std::async(launch, parse_batch, std::exchange(filling, std::make_unique<LineBatch>()),
+                                 std::cref(layout)));
+    for (; parsing.size() > ahead; parsing.pop_front()) {
+      CIRCULA_TRY(visit_batch(path, *parsing.front().get(), keys, visit));
     }
     return {};
   };
   Result<void> visited;
   auto read = read_log_lines(path, [&](const LogLine& line) {
     filling->add(line);
-    if (filling->bytes >= kBatchBytes) visited = advance(std::launch::async);
+    if (filling->bytes >= kBatchBytes) visited = advance(std::launch::async, kBatchesAhead);
     return visited;
   });
   if (!visited) return visited;
-  // One batch is being parsed, and another is not full.
-  CIRCULA_TRY(advance(std::launch::deferred));
-  CIRCULA_TRY(advance(std::launch::deferred));
+  CIRCULA_TRY(advance(std::launch::deferred, 0));
   return read;
 }
 
