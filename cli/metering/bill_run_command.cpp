@@ -63,10 +63,11 @@ Result<ContractStep> settling_step(const MeteredContract& contract, const boost:
   return step;
 }
 
-bool may_settle_bill(const boost::json::object& subject, std::uint32_t milestone) {
+bool may_settle_bill(const MeteredContract& contract, const boost::json::object& subject) {
   return std::ranges::any_of(array_at(subject, "tasks"), [&](const boost::json::value& item) {
     const boost::json::object& task = object_in(item);
-    return text_at(task, "action").starts_with("settle") && number_at(task, "milestone") == milestone;
+    return text_at(task, "action").starts_with("settle") &&
+           number_at(task, "milestone") == contract.milestone;
   });
 }
 
@@ -77,18 +78,14 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
   Names names(client, home);
   CIRCULA_TRY(const auto month, billing_month(names, arguments.text("month", "last")));
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(const auto subjects,
-              client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid, "subjects"));
+  CIRCULA_TRY(const auto contracts,
+              listed_metered_contracts(client, "/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid,
+                                       month, may_settle_bill));
   ContractBatch batch{{kSettleBillRecord, 1, {}, {"finance"}},
                       "bill-run",
                       tr("Accepted bills for {} that you can settle:\n", ledger::month_key(month.from)),
                       {{"month", ledger::month_key(month.from)}},
                       tr("Settle these bills?")};
-  std::vector<MeteredContract> contracts;
-  for (const boost::json::value& subject : subjects) {
-    CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
-    if (contract && may_settle_bill(object_in(subject), contract->milestone)) contracts.push_back(*contract);
-  }
   CIRCULA_TRY(auto bills, monthly_subjects(client, "bill", contracts));
   for (const MeteredContract& contract : contracts) {
     CIRCULA_TRY(auto step, settling_step(contract, bills[contract.id], invoices));

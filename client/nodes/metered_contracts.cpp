@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <boost/json.hpp>
+#include <future>
 
 #include "client/nodes/subjects.h"
 #include "crypto/try.h"
@@ -44,19 +45,34 @@ Result<std::optional<MeteredContract>> metered_in(const boost::json::object& sub
   return std::optional<MeteredContract>();
 }
 
+Result<std::vector<MeteredContract>> listed_metered_contracts(NodeClient& client, const std::string& target,
+                                                              ledger::Period month,
+                                                              const MeteredFilter& is_wanted) {
+  std::vector<MeteredContract> contracts;
+  const auto decode = [&](const boost::json::array& subjects) -> Result<void> {
+    for (const boost::json::value& subject : subjects) {
+      CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
+      if (contract && is_wanted(*contract, object_in(subject))) contracts.push_back(*contract);
+    }
+    return {};
+  };
+  auto decoded = std::async(std::launch::deferred, decode, boost::json::array());
+  CIRCULA_TRY(client.each_page(target, "subjects", [&](boost::json::array subjects) -> Result<void> {
+    CIRCULA_TRY(decoded.get());
+    decoded = std::async(std::launch::async, decode, std::move(subjects));
+    return {};
+  }));
+  CIRCULA_TRY(decoded.get());
+  return contracts;
+}
+
 Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
                                                            ledger::Period month, bool only_open) {
-  std::vector<MeteredContract> contracts;
-  for (std::string next = "/v1/related?kind=contract&limit=1000&to=org/" + own + (only_open ? "&open=1" : "");
-       !next.empty();) {
-    CIRCULA_TRY(const auto page, client.get(next));
-    for (const boost::json::value& subject : array_at(page, "subjects")) {
-      CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
-      if (contract && (contract->seller == own || contract->buyer == own)) contracts.push_back(*contract);
-    }
-    next = text_at(page, "next");
-  }
-  return contracts;
+  return listed_metered_contracts(
+      client, "/v1/related?kind=contract&limit=1000&to=org/" + own + (only_open ? "&open=1" : ""), month,
+      [&](const MeteredContract& contract, const boost::json::object& /*subject*/) {
+        return contract.seller == own || contract.buyer == own;
+      });
 }
 
 namespace {

@@ -32,6 +32,14 @@ struct MeteredContract {
 [[nodiscard]] Result<std::optional<MeteredContract>> metered_in(const boost::json::object& subject,
                                                                 ledger::Period month);
 
+using MeteredFilter = std::function<bool(const MeteredContract&, const boost::json::object& subject)>;
+
+// The wanted contracts on all pages of a list. A second thread decodes and filters each page while the next one loads.
+[[nodiscard]] Result<std::vector<MeteredContract>> listed_metered_contracts(NodeClient& client,
+                                                                            const std::string& target,
+                                                                            ledger::Period month,
+                                                                            const MeteredFilter& is_wanted);
+
 // The client must be signed in. Without `only_open`, the work grows with every contract that the organisation ever had.
 [[nodiscard]] Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client,
                                                                          const std::string& own,

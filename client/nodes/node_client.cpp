@@ -373,20 +373,28 @@ Result<boost::json::object> NodeClient::post_bytes(const std::string& target, cr
   return problem;
 }
 
-Result<boost::json::array> NodeClient::get_all(const std::string& target, std::string_view list) {
-  boost::json::array all;
+Result<void> NodeClient::each_page(const std::string& target, std::string_view list,
+                                   const std::function<Result<void>(boost::json::array)>& visit) {
   std::string next = target;
   const Error malformed = error(Code::E_UNAVAILABLE, "the node sent a malformed list");
   for (std::size_t pages = 0; !next.empty(); ++pages) {
     CIRCULA_TRY(auto page, get(next));
     boost::json::array* items = page[list].if_array();
-    if (items == nullptr || pages == kPagesMax) return malformed;
-    for (boost::json::value& item : *items) {
-      if (!item.is_object()) return malformed;
-      all.push_back(std::move(item));
-    }
+    if (items == nullptr || pages == kPagesMax ||
+        !std::ranges::all_of(*items, &boost::json::value::is_object))
+      return malformed;
+    CIRCULA_TRY(visit(std::move(*items)));
     next = text_at(page, "next");
   }
+  return {};
+}
+
+Result<boost::json::array> NodeClient::get_all(const std::string& target, std::string_view list) {
+  boost::json::array all;
+  CIRCULA_TRY(each_page(target, list, [&](boost::json::array items) -> Result<void> {
+    for (boost::json::value& item : items) all.push_back(std::move(item));
+    return {};
+  }));
   return all;
 }
 

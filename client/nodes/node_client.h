@@ -47,6 +47,8 @@ class NodeClient {
   [[nodiscard]] Result<boost::json::object> post_bytes(const std::string& target, crypto::ByteView body,
                                                        Freshness freshness = Freshness::kAny);
   // All pages of a list: the items of `list` of each, following `next`.
+  [[nodiscard]] Result<void> each_page(const std::string& target, std::string_view list,
+                                       const std::function<Result<void>(boost::json::array)>& visit);
   [[nodiscard]] Result<boost::json::array> get_all(const std::string& target, std::string_view list);
   // Moves to a node that is in touch with a quorum. A partitioned or removed node keeps serving its old state, in which
   // a service finds no work.
