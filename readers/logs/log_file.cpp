@@ -10,10 +10,11 @@ namespace circula::cli {
 namespace {
 
 std::string_view bare_log_line(std::string_view line) {
-  constexpr std::string_view kSpace = " \t\r\n";
+  const auto is_space = [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; };
   if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
-  line.remove_prefix(std::min(line.size(), line.find_first_not_of(kSpace)));
-  return line.substr(0, line.find_last_not_of(kSpace) + 1);
+  while (!line.empty() && is_space(line.front())) line.remove_prefix(1);
+  while (!line.empty() && is_space(line.back())) line.remove_suffix(1);
+  return line;
 }
 
 // Container runtimes split a long line into pieces, between which the other stream can write.

@@ -7,7 +7,8 @@ namespace {
 
 std::string_view cut_log_field(std::string_view& rest) {
   if (!rest.starts_with('"')) return cut_log_text(rest, ' ');
-  std::size_t end = 1;
+  std::size_t end = std::min(rest.size(), rest.find('"', 1));
+  end = std::min(end, rest.substr(0, end).find('\\'));  // most fields have no escapes
   while (end < rest.size() && rest[end] != '"') end += rest[end] == '\\' ? 2U : 1U;
   const std::string_view field = rest.substr(1, end - 1);
   rest.remove_prefix(std::min(rest.size(), end + 2));
