@@ -4,12 +4,10 @@
 
 #include "cli/metering/batch_command.h"
 #include "client/files/data_digest_file.h"
-#include "client/nodes/subjects.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
-#include "ledger/trade/bill.pb.h"
 #include "ledger/trade/settlement.pb.h"
 
 namespace circula::cli {
@@ -41,13 +39,13 @@ Result<Invoices> find_invoices(const std::string& path) {
   return invoices;
 }
 
-Result<ContractStep> settling_step(const MeteredContract& contract, const boost::json::object& bill_subject,
+Result<ContractStep> settling_step(const MeteredContract& contract, const boost::json::object& task,
                                    const Invoices& invoices) {
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
-  CIRCULA_TRY(const auto bill, decode_subject<ledger::proto::BillState>(bill_subject));
+  CIRCULA_TRY(const auto amount, amount_at(task, "bill_minor"));
   ContractStep step{contract,
-                    amount_text(bill.amount_minor(), bill.currency()),
-                    {{"amount_minor", std::to_string(bill.amount_minor())}, {"currency", bill.currency()}}};
+                    amount_text(amount, contract.currency),
+                    {{"amount_minor", std::to_string(amount)}, {"currency", contract.currency}}};
   const auto invoice = invoices.of(contract.id);
   if (!invoice) {
     step.refusal = invoice.error();
@@ -56,19 +54,21 @@ Result<ContractStep> settling_step(const MeteredContract& contract, const boost:
   ledger::proto::Settle body;
   body.set_contract(std::string(id.text()));
   body.set_milestone(contract.milestone);
-  body.set_amount_minor(bill.amount_minor());
+  body.set_amount_minor(amount);
   body.mutable_invoice()->set_suite(1);
   body.mutable_invoice()->set_digest(std::string(invoice->text()));
   step.bodies = {ledger::serialise_canonical(body)};
   return step;
 }
 
-bool may_settle_bill(const MeteredContract& contract, const boost::json::object& subject) {
-  return std::ranges::any_of(array_at(subject, "tasks"), [&](const boost::json::value& item) {
+const boost::json::object* settling_task(const MeteredContract& contract,
+                                         const boost::json::object& subject) {
+  for (const boost::json::value& item : array_at(subject, "tasks")) {
     const boost::json::object& task = object_in(item);
-    return text_at(task, "action").starts_with("settle") &&
-           number_at(task, "milestone") == contract.milestone;
-  });
+    if (text_at(task, "action").starts_with("settle") && number_at(task, "milestone") == contract.milestone)
+      return &task;
+  }
+  return nullptr;
 }
 
 Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
@@ -78,19 +78,20 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
   Names names(client, home);
   CIRCULA_TRY(const auto month, billing_month(names, arguments.text("month", "last")));
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(const auto contracts,
-              listed_metered_contracts(client, "/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid,
-                                       month, may_settle_bill));
   ContractBatch batch{{kSettleBillRecord, 1, {}, {"finance"}},
                       "bill-run",
                       tr("Accepted bills for {} that you can settle:\n", ledger::month_key(month.from)),
                       {{"month", ledger::month_key(month.from)}},
                       tr("Settle these bills?")};
-  CIRCULA_TRY(auto bills, monthly_subjects(client, "bill", contracts));
-  for (const MeteredContract& contract : contracts) {
-    CIRCULA_TRY(auto step, settling_step(contract, bills[contract.id], invoices));
-    batch.steps.push_back(std::move(step));
-  }
+  const auto add_step = [&](const MeteredContract& contract,
+                            const boost::json::object& subject) -> Result<void> {
+    if (const boost::json::object* task = settling_task(contract, subject)) {
+      CIRCULA_TRY(batch.steps.emplace_back(), settling_step(contract, *task, invoices));
+    }
+    return {};
+  };
+  CIRCULA_TRY(each_metered_contract(client, "/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid,
+                                    month, add_step));
   return run_contract_batch(shell, names, arguments, std::move(batch));
 }
 

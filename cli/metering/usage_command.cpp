@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <cstdio>
 #include <fstream>
+#include <future>
 
 #include "cli/metering/batch_command.h"
 #include "client/files/local_file.h"
@@ -152,14 +153,16 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
                              ledger::month_key(rules.month.from)));
   CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
+  // Counting does not use the client.
+  auto reading = std::async(std::launch::async, [&] { return monthly_usages(client, contracts); });
   CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
+  CIRCULA_TRY(auto usages, reading.get());
   CIRCULA_TRY(const auto period, billable_period(names, rules.month, contracts));
   LogReview review(counts, rules, period);
   CIRCULA_TRY(review.check_attributed(arguments.has("skip-unknown")));
 
   if (arguments.has("extract"))
     shell.terminal().note(tr("Saved the counted lines in {}", arguments.text("extract")));
-  CIRCULA_TRY(auto usages, monthly_subjects(client, "usage", contracts));
   std::vector<ContractStep> steps;
   std::size_t idle = 0;
   for (const MeteredContract& contract : contracts) {

@@ -14,9 +14,8 @@
 namespace circula::cli {
 namespace {
 
-// A dry run takes 64 records.
-constexpr std::size_t kStepsPerDryRun = 32;
-constexpr std::size_t kStepsPerEnvelope = 250;
+constexpr std::size_t kRecordsPerDryRun = 64;
+constexpr std::size_t kStepsPerEnvelope = 256;
 constexpr std::chrono::seconds kSubmissionTimeout{20};  // a node waits 10 seconds for finality
 
 Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const> steps) {
@@ -91,7 +90,10 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
 
 Result<void> send_in_turn(NodeClient& client, const DraftFile& model, std::span<ContractStep* const> pending,
                           BatchPass pass) {
-  const std::size_t size = pass == BatchPass::kSubmit ? kStepsPerEnvelope : kStepsPerDryRun;
+  const bool has_pairs =
+      std::ranges::any_of(pending, [](const ContractStep* step) { return step->bodies.size() > 1; });
+  const std::size_t size =
+      pass == BatchPass::kSubmit ? kStepsPerEnvelope : kRecordsPerDryRun / (has_pairs ? 2 : 1);
   for (std::size_t at = 0; at < pending.size(); at += size) {
     const auto steps = pending.subspan(at, std::min(size, pending.size() - at));
     CIRCULA_TRY(const auto envelope, envelope_of_steps(client.context(), model, steps, pass));

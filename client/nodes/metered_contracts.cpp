@@ -11,10 +11,6 @@
 
 namespace circula::cli {
 
-std::string MeteredContract::path(std::string_view kind) const {
-  return fmt::format("{}/{}/{}", kind, id, milestone);
-}
-
 Result<ledger::Seconds> billing_time(Names& names) {
   CIRCULA_TRY(const auto clock, names.client().get("/v1/clock"));
   const std::uint64_t now_ms =
@@ -40,19 +36,19 @@ Result<std::optional<MeteredContract>> metered_in(const boost::json::object& sub
     ++n;
     if (ledger::is_metered(milestone) && month.contains(milestone.due_s()))
       return std::optional(MeteredContract{text_at(subject, "id"), n, milestone.status(), contract.seller(),
-                                           contract.buyer(), contract.signed_at_s(), sold_title(subject)});
+                                           contract.buyer(), contract.signed_at_s(), sold_title(subject),
+                                           contract.currency()});
   }
   return std::optional<MeteredContract>();
 }
 
-Result<std::vector<MeteredContract>> listed_metered_contracts(NodeClient& client, const std::string& target,
-                                                              ledger::Period month,
-                                                              const MeteredFilter& is_wanted) {
-  std::vector<MeteredContract> contracts;
+Result<void> each_metered_contract(NodeClient& client, const std::string& target, ledger::Period month,
+                                   const MeteredVisitor& visit) {
   const auto decode = [&](const boost::json::array& subjects) -> Result<void> {
     for (const boost::json::value& subject : subjects) {
       CIRCULA_TRY(const auto contract, metered_in(object_in(subject), month));
-      if (contract && is_wanted(*contract, object_in(subject))) contracts.push_back(*contract);
+      if (!contract) continue;
+      CIRCULA_TRY(visit(*contract, object_in(subject)));
     }
     return {};
   };
@@ -62,33 +58,34 @@ Result<std::vector<MeteredContract>> listed_metered_contracts(NodeClient& client
     decoded = std::async(std::launch::async, decode, std::move(subjects));
     return {};
   }));
-  CIRCULA_TRY(decoded.get());
-  return contracts;
+  return decoded.get();
 }
 
 Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
                                                            ledger::Period month, bool only_open) {
-  return listed_metered_contracts(
+  std::vector<MeteredContract> contracts;
+  CIRCULA_TRY(each_metered_contract(
       client, "/v1/related?kind=contract&limit=1000&to=org/" + own + (only_open ? "&open=1" : ""), month,
-      [&](const MeteredContract& contract, const boost::json::object& /*subject*/) {
-        return contract.seller == own || contract.buyer == own;
-      });
+      [&](const MeteredContract& contract, const boost::json::object& /*subject*/) -> Result<void> {
+        if (contract.seller == own || contract.buyer == own) contracts.push_back(contract);
+        return {};
+      }));
+  return contracts;
 }
 
 namespace {
 
-Result<boost::json::array> read_monthly_batch(NodeClient& client, std::string_view kind,
-                                              std::span<const MeteredContract> contracts) {
+Result<boost::json::array> read_usage_batch(NodeClient& client, std::span<const MeteredContract> contracts) {
   std::vector<std::string> ids;
   for (const MeteredContract& contract : contracts)
     ids.push_back(fmt::format("{}/{}", contract.id, contract.milestone));
-  auto subjects = client.get_all(
-      fmt::format("/v1/subjects?prefix={}/&view=1&ids={}", kind, fmt::join(ids, ",")), "subjects");
+  auto subjects = client.get_all(fmt::format("/v1/subjects?prefix=usage/&view=1&ids={}", fmt::join(ids, ",")),
+                                 "subjects");
   if (subjects || subjects.error().code != Code::E_REQUEST) return subjects;
   // Nodes before 0.5.0 list only public kinds.
   boost::json::array found;
-  for (const MeteredContract& contract : contracts) {
-    auto subject = client.get("/v1/subjects/" + contract.path(kind));
+  for (const std::string& id : ids) {
+    auto subject = client.get("/v1/subjects/usage/" + id);
     if (!subject && subject.error().code != Code::E_NOT_FOUND) return subject.error();
     if (subject) found.push_back(std::move(*subject));
   }
@@ -97,14 +94,13 @@ Result<boost::json::array> read_monthly_batch(NodeClient& client, std::string_vi
 
 }  // namespace
 
-Result<std::map<std::string, boost::json::object>> monthly_subjects(
-    NodeClient& client, std::string_view kind, std::span<const MeteredContract> contracts) {
+Result<std::map<std::string, boost::json::object>> monthly_usages(
+    NodeClient& client, std::span<const MeteredContract> contracts) {
   constexpr std::size_t kIdsMax = 100;
   std::map<std::string, boost::json::object> by_contract;
   for (std::size_t at = 0; at < contracts.size(); at += kIdsMax) {
-    CIRCULA_TRY(
-        const auto subjects,
-        read_monthly_batch(client, kind, contracts.subspan(at, std::min(kIdsMax, contracts.size() - at))));
+    CIRCULA_TRY(const auto subjects,
+                read_usage_batch(client, contracts.subspan(at, std::min(kIdsMax, contracts.size() - at))));
     for (const boost::json::value& subject : subjects) {
       const std::string id = text_at(object_in(subject), "id");
       by_contract[id.substr(0, id.find('/'))] = object_in(subject);

@@ -16,10 +16,7 @@ struct MeteredContract {
   ledger::proto::ContractStatus status = {};  // of the milestone, as stored
   std::string seller = {}, buyer = {};
   ledger::Seconds signed_at = 0;
-  std::string product = {};
-
-  // The path of the month's subject of this kind, such as "usage".
-  [[nodiscard]] std::string path(std::string_view kind) const;
+  std::string product = {}, currency = {};
 };
 
 // The wall clock, unless the ledger's clock is scripted.
@@ -32,13 +29,12 @@ struct MeteredContract {
 [[nodiscard]] Result<std::optional<MeteredContract>> metered_in(const boost::json::object& subject,
                                                                 ledger::Period month);
 
-using MeteredFilter = std::function<bool(const MeteredContract&, const boost::json::object& subject)>;
+using MeteredVisitor =
+    std::function<Result<void>(const MeteredContract&, const boost::json::object& subject)>;
 
-// The wanted contracts on all pages of a list. A second thread decodes and filters each page while the next one loads.
-[[nodiscard]] Result<std::vector<MeteredContract>> listed_metered_contracts(NodeClient& client,
-                                                                            const std::string& target,
-                                                                            ledger::Period month,
-                                                                            const MeteredFilter& is_wanted);
+// Visits the contracts on all pages of a list in order, on a second thread, while the next page loads.
+[[nodiscard]] Result<void> each_metered_contract(NodeClient& client, const std::string& target,
+                                                 ledger::Period month, const MeteredVisitor& visit);
 
 // The client must be signed in. Without `only_open`, the work grows with every contract that the organisation ever had.
 [[nodiscard]] Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client,
@@ -46,9 +42,8 @@ using MeteredFilter = std::function<bool(const MeteredContract&, const boost::js
                                                                          ledger::Period month,
                                                                          bool only_open);
 
-// The month's subjects of one kind, such as "usage", by contract id. Omits those that do not exist. The client must be
-// signed in.
-[[nodiscard]] Result<std::map<std::string, boost::json::object>> monthly_subjects(
-    NodeClient& client, std::string_view kind, std::span<const MeteredContract> contracts);
+// The month's usage subjects, by contract id. Omits those that do not exist. The client must be signed in.
+[[nodiscard]] Result<std::map<std::string, boost::json::object>> monthly_usages(
+    NodeClient& client, std::span<const MeteredContract> contracts);
 
 }  // namespace circula::cli

@@ -163,7 +163,7 @@ Result<void> Meter::count_month(Round& round, ledger::Period month) {
   Allowances::Scan logged = logged_calls(counts);
   Allowances::Calls admitted = own->admitted(round.now_s);
 
-  CIRCULA_TRY(auto usages, monthly_subjects(uplink_.client, "usage", contracts));
+  CIRCULA_TRY(auto usages, monthly_usages(uplink_.client, contracts));
   std::vector<ContractStep> totals, finals;
   for (const MeteredContract& contract : contracts) {
     ContractCalls& counted = counts.by_contract[contract.id];
