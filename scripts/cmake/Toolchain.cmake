@@ -35,6 +35,10 @@ target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})
 
 # In position-independent code GCC otherwise inlines no function that another library could replace.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+# Sources are compiled in groups, which exhaust GCC's default budget for inlining even the smallest functions.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT CIRCULA_QUICK)
+  add_compile_options(--param=inline-unit-growth=200 --param=max-inline-insns-auto=30)
+endif()
 
 # Paths in __FILE__ and in debug information are relative to the source tree: the same tree gives the
 # same binary wherever it is built.

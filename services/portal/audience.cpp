@@ -45,9 +45,9 @@ Result<std::set<std::int64_t>> hidden_messages(const Call& call, const std::stri
   }));
   std::set<std::int64_t> hidden;
   for (auto& [parties, messages] : by_audience) {
-    std::set<std::string> audience;
+    std::vector<std::string> audience;
     boost::split(audience, parties, [](char c) { return c == ','; });
-    CIRCULA_TRY(const bool can_read, is_reader(call, readers, audience));
+    CIRCULA_TRY(const bool can_read, is_reader(call, readers, {audience.begin(), audience.end()}));
     if (!can_read) hidden.merge(messages);
   }
   return hidden;
