@@ -83,7 +83,8 @@ Result<unsigned> logged_status(std::string_view text) {
 
 // The error logs of nginx and its derivatives, Envoy, Traefik and Caddy, and the start scripts of images.
 bool is_diagnostic_log_text(std::string_view line) {
-  static const RE2 kMessage(
+  // Threads that share an expression contend for its lock.
+  thread_local const RE2 kMessage(
       R"re(^(?:\S+ +\| )?(?:\d\S+Z )?(?:)re"
       R"re((?:[\d/]{10} [\d:]{8}|nginx:) \[[a-z]+\])re"
       R"re(|\[[-\d]{10} [\d:.]+\]\[\d+\]\[[a-z]+\])re"
