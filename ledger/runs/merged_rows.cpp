@@ -6,7 +6,7 @@ Result<MergedRows> MergedRows::start(const Runs& runs, const KeyRange& range, Di
   MergedRows merged(range, direction);
   merged.cursors_.reserve(runs.size());
   for (const RunPtr& run : runs) {
-    if (auto started = merged.cursors_.emplace_back(*run, direction).start(range, true); !started)
+    if (auto started = merged.cursors_.emplace_back(*run, direction).start(range); !started)
       return started.error();
     merged.order_.insert(merged.order_.begin(), merged.cursors_.size() - 1);
     merged.settle(0);

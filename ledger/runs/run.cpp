@@ -96,7 +96,7 @@ Result<bool> Run::may_have(ByteView key) const {
 Result<bool> Run::find(ByteView key, std::optional<Bytes>& value) const {
   if (auto may = may_have(key); !may || !*may) return may;
   Cursor cursor(*this, Direction::kForward);
-  if (auto found = cursor.start({Bytes(key.begin(), key.end()), {}}, false); !found) return found.error();
+  if (auto found = cursor.start({Bytes(key.begin(), key.end()), {}}); !found) return found.error();
   const Change& row = cursor.row();
   if (compare(row.key, key) != 0) return false;
   value = row.value ? std::optional(Bytes(row.value->begin(), row.value->end())) : std::nullopt;
@@ -104,7 +104,7 @@ Result<bool> Run::find(ByteView key, std::optional<Bytes>& value) const {
 }
 
 // Backwards it finds the first row behind the range, and steps back from there.
-Result<void> Run::Cursor::start(const KeyRange& range, bool is_cached) {
+Result<void> Run::Cursor::start(const KeyRange& range) {
   const Page& top = *run_->top_;
   const ByteView key = is_forward_ ? range.begin : range.end;
   const std::size_t section = is_forward_ || !key.empty() ? top.lower_bound(key) : top.size();
@@ -115,7 +115,7 @@ Result<void> Run::Cursor::start(const KeyRange& range, bool is_cached) {
     --levels_[0].at;
     return descend(0, std::nullopt);
   }
-  if (auto found = descend(0, key, is_cached); !found) return found;
+  if (auto found = descend(0, key); !found) return found;
   return is_forward_ ? Result<void>() : step();
 }
 
@@ -131,11 +131,11 @@ Result<void> Run::Cursor::step() {
 }
 
 // Only a page that is sought by a key goes through the cache: a long scan must not drive out what execution reads.
-Result<void> Run::Cursor::descend(std::size_t from, std::optional<ByteView> key, bool is_cached) {
+Result<void> Run::Cursor::descend(std::size_t from, std::optional<ByteView> key) {
   for (std::size_t level = from + 1; level < levels_.size(); ++level) {
     const Level& above = levels_[level - 1];
     const Place place = place_in((*above.page)[above.at]);
-    auto page = key && (level == 1 || is_cached) ? run_->cached(place) : run_->read(place);
+    auto page = key ? run_->cached(place) : run_->read(place);
     if (!page) return page.error();
     const std::size_t size = (*page)->size();
     const std::size_t at = key ? (*page)->lower_bound(*key) : is_forward_ ? 0 : size - 1;

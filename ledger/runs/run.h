@@ -1,5 +1,5 @@
-// A run that is open for reading (run_format.h). Its top page is in memory, lists and filters are while the cache has
-// room, and pages of rows are left to the system's cache.
+// A run that is open for reading (run_format.h). Its top page is in memory. A cache holds its filters, and the pages
+// that were sought by a key.
 //
 // Threads: a Run is read from any; a Cursor belongs to one.
 #pragma once
@@ -42,8 +42,7 @@ class Run {
     Cursor(const Run& run, Direction direction) : run_(&run), is_forward_(direction == Direction::kForward) {}
 
     // To the first row that has not been left behind when the range is gone through in the cursor's direction.
-    // With `is_cached` its page is kept, because lists are scanned from the same places again and again.
-    [[nodiscard]] Result<void> start(const KeyRange& range, bool is_cached);
+    [[nodiscard]] Result<void> start(const KeyRange& range);
     [[nodiscard]] Result<void> step();
     [[nodiscard]] bool at_end() const { return at_end_; }
     [[nodiscard]] const Change& row() const { return row_; }  // lives until the next step
@@ -54,7 +53,7 @@ class Run {
       std::size_t at = 0;
     };
     // From a level down to a row: by the key, or else to the outermost one.
-    [[nodiscard]] Result<void> descend(std::size_t from, std::optional<ByteView> key, bool is_cached = false);
+    [[nodiscard]] Result<void> descend(std::size_t from, std::optional<ByteView> key);
 
     const Run* run_;
     bool is_forward_;
