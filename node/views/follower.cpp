@@ -23,7 +23,7 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kEvery{200};  // then most rows that it reads are still in memory
 constexpr std::chrono::milliseconds kTurn{500};   // then those who wait are answered
 constexpr std::chrono::seconds kFlushEvery{10};   // what a crash takes is soon read again
-constexpr std::size_t kFlushBytes = 8 << 20;
+constexpr std::size_t kFlushBytes = 32 << 20;
 constexpr std::size_t kKeysAtOnce = 1'000;
 constexpr std::uint64_t kEntriesAtOnce = 1'000;
 

@@ -48,7 +48,11 @@ RelatedSubject decode_subject(ByteView bytes) {
 }
 
 Bytes begin_of(const RelatedList& list) {
-  Bytes row{kRowsOfView, kListRows};
+  constexpr std::size_t kUsualRowBytes = 128;
+  Bytes row;
+  row.reserve(kUsualRowBytes);
+  crypto::put_u8(row, kRowsOfView);
+  crypto::put_u8(row, kListRows);
   put_name(row, list.name);
   crypto::put_u8(row, list.waits ? 1 : 0);
   crypto::put_u8(row, static_cast<std::uint8_t>(list.kind));
