@@ -177,7 +177,9 @@ TEST_F(FollowedViews, damage_that_only_a_reader_meets_is_reported_and_repaired) 
       if (file.path().extension() == ".run")
         ledger::test::write_text(file.path(), std::string(file.file_size(), 'x'));
     }
-    EXPECT_FALSE(rows.get(crypto::as_bytes("t" + all.begin()->first)));
+    // This scan seeks no key, so it bypasses the cache.
+    EXPECT_FALSE(
+        rows.scan(ledger::KeyRange::all(), ledger::Direction::kBackward, [](auto, auto) { return true; }));
     EXPECT_TRUE(held.has_failed());
   };
   EXPECT_EQ(follow(), all);
