@@ -6,7 +6,9 @@ import json
 import re
 import shutil
 
-from one_node import connect, eventually, is_ready, one_node
+from one_node import connect, eventually, is_ready, one_node, run
+
+ENTRIES = "/v1/entries?first=0&limit=100"  # a scan reads all pages but its first from the disk
 
 
 def get(port, path):
@@ -37,6 +39,8 @@ def is_idle(node):
 def main():
     with one_node() as node:
         data = node.config.parent
+        for command in "up", "bench --rate 100 --seconds 1 --clients 4", "down":
+            run(*command.split(), "--dir", data.parent, CIRCULA_HOME=str(node.directory))
         # New stores have too few runs for a merge, which would meet the damage first and end the process.
         for store in "state", "index":
             shutil.rmtree(data / store)
@@ -46,15 +50,15 @@ def main():
             eventually("the node is idle", lambda: is_ready(node.port) and is_idle(node))
             eventually("a scrub clears an earlier finding", lambda: not (data / "damage/chain").exists())
             eventually("the index is on disk", lambda: list(data.glob("index/*.run")))
-            intact = get(node.port, "/v1/entries/0")
+            intact = get(node.port, ENTRIES)
             assert intact[0] == 200 and error_count(node, "index") == 0
 
-            for run in data.glob("index/*.run"):
-                with open(run, "r+b") as file:
-                    file.write(b"x" * run.stat().st_size)
+            for path in data.glob("index/*.run"):
+                with open(path, "r+b") as file:
+                    file.write(b"x" * path.stat().st_size)
 
             def is_rebuilt():
-                response = get(node.port, "/v1/entries/0")
+                response = get(node.port, ENTRIES)
                 assert response == intact or response[0] in (0, 503), response
                 assert node.directory.name not in response[1], response
                 return response == intact and len(node.said("node_ready")) == 2

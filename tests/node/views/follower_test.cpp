@@ -179,7 +179,7 @@ TEST_F(FollowedViews, damage_that_only_a_reader_meets_is_reported_and_repaired) 
     }
     // This scan seeks no key, so it bypasses the cache.
     EXPECT_FALSE(
-        rows.scan(ledger::KeyRange::all(), ledger::Direction::kBackward, [](auto, auto) { return true; }));
+        rows.scan(ledger::KeyRange::all(), ledger::Direction::kReverse, [](auto, auto) { return true; }));
     EXPECT_TRUE(held.has_failed());
   };
   EXPECT_EQ(follow(), all);
