@@ -33,21 +33,21 @@ export async function loadPending(oid: string, signal: AbortSignal) {
 }
 
 /** One row per deal: its contract or, until there is one, its purchase order. */
+const hasRow = ({ fields }: RelatedSubject<Terms>) => fields.status !== "contracted";
+
 export function orderSides(
   subjects: readonly RelatedSubject<Terms>[],
   { oid, nowMs, disputes, tasks, open }: Awaited<ReturnType<typeof loadPending>>,
 ) {
-  const rows = subjects
-    .filter(({ fields }) => fields.status !== "contracted")
-    .map(({ id, subject, fields, last }) => ({
-      ...fields,
-      id,
-      subject,
-      number: orderNumber({ id, fields }),
-      status: dealStatus(open.get(id)?.fields ?? fields, Boolean(disputeAbout(disputes, id)), nowMs),
-      tasks: tasks.get(id) ?? [],
-      updatedMs: last.time_ms,
-    }));
+  const rows = subjects.filter(hasRow).map(({ id, subject, fields, last }) => ({
+    ...fields,
+    id,
+    subject,
+    number: orderNumber({ id, fields }),
+    status: dealStatus(open.get(id)?.fields ?? fields, Boolean(disputeAbout(disputes, id)), nowMs),
+    tasks: tasks.get(id) ?? [],
+    updatedMs: last.time_ms,
+  }));
   return {
     purchases: rows.filter(({ buyer }) => buyer === oid),
     sales: rows.filter(({ buyer }) => buyer !== oid),
@@ -61,24 +61,19 @@ export async function loadOrders(oid: string, signal: AbortSignal, { open = fals
 
 /** The purchases in progress, and the `count` that changed last. */
 export async function loadRecentPurchases(oid: string, count: number, signal: AbortSignal) {
-  const [open, pending] = await Promise.all([
-    relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open: true }),
-    loadPending(oid, signal),
-  ]);
-  const recent: OrderRow[] = [];
-  const add = ({ subjects }: { subjects: RelatedSubject<Terms>[] }) => {
-    recent.push(...orderSides(subjects, pending).purchases);
+  let found = 0;
+  const counted = ({ subjects }: { subjects: RelatedSubject<Terms>[] }) => {
+    found += subjects.filter((one) => hasRow(one) && one.fields.buyer === oid).length;
     return subjects;
   };
-  await allRows(
-    relatedPath(`org/${oid}`, dealKinds, { limit: "20" }),
-    add,
-    signal,
-    () => recent.length >= count,
-  );
+  const [open, recent, pending] = await Promise.all([
+    relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open: true }),
+    allRows(relatedPath(`org/${oid}`, dealKinds, { limit: "20" }), counted, signal, () => found >= count),
+    loadPending(oid, signal),
+  ]);
   return {
     inProgress: orderSides(open, pending).purchases.filter(({ status }) => isInProgress(status)),
-    recent: recent.slice(0, count),
+    recent: orderSides(recent, pending).purchases.slice(0, count),
   };
 }
 
@@ -112,6 +107,9 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
 }
 
 export async function loadLicences(oid: string, signal: AbortSignal) {
-  const subjects = await relatedTo<AnyLicence>(`org/${oid}`, licenceKinds, signal);
-  return licenceSides(subjects, oid, await ledgerTime(signal));
+  const [subjects, nowMs] = await Promise.all([
+    relatedTo<AnyLicence>(`org/${oid}`, licenceKinds, signal),
+    ledgerTime(signal),
+  ]);
+  return licenceSides(subjects, oid, nowMs);
 }
