@@ -48,6 +48,11 @@ TEST_F(AllowancesOfAMonth, admit_the_budget_without_a_scan_and_release_failed_ca
   EXPECT_FALSE(allowances_->wants_scan()) << "a buyer whose budget is really used up must not cause scans";
 }
 
+TEST_F(AllowancesOfAMonth, count_calls_that_are_not_confirmed_yet) {
+  for (int call = 0; call < 10; ++call) ASSERT_TRUE(allowances_->take("a", month_));
+  EXPECT_FALSE(allowances_->take("a", month_));
+}
+
 TEST_F(AllowancesOfAMonth, survive_a_kill_and_the_loss_of_the_logs) {
   admit(4);
   admit(1, "b");

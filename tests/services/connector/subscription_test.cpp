@@ -83,6 +83,14 @@ TEST_F(Periods, cannot_be_skipped_unless_they_have_no_revision) {
   EXPECT_EQ(step(4, 61), (PeriodStep{kStart, 4}));
 }
 
+TEST_F(Periods, cannot_begin_with_an_unpaid_first_one) {
+  publish({1, 31});
+  milestone(2).set_status(CONTRACT_STATUS_SIGNED);
+  EXPECT_EQ(step(3, 31), PeriodStep{kWait});
+  deliver(2, 3);
+  EXPECT_EQ(step(3, 31), (PeriodStep{kStart, 4}));
+}
+
 TEST_F(Periods, are_redelivered_with_a_revision_that_follows_the_rejection) {
   publish({10, 31});
   deliver(2, 3);
