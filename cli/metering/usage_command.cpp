@@ -153,10 +153,11 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
                              ledger::month_key(rules.month.from)));
   CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
-  // Counting does not use the client.
-  auto reading = std::async(std::launch::async, [&] { return monthly_usages(client, contracts); });
-  CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
-  CIRCULA_TRY(auto usages, reading.get());
+  // The client stays on this thread, which has the user's language.
+  auto counting = std::async(std::launch::async, [&] { return count_and_extract(arguments, rules); });
+  auto read = monthly_usages(client, contracts);
+  CIRCULA_TRY(auto counts, counting.get());
+  CIRCULA_TRY(auto usages, std::move(read));
   CIRCULA_TRY(const auto period, billable_period(names, rules.month, contracts));
   LogReview review(counts, rules, period);
   CIRCULA_TRY(review.check_attributed(arguments.has("skip-unknown")));

@@ -15,7 +15,7 @@ namespace circula::cli {
 namespace {
 
 constexpr std::size_t kRecordsPerDryRun = 64;
-constexpr std::size_t kStepsPerEnvelope = 256;
+constexpr std::size_t kStepsPerEnvelope = 250;
 constexpr std::chrono::seconds kSubmissionTimeout{20};  // a node waits 10 seconds for finality
 
 Result<DraftFile> draft_of_steps(DraftFile draft, std::span<ContractStep* const> steps) {
