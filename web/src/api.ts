@@ -6,9 +6,9 @@ import { nodeUrl, pinnedChainId } from "./connection.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;
-// Browser defaults, which a proxy with its own login needs. The cache is revalidated because nodes up to 0.2.0 marked
+// Browser defaults, which a proxy with its own login needs. The cache is bypassed because nodes up to 0.2.0 marked
 // responses as immutable; those may belong to a former chain at this address.
-const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-cache" } as const;
+const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-store" } as const;
 const noAnswer = { code: "NO_ANSWER", status: 0, title: "The node does not answer", retryable: true };
 
 /** The node refused, or did not answer. */
@@ -67,14 +67,43 @@ export const incompleteLoads = new WeakSet<AbortSignal>();
 
 /** The answer as JSON; its type is what docs/reference/api.md says about the path. */
 export async function ask<Answer>(path: string, options: Options = {}): Promise<Answer> {
+  const answer = await (options.method ? fetchJson(path, options) : sharedRead(path, options.signal));
+  if (answer?.incomplete === true && options.signal) incompleteLoads.add(options.signal);
+  return answer;
+}
+
+async function fetchJson(path: string, options: Options) {
   const response = await send(path, options);
-  if (response.status === 204) return undefined as Answer;
+  if (response.status === 204) return undefined;
   const answer = await response.json().catch(() => {
     throw new ApiProblem(notTheNode(response));
   });
   checkAmounts(answer);
-  if (answer?.incomplete === true && options.signal) incompleteLoads.add(options.signal);
   return answer;
+}
+
+/** By session and path, until the next microtask, so that no reader gets a response older than its question. */
+const reads = new Map<string, ReturnType<typeof startRead>>();
+
+function startRead(key: string, path: string) {
+  queueMicrotask(() => reads.delete(key));
+  const stop = new AbortController();
+  return { stop, readers: 0, answer: fetchJson(path, { signal: stop.signal }) };
+}
+
+/** Components that mount together share one request, which is aborted once all of them have left. */
+async function sharedRead(path: string, signal: AbortSignal | undefined) {
+  signal?.throwIfAborted();
+  const key = `${sessionToken()} ${path}`;
+  const pending = reads.get(key);
+  const read = pending?.readers ? pending : startRead(key, path);
+  reads.set(key, read);
+  read.readers += 1;
+  const leave = () => --read.readers === 0 && read.stop.abort(signal?.reason);
+  signal?.addEventListener("abort", leave);
+  const answer = await read.answer.finally(() => signal?.removeEventListener("abort", leave));
+  signal?.throwIfAborted();
+  return read.readers > 1 ? structuredClone(answer) : answer;
 }
 
 /** The answer as it came: proofs must be kept to the byte. */

@@ -15,8 +15,45 @@ test("sends the session token and the browser's credentials", async () => {
   const requests = serve(() => new Response(null, { status: 204 }));
   await ask("/v1/session", { method: "DELETE" });
   const sent = requests.mock.lastCall?.[1];
-  expect(sent).toMatchObject({ method: "DELETE", credentials: "same-origin", cache: "no-cache" });
+  expect(sent).toMatchObject({ method: "DELETE", credentials: "same-origin", cache: "no-store" });
   expect(new Headers(sent?.headers).get("Authorization")).toBe("Bearer abc");
+});
+
+test("shares a request between readers that ask together, and gives each its own copy", async () => {
+  const requests = serve(() => Response.json({ rows: [1] }));
+  const [first, second] = await Promise.all([ask("/v1/a"), ask("/v1/a"), ask("/v1/b")]);
+  expect(requests).toHaveBeenCalledTimes(2);
+  expect(first).toEqual({ rows: [1] });
+  expect(second).toEqual(first);
+  expect(second).not.toBe(first);
+});
+
+test("does not answer a later reader from a request in flight, which may predate a submission", async () => {
+  const requests = serve(() => Response.json({}));
+  const first = ask("/v1/a");
+  await Promise.resolve();
+  await Promise.all([first, ask("/v1/a")]);
+  expect(requests).toHaveBeenCalledTimes(2);
+});
+
+test("aborts a shared request only when every reader has left", async () => {
+  const requests = serve(() => Response.json("kept"));
+  const leaving = (path: string) => {
+    const stop = new AbortController();
+    const answer = ask(path, { signal: stop.signal }).catch((fault) => fault.name);
+    return { answer, leave: () => stop.abort() };
+  };
+  const [left, stayed, alone] = [leaving("/v1/a"), leaving("/v1/a"), leaving("/v1/b")];
+  left.leave();
+  alone.leave();
+  const again = ask("/v1/b");
+  expect(await Promise.all([left.answer, stayed.answer, alone.answer, again])).toEqual([
+    "AbortError",
+    "kept",
+    "AbortError",
+    "kept",
+  ]);
+  expect(requests.mock.calls.map(([, { signal }]) => signal?.aborted)).toEqual([false, true, false]);
 });
 
 test("ends a session that the node has lost, and reads on as a visitor", async () => {
@@ -57,5 +94,8 @@ test("reports a failed connection, unless the caller aborted", async () => {
     throw fault;
   });
   await expect(ask("/v1/status")).rejects.toHaveProperty("problem.code", "NO_ANSWER");
-  await expect(ask("/v1/status", { signal: AbortSignal.abort() })).rejects.toBe(fault);
+  await expect(ask("/v1/status", { signal: AbortSignal.abort() })).rejects.toHaveProperty(
+    "name",
+    "AbortError",
+  );
 });

@@ -13,14 +13,18 @@ export type { Portal };
 
 const identityTimeoutMs = 10_000;
 const slowestBytesPerMs = 32;
+/** The parts of one page ask in turn, and must not each wait for a portal that is down. */
+const failureKeptMs = 500;
 
-/** Caches results for the life of the page. A failed load is repeated at the next call. */
+/** Caches results for the life of the page, and failures briefly. */
 function cached<Value>(load: (key: string) => Promise<Value>): (key?: string) => Promise<Value> {
   const results = new Map<string, Promise<Value>>();
   return (key = "") => {
-    const result = results.get(key) ?? load(key);
+    const known = results.get(key);
+    if (known) return known;
+    const result = load(key);
     results.set(key, result);
-    result.catch(() => results.delete(key));
+    result.catch(() => setTimeout(() => results.delete(key), failureKeptMs));
     return result;
   };
 }

@@ -7,6 +7,7 @@ import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
+import { BareShell } from "./BareShell.tsx";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";
@@ -19,6 +20,7 @@ export function App() {
   const [spoken, setSpoken] = useState(language());
   const { who, isKnown } = useWho(address.page);
   const [reloads, setReloads] = useState(0);
+  const isDrawn = useRef(false);
   const main = useRef<HTMLElement>(null);
   // A visitor's home page used to be the catalogue, so a link to it can have a search or filters.
   const home = !who && address.query.size > 0 ? "catalogue" : homeOf(who);
@@ -35,6 +37,15 @@ export function App() {
     scrollTo(0, 0);
     main.current?.focus({ preventScroll: true });
   }, [place]);
+
+  // The layout depends on the reader, so drawing it before the first page would make it jump.
+  isDrawn.current ||= isKnown && page.state !== "loading";
+  if (!isDrawn.current)
+    return (
+      <BareShell>
+        <Loading />
+      </BareShell>
+    );
 
   // With another language everything is drawn anew, so that no component has to listen for it.
   return (

@@ -4,6 +4,7 @@ import { readAddress, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { imported } from "../../components/lazy.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { BareShell } from "../../shell/BareShell.tsx";
 import { account, deviceItem, deviceSecret } from "./device.ts";
 
 async function resumeDevice(): Promise<true> {
@@ -23,10 +24,8 @@ export function Resumed({ children }: { children: ComponentChildren }) {
   useEffect(() => addEventListener("storage", ({ key }) => key === deviceItem && location.reload()), []);
   if (loaded.value) return children;
   return (
-    <div class="shell visitor">
-      <main class="stack">
-        <Answer of={loaded}>{() => null}</Answer>
-      </main>
-    </div>
+    <BareShell>
+      <Answer of={loaded}>{() => null}</Answer>
+    </BareShell>
   );
 }

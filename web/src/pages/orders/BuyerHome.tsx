@@ -10,7 +10,8 @@ import { useLoaded } from "../../loaded.ts";
 import { FundsFigures } from "../balance/FundsFigures.tsx";
 import { words as balanceWords } from "../balance/words.ts";
 import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
-import { ToDo } from "../tasks/ToDo.tsx";
+import { ToDoTable } from "../tasks/ToDo.tsx";
+import { useToDo } from "../tasks/to_do.tsx";
 import { loadLicences, loadRecentPurchases } from "./load.ts";
 import { OrderTable } from "./tables.tsx";
 import { words } from "./words.ts";
@@ -18,12 +19,15 @@ import { words } from "./words.ts";
 const recentRows = 3;
 
 export default membersOnly(function BuyerHome({ who }) {
+  const toDo = useToDo(who);
   const loaded = useLoaded(
     (signal) =>
       Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadLicences(who.oid, signal)]),
     [who.oid],
   );
-  const recent = loaded.value?.[0].recent;
+  // The parts appear together, so that none pushes another down under the reader's finger.
+  const isSettled = [loaded, toDo].every(({ value, problem }) => value ?? problem);
+  const recent = isSettled && loaded.value?.[0].recent;
   const say = words();
   return (
     <>
@@ -37,7 +41,7 @@ export default membersOnly(function BuyerHome({ who }) {
         ]}
       />
       <FirstSteps who={who} />
-      <Answer of={loaded} isPart>
+      <Answer of={isSettled ? loaded : { ...loaded, value: undefined }} isPart>
         {([{ inProgress }, { held }]) => (
           <Figures>
             <Figure
@@ -54,7 +58,7 @@ export default membersOnly(function BuyerHome({ who }) {
           </Figures>
         )}
       </Answer>
-      <ToDo who={who} />
+      {isSettled && <ToDoTable who={who} of={toDo} />}
       {recent && (
         <OrderTable
           caption={say.recentOrders}

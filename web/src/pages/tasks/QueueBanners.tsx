@@ -13,7 +13,7 @@ import { actionName, Deadline } from "./columns.tsx";
 import { type Queue, workAddress } from "./task.ts";
 import { words } from "./words.ts";
 
-const BuyerBanners = lazy(() => import("../purchases/BuyerBanners.tsx"));
+const BuyerBanners = lazy(() => import("../purchases/BuyerBanners.tsx"), { isQuiet: true });
 
 /** A grace period, the reader's suspension at an exchange, and announced seizures, which no count of tasks includes. */
 export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; who: Who }) {

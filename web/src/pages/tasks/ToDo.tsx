@@ -13,10 +13,12 @@ import { words } from "./words.ts";
 const maxRows = 5;
 
 /** The most urgent tasks, for a home page. */
-export function ToDo({ who }: { who: Who }) {
+export const ToDo = ({ who }: { who: Who }) => <ToDoTable who={who} of={useToDo(who)} />;
+
+export function ToDoTable({ who, of }: { who: Who; of: ReturnType<typeof useToDo> }) {
   const say = words();
   return (
-    <Answer of={useToDo(who)} isPart>
+    <Answer of={of} isPart>
       {({ tasks, toDo, nowMs }) => {
         const rows = toDo.slice(0, maxRows);
         return (
