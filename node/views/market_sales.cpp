@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <iterator>
 #include <limits>
+#include <optional>
 #include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -84,8 +86,19 @@ bool has(const Group& group, const std::string& exchange) {
   return std::ranges::find(group, exchange) != group.end();
 }
 
-Given sum_of_exchanges(const std::vector<Period>& periods, const Group& group) {
-  return sum_of(periods, [&](const std::string& exchange, int) { return has(group, exchange); });
+// Of one role, or else of all.
+Given sum_of_exchanges(std::span<const Period> periods, const Group& group, std::optional<int> role = {}) {
+  Given sum;
+  for (const Period& period : periods) {
+    for (const std::string& exchange : group) {
+      for (auto part = period.given.lower_bound({exchange, role.value_or(std::numeric_limits<int>::min())});
+           part != period.given.end() && part->first.first == exchange &&
+           part->first.second == role.value_or(part->first.second);
+           ++part)
+        sum.add(part->second);
+    }
+  }
+  return sum;
 }
 
 Given sum_of_roles(const std::vector<Period>& periods, const std::set<int>& roles) {
@@ -95,7 +108,9 @@ Given sum_of_roles(const std::vector<Period>& periods, const std::set<int>& role
 std::uint32_t sales_of(const std::vector<Period>& periods, const Group& group) {
   std::uint32_t sales = 0;
   for (const Period& period : periods) {
-    for (const auto& [exchange, count] : period.sales) sales += has(group, exchange) ? count : 0;
+    for (const std::string& exchange : group) {
+      if (const auto sold = period.sales.find(exchange); sold != period.sales.end()) sales += sold->second;
+    }
   }
   return sales;
 }
@@ -109,9 +124,7 @@ bool is_anchor(int role, const std::vector<Period>& periods, const std::vector<G
     for (const Group& group : groups) {
       PairIds on_side[2];
       for (std::size_t n = 0; n < periods.size(); ++n) {
-        const Given given = sum_of(periods[n], [&](const std::string& exchange, int of) {
-          return of == role && has(group, exchange);
-        });
+        const Given given = sum_of_exchanges({&periods[n], 1}, group, role);
         for (const auto& [pair, minor] : given.pairs) on_side[sides >> n & 1].insert(pair);
       }
       smallest = std::min(smallest, on_side[0].size());
@@ -138,9 +151,14 @@ bool has_anchor(const std::vector<Period>& periods, const std::vector<Group>& gr
 
 // What was only reported is the last to be put together with others.
 void join_smallest(const std::vector<Period>& periods, std::vector<Group>& groups) {
-  std::ranges::sort(groups, {}, [&](const Group& group) {
-    return std::tuple(has(group, {}), sales_of(periods, group), group);
-  });
+  std::vector<std::tuple<bool, std::uint32_t, Group>> ranked;
+  for (Group& group : groups) {
+    const std::uint32_t sales = sales_of(periods, group);
+    const bool is_reported = has(group, {});
+    ranked.emplace_back(is_reported, sales, std::move(group));
+  }
+  std::ranges::sort(ranked);
+  for (std::size_t n = 0; n < groups.size(); ++n) groups[n] = std::move(std::get<Group>(ranked[n]));
   groups[1].insert(groups[1].end(), groups[0].begin(), groups[0].end());
   std::ranges::sort(groups[1]);
   groups.erase(groups.begin());
