@@ -113,15 +113,21 @@ Result<void> send_overlapped(NodeClient& client, const DraftFile& model,
   };
   std::future<Result<void>> submitted;
   const auto await = [&] { return submitted.valid() ? submitted.get() : Result<void>(); };
+  bool trusts_offers = false;
   for (std::size_t at = 0; at < pending.size(); at += kStepsPerEnvelope) {
-    const auto tried = pending.subspan(at, std::min(kStepsPerEnvelope, pending.size() - at));
+    const auto next = pending.subspan(at, std::min(kStepsPerEnvelope, pending.size() - at));
+    std::vector<ContractStep*> tried, steps;
+    std::ranges::copy_if(next, std::back_inserter(tried),
+                         [&](const ContractStep* step) { return !(trusts_offers && step->is_offered); });
     CIRCULA_TRY(send_in_turn(client, model, tried, BatchPass::kDryRun));
-    std::vector<ContractStep*> steps;
-    std::ranges::copy_if(tried, std::back_inserter(steps),
+    std::ranges::copy_if(next, std::back_inserter(steps),
                          [](const ContractStep* step) { return !step->refusal; });
     if (steps.empty()) continue;
     CIRCULA_TRY(auto envelope, envelope_of_steps(client.context(), model, steps, BatchPass::kSubmit));
     CIRCULA_TRY(await());
+    trusts_offers = std::ranges::none_of(pending.first(at + next.size()), [](const ContractStep* step) {
+      return step->is_offered && step->refusal;
+    });
     submitted = std::async(std::launch::async, submit, std::move(envelope), std::move(steps));
   }
   return await();

@@ -6,6 +6,7 @@ import base64
 import hashlib
 import json
 import os
+import re
 import sys
 import time
 from pathlib import Path
@@ -71,8 +72,14 @@ def run_steps(market, steps, subject, count):
     return ids
 
 
+def dry_runs(market):
+    nodes = json.loads((market.net / "cluster.json").read_text())["nodes"]
+    metrics = "".join(Client(node["operator_port"]).ask("GET", "/metrics").body.decode() for node in nodes)
+    return sum(map(int, re.findall(r"(?m)^circula_http_requests_total\{.*/v1/dryrun.* (\d+)$", metrics)))
+
+
 def close_month(market, count):
-    """Returns the seconds of each command."""
+    """Returns the seconds and the dry runs of each command."""
     listing = market.list_api()
     market.deposit(f"{20 * count}.00")
     line = '192.0.2.7 - {} [15/Mar/2026:12:00:00 +0800] "GET /v1/now?city=350200 HTTP/1.1" 200 512 "-" "curl/8"\n'
@@ -81,26 +88,26 @@ def close_month(market, count):
         log.writelines([calls] * CALLS)
     market.run("provider", "usage", market.file(""), "--idle")
     market.end_month()
-    seconds = {}
+    costs = {}
     for who, command in (
         ("provider", "usage access.log --final --allow-gaps"),
         ("buyer", "usage access.log --final --allow-gaps"),
         ("exchange-a", f"bill-run --invoices {market.file('invoices').name}"),
     ):
-        began = time.monotonic()
+        before, began = dry_runs(market), time.monotonic()
         rows = market.run(who, *command.split())["contracts"]
-        seconds[f"{who}: {command}"] = time.monotonic() - began
+        costs[f"{who}: {command}"] = time.monotonic() - began, dry_runs(market) - before
         assert [row["status"] for row in rows] == ["submitted"] * count
     assert sum(int(row["amount_minor"]) for row in rows) == count * BILL_MINOR
-    return seconds
+    return costs
 
 
 def main(count):
     with metered_market(voters=3) as market:
-        seconds = close_month(market, count)
-    for command, taken in seconds.items():
-        print(f"{command}: {taken:.1f} s")
-    print(f"{count} contracts, {count * CALLS} calls: {sum(seconds.values()):.1f} s")
+        costs = close_month(market, count)
+    for command, (seconds, tried) in costs.items():
+        print(f"{command}: {seconds:.1f} s, {tried} dry runs")
+    print(f"{count} contracts, {count * CALLS} calls: {sum(seconds for seconds, _ in costs.values()):.1f} s")
 
 
 if __name__ == "__main__":
