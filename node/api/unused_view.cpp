@@ -5,7 +5,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/product.pb.h"
-#include "ledger/assets/rights.pb.h"
+#include "ledger/assets/rights.h"
 #include "ledger/sharing/catalogue_content.h"
 #include "ledger/sharing/share.pb.h"
 #include "ledger/trade/lending.pb.h"
@@ -56,9 +56,27 @@ Result<void> group_asset(const Backend& backend, const std::string& id,
   return views::set_unused_group(rows, ledger::asset_key(id), group);
 }
 
-// Reads one row for most transfers: of an earlier right, which makes this one irrelevant, or of the asset's group.
+// Whether one holder had a majority throughout the new effects, as is usual. False if in doubt.
+bool keeps_majority(const views::Change& change) {
+  constexpr std::uint64_t kHalfPpm = 500'000;
+  if (change.new_effects == nullptr || change.new_effects->back().seq + 1 != change.subject.count())
+    return false;
+  std::uint64_t moved = 0;
+  for (const ledger::HistoryRow& row : *change.new_effects) {
+    const auto effect = ledger::decode_effect(row.effect);
+    ledger::proto::RightTransferred move;
+    if (!effect || effect->type != ledger::kEffectRightTransferred || !move.ParseFromString(effect->fields))
+      return false;
+    moved += move.ppm();
+  }
+  return std::ranges::any_of(change.fields<ledger::proto::RightState>().holders(),
+                             [moved](const auto& holder) { return holder.ppm() > kHalfPpm + moved; });
+}
+
+// An earlier right makes this one irrelevant.
 Result<void> follow_holder(const Backend& backend, const std::string& id, const views::Change& change,
                            WriteBehind& rows) {
+  if (keeps_majority(change)) return {};
   CIRCULA_TRY(const auto earlier,
               largest_holder(backend, id, kRightOrder.substr(0, kRightOrder.find(change.key.back()))));
   if (!earlier.empty()) return {};

@@ -91,7 +91,9 @@ ledger::Result<void> RelatedView::note_holders(const Change& right, ledger::Writ
 
 ledger::Result<bool> RelatedView::put(const SubjectKey& key, const ledger::Subject& subject, bool is_new,
                                       ledger::WriteBehind& rows) const {
-  const ledger::Openness openness = ledger::openness_of(key, subject.fields);
+  // Rights change most often, and have no tasks.
+  const ledger::Openness openness =
+      subject.kind == SubjectKind::kRight ? ledger::Openness() : ledger::openness_of(key, subject.fields);
   RelatedSubject now{subject.newest_entry, openness.is_open, seams_.names(key, subject)};
   if (openness.can_have_tasks) now.names.emplace(kWithTasks);
   if (openness.obligor) now.names.insert({Name(kWithDuties), owed_by(*openness.obligor)});

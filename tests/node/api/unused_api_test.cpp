@@ -48,6 +48,19 @@ TEST_F(UnusedApi, follows_the_largest_holder) {
   EXPECT_EQ(items("provider", "&kind=asset&province=35"), "");
 }
 
+TEST_F(UnusedApi, follows_a_majority_that_changes_in_small_steps) {
+  const auto asset = chain.product("provider", "Idle");
+  const auto move = [&](std::uint32_t ppm) {
+    auto body = records::transfer_body(chain, asset, "provider", {{"buyer", ppm}}, ppm);
+    body.mutable_transfer()->set_right(ledger::proto::RIGHT_KIND_HOLDING);
+    chain.must(chain.by_cdos(records::kRights, body, {"provider", "buyer", "registrar"}));
+  };
+  move(499'990);
+  EXPECT_EQ(groups(), "provider asset 35 1 1;");
+  for (const std::uint32_t ppm : {20, 2, 1}) move(ppm);
+  EXPECT_EQ(groups(), "buyer asset 35 1 1;");
+}
+
 TEST_F(UnusedApi, ignores_the_right_to_use_if_there_is_a_right_to_hold) {
   const auto asset = chain.product("provider", "Idle");
   EXPECT_EQ(groups(), "provider asset 35 1 1;");
