@@ -1,7 +1,8 @@
 // jemalloc reads this when the program starts. Free memory goes back to the system after a second: else the process
 // would stay as large as its worst moment, which may have been an attack. In an idle process that requires the
-// background thread, which only a node starts (node/runtime/allocator.h).
+// background thread, which only a node starts (node/runtime/allocator.h). Huge pages speed up lookups in a large state.
 extern "C" {
 extern const char* const malloc_conf;
-const char* const malloc_conf = "narenas:2,dirty_decay_ms:1000,muzzy_decay_ms:0,max_background_threads:1";
+const char* const malloc_conf =
+    "narenas:2,dirty_decay_ms:1000,muzzy_decay_ms:0,max_background_threads:1,thp:always";
 }
