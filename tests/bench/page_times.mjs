@@ -17,10 +17,18 @@ function watchUsable() {
   }).observe(document, { childList: true, subtree: true, attributeFilter: ["class"] });
 }
 
+/** Playwright's own waits would inject and compile a large script while the page loads. */
+async function waitUntilSettled(ms) {
+  while (!(performance.now() > window.usableAt + ms)) {
+    if (performance.now() > 120_000) throw new Error(`${location.hash} did not load`);
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}
+
 async function loadTimes(page, url) {
   if (page.url() !== url) await page.goto(url);
   await page.reload();
-  await page.waitForFunction((ms) => performance.now() > window.usableAt + ms, settledMs, { polling: 100 });
+  await page.evaluate(waitUntilSettled, settledMs);
   const problems = await page.locator(".problem").allInnerTexts();
   const heading = await page.locator("main h1").first().innerText();
   if (problems.length > 0 || /Sign-in required|not found/.test(heading))
