@@ -58,7 +58,7 @@ Result<ContractStep> settling_step(const MeteredContract& contract, const boost:
   body.mutable_invoice()->set_suite(1);
   body.mutable_invoice()->set_digest(std::string(invoice->text()));
   step.bodies = {ledger::serialise_canonical(body)};
-  step.is_offered = !task.contains("blocked");
+  step.is_due = !task.contains("blocked");
   return step;
 }
 

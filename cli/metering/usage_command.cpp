@@ -112,6 +112,8 @@ Result<ContractStep> counting_step(const Arguments& arguments, const MeteredCont
   }
   if (is_final) {
     CIRCULA_TRY(add_count(step, counted.calls, log));
+    step.is_due = contract.status == (is_seller ? ledger::proto::CONTRACT_STATUS_DELIVERING
+                                                : ledger::proto::CONTRACT_STATUS_DELIVERED);
   }
   return step;
 }

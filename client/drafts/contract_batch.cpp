@@ -113,20 +113,20 @@ Result<void> send_overlapped(NodeClient& client, const DraftFile& model,
   };
   std::future<Result<void>> submitted;
   const auto await = [&] { return submitted.valid() ? submitted.get() : Result<void>(); };
-  bool trusts_offers = false;
+  bool trusts_due_steps = false;
   for (std::size_t at = 0; at < pending.size(); at += kStepsPerEnvelope) {
     const auto next = pending.subspan(at, std::min(kStepsPerEnvelope, pending.size() - at));
     std::vector<ContractStep*> tried, steps;
     std::ranges::copy_if(next, std::back_inserter(tried),
-                         [&](const ContractStep* step) { return !(trusts_offers && step->is_offered); });
+                         [&](const ContractStep* step) { return !(trusts_due_steps && step->is_due); });
     CIRCULA_TRY(send_in_turn(client, model, tried, BatchPass::kDryRun));
     std::ranges::copy_if(next, std::back_inserter(steps),
                          [](const ContractStep* step) { return !step->refusal; });
     if (steps.empty()) continue;
     CIRCULA_TRY(auto envelope, envelope_of_steps(client.context(), model, steps, BatchPass::kSubmit));
     CIRCULA_TRY(await());
-    trusts_offers = std::ranges::none_of(pending.first(at + next.size()), [](const ContractStep* step) {
-      return step->is_offered && step->refusal;
+    trusts_due_steps = std::ranges::none_of(pending.first(at + next.size()), [](const ContractStep* step) {
+      return step->is_due && step->refusal;
     });
     submitted = std::async(std::launch::async, submit, std::move(envelope), std::move(steps));
   }

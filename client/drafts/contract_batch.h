@@ -19,7 +19,7 @@ struct ContractStep {
   std::optional<Error> refusal = {};
   // Makes the records fail if the contract has another version. Each of them must have one effect on it.
   std::optional<std::uint64_t> expected_version = {};
-  bool is_offered = false;  // the node lists it as a task that nothing blocks
+  bool is_due = false;  // the contract waits for this step, and nothing blocks it
 };
 
 [[nodiscard]] inline bool is_pending_step(const ContractStep& step) {
@@ -33,7 +33,7 @@ struct ContractStep {
                                      const std::optional<Digest>& log = {});
 
 // kBoth submits the steps that pass a dry run, and does not wait for the dry runs of later ones. After the first
-// envelope, which shows that the signers suffice, offered steps skip the dry run until one of them is refused.
+// envelope, which shows that the signers suffice, due steps skip the dry run until one of them is refused.
 enum class BatchPass : std::uint8_t { kDryRun, kSubmit, kBoth };
 
 // Sends the pending steps, and notes each refusal in its step.
