@@ -1,13 +1,13 @@
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type PageProps, to, useAddress } from "../address.ts";
+import { BareShell } from "../components/BareShell.tsx";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
-import { BareShell } from "./BareShell.tsx";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";

@@ -2,9 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { readAddress, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { BareShell } from "../../components/BareShell.tsx";
 import { imported } from "../../components/lazy.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { BareShell } from "../../shell/BareShell.tsx";
 import { account, deviceItem, deviceSecret } from "./device.ts";
 
 async function resumeDevice(): Promise<true> {
