@@ -37,7 +37,12 @@ async function presetConnection(context: BrowserContext, url: string, policyFile
   const { portals } = await status.json();
   await context.addInitScript(
     (connection) => {
-      if (location.protocol === "file:") localStorage["circula-connection"] ??= connection;
+      if (location.protocol !== "file:") return;
+      // In a private window, Chromium sometimes empties a local file's storage at a reload. The tab's name survives.
+      localStorage["circula-connection"] ??= window.name || connection;
+      addEventListener("beforeunload", () => {
+        window.name = localStorage["circula-connection"] ?? "";
+      });
     },
     JSON.stringify({ url, policy: readFileSync(policyFile, "utf8"), portals }),
   );
