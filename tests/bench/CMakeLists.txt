@@ -19,10 +19,8 @@ add_test(NAME bench.figures COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/benchmar
 add_test(NAME bench.grown_ledger COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/grown_ledger_test.py)
 set_tests_properties(bench.figures bench.grown_ledger PROPERTIES LABELS processes,unsanitized TIMEOUT 300
   ENVIRONMENT "CIRCULA_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONDONTWRITEBYTECODE=1")
-# Three envelopes for each command. Only the first needs dry runs.
-add_test(NAME bench.month_end COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/metered_month.py 520)
+add_test(NAME bench.month_end COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/month_end_test.py)
 set_tests_properties(bench.month_end PROPERTIES LABELS processes TIMEOUT 300
-  PASS_REGULAR_EXPRESSION "provider[^\n]*, 4 dry runs\nbuyer[^\n]*, 4 dry runs\nexchange[^\n]*, 4 dry runs"
   ENVIRONMENT "CIRCULA_BINARY=${CMAKE_BINARY_DIR}/bin/circula;PYTHONDONTWRITEBYTECODE=1")
 
 # For scripts/bench alone, and its packages are only there where that was wanted (scripts/setup bench).

@@ -78,14 +78,23 @@ def dry_runs(market):
     return sum(map(int, re.findall(r"(?m)^circula_http_requests_total\{.*/v1/dryrun.* (\d+)$", metrics)))
 
 
-def close_month(market, count):
-    """Returns the seconds and the dry runs of each command."""
+def funded_contracts(market, count):
+    """Returns a new listing and the ids of its contracts."""
     listing = market.list_api()
     market.deposit(f"{20 * count}.00")
+    return listing, [id_text("ct", id) for id in run_steps(market, market.deal_steps(), listing, count)]
+
+
+def access_log(market, contracts):
     line = '192.0.2.7 - {} [15/Mar/2026:12:00:00 +0800] "GET /v1/now?city=350200 HTTP/1.1" 200 512 "-" "curl/8"\n'
-    calls = "".join(line.format(id_text("ct", id)) for id in run_steps(market, market.deal_steps(), listing, count))
     with open(market.directory / "access.log", "w") as log:
-        log.writelines([calls] * CALLS)
+        log.writelines(["".join(map(line.format, contracts))] * CALLS)
+    return log.name
+
+
+def close_month(market, count):
+    """Returns the seconds and the dry runs of each command."""
+    access_log(market, funded_contracts(market, count)[1])
     market.run("provider", "usage", market.file(""), "--idle")
     market.end_month()
     costs = {}
