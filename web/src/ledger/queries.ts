@@ -55,6 +55,17 @@ export function relatedTo<Fields = object>(
   return allPages<RelatedSubject<Fields>>(relatedPath(to, kinds, { open, limit: "1000" }), signal);
 }
 
+/** The start of that list, which includes all that changed at or after `sinceMs`. */
+export function relatedSince<Fields>(
+  to: string,
+  kinds: readonly string[],
+  sinceMs: number,
+  signal: AbortSignal,
+) {
+  const isOlder = ({ last }: RelatedSubject<Fields>) => Number(last.time_ms) < sinceMs;
+  return allPages(relatedPath(to, kinds), signal, isOlder);
+}
+
 /** All that everybody may read and whose key begins so: "objection/" has those of a kind. */
 export function publicSubjects<Fields>(prefix: string, signal: AbortSignal) {
   return allPages<RelatedSubject<Fields>>(`/v1/subjects?prefix=${prefix}&view=1&limit=1000`, signal);
@@ -81,7 +92,7 @@ export async function inBatches<Row>(
   return (await Promise.all(pages)).flat();
 }
 
-/** Reads public subjects of one kind, and omits those that do not exist. */
+/** Reads subjects of one kind, and omits those that do not exist. */
 export function subjectsWithIds<Fields>(kind: string, ids: readonly string[], signal?: AbortSignal) {
   type Page = { subjects: RelatedSubject<Fields>[] };
   return inBatches(

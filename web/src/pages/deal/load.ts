@@ -7,7 +7,7 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
-import { ifReadable, ledgerTime, readSubject, relatedTo } from "../../ledger/queries.ts";
+import { ifReadable, ledgerTime, readSubject, relatedSince } from "../../ledger/queries.ts";
 import { disputesOf } from "../disputes/dispute.tsx";
 import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
@@ -93,7 +93,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
 async function payoutAfter({ seller, exchange, status, milestones }: Contract, signal: AbortSignal) {
   if (status !== "settled" || !exchange) return undefined;
   const lastS = Math.max(...milestones.map(({ accepted_at_s }) => Number(accepted_at_s)));
-  const payouts = await relatedTo<Payout>(`org/${seller}`, ["payout"], signal);
+  const payouts = await relatedSince<Payout>(`org/${seller}`, ["payout"], lastS * 1000, signal);
   return payouts.findLast(
     ({ fields }) =>
       fields.payee === seller && fields.exchange === exchange && Number(fields.ordered_at_s) >= lastS,

@@ -14,7 +14,7 @@ import { stageOf } from "../deal/Progress.tsx";
 import { isInProgress, NextTask } from "../deal/status.tsx";
 import { words as dealWords } from "../deal/words.ts";
 import { exchangesOnly } from "../month/exchanges_only.tsx";
-import { loadOrders } from "../orders/load.ts";
+import { loadOpenOrders } from "../orders/load.ts";
 import { dealColumn, statusColumn } from "../orders/tables.tsx";
 import { words } from "./words.ts";
 
@@ -22,10 +22,7 @@ type Row = Awaited<ReturnType<typeof loadDesk>>[number];
 
 /** A deal's wait counts from its last change. */
 async function loadDesk(exchange: string, signal: AbortSignal) {
-  const [{ sales }, nowMs] = await Promise.all([
-    loadOrders(exchange, signal, { open: true }),
-    ledgerTime(signal),
-  ]);
+  const [{ sales }, nowMs] = await Promise.all([loadOpenOrders(exchange, signal), ledgerTime(signal)]);
   return sales
     .filter((row) => row.exchange === exchange && isInProgress(row.status))
     .map((row) => ({

@@ -1,9 +1,10 @@
 // A payee's accounts over one period, read from their proofs.
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
-import { relatedTo } from "../../ledger/queries.ts";
+import { relatedSince } from "../../ledger/queries.ts";
 import { ownAccounts } from "../balance/load.ts";
 import { periodProof, type Statement } from "./load.ts";
+import { momentsOf } from "./periods.ts";
 
 export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "paid_to">;
 export type PeriodAccounts = Awaited<ReturnType<typeof loadAccounts>>;
@@ -11,7 +12,7 @@ export type PeriodAccounts = Awaited<ReturnType<typeof loadAccounts>>;
 export async function loadAccounts({ oid, currency, period }: Statement, signal: AbortSignal) {
   const [own, payouts] = await Promise.all([
     ownAccounts(oid, signal),
-    relatedTo<Payout["fields"]>(`org/${oid}`, ["payout"], signal),
+    relatedSince<Payout["fields"]>(`org/${oid}`, ["payout"], Number(momentsOf(period).fromMs), signal),
   ]);
   const checked = await Promise.all(
     own

@@ -12,7 +12,7 @@ import { words as balanceWords } from "../balance/words.ts";
 import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
 import { ToDoTable } from "../tasks/ToDo.tsx";
 import { useToDo } from "../tasks/to_do.tsx";
-import { loadLicences, loadRecentPurchases } from "./load.ts";
+import { loadActiveLicences, loadRecentPurchases } from "./load.ts";
 import { OrderTable } from "./tables.tsx";
 import { words } from "./words.ts";
 
@@ -22,7 +22,7 @@ export default membersOnly(function BuyerHome({ who }) {
   const toDo = useToDo(who);
   const loaded = useLoaded(
     (signal) =>
-      Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadLicences(who.oid, signal)]),
+      Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadActiveLicences(who.oid, signal)]),
     [who.oid],
   );
   // The parts appear together, so that none pushes another down under the reader's finger.
@@ -42,7 +42,7 @@ export default membersOnly(function BuyerHome({ who }) {
       />
       <FirstSteps who={who} />
       <Answer of={isSettled ? loaded : { ...loaded, value: undefined }} isPart>
-        {([{ inProgress }, { held }]) => (
+        {([{ inProgress }, { active, isWhole }]) => (
           <Figures>
             <Figure
               label={say.inProgress}
@@ -51,7 +51,7 @@ export default membersOnly(function BuyerHome({ who }) {
             />
             <Figure
               label={say.activeLicences}
-              value={count(held.filter(({ status }) => status === "active").length)}
+              value={count(active.length) + (isWhole ? "" : "+")}
               href={to("purchases")}
             />
             <FundsFigures oid={who.oid} />

@@ -3,7 +3,7 @@ import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadOrders } from "./load.ts";
+import { loadOpenOrders } from "./load.ts";
 import { OrderTable } from "./tables.tsx";
 import { words } from "./words.ts";
 
@@ -12,7 +12,7 @@ const recentRows = 3;
 /** For a seller's home page: its newest deals in progress on each side, or else `children`. */
 export default function RecentDeals({ oid, children }: { oid: string; children: ComponentChildren }) {
   const say = words();
-  const loaded = useLoaded((signal) => loadOrders(oid, signal, { open: true }), [oid]);
+  const loaded = useLoaded((signal) => loadOpenOrders(oid, signal), [oid]);
   return (
     <Answer of={loaded} isPart>
       {(lists) => {

@@ -1,4 +1,5 @@
 import type { Shape } from "circula";
+import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allRows } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
@@ -13,6 +14,7 @@ import { dealTasks } from "../deal/tasks.ts";
 
 type Terms = Shape<"OrderState"> | Contract;
 
+export type Pending = Awaited<ReturnType<typeof loadPending>>;
 export type OrderRow = ReturnType<typeof orderSides>["purchases"][number];
 export type LicenceRow = ReturnType<typeof licenceSides>["held"][number];
 
@@ -35,27 +37,28 @@ export async function loadPending(oid: string, signal: AbortSignal) {
 /** One row per deal: its contract or, until there is one, its purchase order. */
 const hasRow = ({ fields }: RelatedSubject<Terms>) => fields.status !== "contracted";
 
-export function orderSides(
-  subjects: readonly RelatedSubject<Terms>[],
-  { oid, nowMs, disputes, tasks, open }: Awaited<ReturnType<typeof loadPending>>,
-) {
+export const progressOf = (id: string, fields: Terms, { nowMs, disputes, tasks, open }: Pending) => ({
+  status: dealStatus(open.get(id)?.fields ?? fields, Boolean(disputeAbout(disputes, id)), nowMs),
+  tasks: tasks.get(id) ?? [],
+});
+
+export function orderSides(subjects: readonly RelatedSubject<Terms>[], pending: Pending) {
   const rows = subjects.filter(hasRow).map(({ id, subject, fields, last }) => ({
     ...fields,
+    ...progressOf(id, fields, pending),
     id,
     subject,
     number: orderNumber({ id, fields }),
-    status: dealStatus(open.get(id)?.fields ?? fields, Boolean(disputeAbout(disputes, id)), nowMs),
-    tasks: tasks.get(id) ?? [],
     updatedMs: last.time_ms,
   }));
   return {
-    purchases: rows.filter(({ buyer }) => buyer === oid),
-    sales: rows.filter(({ buyer }) => buyer !== oid),
+    purchases: rows.filter(({ buyer }) => buyer === pending.oid),
+    sales: rows.filter(({ buyer }) => buyer !== pending.oid),
   };
 }
 
-export async function loadOrders(oid: string, signal: AbortSignal, { open = false } = {}) {
-  const subjects = relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open });
+export async function loadOpenOrders(oid: string, signal: AbortSignal) {
+  const subjects = relatedTo<Terms>(`org/${oid}`, dealKinds, signal, { open: true });
   return orderSides(...(await Promise.all([subjects, loadPending(oid, signal)])));
 }
 
@@ -79,8 +82,8 @@ export async function loadRecentPurchases(oid: string, count: number, signal: Ab
 
 /** The purchases with money on hold at an exchange. */
 export async function loadHeldOrders(oid: string, { exchange, currency }: AccountAt, signal: AbortSignal) {
-  const [{ purchases }, holds] = await Promise.all([
-    loadOrders(oid, signal),
+  const [pending, holds] = await Promise.all([
+    loadPending(oid, signal),
     relatedTo<Shape<"HoldState">>(`org/${oid}`, ["hold"], signal, { open: true }),
   ]);
   const held = new Map<string, bigint>();
@@ -89,7 +92,19 @@ export async function loadHeldOrders(oid: string, { exchange, currency }: Accoun
     if (fields.exchange === exchange && fields.currency === currency)
       held.set(contract, (held.get(contract) ?? 0n) + BigInt(fields.amount_minor));
   }
-  return { held, rows: purchases.filter(({ subject }) => held.has(subject)) };
+  const missing = new Set(held.keys());
+  const found = ({ subjects }: { subjects: RelatedSubject<Terms>[] }) =>
+    subjects.filter(({ subject }) => missing.delete(subject));
+  const contracts =
+    held.size === 0
+      ? []
+      : await allRows(
+          relatedPath(`org/${oid}`, ["contract"], { limit: "500" }),
+          found,
+          signal,
+          () => missing.size === 0,
+        );
+  return { held, rows: orderSides(contracts, pending).purchases };
 }
 
 /** Licences from contracts, and those that holders granted directly. */
@@ -106,10 +121,14 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
   };
 }
 
-export async function loadLicences(oid: string, signal: AbortSignal) {
-  const [subjects, nowMs] = await Promise.all([
-    relatedTo<AnyLicence>(`org/${oid}`, licenceKinds, signal),
+/** Those among the 100 licences that changed last. */
+export async function loadActiveLicences(oid: string, signal: AbortSignal) {
+  const [{ subjects, next }, nowMs] = await Promise.all([
+    ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(relatedPath(`org/${oid}`, licenceKinds), {
+      signal,
+    }),
     ledgerTime(signal),
   ]);
-  return licenceSides(subjects, oid, nowMs);
+  const active = licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
+  return { active, isWhole: !next };
 }

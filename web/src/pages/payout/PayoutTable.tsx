@@ -14,13 +14,14 @@ export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSu
 
 interface Props {
   readonly payouts: readonly Payout[];
+  readonly more: (() => void) | undefined;
   readonly who: Who;
   /** The reader's pending action, by payout id. */
   readonly actions: ReadonlyMap<string, string | undefined>;
   readonly allowsLateReturn: boolean;
 }
 
-export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) {
+export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: Props) {
   const say = words();
   const requested = dateColumn<Payout>(say.requested, ({ fields }) => `${fields.ordered_at_s}000`);
   const status = statusColumn<Payout>(statusOf);
@@ -62,7 +63,14 @@ export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) 
     ...(payouts.some(button) ? [{ title: say.action, show: button }] : []),
   ];
   return (
-    <Table caption={say.history} columns={columns} rows={payouts} file="payout-history" empty={say.empty} />
+    <Table
+      caption={say.history}
+      columns={columns}
+      rows={payouts}
+      more={more}
+      file="payout-history"
+      empty={say.empty}
+    />
   );
 }
 

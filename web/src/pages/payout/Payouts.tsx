@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -7,8 +8,9 @@ import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
-import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
+import { ledgerTime, relatedPath, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { listAt, useList } from "../../loaded_list.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
@@ -25,15 +27,16 @@ function Payouts({ who }: MemberPageProps) {
   const loaded = useLoaded(
     (signal) =>
       Promise.all([
-        relatedTo<Payout["fields"]>(`org/${who.oid}`, ["payout"], signal),
         isBank ? loadTasks({ for: who.oid, kind: "payout" }, signal) : [],
         rulesInForce(signal),
         ledgerTime(signal),
       ]),
     [who.oid],
   );
+  const list = useList(listAt(relatedPath(`org/${who.oid}`, ["payout"]), (payout: Payout) => payout));
+  const value = list.value && loaded.value && ([list.value, ...loaded.value] as const);
   return (
-    <Answer of={loaded}>
+    <Answer of={{ ...(list.problem ? list : loaded), value }}>
       {([payouts, pending, rules, nowMs]) => (
         <>
           <PageHeader
@@ -55,9 +58,10 @@ function Payouts({ who }: MemberPageProps) {
           >
             {say.summary}
           </PageHeader>
-          {payouts.length > 0 && <Totals payouts={payouts} />}
+          {list.more ? <TotalsOnDemand oid={who.oid} /> : payouts.length > 0 && <Totals payouts={payouts} />}
           <PayoutTable
             payouts={payouts}
+            more={list.more}
             who={who}
             actions={new Map(pending.map(({ id, tasks }) => [id, tasks[0]?.action]))}
             allowsLateReturn={isBank && rules >= 3}
@@ -71,6 +75,26 @@ function Payouts({ who }: MemberPageProps) {
           </div>
         </>
       )}
+    </Answer>
+  );
+}
+
+/** Totals need every payout. */
+function TotalsOnDemand({ oid }: { oid: string }) {
+  const [isWanted, setWanted] = useState(false);
+  const loaded = useLoaded(
+    async (signal) => (isWanted ? relatedTo<Payout["fields"]>(`org/${oid}`, ["payout"], signal) : undefined),
+    [oid, isWanted],
+  );
+  if (!isWanted)
+    return (
+      <div class="actions">
+        <Button onClick={() => setWanted(true)}>{words().showTotals}</Button>
+      </div>
+    );
+  return (
+    <Answer of={loaded} isPart>
+      {(payouts) => <Totals payouts={payouts ?? []} />}
     </Answer>
   );
 }

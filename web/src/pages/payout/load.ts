@@ -1,5 +1,5 @@
 import { requiredAmount, type Shape } from "circula";
-import { ledgerTime, relatedTo, subjectFields } from "../../ledger/queries.ts";
+import { ledgerTime, relatedSince, subjectFields } from "../../ledger/queries.ts";
 
 export interface PayeeAccount {
   readonly payee: string;
@@ -19,18 +19,21 @@ export async function loadPayoutContext(
   { payee, exchange, currency }: PayeeAccount,
   signal: AbortSignal,
 ): Promise<PayoutContext | "no exchange"> {
-  const organisation = await subjectFields<Shape<"OrgState">>(`org/${encodeURIComponent(exchange)}`, signal);
+  const [organisation, nowMs] = await Promise.all([
+    subjectFields<Shape<"OrgState">>(`org/${encodeURIComponent(exchange)}`, signal),
+    ledgerTime(signal),
+  ]);
   if (!organisation?.kinds.includes("exchange")) return "no exchange";
   const key = `${payee}@${exchange}/${encodeURIComponent(currency)}`;
-  const [nowMs, available, registered, payouts] = await Promise.all([
-    ledgerTime(signal),
+  const sinceMs = nowMs - 86_400_000;
+  const [available, registered, payouts] = await Promise.all([
     subjectFields<Shape<"AccountState">>(`account/avail/${key}`, signal),
     subjectFields<Shape<"PayoutAccountsState">>(`payout_accounts/${key}`, signal),
-    relatedTo<Shape<"PayoutState">>(`org/${payee}`, ["payout"], signal),
+    relatedSince<Shape<"PayoutState">>(`org/${payee}`, ["payout"], sinceMs, signal),
   ]);
   const isRecent = (payout: Shape<"PayoutState">) =>
     `${payout.payee}@${payout.exchange}/${payout.currency}` === key &&
-    Number(payout.ordered_at_s) > nowMs / 1000 - 86_400;
+    Number(payout.ordered_at_s) * 1000 > sinceMs;
   return {
     availableMinor: available ? requiredAmount(available, "balance_minor") : 0n,
     bankAccounts: registered?.accounts?.filter(({ status }) => status === "confirmed") ?? [],

@@ -8,12 +8,12 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { awaitedBy } from "../balance/awaited.ts";
 import { AwaitedPurchase } from "../balance/TransferStatus.tsx";
-import { loadLicences } from "../orders/load.ts";
+import { loadActiveLicences } from "../orders/load.ts";
 import { words } from "./words.ts";
 
 async function loadFrozen(oid: string, signal: AbortSignal): Promise<string[]> {
-  const { held } = await loadLicences(oid, signal);
-  const titles = [...new Set(held.filter(({ status }) => status === "active").map(({ product }) => product))];
+  const { active } = await loadActiveLicences(oid, signal);
+  const titles = [...new Set(active.map(({ product }) => product))];
   const restrictions = await Promise.all(titles.map((id) => restrictionOf(titleSubject(id))));
   return titles.filter((_, at) => restrictions[at]?.freeze);
 }

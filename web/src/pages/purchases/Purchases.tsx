@@ -1,16 +1,21 @@
+import { useEffect } from "preact/hooks";
 import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { Loading } from "../../components/Loading.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { usePaged } from "../../components/Pager.tsx";
 import { useIsPhone } from "../../components/screen.ts";
 import { Tabs } from "../../components/Tabs.tsx";
+import { relatedPath } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { loadPurchases, type Purchase } from "./load.ts";
+import { useList } from "../../loaded_list.ts";
+import { licenceKinds, loadPending } from "../orders/load.ts";
+import { type Purchase, purchasesOf, withContracts } from "./load.ts";
 import { PurchaseCard } from "./PurchaseCard.tsx";
 import { words } from "./words.ts";
 
@@ -19,7 +24,12 @@ const views = ["current", "ended"] as const;
 /** Everything that the reader has bought or been granted, with its data and its invoices. */
 export default membersOnly(function Purchases({ who, query }) {
   const say = words();
-  const loaded = useLoaded((signal) => loadPurchases(who.oid, signal), [who.oid]);
+  const pending = useLoaded((signal) => loadPending(who.oid, signal), [who.oid]);
+  const list = useList({
+    path: relatedPath(`org/${who.oid}`, licenceKinds),
+    rowsOf: (licences, signal) => withContracts(who.oid, licences, signal),
+  });
+  const purchases = list.value && pending.value && purchasesOf(list.value, pending.value);
   const view = views.find((name) => name === query.get("tab")) ?? "current";
   return (
     <>
@@ -33,17 +43,19 @@ export default membersOnly(function Purchases({ who, query }) {
           </Button>,
         ]}
       />
-      <Answer of={loaded} isPart>
+      <Answer of={{ ...(pending.problem || pending.isIncomplete ? pending : list), value: purchases }} isPart>
         {(all) => {
           const inView = (name: typeof view) =>
             all.filter(({ isCurrent }) => isCurrent === (name === "current"));
-          const title = (name: typeof view) => `${say.views[name]} (${count(inView(name).length)})`;
+          const title = (name: typeof view) =>
+            say.views[name] + (list.more ? "" : ` (${count(inView(name).length)})`);
           return (
             <>
               <Tabs label={say.pages.purchases} of={views} current={view} titles={title} />
               <Cards
                 key={view}
                 of={inView(view)}
+                more={list.more}
                 reader={who.oid}
                 empty={view === "current" ? say.empty : say.noneEnded}
               />
@@ -55,9 +67,19 @@ export default membersOnly(function Purchases({ who, query }) {
   );
 });
 
-function Cards({ of, reader, empty }: { of: readonly Purchase[]; reader: string; empty: string }) {
-  const { items, pager } = usePaged(of, useIsPhone() ? 6 : 10);
-  if (of.length === 0)
+interface CardsProps {
+  readonly of: readonly Purchase[];
+  readonly more: (() => void) | undefined;
+  readonly reader: string;
+  readonly empty: string;
+}
+
+function Cards({ of, more, reader, empty }: CardsProps) {
+  const { items, pager, isLast } = usePaged(of, useIsPhone() ? 6 : 10, "", Boolean(more));
+  useEffect(() => {
+    if (isLast) more?.();
+  }, [isLast, more]);
+  if (of.length === 0 && !more)
     return (
       <Section>
         <EmptyState title={empty} />
@@ -68,6 +90,7 @@ function Cards({ of, reader, empty }: { of: readonly Purchase[]; reader: string;
       {items.map((purchase) => (
         <PurchaseCard key={purchase.id} of={purchase} reader={reader} />
       ))}
+      {isLast && more && <Loading />}
       {pager}
     </div>
   );

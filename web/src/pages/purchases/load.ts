@@ -1,26 +1,43 @@
 import type { Answer, Shape } from "circula";
 import { ask } from "../../api.ts";
+import type { RelatedSubject } from "../../api_types.ts";
+import type { Contract } from "../../ledger/deal/contract.ts";
+import type { AnyLicence } from "../../ledger/deal/licence_status.ts";
 import { isSubscription } from "../../ledger/deal/subscription.ts";
-import { ifReadable, subjectFields, unless } from "../../ledger/queries.ts";
+import { ifReadable, subjectFields, subjectsWithIds, unless } from "../../ledger/queries.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
-import { loadLicences, loadOrders } from "../orders/load.ts";
+import { licenceSides, type Pending, progressOf } from "../orders/load.ts";
 
-export type Purchase = Awaited<ReturnType<typeof loadPurchases>>[number];
+export type Purchase = ReturnType<typeof purchasesOf>[number];
+export type PurchaseSubject = RelatedSubject<AnyLicence> & { readonly contract?: Contract | undefined };
 
-/** One for each licence that the buyer holds, with its contract unless a holder granted it directly. */
-export async function loadPurchases(oid: string, signal: AbortSignal) {
-  const [{ purchases }, { held }] = await Promise.all([loadOrders(oid, signal), loadLicences(oid, signal)]);
-  const contracts = new Map(
-    purchases.flatMap((row) => ("milestones" in row ? [[row.id, row] as const] : [])),
+/** The licences that the buyer holds, each with its contract unless a holder granted it directly. */
+export async function withContracts(
+  oid: string,
+  licences: readonly RelatedSubject<AnyLicence>[],
+  signal: AbortSignal,
+): Promise<PurchaseSubject[]> {
+  const held = licences.filter(({ fields }) => fields.licensee === oid);
+  const found = await subjectsWithIds<Contract>(
+    "contract",
+    held.flatMap(({ fields }) => fields.contract || []),
+    signal,
   );
-  return held
-    .map((licence) => ({
-      id: licence.contract || licence.id,
+  const contracts = new Map(found.map(({ id, fields }) => [id, fields]));
+  return held.map((licence) => ({ ...licence, contract: contracts.get(licence.fields.contract ?? "") }));
+}
+
+export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pending) {
+  return licenceSides(subjects, pending.oid, pending.nowMs).held.map((licence, at) => {
+    const id = licence.contract || licence.id;
+    const contract = subjects[at]?.contract;
+    return {
+      id,
       licence,
-      contract: contracts.get(licence.contract ?? ""),
+      contract: contract && { ...contract, ...progressOf(id, contract, pending) },
       isCurrent: ["active", "upcoming"].includes(licence.status),
-    }))
-    .sort((a, b) => Number(b.contract?.signed_at_s ?? 0) - Number(a.contract?.signed_at_s ?? 0));
+    };
+  });
 }
 
 /** What the buyer can get now, and in which form. */
