@@ -1,6 +1,7 @@
 // People of a market, each with a browser of their own and a home with keys, who do what the pages ask of them.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { expect, inject } from "vitest";
 import type { Rehearsal } from "../../../sdk/js/tests/client/rehearsal.ts";
@@ -32,18 +33,13 @@ export async function connectApp(page: Page, url: string, policyFile: string): P
 }
 
 /** Stores the result of `connectApp`, which would load the app twice. */
-async function presetConnection(context: BrowserContext, url: string, policyFile: string): Promise<void> {
+async function presetConnection(page: Page, url: string, policyFile: string): Promise<void> {
   const status = await fetch(`${url}/v1/status`, { headers: { Connection: "close" } });
   const { portals } = await status.json();
-  await context.addInitScript(
-    (connection) => {
-      if (location.protocol !== "file:") return;
-      // In a private window, Chromium sometimes empties a local file's storage at a reload. The tab's name survives.
-      localStorage["circula-connection"] ??= window.name || connection;
-      addEventListener("beforeunload", () => {
-        window.name = localStorage["circula-connection"] ?? "";
-      });
-    },
+  // All local files share one storage. An init script would be too early: Chromium then sometimes shows an empty one.
+  await page.goto(pathToFileURL(policyFile).href);
+  await page.evaluate(
+    (connection) => localStorage.setItem("circula-connection", connection),
     JSON.stringify({ url, policy: readFileSync(policyFile, "utf8"), portals }),
   );
 }
@@ -95,7 +91,7 @@ export async function newPerson(
   const start = new URL(link ?? "#/sign-in", inject("app"));
   if (start.protocol === "file:") {
     const [url] = JSON.parse(readFileSync(join(home, "settings.json"), "utf8")).url.split(",");
-    await presetConnection(context, url, join(market.directory, "policy.txt"));
+    await presetConnection(page, url, join(market.directory, "policy.txt"));
   }
   await page.goto(start.href);
   if (!link) {
