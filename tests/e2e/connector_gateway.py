@@ -78,9 +78,14 @@ class Gateway(ConnectorTest):
         return ask(self.port, path, self.key, method).outcome
 
     def make_calls(self, count: int) -> None:
-        logged = self.logged()
+        logged, stored = self.logged(), self.stored()
         self.assertEqual([self.call() for _ in range(count)], ["200"] * count)
         await_value(self.logged, logged + count)
+        await_value(lambda: self.stored() >= stored + count, True)  # a kill could otherwise lose the last call
+
+    def stored(self) -> int:
+        files = self.connector.store.glob("admitted/*/*")
+        return sum(int(line.split()[1]) for file in files for line in file.read_text().splitlines())
 
     def logged(self) -> int:
         return self.log.read_text().count("\n")
