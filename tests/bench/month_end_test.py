@@ -23,7 +23,7 @@ class MonthEnd(unittest.TestCase):
             market.submit("regulator", "freeze", product, "--reason", "an inquiry", "--document", market.file("order"))
             log = access_log(market, in_order[:BATCH])
             before = dry_runs(market)
-            done = market.attempt("provider", "usage", log, "--final", "--idle", "--allow-gaps", "--json")
+            done = market.run_unchecked("provider", "usage", log, "--final", "--idle", "--allow-gaps", "--json")
             tried = dry_runs(market) - before
         rows = json.loads(done.stdout)["contracts"]
         self.assertNotEqual(done.returncode, 0)

@@ -23,7 +23,7 @@ class Market:
         """What the command prints with --json, run by a member in its own home."""
         return json.loads(self.text(who, *words, "--json").strip() or "{}")
 
-    def attempt(self, who, *words):
+    def run_unchecked(self, who, *words):
         variables = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "CIRCULA_HOME": str(self.directory / "home")}
         if self.aborts_on_rule_fault:
             variables["CIRCULA_ABORT_ON_RULE_FAULT"] = "1"
@@ -33,7 +33,7 @@ class Market:
                               capture_output=True, text=True, timeout=PATIENCE)
 
     def text(self, who, *words):
-        done = self.attempt(who, *words)
+        done = self.run_unchecked(who, *words)
         assert done.returncode == 0, f"{who}: {words}: exit {done.returncode}\n{done.stdout}{done.stderr}"
         return done.stdout
 
