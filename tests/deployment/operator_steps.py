@@ -1,4 +1,5 @@
 """What the operator types: the manual's commands, with the test's names in place of the examples."""
+import itertools
 import json
 import re
 from typing import Any
@@ -8,6 +9,8 @@ from machines import DOMAIN, GATEWAY, World
 from mail_server import USER
 from portal_market import new_oid
 from reverse_proxy import replaced
+
+CHECKS = itertools.count()
 
 
 def blocks_under(page: str, heading: str) -> list[list[str]]:
@@ -72,7 +75,12 @@ class Operator:
         return self.run(f"scp -r deployment/hosts/{host} {login}: && ssh {login} {host}/install", expected)
 
     def failed_checks(self, options: str = "") -> set[tuple[str, str]]:
+        """Uses a new mail address each time, because one address gets only 3 codes in 10 minutes."""
+        usual, new = 'email = "ops@', f'email = "ops{next(CHECKS)}@'
+        self.edit((usual, new))
         checks = self.json(f"deploy check exchange.toml {options}", None)["checks"]
+        self.edit((new, usual))
+        assert ("mail", "skipped") not in [(one["check"], one["verdict"]) for one in checks], checks
         return {
             (one["subject"].removeprefix("https://").split(".")[0], one["check"])
             for one in checks

@@ -122,7 +122,8 @@ def check_finds_faults(operator: Operator) -> None:
     host.run("systemctl stop circula-backup.timer && echo 1 >/var/www/circula/node.backup")
     world.set_names(NAMES | {"node3": "a"})
     world.mail.stop()
-    assert operator.failed_checks() == {("node2", "backup"), ("node3", "name"), ("www", "mail")}
+    failed = operator.failed_checks()
+    assert failed == {("node2", "backup"), ("node3", "name"), ("www", "mail")}, failed
     world.mail.start()
     world.set_names(NAMES)
     host.power_off()
