@@ -214,11 +214,12 @@ std::vector<std::string> standard_values(const Option& option, std::vector<std::
   static const RE2 figure(R"(\b(AMOUNT|PRICE|DAY|DATES?|TIME|MONTHS?|QUARTER|YEAR|PERIOD|POINT)\b)");
   static const RE2 codes("ACTIVITIES|ACTS|CODES|CONTEXTS|DATES|IDS|KINDS|METHODS|MODES|RIGHTS|TYPES");
   static const RE2 chinese_comma("(，|、) ?");
+  const std::string value_name(option.value);
   std::vector<std::string> values;
   for (std::string& value : typed) {
-    if (RE2::PartialMatch(option.value, figure)) value = in_standard_notation(std::move(value));
+    if (RE2::PartialMatch(value_name, figure)) value = in_standard_notation(std::move(value));
     const bool has_items =
-        RE2::FullMatch(option.value, codes) && RE2::GlobalReplace(&value, chinese_comma, ",") > 0;
+        RE2::FullMatch(value_name, codes) && RE2::GlobalReplace(&value, chinese_comma, ",") > 0;
     if (has_items && option.take == Take::kList) {
       std::istringstream items(value);
       for (std::string item; std::getline(items, item, ',');) values.push_back(item);

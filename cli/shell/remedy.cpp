@@ -45,7 +45,7 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
   static const RE2 signing_command("^(submit|draft|sign|approval)");
   static const RE2 missing("must (also )?sign|as (a signer|signers)|missing a signature|the signers hold");
   return ledger::outcome_row(error.code).stage == ledger::Stage::kExecution && error.field != "approvals" &&
-         error.code != Code::E_DELEGATION && RE2::PartialMatch(command, signing_command) &&
+         error.code != Code::E_DELEGATION && RE2::PartialMatch(std::string(command), signing_command) &&
          RE2::PartialMatch(error.detail.text(), missing);
 }
 
@@ -53,12 +53,12 @@ bool lacks_signer(const ledger::Error& error, std::string_view command) {
 bool takes_typed_input(std::string_view command) {
   static const RE2 typed(
       R"((submit|draft|decide|org|import|revenue)\s.+|up|sell|buy|reconcile|usage|bill-run|connector publish)");
-  return command != "draft show" && command != "draft merge" && RE2::FullMatch(command, typed);
+  return command != "draft show" && command != "draft merge" && RE2::FullMatch(std::string(command), typed);
 }
 
 bool works_without_chain(std::string_view command) {
   static const RE2 local("^(genesis|key|explain|manual|down)");
-  return RE2::PartialMatch(command, local);
+  return RE2::PartialMatch(std::string(command), local);
 }
 
 }  // namespace

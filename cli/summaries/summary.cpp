@@ -299,7 +299,8 @@ std::string summary_phrase(std::string_view format, const json::value& value, co
                            const std::string& currency) {
   // These consequences contain ledger messages, which omit 0.
   static const RE2 omits_zero(R"(consequence\.(attestation|deposit|policy|tariff|terms))");
-  const bool requires_amounts = format.starts_with("consequence.") && !RE2::FullMatch(format, omits_zero);
+  const bool requires_amounts =
+      format.starts_with("consequence.") && !RE2::FullMatch(std::string(format), omits_zero);
   return SummaryRenderer{source, currency, false, requires_amounts}.format(format, value);
 }
 
