@@ -8,7 +8,7 @@
 
 namespace circula::corpus {
 
-inline constexpr std::uint32_t kReleasedVersions[] = {1, 2, 3, 4};
+inline constexpr std::uint32_t kReleasedVersions[] = {1, 2, 3, 4, 5};
 
 // Chains that the release executed, as a proto::Corpus.
 [[nodiscard]] inline std::string corpus_file(std::uint32_t rules) {
