@@ -189,7 +189,8 @@ def loses_every_host(operator: Operator) -> None:
     for host in "abc":
         operator.install(host)
     for step in operator.json("deploy check exchange.toml", 8)["steps"]:
-        operator.run(f"circula {' '.join(step['command'])} --yes")
+        command = f"circula {' '.join(step['command'])} --yes"
+        wait_until("ledger time has passed the last change", lambda: "E_CONFLICT" not in operator.run(command, None))
         wait_until("the change takes effect", lambda: not operator.json("voter list")["next"])
     assert operator.failed_checks() == set() and operator.json("status")["voters_up"] == 3
     in_browser(operator, "returns")
