@@ -13,11 +13,13 @@ import upgrade
 from connector_market import Connector, await_value
 from feed_totals import compare_market, compare_statements
 from metered_market import metered_market
-from one_node import circula
+from one_node import PATIENCE, circula
 from portal_market import Members, Portal
 from postgres import postgres
 
 CONTENT = b"route,minutes\n7,12\n"
+# A restarted node of 0.4.0 treats the connector as a visitor for at most so many seconds.
+SESSION_RENEWAL = 300
 
 
 @contextlib.contextmanager
@@ -66,7 +68,8 @@ class Deployment:
         """Pays on entry, and completes on exit."""
         contract = self.members.contract(self.offer)
         yield
-        self.members.await_status(contract, "delivered")
+        with mock.patch("one_node.PATIENCE", PATIENCE + SESSION_RENEWAL):
+            self.members.await_status(contract, "delivered")
         folder = self.members.folder()
         self.members.command("buyer", "download", contract, "-o", folder)
         assert (folder / "routes.csv").read_bytes() == CONTENT
