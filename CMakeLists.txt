@@ -9,7 +9,7 @@ if(CIRCULA_QUICK AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   endif()
 endif()
 
-project(circula VERSION 0.5.0 LANGUAGES C CXX ASM
+project(circula VERSION 0.6.0 LANGUAGES C CXX ASM
         DESCRIPTION "A permissioned ledger for the circulation of data")
 
 set(CMAKE_CXX_STANDARD 20)
