@@ -65,12 +65,9 @@ class Translations(unittest.TestCase):
         self.append(ENGLISH, "## Prices\n")
         self.expect(1, "has [## Prices]", "--accept", CHINESE)
 
-    def test_word_limits_exclude_the_reference(self):
-        self.append("docs/reference/api.md", "word " * 50_000)
-        self.append("docs/internals/testing.md", "word " * 44_994)
+    def test_only_the_known_limits_have_a_word_limit(self):
+        self.append("docs/internals/testing.md", "word " * 50_000)
         self.expect(0, "")
-        self.append("docs/operations/performance.md", "word")
-        self.expect(1, "docs/ has 45,001 words")
         self.append("docs/known-limits.md", "word " * 1_201)
         self.expect(1, "docs/known-limits.md has 1,201 words")
 
