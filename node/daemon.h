@@ -210,6 +210,7 @@ class Daemon final : public Backend {
   void flush_if_due();
   void on_frame(ReceivedFrame frame);
   void publish_status();
+  void ask_for_latest(std::uint64_t token);
   void wait_for_final(FinalReads::Reader reader);  // which is answered on the answers' thread
 
   // daemon_admission.cpp: clients' envelopes, up to the replica.
@@ -297,6 +298,7 @@ class Daemon final : public Backend {
   FairQueue work_checks_{"work-check", 2, 128};
   DaemonMetrics metrics_;
   std::atomic<std::uint64_t> last_step_ms_{0};
+  std::atomic<std::uint64_t> current_until_ms_{0};  // of latest_reads_
   std::atomic<std::uint64_t> records_executed_{0}, log_size_{0}, state_keys_{0}, evidence_kept_{0};
   std::atomic<std::uint64_t> certificate_ends_ms_{0};
   std::uint64_t evidence_bytes_ = 0;  // of the replica thread

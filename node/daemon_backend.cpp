@@ -19,6 +19,13 @@ using ledger::error;
 constexpr std::uint64_t kAliveMs = 5'000;      // the replica's thread has stepped since
 constexpr std::uint64_t kReadyLagBlocks = 64;  // execution may be so far behind commit
 
+// Why the node receives no further blocks. Nothing is committed without a leader, so its full disk hides nothing.
+std::optional<UserMessage> why_not_following(const NodeStatus& status) {
+  if (status.role == "left") return "this node has left the chain and can be shut down";
+  if (status.read_only && status.role != "leader") return "this node's free disk space is below the reserve";
+  return std::nullopt;
+}
+
 }  // namespace
 
 NodeStatus Daemon::status() const {
@@ -62,9 +69,10 @@ ledger::Result<std::optional<Bytes>> Daemon::stored_block(std::uint64_t height) 
 bool Daemon::alive() const { return last_step_ms_.load(std::memory_order_relaxed) + kAliveMs >= mono_ms(); }
 
 std::optional<UserMessage> Daemon::not_ready() const {
-  const NodeStatus now = status();
+  const Lock lock(published_);
+  const NodeStatus& now = status_;
   if (stopping_) return "stopping";
-  if (now.role == "left") return "this node has left the chain and can be shut down";
+  if (auto why = why_not_following(now)) return why;
   if (now.is_isolated) return "this node has no contact with any voter";
   const bool pulls = now.role == "learner" || now.role == "guest";
   if (!pulls && now.leader == 0) return "no leader is known";
@@ -73,6 +81,7 @@ std::optional<UserMessage> Daemon::not_ready() const {
   if (const std::uint64_t height = lacks_before_; height != 0)
     return UserMessage("this node is backfilling the history before block {}", height);
   if (now.read_only) return "this node's free disk space is below the reserve";
+  if (mono_ms() >= current_until_ms_) return "no working quorum has confirmed that this node is up to date";
   return std::nullopt;
 }
 
@@ -257,10 +266,9 @@ void Daemon::catch_up(std::chrono::milliseconds timeout, std::function<void(ledg
   const auto answer = [this, done = std::move(done)](const ledger::Result<void>& result) {
     answers_->post([done, result] { done(result); });
   };
-  const std::uint64_t deadline_ms = mono_ms() + static_cast<std::uint64_t>(timeout.count());
-  replica_thread_->post([this, answer, deadline_ms] {
-    const std::uint64_t token = latest_reads_.add(deadline_ms, answer);
-    if (token != 0 && !replica_->ask_for_latest(token)) latest_reads_.confirmed(token, std::nullopt);
+  if (const auto why = why_not_following(status())) return answer(error(Code::E_UNAVAILABLE, *why));
+  replica_thread_->post([this, answer, timeout_ms = static_cast<std::uint64_t>(timeout.count())] {
+    if (const std::uint64_t token = latest_reads_.add(mono_ms(), timeout_ms, answer)) ask_for_latest(token);
   });
 }
 

@@ -78,7 +78,7 @@ void Daemon::step() {
     if (guests_->look(wall_ms())) connect();
     look_how_far_behind();
     submissions_.expire(now, [this](const Digest& envelope) { return replica_->waits_for(envelope); });
-    latest_reads_.expire(now);
+    for (const std::uint64_t token : latest_reads_.tick(now)) ask_for_latest(token);
     final_reads_.expire(now, replica_->finality().waiting_for());
   }
   ReplicaEffects effects = replica_->take_effects();
@@ -88,7 +88,13 @@ void Daemon::step() {
   }
   publish_status();
   watch_health(now);
-  latest_reads_.executed(replica_->executed_height());  // who reads then asks for the status, too
+  // After the status is published, because the readers ask for it.
+  latest_reads_.reached(replica_->executed_height(), replica_->finality().newest().height);
+  current_until_ms_ = latest_reads_.current_until_ms();
+}
+
+void Daemon::ask_for_latest(std::uint64_t token) {
+  if (!replica_->ask_for_latest(token)) latest_reads_.confirmed(token, std::nullopt);
 }
 
 // A disk that never answers keeps this voter from counting, and nobody replaces it: it looks alive. Looks are

@@ -50,11 +50,6 @@ bool has_header(const Response& response, std::string_view name) {
   return false;
 }
 
-bool is_out_of_touch(const NodeStatus& status) {
-  const bool lacks_leader = status.leader == 0 && (status.role == "follower" || status.role == "candidate");
-  return lacks_leader || status.role == "left" || status.is_isolated || status.is_far_behind;
-}
-
 void add_conventions(Response& response, const Backend& backend, const std::string& if_none_match) {
   for (auto& [name, tag] : response.headers) {
     if (name != "ETag") continue;
@@ -65,25 +60,17 @@ void add_conventions(Response& response, const Backend& backend, const std::stri
     response.body.clear();
   }
   if (!has_header(response, "Cache-Control")) response.headers.emplace_back("Cache-Control", "no-store");
-  const NodeStatus status = backend.status();
-  response.headers.emplace_back("Ledger-Seq", std::to_string(status.log_size));
-  if (is_out_of_touch(status)) response.headers.emplace_back("Ledger-Stale", "1");
+  response.headers.emplace_back("Ledger-Seq", std::to_string(backend.status().log_size));
+  if (backend.not_ready()) response.headers.emplace_back("Ledger-Stale", "1");
 }
 
-// What others were told to be final may not be so here yet.
+// Executed state stays readable while finality is stalled, because officers need it to remove the missing voters.
 void catch_up(const Context& context, Reads reads,
               const std::function<void(const ledger::Result<void>&)>& done) {
-  Backend& backend = context.backend;
-  backend.catch_up(kCatchUp, [&backend, reads, done](const ledger::Result<void>& caught_up) {
-    const std::uint64_t size = backend.status().log_size;
-    if (!caught_up || reads == Reads::kExecuted || backend.final_checkpoint().size >= size)
-      return done(caught_up);
-    backend.wait_for_entries(size - 1, kCatchUp, [done, size](std::uint64_t final_size) {
-      final_size >= size
-          ? done({})
-          : done(ledger::error(ledger::Code::E_FINALITY_STALLED,
-                               "timed out waiting for the latest entries to become final on this node"));
-    });
+  context.backend.catch_up(kCatchUp, [reads, done](const ledger::Result<void>& caught_up) {
+    if (caught_up || (reads == Reads::kExecuted && caught_up.error().code == Code::E_FINALITY_STALLED))
+      return done({});
+    done(ledger::error(caught_up.error().code, caught_up.error().detail, "Ledger-Min-Seq"));
   });
 }
 

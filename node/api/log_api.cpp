@@ -314,12 +314,14 @@ Routes log_routes(const ContextPtr& context) {
        "/checkpoint",
        Visibility::public_,
        {"getCheckpoint", "The newest final checkpoint, a signed note", "text/plain"},
-       at_once(context,
-               [context](const Request&) -> Answer {
-                 auto newest = checkpoint(context->backend);
-                 if (!newest) return newest.error();
-                 return Response::text(200, std::move(newest->note));
-               }),
+       at_once(
+           context,
+           [context](const Request&) -> Answer {
+             auto newest = checkpoint(context->backend);
+             if (!newest) return newest.error();
+             return Response::text(200, std::move(newest->note));
+           },
+           Reads::kFinal),
        {},
        {},
        {Code::E_FINALITY_STALLED}},
@@ -327,7 +329,9 @@ Routes log_routes(const ContextPtr& context) {
        "/tile/{tile*}",
        Visibility::public_,
        {"getTile", "The log as tiles, c2sp.org/tlog-tiles", "application/octet-stream", {200, 304}},
-       queued(context, ReadQueue::kScan, [context](const Request& r) { return tile(*context, r); }),
+       queued(
+           context, ReadQueue::kScan, [context](const Request& r) { return tile(*context, r); },
+           Reads::kFinal),
        {},
        {},
        not_found},

@@ -201,7 +201,7 @@ Routes report_routes(const ContextPtr& context) {
        Visibility::party,
        {"getMarketReport", "Summarise the members, trades, income and funds that the caller may read",
         "MarketReport"},
-       queued(context, ReadQueue::kReport, market),
+       queued(context, ReadQueue::kReport, market, Reads::kFinal),
        {},
        {},
        {Code::E_LIMIT, Code::E_NO_VIEWS}},

@@ -18,7 +18,6 @@ namespace circula::node {
 
 // Of node/finality/peer.proto. A program that does not name one has version 1.
 constexpr std::uint32_t kPeerMessagesVersion = 3;
-constexpr std::uint32_t kRelayedReadsVersion = 3;  // the first with LatestRequest
 
 // Fields, of all messages at every depth together. The smallest that an honest node sends in numbers is a
 // envelope's hash.

@@ -28,7 +28,7 @@ Response app_preflight_response() {
 void expose_to_app(Response& response, std::string_view allowed_origin) {
   response.headers.emplace_back("Access-Control-Allow-Origin", allowed_origin);
   response.headers.emplace_back("Access-Control-Expose-Headers",
-                                "ETag,Ledger-Seq,Location,Retry-After,Trace-Id");
+                                "ETag,Ledger-Seq,Ledger-Stale,Location,Retry-After,Trace-Id");
   response.headers.emplace_back("Vary", "Origin,Circula-Chain");
 }
 

@@ -39,6 +39,7 @@ struct PeerView {
   std::uint64_t block_ms = UINT64_MAX;  // that one would take it as a leader, told at `pace_told_ms`
   std::uint64_t pace_told_ms = 0;
   std::uint64_t note_sent_ms = 0;
+  std::uint64_t read_failed_ms = 0;      // 0: it did not fail the last read that was relayed to it
   std::uint64_t evidence = 0;            // pieces that it brought
   consensus::Term term;                  // the newest that it spoke in
   std::optional<std::uint64_t> joining;  // what it holds, once a node that is to vote says that it is ready

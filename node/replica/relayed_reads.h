@@ -1,5 +1,5 @@
 // Linearizable reads on their way between a learner and a voter. A learner has no Raft core, so a voter performs
-// ReadIndex for it. The learner tracks the reads that it has sent, and the voter those that it has received.
+// ReadIndex for it, and other learners may relay the read. Each node tracks the reads that it has sent and received.
 //
 // Invariants: 1. ids start at random, so a response to an earlier process matches nothing; 2. ids never collide with
 // the node's own read tokens; 3. each peer has a bounded number of reads.

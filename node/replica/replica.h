@@ -159,7 +159,9 @@ class Replica {
 
   // replica_reads.cpp: linearizable reads.
   [[nodiscard]] NodeNumber newest_proposer() const;
-  [[nodiscard]] NodeNumber voter_for_reads() const;
+  [[nodiscard]] NodeNumber peer_for_reads(NodeNumber asker) const;
+  [[nodiscard]] bool start_read(std::uint64_t token, NodeNumber asker);
+  void finish_relayed_read(const RelayedReads::Read& read, std::uint64_t height);
   void on_latest_request(NodeNumber from, const proto::LatestRequest& request);
   void finish_read(const consensus::ReadOutcome& outcome);
   void send_latest(const RelayedReads::Read& read, std::uint64_t height);

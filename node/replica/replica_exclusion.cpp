@@ -31,7 +31,7 @@ bool Replica::accepts(NodeNumber from, const proto::PeerMessage& message) const 
   if (removal_height(from) != 0 || (peers_.is_ignored(from) && requires_trust(message))) return false;
   // A node that is new itself does not know the newest members yet, but needs their answers.
   const bool answers = (message.has_blocks() || message.has_final_note()) && pull_.has_asked(from);
-  return answers || members_->member(from) != nullptr;
+  return answers || message.has_latest_request() || members_->member(from) != nullptr;
 }
 
 std::uint64_t Replica::removal_height(NodeNumber learner) const {

@@ -70,7 +70,9 @@ TEST_F(ApiNode, the_clock_is_the_ledgers) {
 TEST_F(ApiNode, health_is_told_with_the_reason) {
   EXPECT_EQ(get("/livez").body, "ok\n");
   EXPECT_EQ(get("/readyz").body, "ok\n");
+  EXPECT_FALSE(get("/v1/clock").headers.contains("ledger-stale"));
   backend.why_not_ready = "no leader";
+  EXPECT_EQ(get("/v1/clock").headers.at("ledger-stale"), "1");
   backend.is_alive = false;
   const Reply reply = get("/readyz");
   EXPECT_EQ(reply.status, 503);

@@ -286,19 +286,12 @@ TEST_F(ApiRecords, a_receipt_waits_for_the_first_checkpoint_of_new_voters) {
   EXPECT_TRUE(ledger::verify_receipt(reply.body, ledger::make_policy(chain.genesis())).good());
 }
 
-// Another node had told a client that its record is final; here the last cosignature is still on its way.
-TEST_F(ApiRecords, a_history_of_the_latest_waits_until_that_is_final_here) {
-  backend.goes = Goes::kOrdered;
-  const auto envelope = registered("member", 500);
-  (void)post("/v1/records", envelope->bytes());
+TEST_F(ApiRecords, stalled_finality_fails_latest_reads_of_the_log_but_not_of_executed_state) {
+  backend.caught_up = ledger::error(ledger::Code::E_FINALITY_STALLED, "stalled");
   const HttpHeaders latest{{"Ledger-Min-Seq", "latest"}};
-  std::thread finaliser([this] {
-    backend.await_waiting();
-    backend.finalise();
-  });
-  const Reply reply = get("/v1/entries?first=0", "exchange", latest);
-  finaliser.join();
-  EXPECT_NE(reply.body.find(hex(envelope->records()[0].id)), std::string::npos) << reply.body;
+  for (const char* target : {"/v1/entries", "/checkpoint", "/tile/0/000.p/2"})
+    EXPECT_EQ(get(target, "exchange", latest).code(), "E_FINALITY_STALLED") << target;
+  EXPECT_EQ(get("/v1/subjects?prefix=org/", "exchange", latest).status, 200);
 }
 
 TEST_F(ApiRecords, an_envelope_of_several_records_has_no_receipt_of_its_own) {
@@ -313,12 +306,6 @@ TEST_F(ApiRecords, a_client_that_has_seen_more_is_told_that_the_node_is_behind) 
   EXPECT_EQ(behind.code(), "E_UNAVAILABLE");
   EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "2"}}).status, 200);
   EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "two"}}).code(), "E_REQUEST");
-}
-
-TEST_F(ApiRecords, a_client_that_wants_the_latest_is_answered_when_the_node_has_it) {
-  EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "latest"}}).status, 200);
-  backend.caught_up = ledger::error(ledger::Code::E_UNAVAILABLE, "no leader could confirm the latest block");
-  EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "latest"}}).code(), "E_UNAVAILABLE");
 }
 
 }  // namespace

@@ -232,6 +232,17 @@ TEST_F(ApiVisibility, every_route_answers_each_of_them_as_the_table_says) {
   EXPECT_EQ(remove("/v1/session", "").status, 204);
 }
 
+TEST_F(ApiVisibility, every_read_fails_if_it_asks_for_the_latest_and_no_quorum_confirms_it) {
+  const std::map<std::string, Row> all = rows();
+  backend.caught_up = ledger::error(ledger::Code::E_UNAVAILABLE, "no quorum");
+  for (const Route& route : server->routes().routes()) {
+    if (route.method != Method::get || route.visibility.value == Visibility::operator_) continue;
+    const Reply reply = get(all.at("GET " + route.pattern).target, "auditor", {{"Ledger-Min-Seq", "latest"}});
+    ASSERT_EQ(reply.status, 503) << route.pattern;
+    EXPECT_EQ(reply.json().at("fields").at(0), "Ledger-Min-Seq") << route.pattern;
+  }
+}
+
 TEST_F(ApiVisibility, a_dead_token_is_refused_unless_the_answer_is_the_same_for_all) {
   const std::map<std::string, Row> all = rows();
   ASSERT_EQ(remove("/v1/session", "member").status, 204);

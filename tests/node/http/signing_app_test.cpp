@@ -65,7 +65,8 @@ TEST_F(SigningAppTest, exposes_errors_and_their_headers) {
     const HttpReply got = get(client(), path);
     EXPECT_EQ(got.status, status);
     EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
-    EXPECT_NE(got.headers.at("access-control-expose-headers").find("Retry-After"), std::string::npos);
+    for (const char* name : {"Ledger-Stale", "Retry-After"})
+      EXPECT_NE(got.headers.at("access-control-expose-headers").find(name), std::string::npos) << name;
   }
 }
 

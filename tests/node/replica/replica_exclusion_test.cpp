@@ -61,11 +61,7 @@ TEST_F(IgnoredVoter, cannot_exclude_a_restarting_voter_with_a_false_report) {
 
 TEST_F(IgnoredVoter, does_not_confirm_a_learners_reads) {
   node_.start({}, false);
-  proto::PeerMessage about;
-  about.mutable_about()->set_program("x");
-  about.mutable_about()->set_rules(2);
-  about.mutable_about()->set_messages(3);
-  node_.receive(2, about);
+  for (const NodeNumber voter : {1, 3, 4}) node_.replica->on_peer_down(voter);
   EXPECT_TRUE(node_.replica->ask_for_latest(1));
   node_.replica->ignore_voters({2});
   EXPECT_FALSE(node_.replica->ask_for_latest(2));
