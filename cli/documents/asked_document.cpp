@@ -6,7 +6,7 @@
 #include "cli/shell/time_option.h"
 #include "client/nodes/chain_feature.h"
 #include "client/nodes/subject_path.h"
-#include "client/proofs/current_voters.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -120,8 +120,7 @@ Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const
 
 Result<int> record_document(Shell& shell, NodeClient& client, const std::string& id) {
   CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
-  CIRCULA_TRY(const auto policy, shell.trust_policy());
-  (void)verify_current(client, ledger::verify_receipt, receipt, policy);  // the document reports any fault
+  CIRCULA_TRY(check_receipt_of(client, receipt, id));
   return print_document(shell, client, {std::move(receipt)});
 }
 

@@ -4,6 +4,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/proofs/current_checkpoint.h"
 #include "client/proofs/current_voters.h"
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
@@ -171,12 +172,15 @@ Result<boost::json::value> fetch_feed_page(NodeClient& client, std::uint64_t fir
 }
 
 Error lagging_node(std::uint64_t log_size, std::uint64_t required) {
-  return error(Code::E_UNAVAILABLE,
-               UserMessage("the node has only {} final entries, but the feed is at {}", log_size, required));
+  return error(
+      Code::E_UNAVAILABLE,
+      UserMessage("the node has only {} final entries, but the feed requires {}", log_size, required));
 }
 
 Result<FeedPage> read_feed_page(NodeClient& client, const FeedCursor& cursor,
                                 std::chrono::milliseconds wait) {
+  // A page does not prove that it is the last one.
+  CIRCULA_TRY(const auto current, current_checkpoint(client));
   CIRCULA_TRY(auto fetched, fetch_feed_page(client, cursor.log_size, wait, true));
   FeedPage page{std::move(fetched), cursor.log_size, cursor};
   const boost::json::object& response = object_in(page.response);
@@ -184,11 +188,13 @@ Result<FeedPage> read_feed_page(NodeClient& client, const FeedCursor& cursor,
   page.cursor.reader = text_at(response, "reader");
   page.cursor.scope = text_at(response, "scope");
   CIRCULA_TRY(check_same_feed(cursor, page.cursor));
-  if (const std::uint64_t size = number_at(response, "log_size"); size < cursor.log_size)
-    return lagging_node(size, cursor.log_size);
+  const std::uint64_t required = std::max(cursor.log_size, current.log_size);
+  if (const std::uint64_t size = number_at(response, "log_size"); size < required)
+    return lagging_node(size, required);
   if (response.contains("proof")) {
     CIRCULA_TRY(const auto policy, current_policy(client, text_at(page.proof(), "checkpoint")));
     CIRCULA_TRY(verify_feed_entries(page, page.proof(), policy));
+    CIRCULA_TRY(check_checkpoint(client, page.cursor.checkpoint));
   }
   CIRCULA_TRY(check_change_order(page));
   return page;

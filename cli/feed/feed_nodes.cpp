@@ -114,11 +114,6 @@ Result<FeedNodes> FeedNodes::connect(Shell& shell) {
 
 Result<FeedPage> FeedNodes::read(const FeedCursor& cursor, std::chrono::milliseconds wait) {
   CIRCULA_TRY(auto page, ask_any([&](NodeClient& client) { return read_feed_page(client, cursor, wait); }));
-  if (page.is_empty() && wait.count() != 0) {
-    if (const auto chosen = ask_any(std::mem_fn(&NodeClient::choose_current_node)); !chosen)
-      page.warnings.push_back(
-          UserMessage("no node confirms that the feed is up to date: {}", chosen.error().detail));
-  }
   if (page.is_empty()) return page;
   CIRCULA_TRY(const bool is_proven, verify_changes(page));
   CIRCULA_TRY(const bool is_confirmed, compare(page));

@@ -7,6 +7,7 @@
 #include "cli/shell/command.h"
 #include "client/files/local_file.h"
 #include "client/nodes/node_client.h"
+#include "client/proofs/current_voters.h"
 #include "client/proofs/policy_file.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
@@ -33,19 +34,24 @@ std::string witnesses_text(const RequiredWitnesses& witnesses) {
 }
 
 Result<int> renew(Shell& shell, const Arguments& arguments) {
-  CIRCULA_TRY(const auto genesis, known_genesis(shell, arguments));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto home, shell.home());
+  const bool has_only_chain_id =
+      !arguments.has("genesis") && home.settings.genesis.empty() && !home.settings.chain_id.empty();
+  CIRCULA_TRY(const auto genesis,
+              has_only_chain_id ? fetch_genesis(client, home) : known_genesis(shell, arguments));
   CIRCULA_TRY(const auto path,
               arguments.has("output") ? Result<std::string>(arguments.text("output")) : shell.policy_path());
   const bool replaces = !arguments.has("output") && exists(path);
   std::vector<std::string> accepted = arguments.list("recovery");
   if (replaces && accepted.empty()) accepted = kept_recoveries(path);
   CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, accepted));
-  CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto file, client.get_text("/v1/voters"));
   CIRCULA_TRY(const auto proven, node::verify_voters_file(genesis, file, recoveries));
   const VoterHistory history{genesis, proven};
   const RequiredWitnesses witnesses = witnesses_to_keep(shell, path);
-  CIRCULA_TRY(replaces ? replace_policy(path, history) : write_text(path, history.policy_text(witnesses)));
+  CIRCULA_TRY(replaces ? replace_policy(path, history, arguments.has("recovery"))
+                       : write_text(path, history.policy_text(witnesses)));
   if (replaces) {
     CIRCULA_TRY(keep_recoveries(path, arguments.list("recovery")));
   }

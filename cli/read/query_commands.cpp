@@ -23,14 +23,11 @@
 #include "cli/summaries/telling.h"
 #include "client/nodes/names.h"
 #include "client/nodes/subject_path.h"
-#include "client/proofs/current_voters.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
-#include "crypto/encoding.h"
-#include "crypto/hash.h"
 #include "crypto/try.h"
-#include "ledger/proof/receipt.h"
 #include "node/messages/message_json.h"
 
 namespace circula::cli {
@@ -175,20 +172,6 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
-// Whether this is the receipt of the record, or of the only record of the envelope, whose id begins so.
-Result<void> check_receipt(NodeClient& client, const std::string& receipt, const crypto::Policy& policy,
-                           const std::string& id) {
-  const auto verdict = verify_current(client, ledger::verify_receipt, receipt, policy);
-  CIRCULA_TRY(verdict.result());
-  const crypto::Digest record = crypto::leaf_hash(verdict.receipt->record);
-  const crypto::Digest envelope =
-      crypto::sha256(ledger::envelope_signing_bytes(verdict.receipt->chain_id, std::vector{record}));
-  if (crypto::to_hex(record.view()).starts_with(id) || crypto::to_hex(envelope.view()).starts_with(id))
-    return {};
-  return error(Code::E_PROOF, UserMessage("the node returned the receipt of a different record, {}",
-                                          crypto::to_hex(record.view())));
-}
-
 struct Fetched {
   std::string text;
   Result<void> checked;  // with a trust policy
@@ -199,17 +182,13 @@ Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arg
   const std::string id = arguments.id("ID");
   if (is_record_id(id)) {
     CIRCULA_TRY(auto receipt, reading.client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
-    return Fetched{receipt, policy ? check_receipt(reading.client, receipt, *policy, id) : Result<void>{}};
+    return Fetched{receipt, policy ? check_receipt_of(reading.client, receipt, id) : Result<void>{}};
   }
   CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
   CIRCULA_TRY(auto question, proof_question(arguments));
   CIRCULA_TRY(auto subject, subject_key(names, path));
-  CIRCULA_TRY(auto bundle, reading.client.get_text("/v1/proofs/" + subject + proof_query(question)));
-  return Fetched{
-      bundle,
-      policy
-          ? verify_current(reading.client, ledger::verify_answer, bundle, *policy, subject, question).result()
-          : Result<void>{}};
+  CIRCULA_TRY(auto bundle, current_bundle(reading.client, subject, question, policy));
+  return Fetched{std::move(bundle.text), policy ? bundle.verdict.result() : Result<void>{}};
 }
 
 Result<int> proof(Shell& shell, const Arguments& typed) {

@@ -2,8 +2,7 @@
 
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
-#include "client/proofs/current_voters.h"
-#include "client/proofs/proven_answer.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
@@ -37,11 +36,10 @@ Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& argum
 
 Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::SubjectKey& key,
                                                               const ledger::BundleQuestion& question) {
-  CIRCULA_TRY(auto text, client_.get_text("/v1/proofs/" + key + proof_query(question)));
-  const auto& verdict =
-      verdicts_.emplace_back(verify_current(client_, ledger::verify_answer, text, policy_, key, question));
+  CIRCULA_TRY(auto fetched, current_bundle(client_, key, question, policy_));
+  const auto& verdict = verdicts_.emplace_back(std::move(fetched.verdict));
   CIRCULA_TRY(verdict.result());
-  texts_.push_back(std::move(text));
+  texts_.push_back(std::move(fetched.text));
   return &verdict;
 }
 

@@ -5,6 +5,7 @@
 
 #include "cli/shell/remedy.h"
 #include "client/home/external_key.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "node/messages/message_json.h"
@@ -35,6 +36,13 @@ UserMessage remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
     return "Check the signer, its device and the PIN, then run the command again.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")
     return "Correct the file, or get a new copy from its source.";
+  if (row.code == ledger::Code::E_TRUST && error.field == kHistoryField)
+    return "Ask the node operators why. To accept a restart from a backup, run `circula policy renew "
+           "--recovery "
+           "FILE` with their recovery file. Otherwise the voters have signed two histories: keep your "
+           "proofs.";
+  if (row.code == ledger::Code::E_UNAVAILABLE && error.field == kNotCurrentField)
+    return "Retry later, or add other nodes with --url. To read the node's old state, use --allow-stale.";
   if (row.code == ledger::Code::E_TRUST)
     return UserMessage("If the voters have changed, run `circula policy renew`. {}", row.remedy);
   if (row.code != ledger::Code::E_USAGE || command.empty()) return fitting_remedy(error, command);
@@ -51,7 +59,8 @@ std::string problem_row(std::string_view sentence, const Terminal& terminal) {
 }
 
 std::string detail_rows(const ledger::Error& error, const Terminal& terminal) {
-  const bool is_implied = error.field == kContext || error.field == kExternalSignerField;
+  const bool is_implied = error.field == kContext || error.field == kExternalSignerField ||
+                          error.field == kHistoryField || error.field == kNotCurrentField;
   const std::string field = is_implied ? "" : field_suffix(error.field);
   std::istringstream lines(translated(error.detail) + field);
   std::string text;

@@ -12,6 +12,7 @@
 #include "cli/shell/language_choice.h"
 #include "cli/shell/passwords.h"
 #include "client/files/local_file.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/openssl.h"
@@ -63,7 +64,9 @@ std::string help_of(const Invocation& invocation) {
 // Nothing else in the program ends a command by an exception.
 Result<int> run_within_memory(const Command& command, Shell& shell, const Arguments& arguments) {
   try {
-    return command.run(shell, arguments);
+    auto done = command.run(shell, arguments);
+    if (!done && done.error().field == kNotCurrentField) return with_last_proven_time(shell, done.error());
+    return done;
   } catch (const std::bad_alloc&) {
     return error(Code::E_LIMIT, "the command ran out of memory");
   } catch (const crypto::LibraryFailure& failure) {

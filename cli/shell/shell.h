@@ -43,12 +43,15 @@ class Shell final : public ClientContext {
   // Returns whether it arrived.
   [[nodiscard]] bool tell(std::string_view schema, const boost::json::object& object, std::string_view text);
 
+  // The option, or the environment's variable.
+  [[nodiscard]] std::string setting(std::string_view option, const std::string& variable) const;
   [[nodiscard]] Result<Home> home() override;
   // The directory that --home names, where contexts.json stands.
   [[nodiscard]] std::string base_directory() const;
   [[nodiscard]] Result<std::string> url() override;
   [[nodiscard]] Result<std::string> operator_url();
   [[nodiscard]] Result<std::string> policy_path() override;
+  [[nodiscard]] bool allows_stale() const override { return globals_.has("allow-stale"); }
   // The passphrase of key files, asked for once.
   [[nodiscard]] Result<std::string> passphrase() override;
   // The same for keys that are made now: typed twice, since nothing tells of a slip later.
@@ -65,9 +68,6 @@ class Shell final : public ClientContext {
   [[nodiscard]] std::string majority_handovers_text(std::span<const std::uint64_t> heights) const;
 
  private:
-  // The option, or the environment's variable.
-  [[nodiscard]] std::string setting(std::string_view option, const std::string& variable) const;
-
   Terminal& terminal_;
   Environment environment_;
   const Arguments& globals_;

@@ -14,7 +14,7 @@
 #include "client/drafts/known_outcome.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
-#include "client/proofs/current_voters.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
@@ -71,20 +71,17 @@ std::optional<Code> outcome_in(const boost::json::object& row) {
 
 // Whether the receipt shows this record with the outcome that the node told. E_PROOF when it shows something
 // else or nothing; other errors when nobody here can tell, as after a recovery that the user has not accepted.
-Result<void> check_receipt(NodeClient& client, const std::string& receipt, boost::json::object& row) {
-  CIRCULA_TRY(auto policy, client.context().trust_policy());
-  const auto verdict = verify_current(client, ledger::verify_receipt, receipt, policy);
-  CIRCULA_TRY(verdict.result());
+Result<void> check_receipt(NodeClient& client, const std::string& text, boost::json::object& row) {
+  CIRCULA_TRY(const auto receipt, proven_receipt(client, text));
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
-  if (crypto::to_hex(crypto::leaf_hash(verdict.receipt->record).view()) != text_at(row, "record"))
-    return another;
+  if (crypto::to_hex(crypto::leaf_hash(receipt.record).view()) != text_at(row, "record")) return another;
   if (outcome_in(row) == Code::E_REPLAY) {
     // It was decided before: its outcome is that of then, and this time changed nothing.
-    row["outcome"] = verdict.receipt->outcome;
-    row["code"] = verdict.receipt->outcome_name;
+    row["outcome"] = receipt.outcome;
+    row["code"] = receipt.outcome_name;
     return {};
   }
-  if (verdict.receipt->outcome != number_at(row, "outcome")) return another;
+  if (receipt.outcome != number_at(row, "outcome")) return another;
   return {};
 }
 

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/proofs/current_checkpoint.h"
 #include "client/proofs/current_voters.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
@@ -9,10 +10,7 @@
 
 namespace circula::cli {
 
-bool NameProofs::verify(const std::string& bundle) {
-  if (!policy_) return false;
-  const auto verdict = client_ != nullptr ? verify_current(*client_, ledger::verify_bundle, bundle, *policy_)
-                                          : ledger::verify_bundle(bundle, *policy_);
+bool NameProofs::learn(const ledger::BundleVerdict& verdict) {
   if (!verdict.result() || !verdict.facts->value) return false;
   const std::string& subject = verdict.bundle->subject;
   const ledger::BlockEntry& block = verdict.bundle->block.entry;
@@ -26,7 +24,10 @@ bool NameProofs::verify(const std::string& bundle) {
 
 void NameProofs::add(const DraftFile& draft) {
   for (const std::string& bundle : draft.proofs) {
-    if (!verify(bundle)) ++rejected_;
+    if (!policy_ ||
+        !learn(client_ != nullptr ? verify_current(*client_, ledger::verify_bundle, bundle, *policy_)
+                                  : ledger::verify_bundle(bundle, *policy_)))
+      ++rejected_;
   }
 }
 
@@ -34,10 +35,11 @@ const std::string& NameProofs::fetch(const std::string& subject) {
   const auto [found, is_new] = fetched_.try_emplace(subject);
   if (!is_new || client_ == nullptr || !node_has_proofs_ || fetched_.size() > kDraftProofsMax)
     return found->second;
-  auto bundle = client_->get_text("/v1/proofs/" + subject);
-  // Do not wait repeatedly for a node that has no final checkpoint.
-  node_has_proofs_ = bundle || bundle.error().code != Code::E_UNAVAILABLE;
-  if (bundle && (!policy_ || verify(*bundle))) found->second = std::move(*bundle);
+  auto bundle = current_bundle(*client_, subject, ledger::AskState{}, policy_);
+  // Do not wait repeatedly for a node that has no current checkpoint.
+  node_has_proofs_ =
+      bundle || (bundle.error().code != Code::E_UNAVAILABLE && bundle.error().field != kHistoryField);
+  if (bundle && (!policy_ || learn(bundle->verdict))) found->second = std::move(bundle->text);
   return found->second;
 }
 

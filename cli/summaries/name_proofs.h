@@ -10,6 +10,7 @@
 #include "client/drafts/draft_file.h"
 #include "client/nodes/node_client.h"
 #include "crypto/policy.h"
+#include "ledger/proof/bundle.h"
 
 namespace circula::cli {
 
@@ -33,7 +34,7 @@ class NameProofs {
     std::uint64_t height = 0;
     std::uint64_t time_ms = 0;
   };
-  bool verify(const std::string& bundle);
+  bool learn(const ledger::BundleVerdict& verdict);
   const std::string& fetch(const std::string& subject);
 
   std::optional<crypto::Policy> policy_;

@@ -1,6 +1,7 @@
 #include "client/files/local_file.h"
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <boost/json.hpp>
@@ -110,6 +111,12 @@ ledger::Result<void> write_text(const std::string& path, std::string_view text) 
   if (!made) return error(Code::E_FILE, made.error().detail);
   if (fs::exists(before)) fs::permissions(place, before.permissions(), failed);  // as good as its owner can
   return {};
+}
+
+ledger::Descriptor lock_directory(const std::string& directory) {
+  ledger::Descriptor opened(system_disk(), system_disk().open(directory, O_RDONLY | O_DIRECTORY));
+  ::flock(opened.number(), LOCK_EX);
+  return opened;
 }
 
 ledger::Result<void> check_writable(const std::string& path) {

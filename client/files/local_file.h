@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "ledger/storage/durable_file.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
@@ -25,6 +26,9 @@ inline constexpr std::size_t kLocalFileBytesMax = std::size_t{256} * 1024 * 1024
 // Durable, in a directory that is made when it is missing. A file that was there keeps its permissions, and
 // one that a link names is replaced where it is; devices and pipes are written to.
 [[nodiscard]] ledger::Result<void> write_text(const std::string& path, std::string_view text);
+// Excludes other threads and processes until it is destroyed, where the file system supports locks. A file that
+// write_text() replaces cannot take a lock itself.
+[[nodiscard]] ledger::Descriptor lock_directory(const std::string& directory);
 // Whether write_text() could write there now: E_FILE. Its directory is made.
 [[nodiscard]] ledger::Result<void> check_writable(const std::string& path);
 // The same, but a file with other content is not replaced: E_FILE.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/home/home.h"
+#include "client/home/seen_checkpoints.h"
 #include "client/result.h"
 #include "crypto/policy.h"
 #include "node/runtime/mutex.h"
@@ -22,6 +23,8 @@ class ClientContext {
   // Of one or more nodes, separated by commas. E_USAGE if none is configured.
   [[nodiscard]] virtual Result<std::string> url() = 0;
   [[nodiscard]] virtual Result<std::string> policy_path() = 0;
+  // Whether the user accepts state that may be outdated.
+  [[nodiscard]] virtual bool allows_stale() const { return false; }
   // The passphrase of existing key files, and of new ones.
   [[nodiscard]] virtual Result<std::string> passphrase() = 0;
   [[nodiscard]] virtual Result<std::string> new_passphrase() { return passphrase(); }
@@ -37,8 +40,10 @@ class ClientContext {
   [[nodiscard]] Result<std::string> policy_text();
   // Uses this text in place of the policy's file, until that file changes.
   [[nodiscard]] Result<void> override_policy(std::string text);
+  [[nodiscard]] SeenCheckpoints& seen_checkpoints() { return seen_checkpoints_; }
 
  private:
+  SeenCheckpoints seen_checkpoints_;
   node::Mutex mutex_;
   std::string overridden_policy_ CIRCULA_GUARDED_BY(mutex_), policy_override_ CIRCULA_GUARDED_BY(mutex_);
 };

@@ -7,6 +7,7 @@
 //   node/            the home's node, with keys of its own (consortium/node_setup.h)
 //   aliases.json     {"vendor-b": "9199…"}: what @vendor-b means
 //   outbox/          signed envelopes that are not known to be final (outbox.h)
+//   checkpoint-….json  the newest checkpoint that it has verified (seen_checkpoints.h)
 //   receipts/        X.receipt.json
 //
 // A directory may also hold contexts.json, {"current": N, "contexts": [{"cluster", "name", "home"}]}: names

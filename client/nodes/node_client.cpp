@@ -1,6 +1,7 @@
 #include "client/nodes/node_client.h"
 
 #include <algorithm>
+#include <array>
 #include <boost/json.hpp>
 #include <map>
 #include <thread>
@@ -28,6 +29,8 @@ constexpr std::uint16_t kUnavailable = 503;                        // also with 
 constexpr std::uint16_t kBadGateway = 502, kGatewayTimeout = 504;  // from a node's reverse proxy
 constexpr std::size_t kPagesMax = 100'000;       // of 1,000 items; a list that never ends is a node's fault
 constexpr std::uint64_t kRenewalMs = 3'000'000;  // of a session's hour
+// A long command asks the quorum again this often. Asking for every read would double its round trips.
+constexpr std::uint64_t kConfirmationMs = 2'000;
 // Nodes up to 0.4.0 answer as to a visitor when a restart has ended the session.
 constexpr std::uint64_t kServiceRenewalMs = 300'000;
 
@@ -79,10 +82,11 @@ bool is_read_request(std::string_view method, std::string_view target) {
   return method == "GET" || target.starts_with("/v1/dryrun") || target.starts_with("/v1/imports/plan");
 }
 
-// An operator asks for these in order to learn why its node is stale.
-bool is_about_the_node(std::string_view target) {
-  return target.starts_with("/v1/status") || target.starts_with("/v1/nodes") ||
-         target.starts_with("/v1/evidence");
+// An operator asks for the first of these in order to learn why its node is stale. The others never change.
+bool depends_on_ledger_state(std::string_view target) {
+  return std::ranges::none_of(std::array{"/v1/status", "/v1/nodes", "/v1/evidence", "/v1/rejections",
+                                         "/v1/peers", "/v1/genesis", "/v1/chain/", "/tile/"},
+                              [&](std::string_view prefix) { return target.starts_with(prefix); });
 }
 
 // Nodes report this as E_UNAVAILABLE, so only the text distinguishes it.
@@ -222,8 +226,27 @@ Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
   return opened.error();
 }
 
+Result<node::HttpReply> NodeClient::send_confirmed(Request request) {
+  const std::uint64_t began_ms = node::mono_ms();
+  if (request.freshness == Freshness::kCurrent) {
+    if (context_->allows_stale() || !is_read_request(request.method, request.target) ||
+        !depends_on_ledger_state(request.target))
+      return send_signed_in(request);
+    if (began_ms < confirmed_until_ms_) {
+      auto reply = send_signed_in(request);
+      if (!reply || !reply->headers.contains("ledger-stale")) return reply;
+    }
+    request.freshness = Freshness::kLatest;
+  }
+  auto reply = send_signed_in(request);
+  if (request.freshness == Freshness::kLatest)
+    confirmed_until_ms_ = reply && reply->status == 200 ? began_ms + kConfirmationMs : 0;
+  return reply;
+}
+
 void NodeClient::next_node() {
   http_.reset();
+  confirmed_until_ms_ = 0;
   current_ = (current_ + 1) % urls_.size();
 }
 
@@ -235,24 +258,17 @@ Error NodeClient::with_hint(const Error& failure) const {
 
 Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
   Result<node::HttpReply> failure = error(Code::E_CONNECT, "");
-  const bool avoids_stale = urls_.size() > 1 && is_read_request(request.method, request.target) &&
-                            !is_about_the_node(request.target);
-  std::optional<node::HttpReply> stale;
   for (std::size_t tried = 0; tried < urls_.size(); ++tried, next_node()) {
-    auto reply = send_signed_in(request);
+    auto reply = send_confirmed(request);
     // It may be restarting, and would then ignore the session if it runs 0.4.0.
     if (is_service_ && !reply && reply.error().code == Code::E_CONNECT) sessions_[current_] = {};
-    if (reply && !another_node_may_serve(request.method, reply->status)) {
-      if (!avoids_stale || !reply->headers.contains("ledger-stale")) return reply;
-      if (!stale) stale = std::move(*reply);
-      continue;
-    }
-    if (!reply && !another_node_may_serve(reply.error()) && !stale) return reply;
+    if (reply ? !another_node_may_serve(request.method, reply->status)
+              : !another_node_may_serve(reply.error()))
+      return reply;
     // The failure of a node that has views explains more.
     if (tried > 0 && reply && reply->status == kNoViews) continue;
     if (attempts_for(reply) >= attempts_for(failure)) failure = std::move(reply);
   }
-  if (stale) return std::move(*stale);
   if (!failure) return with_hint(failure.error());
   return failure;
 }
@@ -333,7 +349,7 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
                                   {"signature", crypto::to_hex(signature.view())}};
   CIRCULA_TRY(auto opened, send({"POST", "/v1/session", boost::json::serialize(claim)}));
   // A stale node may not know a new key.
-  if (opened.status != 201 && urls_.size() > 1 && opened.headers.contains("ledger-stale"))
+  if (opened.status != 201 && opened.headers.contains("ledger-stale"))
     return error(Code::E_UNAVAILABLE, error_of_problem(opened.status, opened.body).detail, "key");
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
   CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));

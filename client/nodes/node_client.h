@@ -2,7 +2,7 @@
 // asked for.
 //
 // A context may name several nodes, with commas: the next one is asked when one does not answer, or says that
-// it cannot help now.
+// it cannot help now. By default, a node must show that it is current: a quorum confirms the first read.
 // Problems become errors of the same code, detail and field.
 // Thread rule: one thread.
 #pragma once
@@ -24,9 +24,13 @@ namespace circula::cli {
 
 // What an answer may miss.
 enum class Freshness : std::uint8_t {
-  kAny,     // whatever the node has not executed yet
-  kLatest,  // nothing that was acknowledged anywhere; only voters can say so: E_UNAVAILABLE
+  kAny,      // whatever the node has not executed yet
+  kCurrent,  // nothing from before a quorum confirmed one of this client's reads, at most seconds ago
+  kLatest,   // nothing that was acknowledged anywhere
 };
+
+// The field of an E_UNAVAILABLE that means: no node could show that its state is current.
+inline constexpr std::string_view kNotCurrentField = "Ledger-Min-Seq";
 
 class NodeClient {
  public:
@@ -36,23 +40,27 @@ class NodeClient {
   [[nodiscard]] static Result<NodeClient> make_for(ClientContext& context, const std::string& url);
   // The keys of another home open the sessions.
   void use_keys_of(Home home) { home_ = std::move(home); }
+  // Sent instead of a session, to a node's operator listener.
+  void use_operator_token(std::string token) { operator_token_ = std::move(token); }
   // A new client of the same nodes, which always signs in with a system key, and asks the next node after `timeout`.
   [[nodiscard]] NodeClient for_service(std::chrono::milliseconds timeout) const;
   [[nodiscard]] ClientContext& context() const { return *context_; }
 
   [[nodiscard]] Result<boost::json::object> get(const std::string& target,
-                                                Freshness freshness = Freshness::kAny);
+                                                Freshness freshness = Freshness::kCurrent);
   [[nodiscard]] Result<std::string> get_text(const std::string& target,
-                                             Freshness freshness = Freshness::kAny);
+                                             Freshness freshness = Freshness::kCurrent);
   [[nodiscard]] Result<boost::json::object> post_bytes(const std::string& target, crypto::ByteView body,
-                                                       Freshness freshness = Freshness::kAny);
+                                                       Freshness freshness = Freshness::kCurrent);
   // All pages of a list: the items of `list` of each, following `next`.
   [[nodiscard]] Result<void> each_page(const std::string& target, std::string_view list,
                                        const std::function<Result<void>(boost::json::array)>& visit);
   [[nodiscard]] Result<boost::json::array> get_all(const std::string& target, std::string_view list);
-  // Moves to a node that is in touch with a quorum. A partitioned or removed node keeps serving its old state, in which
-  // a service finds no work.
+  // Moves to a node that is in touch with a quorum now.
   [[nodiscard]] Result<void> choose_current_node();
+  // For a caller that has found the current node's answer outdated.
+  [[nodiscard]] std::size_t node_count() const { return urls_.size(); }
+  void next_node();
   // Signs in with the first of the home's keys that the ledger knows. Requests do this automatically, except to
   // routes that omit private subjects instead of asking for a session.
   [[nodiscard]] Result<void> open_session();
@@ -66,9 +74,9 @@ class NodeClient {
   // Asks any node, and waits if the only one that could serve it is busy.
   [[nodiscard]] Result<node::HttpReply> ask(const Request& request);
   [[nodiscard]] Result<node::HttpReply> ask_each_node(const Request& request);
-  void next_node();
   [[nodiscard]] Error with_hint(const Error& failure) const;
   // These use only the current node.
+  [[nodiscard]] Result<node::HttpReply> send_confirmed(Request request);
   [[nodiscard]] Result<node::HttpReply> send_signed_in(const Request& request);
   [[nodiscard]] Result<node::HttpReply> send(const Request& request);
   [[nodiscard]] Result<void> sign_in();
@@ -79,6 +87,7 @@ class NodeClient {
   Home home_;
   std::vector<std::string> urls_;
   std::size_t current_ = 0;
+  std::uint64_t confirmed_until_ms_ = 0;       // of the current node, by the monotonic clock
   std::chrono::milliseconds timeout_{70'000};  // above the longest wait that the API allows
   std::optional<node::HttpClient> http_;
   struct Session {
@@ -86,6 +95,7 @@ class NodeClient {
     std::uint64_t opened_ms = 0;  // by the wall clock, like its expiry
   };
   std::vector<Session> sessions_;  // one for each URL, because a session is valid on one node
+  std::optional<std::string> operator_token_;
   bool is_service_ = false;
   std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
   bool reads_signed_in_ = false;  // after open_session()

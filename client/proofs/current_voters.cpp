@@ -17,16 +17,9 @@ constexpr std::uint64_t kVotersRecheckMs = 10'000;
 // A node serves the same proof of the voters for 5 seconds.
 constexpr int kVotersRefetchesMax = 6;
 
-// Most members have no genesis file, but the chain id is its hash.
 Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path,
                                          std::string_view checkpoint) {
-  CIRCULA_TRY(const auto text, client.get_text("/v1/genesis"));
-  CIRCULA_TRY(const auto file, ledger::read_genesis_file(text));
-  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
-  const std::string chain_id = crypto::to_hex(genesis.chain_id().view());
-  if (!home.settings.chain_id.empty() && home.settings.chain_id != chain_id)
-    return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}", chain_id,
-                                            home.settings.chain_id));
+  CIRCULA_TRY(auto genesis, fetch_genesis(client, home));
   CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, kept_recoveries(path)));
   VoterHistory history{std::move(genesis), {}};
   for (int refetches = 0;; ++refetches) {
@@ -72,6 +65,17 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
 }
 
 }  // namespace
+
+Result<ledger::Genesis> fetch_genesis(NodeClient& client, const Home& home) {
+  CIRCULA_TRY(const auto text, client.get_text("/v1/genesis"));
+  CIRCULA_TRY(const auto file, ledger::read_genesis_file(text));
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  const std::string chain_id = crypto::to_hex(genesis.chain_id().view());
+  if (!home.settings.chain_id.empty() && home.settings.chain_id != chain_id)
+    return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}", chain_id,
+                                            home.settings.chain_id));
+  return genesis;
+}
 
 void poll_voters(NodeClient& client) {
   const auto policy = client.context().trust_policy();

@@ -15,6 +15,9 @@ namespace circula::cli {
 // A retryable error if the node is behind or cannot answer now.
 [[nodiscard]] Result<crypto::Policy> current_policy(NodeClient& client, std::string_view checkpoint);
 
+// Most members have no genesis file, but their chain id is its hash. E_CHAIN for another one.
+[[nodiscard]] Result<ledger::Genesis> fetch_genesis(NodeClient& client, const Home& home);
+
 // For a service's timer. It also notices a change after which the remaining voters satisfy the old policy. A failure
 // leaves the policy as it is.
 void poll_voters(NodeClient& client);

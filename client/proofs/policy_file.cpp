@@ -1,7 +1,6 @@
 #include "client/proofs/policy_file.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
+#include <re2/re2.h>
 #include <algorithm>
 #include <filesystem>
 #include <sstream>
@@ -73,6 +72,12 @@ std::string policy_header(const std::string& text) {
   return header;
 }
 
+std::optional<std::string> chain_named_by(const std::string& text) {
+  static const RE2 comment(R"((?m)^#\schain\s([0-9a-f]{64}))");
+  std::string id;
+  return RE2::PartialMatch(text, comment, &id) ? std::optional(id) : std::nullopt;
+}
+
 crypto::Policy VoterHistory::policy_of(const ledger::proto::Configuration& voters,
                                        const RequiredWitnesses& witnesses) const {
   const ledger::proto::Genesis& message = genesis.message();
@@ -98,17 +103,13 @@ bool VoterHistory::includes(const crypto::Policy& policy) const {
   });
 }
 
-Result<void> replace_policy(const std::string& path, const VoterHistory& history) {
-  // Every command and service that shares the file notices a change at the same moment. The file itself is replaced, so
-  // its directory takes the lock, where the file system supports one.
-  ledger::DiskCalls& disk = ledger::system_disk();
-  const ledger::Descriptor directory(disk, disk.open(ledger::parent_directory(path), O_RDONLY | O_DIRECTORY));
-  ::flock(directory.number(), LOCK_EX);
-
+Result<void> replace_policy(const std::string& path, const VoterHistory& history, bool may_be_shorter) {
+  // Every command and service that shares the file notices a change at the same moment.
+  const auto lock = lock_directory(ledger::parent_directory(path));
   CIRCULA_TRY(const auto before, read_text(path, crypto::Policy::kMaxBytes));
   const auto policy = crypto::Policy::parse(before);
   if (!policy) return error(Code::E_FILE, UserMessage("{}: {}", path, policy.error().detail));
-  if (!history.includes(*policy) || history.ends_before(before))
+  if (!history.includes(*policy) || (history.ends_before(before) && !may_be_shorter))
     return error(Code::E_PROOF,
                  UserMessage("{} does not match the voter history that the node proves: the node is behind, "
                              "or the policy was edited. Try another node, or write to another file with -o",

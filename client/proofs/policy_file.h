@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 
@@ -28,6 +29,7 @@ inline constexpr std::string_view kEarlierPolicy = ".until-", kAcceptedRecovery 
 
 // The comments at the top of a policy file, which name its chain.
 [[nodiscard]] std::string policy_header(const std::string& text);
+[[nodiscard]] std::optional<std::string> chain_named_by(const std::string& text);
 
 struct VoterHistory {
   ledger::Genesis genesis;
@@ -44,6 +46,8 @@ struct VoterHistory {
 };
 
 // Replaces the policy that the history continues, and keeps it if the voters differ. E_PROOF for any other; E_FILE.
-[[nodiscard]] ledger::Result<void> replace_policy(const std::string& path, const VoterHistory& history);
+// `may_be_shorter`: the user accepts a recovery, which can shorten the log.
+[[nodiscard]] ledger::Result<void> replace_policy(const std::string& path, const VoterHistory& history,
+                                                  bool may_be_shorter = false);
 
 }  // namespace circula::cli

@@ -1,7 +1,9 @@
 #include "client/proofs/proven_answer.h"
 
+#include <boost/json.hpp>
+
 #include "client/nodes/subject_path.h"
-#include "client/proofs/current_voters.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
@@ -35,16 +37,28 @@ std::string proof_query(const ledger::BundleQuestion& question) {
 
 Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
                                    const ledger::BundleQuestion& question, const crypto::Policy& policy) {
-  CIRCULA_TRY(auto bundle, client.get_text("/v1/proofs/" + subject + proof_query(question)));
-  auto verdict = verify_current(client, ledger::verify_answer, bundle, policy, subject, question);
+  CIRCULA_TRY(auto fetched, current_bundle(client, subject, question, policy));
+  ledger::BundleVerdict& verdict = fetched.verdict;
   CIRCULA_TRY(verdict.result());
   const ledger::BlockProof& block = verdict.bundle->block;
-  ProvenAnswer answer{std::move(*verdict.facts), std::move(bundle), block.entry.time_ms,
-                      block.entry.height,        block.index() + 1, {}};
+  ProvenAnswer answer{std::move(*verdict.facts), std::move(fetched.text), block.entry.time_ms,
+                      block.entry.height,        block.index() + 1,       {}};
   const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
   answer.by = UserMessage("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
                           ledger::format_time_ms(answer.as_of_ms));
   return answer;
+}
+
+std::string checkpoint_heading(const ProvenAnswer& answer) {
+  return tr("Ledger as of {} (block {})\n", date_text(ledger::format_time_ms(answer.as_of_ms)),
+            answer.height);
+}
+
+boost::json::object checkpoint_json(const ProvenAnswer& answer) {
+  return {{"time_ms", std::to_string(answer.as_of_ms)},
+          {"time", ledger::format_time_ms(answer.as_of_ms)},
+          {"height", std::to_string(answer.height)},
+          {"log_size", std::to_string(answer.log_size)}};
 }
 
 std::string proof_text(const UserMessage& by) {

@@ -29,10 +29,15 @@ struct ProvenAnswer {
 // The question as the API takes it, "?history=1".
 [[nodiscard]] std::string proof_query(const ledger::BundleQuestion& question);
 
-// E_PROOF and E_TRUST when the node's bundle does not prove an answer to this question.
+// E_PROOF and E_TRUST when the node's bundle does not prove an answer to this question, and the errors of
+// current_bundle().
 [[nodiscard]] Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
                                                  const ledger::BundleQuestion& question,
                                                  const crypto::Policy& policy);
+
+// The first line of a proven answer, and its field "checkpoint".
+[[nodiscard]] std::string checkpoint_heading(const ProvenAnswer& answer);
+[[nodiscard]] boost::json::object checkpoint_json(const ProvenAnswer& answer);
 
 // Lines about what was shown, for people. `by` is empty when nothing was proven.
 [[nodiscard]] std::string proof_text(const UserMessage& by);

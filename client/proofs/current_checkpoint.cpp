@@ -1,0 +1,258 @@
+#include "client/proofs/current_checkpoint.h"
+
+#include <algorithm>
+
+#include "client/files/local_file.h"
+#include "client/proofs/current_voters.h"
+#include "client/proofs/log_consistency.h"
+#include "client/proofs/policy_file.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/canonical.h"
+#include "ledger/format/subject_key.h"
+#include "ledger/members/outage.h"
+#include "ledger/values/calendar.h"
+#include "node/runtime/clock.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr std::uint64_t kAgeLimitMinMs = 10'000;  // the least that `outage_after_ms` can be
+
+// Where a home remembers a chain. Accepting a recovery changes the name, and so starts a new memory.
+class ChainMemory {
+ public:
+  static Result<ChainMemory> of(ClientContext& context) {
+    CIRCULA_TRY(auto home, context.home());
+    CIRCULA_TRY(const auto path, context.policy_path());
+    CIRCULA_TRY(const auto policy, context.policy_text());
+    std::string identity = chain_named_by(policy).value_or(home.settings.chain_id);
+    for (const std::string& recovery : kept_recoveries(path)) {
+      CIRCULA_TRY(const auto text, read_text(recovery));
+      identity += text;
+    }
+    return ChainMemory(context, std::move(home),
+                       crypto::to_hex(crypto::sha256(crypto::as_bytes(identity)).view().first(8)));
+  }
+  [[nodiscard]] Result<SeenCheckpoint> newest() const { return seen_->newest(home_, name_); }
+  [[nodiscard]] Result<void> remember(const SeenCheckpoint& seen) const {
+    return seen_->remember(home_, name_, seen);
+  }
+
+ private:
+  ChainMemory(ClientContext& context, Home home, std::string name)
+      : seen_(&context.seen_checkpoints()), home_(std::move(home)), name_(std::move(name)) {}
+
+  SeenCheckpoints* seen_;
+  Home home_;
+  std::string name_;
+};
+
+LogRoot root_of(const ledger::BundleVerdict& proof) {
+  return {proof.facts->checkpoint.checkpoint.size, proof.facts->checkpoint.checkpoint.root};
+}
+std::uint64_t state_size(const ledger::BundleVerdict& proof) { return proof.bundle->block.index() + 1; }
+std::uint64_t state_time_ms(const ledger::BundleVerdict& proof) { return proof.bundle->block.entry.time_ms; }
+
+Error not_current(const UserMessage& why) {
+  return error(Code::E_UNAVAILABLE, why, std::string(kNotCurrentField));
+}
+
+Error older_than_seen(const ledger::BundleVerdict& proof, std::uint64_t seen_size) {
+  return not_current(UserMessage("the node proves its state after {} entries, but {} were already verified",
+                                 state_size(proof), seen_size));
+}
+
+Error other_history(const UserMessage& what) {
+  return error(Code::E_TRUST, what, std::string(kHistoryField));
+}
+
+Error forked_from(const SeenCheckpoint& seen) {
+  return other_history(
+      UserMessage("the node's log does not extend the {} entries that were verified as of {}", seen.size,
+                  ledger::format_time_ms(seen.time_ms)));
+}
+
+Result<FetchedBundle> fetch_bundle(NodeClient& client, const ledger::SubjectKey& subject,
+                                   const ledger::BundleQuestion& question, const crypto::Policy& policy,
+                                   Freshness freshness) {
+  CIRCULA_TRY(auto text, client.get_text("/v1/proofs/" + subject + proof_query(question), freshness));
+  auto verdict = verify_current(client, ledger::verify_answer, text, policy, subject, question);
+  return FetchedBundle{std::move(text), std::move(verdict)};
+}
+
+// Checks one bundle.
+class CheckpointCheck {
+ public:
+  CheckpointCheck(NodeClient& client, const ChainMemory& memory, const crypto::Policy& policy,
+                  const ledger::BundleVerdict& proof)
+      : client_(client), memory_(memory), policy_(policy), proof_(proof) {}
+
+  // `floor` was remembered before the request. Other threads and commands may have seen more since.
+  Result<void> run(const SeenCheckpoint& floor) {
+    const LogRoot log = root_of(proof_);
+    CIRCULA_TRY(auto seen, memory_.newest());
+    if (seen.size > log.size) seen = floor;
+    bool is_changed = log.size != seen.size || log.root != seen.root;
+    if (is_changed) {
+      CIRCULA_TRY(seen, successor_of(seen));
+    }
+    if (client_.context().allows_stale()) return {};
+    if (state_size(proof_) < floor.size) return older_than_seen(proof_, floor.size);
+    const std::uint64_t time_ms = state_time_ms(proof_);
+    if (!seen.age_limit_ms && node::wall_ms() > time_ms + kAgeLimitMinMs) {
+      CIRCULA_TRY(seen.age_limit_ms, age_limit_ms(seen));
+      is_changed = true;
+    }
+    if (const std::uint64_t limit_ms = seen.age_limit_ms.value_or(0);
+        limit_ms != 0 && node::wall_ms() > time_ms + limit_ms)
+      return not_current(UserMessage(
+          "the node proves its state as of {}, which is over {} seconds old by this computer's clock",
+          ledger::format_time_ms(time_ms), limit_ms / 1000));
+    return is_changed ? memory_.remember(seen) : Result<void>();
+  }
+
+ private:
+  // The checkpoint of the proof, if it can follow `seen`.
+  Result<SeenCheckpoint> successor_of(const SeenCheckpoint& seen) {
+    const LogRoot log = root_of(proof_);
+    SeenCheckpoint next{log.size, log.root, state_time_ms(proof_)};
+    CIRCULA_TRY(const auto voters, setting("voters", ledger::AskHistory{}));
+    for (const ledger::HistoryRow& change : voters.answer) {
+      CIRCULA_TRY(const auto effect, ledger::decode_effect(change.effect));
+      CIRCULA_TRY(const auto set,
+                  ledger::parse_canonical<ledger::proto::VotersSet>(crypto::as_bytes(effect.fields)));
+      if (set.configuration().has_recovery()) next.recovery_index = change.log_index;
+      next.has_outages = has_feature(set.configuration().rules().number(), ledger::Feature::kOutageGrace);
+    }
+    if (seen.size == 0) return next;
+    if (next.recovery_index > seen.recovery_index)
+      return other_history(UserMessage(
+          "the chain was restarted at entry {}, so records may be lost; {} entries were verified as of {}",
+          next.recovery_index, seen.size, ledger::format_time_ms(seen.time_ms)));
+    if (log.size < seen.size) return next;  // outdated, which the caller decides on
+    CIRCULA_TRY(const bool is_consistent, extends(client_, log, {seen.size, seen.root}));
+    if (!is_consistent) return forked_from(seen);
+    return next;
+  }
+
+  Result<std::uint64_t> age_limit_ms(const SeenCheckpoint& seen) {
+    if (!seen.has_outages) return 0;
+    CIRCULA_TRY(const auto chain, setting_fields<ledger::proto::ChainState>("chain"));
+    if (chain.clock() != ledger::proto::CLOCK_WALL) return 0;
+    CIRCULA_TRY(const auto parameters, setting_fields<ledger::proto::Parameters>("parameters"));
+    return ledger::outage_gap_ms(parameters);
+  }
+
+  // A subject under config/ that exists from genesis, proven on the same log and no earlier than the proof.
+  Result<ledger::BundleFacts> setting(std::string_view name, const ledger::BundleQuestion& question) {
+    const ledger::SubjectKey key = ledger::config_key(name);
+    if (proof_.bundle->subject == key && proof_.bundle->question == question) return *proof_.facts;
+    CIRCULA_TRY(auto fetched, fetch_bundle(client_, key, question, policy_, Freshness::kCurrent));
+    const ledger::BundleVerdict& verdict = fetched.verdict;
+    CIRCULA_TRY(verdict.result());
+    const LogRoot log = root_of(proof_);
+    if (state_size(verdict) < log.size) return older_than_seen(verdict, log.size);
+    CIRCULA_TRY(const bool is_consistent, extends(client_, root_of(verdict), log));
+    if (!is_consistent || !verdict.facts->value)
+      return forked_from({log.size, log.root, state_time_ms(proof_)});
+    return *verdict.facts;
+  }
+
+  template <class Fields>
+  Result<Fields> setting_fields(std::string_view name) {
+    CIRCULA_TRY(const auto facts, setting(name, ledger::AskState{}));
+    return ledger::parse_canonical<Fields>(crypto::as_bytes(facts.value->fields));
+  }
+
+  NodeClient& client_;
+  const ChainMemory& memory_;
+  const crypto::Policy& policy_;
+  const ledger::BundleVerdict& proof_;
+};
+
+}  // namespace
+
+Result<FetchedBundle> current_bundle(NodeClient& client, const ledger::SubjectKey& subject,
+                                     const ledger::BundleQuestion& question, const crypto::Policy& policy) {
+  CIRCULA_TRY(const auto memory, ChainMemory::of(client.context()));
+  // The first node gets two attempts: another command may have seen more since a quorum last confirmed it.
+  for (std::size_t attempt = 0;; ++attempt) {
+    CIRCULA_TRY(const auto floor, memory.newest());
+    CIRCULA_TRY(auto fetched, fetch_bundle(client, subject, question, policy,
+                                           attempt == 0 ? Freshness::kCurrent : Freshness::kLatest));
+    if (!fetched.verdict.good()) return fetched;
+    const auto checked = CheckpointCheck(client, memory, policy, fetched.verdict).run(floor);
+    if (checked) return fetched;
+    if (checked.error().field != kNotCurrentField || attempt == client.node_count()) return checked.error();
+    if (attempt > 0) client.next_node();
+  }
+}
+
+Result<FetchedBundle> current_bundle(NodeClient& client, const ledger::SubjectKey& subject,
+                                     const ledger::BundleQuestion& question,
+                                     const std::optional<crypto::Policy>& policy) {
+  if (policy) return current_bundle(client, subject, question, *policy);
+  CIRCULA_TRY(auto text, client.get_text("/v1/proofs/" + subject + proof_query(question)));
+  return FetchedBundle{std::move(text), {}};
+}
+
+Result<ProvenAnswer> current_checkpoint(NodeClient& client) {
+  CIRCULA_TRY(const auto policy, client.context().trust_policy());
+  return proven_answer(client, ledger::config_key("voters"), ledger::AskHistory{}, policy);
+}
+
+Result<void> check_checkpoint(NodeClient& client, std::string_view note) {
+  const auto signed_note = crypto::Note::parse(note);
+  const auto checkpoint = crypto::Checkpoint::parse(signed_note ? signed_note->text : "");
+  if (!checkpoint) return error(Code::E_PROOF, checkpoint.error().detail);
+  CIRCULA_TRY(const auto memory, ChainMemory::of(client.context()));
+  CIRCULA_TRY(const auto seen, memory.newest());
+  if (checkpoint->size == seen.size && checkpoint->root == seen.root) return {};
+  CIRCULA_TRY(const auto current, current_checkpoint(client));
+  const crypto::Checkpoint& newest = current.facts.checkpoint.checkpoint;
+  if (newest.size < checkpoint->size)
+    return not_current(UserMessage("the node proves its state after {} entries, but {} were already verified",
+                                   current.log_size, checkpoint->size));
+  CIRCULA_TRY(const bool is_consistent,
+              extends(client, {newest.size, newest.root}, {checkpoint->size, checkpoint->root}));
+  if (is_consistent) return {};
+  return other_history("the proof is from a log that the node's current checkpoint does not extend");
+}
+
+Result<ledger::Receipt> proven_receipt(NodeClient& client, std::string_view text) {
+  CIRCULA_TRY(const auto policy, client.context().trust_policy());
+  auto verdict = verify_current(client, ledger::verify_receipt, text, policy);
+  CIRCULA_TRY(verdict.result());
+  CIRCULA_TRY(check_checkpoint(client, checkpoint_in(verdict)));
+  return std::move(*verdict.receipt);
+}
+
+Result<void> check_receipt_of(NodeClient& client, std::string_view text, std::string_view id) {
+  CIRCULA_TRY(const auto receipt, proven_receipt(client, text));
+  const crypto::Digest record = crypto::leaf_hash(receipt.record);
+  const crypto::Digest envelope =
+      crypto::sha256(ledger::envelope_signing_bytes(receipt.chain_id, std::vector{record}));
+  if (crypto::to_hex(record.view()).starts_with(id) || crypto::to_hex(envelope.view()).starts_with(id))
+    return {};
+  return error(Code::E_PROOF, UserMessage("the node returned the receipt of a different record, {}",
+                                          crypto::to_hex(record.view())));
+}
+
+Error with_last_proven_time(ClientContext& context, Error failure) {
+  const auto policy = context.trust_policy();
+  const auto memory = ChainMemory::of(context);
+  auto client = NodeClient::make(context);
+  if (!policy || !memory || !client) return failure;
+  const auto seen = memory->newest();
+  std::uint64_t time_ms = seen ? seen->time_ms : 0;
+  const auto text = client->get_text("/v1/proofs/config/chain?timeout_ms=1", Freshness::kAny);
+  if (const auto proof = ledger::verify_bundle(text ? *text : "", *policy); proof.good())
+    time_ms = std::max(time_ms, state_time_ms(proof));
+  if (time_ms != 0)
+    failure.detail = failure.detail.followed_by(
+        UserMessage("the last state that can be proven is as of {}", ledger::format_time_ms(time_ms)));
+  return failure;
+}
+
+}  // namespace circula::cli
