@@ -1,8 +1,9 @@
 // Binds the SDK's client to the web UI's node, and converts its errors for display.
 
-import { checkAmounts, type LedgerNode, NodeProblem, request } from "circula";
+import { checkAmounts, LedgerError, type LedgerNode, NodeProblem, NotCurrent, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { nodeUrl, pinnedChainId } from "./connection.ts";
+import { allowsStale, noteResponse } from "./proof/currency.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;
@@ -10,6 +11,8 @@ export const answerTimeoutMs = 30_000;
 // responses as immutable; those may belong to a former chain at this address.
 const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-store" } as const;
 const noAnswer = { code: "NO_ANSWER", status: 0, title: "The node does not answer", retryable: true };
+const notCurrent = { code: "NOT_CURRENT", status: 0, title: "The node is not current", retryable: true };
+export const invalidProof = { code: "INVALID_PROOF", status: 0, title: "The node's proof is invalid" };
 
 /** The node refused, or did not answer. */
 export class ApiProblem extends Error {
@@ -49,6 +52,8 @@ export function thisNode(signal?: AbortSignal): LedgerNode {
   const node: LedgerNode = {
     ...anonymousNode(signal),
     ...(token && { token }),
+    allowStale: allowsStale(),
+    memory: localStorage,
     // Without an unlocked key, the page continues as a visitor's, and its header shows that.
     async renew(rejected) {
       if (rejected === undefined) return;
@@ -106,7 +111,7 @@ async function sharedRead(path: string, signal: AbortSignal | undefined) {
   return read.readers > 1 ? structuredClone(answer) : answer;
 }
 
-/** The answer as it came: proofs must be kept to the byte. */
+/** The answer as it came. For a proof, use proof/check.ts. */
 export async function askForText(path: string, options: Options = {}): Promise<string> {
   return (await send(path, options)).text();
 }
@@ -118,13 +123,17 @@ export async function askForBytes(path: string): Promise<Uint8Array> {
 async function send(path: string, { signal, ...question }: Options): Promise<Response> {
   const timeout = AbortSignal.timeout(answerTimeoutMs);
   const node = thisNode(signal ? AbortSignal.any([signal, timeout]) : timeout);
-  return request(node, path, question).catch((fault) => {
+  const response = await request(node, path, question).catch((fault) => {
     throw signal?.aborted ? fault : new ApiProblem(problemOf(fault));
   });
+  noteResponse(response);
+  return response;
 }
 
 /** Converts an error of the SDK's client. */
 export function problemOf(fault: Error): ProblemDetails {
+  if (fault instanceof NotCurrent) return notCurrent;
+  if (fault instanceof LedgerError && fault.code === "E_PROOF" && !fault.cause) return invalidProof;
   if (!(fault.cause instanceof Response)) return noAnswer;
   const isProblem = fault.cause.headers.get("Content-Type")?.startsWith("application/problem+json");
   return isProblem && fault instanceof NodeProblem ? fault.problem : notTheNode(fault.cause);

@@ -1,5 +1,6 @@
 // The node and portals that the web UI talks to, and the trust policy by which it checks that node.
 
+import { chainIdIn } from "circula/internal";
 import type { Status } from "./api_types.ts";
 import { changeNotifier } from "./changes.ts";
 
@@ -17,8 +18,6 @@ export interface Connection {
 const connectionItem = "circula-connection";
 const policyItem = "circula-policy";
 const { notify, useChanges } = changeNotifier();
-
-export const chainIdIn = (policy: string) => /^# chain ([0-9a-f]{64})$/m.exec(policy)?.[1];
 
 // Read once: other local files can write to this storage, and must not redirect a tab whose keys are unlocked.
 let pinned = isSigningApp ? storedConnection() : siteConnection();

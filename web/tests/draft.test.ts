@@ -16,10 +16,10 @@ import {
   toHex,
   writeDraft,
 } from "circula";
+import { chainIdIn } from "circula/internal";
 import type { Page } from "playwright-core";
 import { describe, expect, inject, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
-import { chainIdIn } from "../src/connection.ts";
 import { bytesOf } from "../src/draft/context.ts";
 import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
@@ -115,6 +115,9 @@ describe("the inbox", () => {
   });
 });
 
+const proofVector = (name: string) =>
+  readFileSync(new URL(`../../tests/vectors/proofs/${name}`, import.meta.url), "utf8");
+
 describePages("a draft on a chain without an inbox", (pages) => {
   const keyOf = (owner: Uint8Array, usage: string) =>
     subject(`key/${toHex(publicKey(owner))}`, {
@@ -128,6 +131,7 @@ describePages("a draft on a chain without an inbox", (pages) => {
   const requirements = [{ oid: buyer, usages: ["officer", "cdo"], met: true, count: 1 }];
   const answers: Answers = {
     "/v1/status": chain,
+    "/v1/policy": proofVector("policy.txt"),
     "/v1/nodes": nodes,
     "/v1/subjects/config/chain": subject("config/chain", { active: [{ type: 15, version: 1 }] }),
     "/v1/clock": { ledger_time_ms: status.ledger_time_ms, clock: "wall" },
@@ -219,12 +223,12 @@ describePages("a draft on a chain without an inbox", (pages) => {
     await press(page, "Review");
     await page.getByText("Your previous submission was interrupted").waitFor();
     const receipt = `/v1/records/${draft.records.map(({ id }) => toHex(id))}/receipt`;
-    node[receipt] = "the exact receipt";
+    node[receipt] = proofVector("settled.receipt.json");
     node["/v1/records"] = { status: "final", records: [{ code: "E_OK", receipt }] };
     await page.getByText("Recorded on the ledger").waitFor();
     expect(sent.length).toBeGreaterThan(1);
     expect(new Set(sent).size).toBe(1);
     expect(await barriers(page)).toEqual([]);
-    expect(await download(page, "Download receipt")).toBe("the exact receipt");
+    expect(await download(page, "Download receipt")).toBe(node[receipt]);
   });
 });

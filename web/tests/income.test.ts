@@ -228,7 +228,9 @@ describePages("income", (pages) => {
     await page.getByText("4,085.32 less refunds of 1,361.78").waitFor();
 
     const part = "/v1/proofs/event/a65c67c3991ec4ada231d88a43300d0f/0";
-    const second = await openAs(vendor, at, { ...given, [part]: demo("never.bundle.json") });
+    const [, ofOther] =
+      Object.entries(given).find(([path]) => path.startsWith("/v1/proofs/agreement/")) ?? [];
+    const second = await openAs(vendor, at, { ...given, [part]: ofOther });
     await second.getByText("Amounts are hidden").waitFor();
   });
 

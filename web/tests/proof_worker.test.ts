@@ -21,6 +21,7 @@ vi.mock("../src/proof/worker.ts?worker", () => ({ default: FakeWorker }));
 vi.mock("../src/connection.ts", () => ({ pinnedPolicy: () => "policy" }));
 vi.mock("../src/address.ts", () => ({}));
 vi.mock("../src/api.ts", () => ({}));
+vi.mock("../src/components/lazy.tsx", () => ({}));
 vi.mock("../src/language.ts", () => ({}));
 
 beforeEach(() => {

@@ -8,12 +8,14 @@ export {
   fetchApproval,
   giveApproval,
 } from "./client/approvals.ts";
+export { acceptRestart } from "./client/chain_memory.ts";
 export { closeSession } from "./client/close_session.ts";
 export { type ConnectOptions, connect } from "./client/connect.ts";
 export { draftRecord } from "./client/drafting.ts";
 export { type EventFilter, followEvents } from "./client/events.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
-export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
+export { ask, askText, type LedgerNode, type MemoryStorage, NodeProblem, request } from "./client/node.ts";
+export { NotCurrent } from "./client/not_current.ts";
 export { portalToken } from "./client/portal_token.ts";
 export {
   assetReport,
@@ -21,6 +23,7 @@ export {
   type ProvenAssetReport,
   type ProvenReport,
 } from "./client/proven_reports.ts";
+export { fetchProof, proveSubject } from "./client/proven_subject.ts";
 export { marketReport, taxReport } from "./client/reports.ts";
 export { openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";

@@ -81,6 +81,8 @@ function fixedText({ code, status, title, detail }: ProblemDetails): ProblemText
   const say = words();
   const usual: Readonly<Record<string, ProblemText>> = {
     NO_ANSWER: { sentence: say.noAnswer, remedy: say.noAnswerRemedy },
+    NOT_CURRENT: { sentence: say.notCurrent, remedy: say.notCurrentRemedy },
+    INVALID_PROOF: { sentence: say.invalidProof, remedy: say.invalidProofRemedy },
     NOT_THE_NODE: { sentence: say.notTheNode(status, title), remedy: say.notTheNodeRemedy },
     NO_PORTAL: { sentence: say.noPortal, remedy: say.noPortalRemedy },
     PORTAL_SESSION: { sentence: say.portalSession, remedy: say.portalSessionRemedy },

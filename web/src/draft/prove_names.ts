@@ -10,10 +10,10 @@ import {
   type Shape,
   toHex,
 } from "circula";
-import { ApiProblem, askForText } from "../api.ts";
+import { ApiProblem } from "../api.ts";
 import { ifFound, ifReadable } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
-import { checkProof } from "../proof/check.ts";
+import { fetchSupportingProof } from "../proof/check.ts";
 import { createdBy } from "./created.ts";
 import { bodyOf } from "./requests.ts";
 import type { ProvenState } from "./review/proven.ts";
@@ -84,8 +84,8 @@ export async function cachedProof(subject: string): Promise<Proof> {
 }
 
 async function prove(subject: string): Promise<Proof> {
-  const bundle = await askForText(`/v1/proofs/${subject}`);
-  const { verified, proven } = await checkProof(bundle);
+  const { file: bundle, checked } = await fetchSupportingProof(`/v1/proofs/${subject}`);
+  const { verified, proven } = checked;
   return verified && proven?.subject === subject && proven.fields
     ? { fields: proven.fields, bundle }
     : undefined;

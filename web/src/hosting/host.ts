@@ -1,13 +1,13 @@
 // The exchange that hosts the reader's folders, and the SDK's requests to it with the reader's keys.
 import { connectorOrigin, type FolderList, type HostClient, publishRevision } from "circula";
-import { askForText, thisNode } from "../api.ts";
+import { thisNode } from "../api.ts";
 import { pageError } from "../components/errors/explain.ts";
 import { canSignHere, pinnedChainId } from "../connection.ts";
 import { bytesOf } from "../draft/context.ts";
 import { unlockedKeys } from "../identity/keys.ts";
 import { orUndefined } from "../or_undefined.ts";
 import { portalFor } from "../portal/client.ts";
-import { checkProof, trustedPolicy } from "../proof/check.ts";
+import { fetchSupportingProof, trustedPolicy } from "../proof/check.ts";
 import { words } from "./words.ts";
 
 export interface Host {
@@ -50,6 +50,6 @@ export function hostClient({ url }: Host, subject: string, signal?: AbortSignal)
 
 export async function publish(host: Host, product: string, list: FolderList, allowShrink = false) {
   // This renews the trust policy if the voters have changed.
-  await checkProof(await askForText(`/v1/proofs/key/${requireKey().key}`));
+  await fetchSupportingProof(`/v1/proofs/key/${requireKey().key}`);
   return publishRevision(thisNode(), await trustedPolicy(), hostClient(host, product), list, { allowShrink });
 }

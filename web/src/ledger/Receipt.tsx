@@ -1,6 +1,6 @@
-import { askForText } from "../api.ts";
 import { DownloadButton } from "../components/DownloadButton.tsx";
 import { downloadText } from "../download.ts";
+import { proofFile } from "../proof/check.ts";
 import { words } from "./words.ts";
 
 /** Saves a record's receipt byte for byte, as the verifiers require. */
@@ -9,7 +9,7 @@ export function Receipt({ id }: { id: string }) {
     downloadText(
       `${id.slice(0, 12)}.receipt.json`,
       "application/json",
-      await askForText(`/v1/records/${id}/receipt`),
+      await proofFile(`/v1/records/${id}/receipt`),
     );
   return <DownloadButton save={save}>{words().receipt}</DownloadButton>;
 }

@@ -6,7 +6,8 @@ import { Disclosure } from "../components/Layout.tsx";
 import { usePaged } from "../components/Pager.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import { trustThisNode } from "./check.ts";
-import { type Coverage, Independent, NotChecked, ProofDetails } from "./Proof.tsx";
+import { Independent, NotChecked, ProofDetails } from "./Proof.tsx";
+import { type Coverage, MatchBadge, Scope } from "./Scope.tsx";
 import type { ProofState } from "./use_proof.ts";
 import { type Checkable, useProofs } from "./use_proofs.ts";
 import { words } from "./words.ts";
@@ -45,14 +46,20 @@ export function ProofsNote({ found, wanted, covers }: Props) {
       ) : (
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary title={state === "matches" ? say.meaning : undefined}>
-            {state === "matches" && <Badge tone="valid">{say.matches}</Badge>}
+            {state === "matches" && <MatchBadge />}
             {state === "not-checked" && (
               <Badge tone="warning">{say.someNotChecked(count(unmatched), all)}</Badge>
             )}
             {state === "differs" && say.howChecked}
           </summary>
-          {isOpen && <Results found={done} covers={covers} />}
+          {isOpen && <Results found={done} />}
         </details>
+      )}
+      {state === "matches" && (
+        <Scope
+          of={done.map((one) => ("checked" in one ? one.checked.position : undefined))}
+          covers={covers}
+        />
       )}
     </div>
   );
@@ -60,13 +67,12 @@ export function ProofsNote({ found, wanted, covers }: Props) {
 
 const worstFirst = ["differs", "not-checked", "waiting", "matches"];
 
-function Results({ found, covers }: Omit<Props, "wanted">) {
+function Results({ found }: Pick<Props, "found">) {
   const sorted = found.toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state));
   const { items, pager } = usePaged([...sorted.entries()], 10);
   return (
     <div class="card stack">
       {sorted[0]?.state === "matches" && <p>{words().meaning}</p>}
-      {covers && <p>{covers}</p>}
       {items.map(([index, proof]) => (
         <Result key={index} proof={proof} number={index + 1} />
       ))}

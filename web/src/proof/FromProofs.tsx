@@ -1,30 +1,35 @@
 // Shows a report that the SDK computes from verified proofs, or why it cannot be computed.
-import { LedgerError, type LedgerNode } from "circula";
+
+import { LedgerError, type LedgerNode, NotCurrent } from "circula";
 import type { ComponentChildren } from "preact";
-import { ApiProblem, askForText, problemOf, thisNode } from "../api.ts";
+import { thisNode } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
-import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { useLoaded } from "../loaded.ts";
-import { checkProof, trustedPolicy, trustThisNode } from "./check.ts";
+import { failProof, fetchProof, trustedPolicy, trustThisNode } from "./check.ts";
 import { NotChecked } from "./Proof.tsx";
+import { MatchBadge, Scope } from "./Scope.tsx";
 import { words } from "./words.ts";
 
 interface Props<Report> {
   /** A private subject. Its proof renews an expired session, and the trust policy if the voters have changed. */
   readonly first: string;
   readonly compute: (node: LedgerNode, policy: string) => Promise<Report>;
-  readonly children: (report: Report) => ComponentChildren;
+  /** `proof` is the indicator, for a report that consists of proven figures. */
+  readonly children: (report: Report, proof: ComponentChildren) => ComponentChildren;
 }
 
 export function FromProofs<Report extends object>({ first, compute, children }: Props<Report>) {
-  const loaded = useLoaded(async (signal): Promise<Report | "otherSigners" | "differs"> => {
-    const { reason } = await checkProof(await askForText(`/v1/proofs/${first}`, { signal }));
+  const loaded = useLoaded(async (signal) => {
+    const { reason, position } = (await fetchProof(`/v1/proofs/${first}`, signal)).checked;
     if (reason === "policy") return "otherSigners";
-    return compute(thisNode(signal), await trustedPolicy()).catch((fault) => {
-      if (fault instanceof LedgerError && fault.code === "E_PROOF") return "differs" as const;
-      throw new ApiProblem(problemOf(fault));
-    });
+    if (!position) return "differs";
+    try {
+      return { report: await compute(thisNode(signal), await trustedPolicy()), position };
+    } catch (fault) {
+      const isInvalid = fault instanceof LedgerError && fault.code === "E_PROOF";
+      return isInvalid && !(fault instanceof NotCurrent) ? "differs" : failProof(fault, signal);
+    }
   }, []);
   return (
     <Answer of={loaded} isPart>
@@ -37,14 +42,14 @@ export function FromProofs<Report extends object>({ first, compute, children }: 
               {words().differsWhy}
             </Banner>
           );
-        return children(result);
+        return children(
+          result.report,
+          <div class="proof" title={words().meaning}>
+            <MatchBadge />
+            <Scope of={[result.position]} />
+          </div>,
+        );
       }}
     </Answer>
   );
 }
-
-export const MatchBadge = () => (
-  <span title={words().meaning}>
-    <Badge tone="valid">{words().matches}</Badge>
-  </span>
-);

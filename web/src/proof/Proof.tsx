@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { Subject } from "../api_types.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
+import { ConfirmedButton } from "../components/ConfirmedButton.tsx";
 import { isSigningApp } from "../connection.ts";
 import { downloadText } from "../download.ts";
 import { trustThisNode } from "./check.ts";
@@ -9,14 +10,10 @@ import type { Proven } from "./checked.ts";
 import { OtherNode } from "./compare/OtherNode.tsx";
 import { detailsOf } from "./details.ts";
 import { ProofSteps } from "./ProofSteps.tsx";
+import { type Coverage, MatchBadge, Scope } from "./Scope.tsx";
 import { agreesWith } from "./same.ts";
 import { type Agreement, type NotCheckedReason, type ProofState, useProof } from "./use_proof.ts";
 import { words } from "./words.ts";
-
-export interface Coverage {
-  /** A sentence that names the proven parts of the page. */
-  readonly covers?: string | undefined;
-}
 
 interface Props extends Coverage {
   /** "/v1/proofs/…" with the subject's key as the API writes it under `proof`. */
@@ -61,17 +58,19 @@ function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: 
       return <NotChecked why={proof.why} trust={trust} />;
     case "matches":
       return (
-        <details>
-          <summary title={say.meaning}>
-            <Badge tone="valid">{say.matches}</Badge>
-          </summary>
-          <div class="card stack">
-            <p>{say.meaning}</p>
-            {covers && <p>{covers}</p>}
-            <ProofDetails {...proof} />
-            <Independent />
-          </div>
-        </details>
+        <>
+          <details>
+            <summary title={say.meaning}>
+              <MatchBadge />
+            </summary>
+            <div class="card stack">
+              <p>{say.meaning}</p>
+              <ProofDetails {...proof} />
+              <Independent />
+            </div>
+          </details>
+          <Scope of={[proof.checked.position]} covers={covers} />
+        </>
       );
     case "differs":
       return (
@@ -92,22 +91,22 @@ function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: 
 export function NotChecked({ why, trust }: { why: NotCheckedReason; trust: () => void }) {
   const say = words();
   return (
-    <p>
-      <Badge tone="warning">{say.notChecked(say[why])}</Badge>{" "}
-      {why === "changed" && (
-        <button type="button" onClick={() => location.reload()}>
-          {say.reload}
-        </button>
-      )}
-      {why === "otherSigners" && (
-        <>
-          {say.otherSignersHow}{" "}
-          <button type="button" onClick={trust}>
-            {isSigningApp ? say.replacePolicy : say.trust}
+    <div class="stack">
+      <p>
+        <Badge tone="warning">{say.notChecked(say[why])}</Badge>{" "}
+        {why === "changed" && (
+          <button type="button" onClick={() => location.reload()}>
+            {say.reload}
           </button>
-        </>
+        )}
+        {why === "otherSigners" && say.otherSignersHow}
+      </p>
+      {why === "otherSigners" && (
+        <ConfirmedButton condition={say.signersConfirmed} onClick={trust}>
+          {isSigningApp ? say.replacePolicy : say.trust}
+        </ConfirmedButton>
       )}
-    </p>
+    </div>
   );
 }
 

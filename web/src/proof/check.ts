@@ -1,11 +1,15 @@
-// Checks proofs against the pinned trust policy. Served pages pin the first policy that they see. When the voters change,
+// Fetches proofs, and checks them against the pinned trust policy. Served pages pin the first policy that they see. When the voters change,
 // the node must prove from genesis that the pinned voters led to the new ones.
 
+import { LedgerError, NotCurrent } from "circula";
+import { chainIdIn } from "circula/internal";
 import { to } from "../address.ts";
-import { askForText } from "../api.ts";
-import { chainIdIn, isSigningApp, pinnedPolicy, pinPolicy } from "../connection.ts";
+import { ApiProblem, answerTimeoutMs, askForText, invalidProof, problemOf, thisNode } from "../api.ts";
+import { imported } from "../components/lazy.tsx";
+import { isSigningApp, pinnedPolicy, pinPolicy } from "../connection.ts";
 import { language } from "../language.ts";
 import type { Checked } from "./checked.ts";
+import { reportFailure } from "./currency.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";
 import ProofWorker from "./worker.ts?worker";
 
@@ -14,7 +18,67 @@ const maxLengthInPage = 20_000;
 
 const loadCheckFile = async () => (await import("./checked.ts")).checkFile;
 
-/** `beside` has the files that it takes to compute again what the first one shows. */
+export interface FetchedProof {
+  /** To the byte, as verifiers require. */
+  readonly file: string;
+  readonly checked: Checked;
+}
+
+/**
+ * A proof that the page's content rests on. Unless it is current, this rejects and the shell replaces the page with the
+ * reason. An invalid proof is returned, so that the page can show its steps.
+ */
+export const fetchProof = (path: string, signal?: AbortSignal, check = checkProof) =>
+  readProof(path, signal, check).catch((fault) => failProof(fault, signal, { hidesPage: true }));
+
+/** The same for a proof that a download or a review needs. A stale node leaves the page in place. */
+export const fetchSupportingProof = (path: string, signal?: AbortSignal) =>
+  readProof(path, signal, checkProof).catch((fault) => failProof(fault, signal, { hidesPage: false }));
+
+/** The text of a supporting proof. Rejects unless it verifies. */
+export async function proofFile(path: string, signal?: AbortSignal): Promise<string> {
+  const { file, checked } = await fetchSupportingProof(path, signal);
+  if (checked.verified) return file;
+  throw new ApiProblem(invalidProof);
+}
+
+/** For a page without proofs of its own, whose node reports that it is stale. A brief election is no failure. */
+export async function confirmCurrent(signal: AbortSignal): Promise<void> {
+  await readProof("/v1/proofs/config/chain", signal, checkProof).catch((fault) => {
+    if (fault instanceof NotCurrent && !signal.aborted) reportFailure(fault, { lacksProof: false });
+  });
+}
+
+async function readProof(
+  path: string,
+  signal: AbortSignal | undefined,
+  check: (file: string) => Promise<Checked>,
+): Promise<FetchedProof> {
+  // Each request has its own time limit, because checking a long history between two of them is slow.
+  const node = Object.defineProperty(thisNode(), "signal", {
+    get: () => AbortSignal.any([AbortSignal.timeout(answerTimeoutMs), ...(signal ? [signal] : [])]),
+    enumerable: true,
+  });
+  void loadCheckFile().catch(() => undefined); // loads while the node responds
+  const [{ readCurrentProof }, policy] = await Promise.all([
+    imported(import("./read_current.ts")),
+    trustedPolicy(),
+  ]);
+  return readCurrentProof(node, policy, path, async (file) => {
+    const checked = await check(file);
+    return { file, checked, position: checked.position };
+  });
+}
+
+/** Converts an error of a proven read. A restart always hides the page, because only there can it be accepted. */
+export function failProof(fault: unknown, signal: AbortSignal | undefined, { hidesPage = true } = {}): never {
+  if (signal?.aborted || !(fault instanceof LedgerError)) throw fault;
+  if (fault instanceof NotCurrent && (hidesPage || fault.reason === "restarted"))
+    reportFailure(fault, { lacksProof: true });
+  throw new ApiProblem(problemOf(fault));
+}
+
+/** Checks a file without asking whether it is current. `beside` has the files that it takes to compute again what the first one shows. */
 export const checkProof = (file: string, ...beside: readonly string[]) =>
   withPolicy(async (policy) => {
     const isSmall = [file, ...beside].reduce((sum, { length }) => sum + length, 0) <= maxLengthInPage;
@@ -23,8 +87,11 @@ export const checkProof = (file: string, ...beside: readonly string[]) =>
     return here ? here(file, policy, ...beside) : inWorker("check", file, policy, ...beside);
   });
 
-export const checkInclusion = (file: string, entry: string) =>
-  withPolicy((policy) => inWorker("entry", file, policy, entry));
+/** `entry` is in base64url. */
+export const fetchInclusion = (index: string, entry: string, signal: AbortSignal) =>
+  fetchProof(`/v1/entries/${index}/proof`, signal, (file) =>
+    withPolicy((policy) => inWorker("entry", file, policy, entry)),
+  );
 
 async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
   const policy = await trustedPolicy();
@@ -39,7 +106,17 @@ export async function documentOf(proofs: readonly string[], details: string): Pr
   return inWorker("document", await trustedPolicy(), language(), details, ...proofs);
 }
 
-export const trustedPolicy = async () => pinnedPolicy() ?? (await pinNodePolicy());
+let firstPolicy: Promise<string> | undefined;
+
+/** The proofs of a browser's first page share one request for the policy. */
+export async function trustedPolicy(): Promise<string> {
+  const pinned = pinnedPolicy();
+  if (pinned) return pinned;
+  firstPolicy ??= pinNodePolicy().finally(() => {
+    firstPolicy = undefined;
+  });
+  return await firstPolicy;
+}
 
 /** Pins the node's current policy. The signing app takes a policy only during setup, so it opens its settings instead. */
 export async function trustThisNode(): Promise<void> {

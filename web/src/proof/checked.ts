@@ -14,6 +14,7 @@ import {
   type Verification,
   verify,
 } from "circula";
+import { type ProofPosition, positionOf } from "circula/internal";
 import { type Line, linesOf } from "../ledger/income/lines.ts";
 import { accountIn, type ProvenAccount } from "./account.ts";
 import { type ProvenSale, saleIn } from "./sale.ts";
@@ -54,6 +55,7 @@ export type Checked = Pick<
   Verification,
   "kind" | "verified" | "contradicts" | "reason" | "advice" | "steps" | "shows" | "doesNotShow"
 > & {
+  readonly position?: ProofPosition | undefined;
   readonly proven?: Proven | undefined;
   /** Of the receipt of a sale. */
   readonly sale?: ProvenSale | undefined;
@@ -64,16 +66,18 @@ export function checkFile(file: string, policy: string, ...agreements: readonly 
   const { facts, ...found } = verify(file, policy);
   return {
     ...found,
+    position: positionOf(facts),
     proven: facts && "subject" in facts ? provenBy(facts) : undefined,
     sale: facts && "effects" in facts ? saleIn(facts.effects, subjectsIn(agreements, policy)) : undefined,
   };
 }
 
 export function checkEntry(file: string, policy: string, entry: string): Checked {
-  const { facts: _, ...found } = verify(file, policy, { entry: fromBase64Url(entry) ?? new Uint8Array() });
+  const { facts, ...found } = verify(file, policy, { entry: fromBase64Url(entry) ?? new Uint8Array() });
   // The node supplied both the entry and its proof, so a mismatch is a contradiction.
   return {
     ...found,
+    position: positionOf(facts),
     contradicts: found.contradicts || found.steps.some(({ name, ok }) => name === "entry" && !ok),
   };
 }

@@ -2,8 +2,8 @@
 // each of them (docs/reference/proofs.md).
 
 import { isOrganisationCode, type Json } from "circula";
-import { askForText } from "../api.ts";
 import type { History } from "../ledger/history.ts";
+import { proofFile } from "./check.ts";
 import type { Proven } from "./checked.ts";
 
 /** 500 organisations, and 500 ids that are tried as an asset and as a product. Further ones appear by id only. */
@@ -17,9 +17,7 @@ export async function detailsOf({ subject, fields, events }: Proven): Promise<st
   const proofs: string[] = [];
   while (proofs.length < Math.min(named.length, mostNames)) {
     const batch = named.slice(proofs.length, proofs.length + batchSize);
-    proofs.push(
-      ...(await Promise.all(batch.map((each) => askForText(`/v1/proofs/${each}`).catch(() => "")))),
-    );
+    proofs.push(...(await Promise.all(batch.map((each) => proofFile(`/v1/proofs/${each}`).catch(() => "")))));
   }
   const isThere = (proof: string) => proof !== "" && !proof.includes('"kind": "absence"');
   return proofs.filter(isThere).join("");

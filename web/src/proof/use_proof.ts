@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { ApiProblem, askForText } from "../api.ts";
-import { checkProof } from "./check.ts";
+import { ApiProblem } from "../api.ts";
+import { fetchProof } from "./check.ts";
 import type { Checked, Proven } from "./checked.ts";
 
 export type NotCheckedReason = "changed" | "otherSigners" | "noProof" | "withheld" | "unreadable";
@@ -51,8 +51,7 @@ export async function lookAt(
   signal: AbortSignal,
 ): Promise<ProofState> {
   try {
-    const file = await askForText(href, { signal });
-    const checked = await checkProof(file);
+    const { file, checked } = await fetchProof(href, signal);
     return judged(file, checked, subjectOf(href), agrees);
   } catch (fault) {
     if (!(fault instanceof ApiProblem)) return { state: "not-checked", why: "unreadable" };

@@ -4,16 +4,22 @@ import { type PageProps, to, useAddress } from "../address.ts";
 import { BareShell } from "../components/BareShell.tsx";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
+import { lazy } from "../components/lazy.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
+import { dismissFailure, useCurrency, watchOpening } from "../proof/currency.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";
 import { pages } from "./pages.ts";
 import { useWho } from "./use_who.ts";
 import { words } from "./words.ts";
+
+const loadNotices = () => import("./not_current/NotCurrent.tsx");
+const NotCurrent = lazy(async () => ({ default: (await loadNotices()).NotCurrent }));
+const OldState = lazy(async () => ({ default: (await loadNotices()).OldState }));
 
 export function App() {
   const address = useAddress();
@@ -28,6 +34,8 @@ export function App() {
   // The home page depends on the reader.
   const page = usePage(isKnown || route === address.page ? route : undefined);
   const place = [address.page, ...address.path].join("/");
+  const reload = () => setReloads(reloads + 1);
+  const { failure, showsOldState } = usePageCurrency(route, reloads);
 
   // A new page begins at its top, for eyes and for screen readers; the first one does so by itself.
   const placeBefore = useRef(place);
@@ -53,14 +61,16 @@ export function App() {
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         {words().toContent}
       </button>
-      <Header
-        who={who}
-        route={route}
-        redraw={() => setSpoken(language())}
-        reload={() => setReloads(reloads + 1)}
-      />
+      <Header who={who} route={route} redraw={() => setSpoken(language())} reload={reload} />
       <Outage who={who} route={route} />
-      <main id="main" class="stack" tabIndex={-1} ref={main}>
+      {failure && (
+        <main class="stack">
+          <NotCurrent failure={failure} reload={reload} />
+        </main>
+      )}
+      {/* Hidden and not removed, so that a form keeps its values. */}
+      <main id="main" class="stack" tabIndex={-1} ref={main} hidden={failure !== undefined}>
+        {showsOldState && <OldState reload={reload} />}
         {page.state === "missing" && <NoPage />}
         {page.state === "failed" && <OutOfDate />}
         {(page.state === "loading" || !isKnown) && <Loading />}
@@ -82,6 +92,22 @@ export function App() {
       </footer>
     </div>
   );
+}
+
+/** These pages are needed during an outage, and show no ledger state as current. */
+const outageRoutes = ["nodes", "settings", "help", "sign-in"];
+
+function usePageCurrency(route: string, reloads: number) {
+  useLayoutEffect(() => {
+    const stop = new AbortController();
+    dismissFailure();
+    watchOpening(async () => {
+      if (!outageRoutes.includes(route))
+        await (await import("../proof/check.ts")).confirmCurrent(stop.signal);
+    });
+    return () => stop.abort();
+  }, [location.hash, route, reloads]);
+  return useCurrency();
 }
 
 type PageState =

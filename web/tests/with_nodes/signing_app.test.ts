@@ -245,6 +245,7 @@ describe.skipIf(!chromiumPath || !program)(
       await page.getByText(`Node: ${market.url}`).waitFor();
       await go(address);
       await page.locator(".proof summary", { hasText: "not checked" }).click();
+      await page.getByLabel("has confirmed the new signers").first().check();
       await page.getByRole("button", { name: "Replace policy.txt" }).first().click();
       await page.getByText("Trust policy in use").waitFor();
       expect(await page.locator("main pre").textContent()).toBe(readFileSync(path("other.txt"), "utf8"));

@@ -3,5 +3,6 @@ import { ask, type LedgerNode } from "./node.ts";
 
 export async function closeSession(session: LedgerNode): Promise<void> {
   Reflect.deleteProperty(session, "renew");
+  Reflect.deleteProperty(session, "reopen");
   await ask(session, "/v1/session", { method: "DELETE" });
 }

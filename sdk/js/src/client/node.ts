@@ -13,14 +13,29 @@ export interface LedgerNode {
   token?: string;
   /** May replace `token`. Called before each request, and with `rejected` if the node has refused that token. */
   renew?: (rejected?: string) => Promise<void>;
+  /** Opens this session at another node. */
+  reopen?: (other: LedgerNode) => Promise<LedgerNode>;
+  /** The nodes given to connect(). A proven read tries them in turn, and replaces `url` with the one that is current. */
+  urls?: readonly string[];
+  /** Accepts proofs of old state, which no quorum has confirmed. */
+  allowStale?: boolean;
+  /** Stores each chain's newest checkpoint. By default, it lasts until the process ends. */
+  memory?: MemoryStorage;
   signal?: AbortSignal;
   /** By default, requests bypass the cache, omit browser credentials and follow no redirects. */
   fetchOptions?: Pick<RequestInit, "cache" | "credentials" | "headers" | "redirect">;
 }
 
+/** The part of `localStorage` that the SDK uses. */
+export interface MemoryStorage {
+  getItem(name: string): string | null | undefined;
+  setItem(name: string, text: string): void;
+}
+
 export interface Question {
   method?: "POST" | "DELETE";
   body?: Uint8Array | Blob | object;
+  headers?: Readonly<Record<string, string>>;
 }
 
 const answerBytesMax = 64 * 1024 * 1024;
@@ -64,6 +79,11 @@ export async function askText(node: LedgerNode, path: string, question: Question
   return reached(node, () => boundedText(response));
 }
 
+export async function askBytes(node: LedgerNode, path: string): Promise<Uint8Array> {
+  const response = await request(node, path);
+  return new Uint8Array(await reached(node, () => response.arrayBuffer()));
+}
+
 /** fetch() does not send credentials from a URL, and other errors would quote them. */
 export function refuseCredentials(url: string): void {
   if (/\/\/[^/]*@/.test(url) || (url.includes("@") && !(/^https?:/i.test(url) && URL.canParse(url))))
@@ -84,12 +104,14 @@ export async function request(node: LedgerNode, path: string, question: Question
   }
 }
 
-async function requestOnce(node: LedgerNode, path: string, { method, body }: Question): Promise<Response> {
+async function requestOnce(node: LedgerNode, path: string, question: Question): Promise<Response> {
+  const { method, body } = question;
   refuseCredentials(node.url);
   if (/,\s*https?:/i.test(node.url))
     throw new LedgerError("E_USAGE", `"${node.url}" lists several nodes; choose one with connect()`, "url");
   const bytes = body instanceof Uint8Array ? new Uint8Array(body) : body instanceof Blob ? body : undefined;
   const headers = new Headers(node.fetchOptions?.headers);
+  for (const [name, value] of Object.entries(question.headers ?? {})) headers.set(name, value);
   headers.set("Accept", "application/json, */*");
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
   if (body) headers.set("Content-Type", bytes ? "application/octet-stream" : "application/json");

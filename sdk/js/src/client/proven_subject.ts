@@ -3,8 +3,11 @@ import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
 
 import { LedgerError } from "../values/problem.ts";
 import { timeTextMs } from "../values/time.ts";
+import type { Verification } from "../verify/verification.ts";
 import { verify } from "../verify/verify.ts";
-import { askText, type LedgerNode } from "./node.ts";
+import { readCurrentProof } from "./current_proof.ts";
+import type { LedgerNode } from "./node.ts";
+import { positionOf } from "./proof_position.ts";
 
 function queryOf(question: AssetQuestion): Record<string, string> {
   if (question.ask === "period") return { from: timeTextMs(question.fromMs), to: timeTextMs(question.toMs) };
@@ -12,16 +15,36 @@ function queryOf(question: AssetQuestion): Record<string, string> {
   return question.ask === "history" ? { history: "1" } : {};
 }
 
-/** Fetches a bundle. Throws E_PROOF unless it verifies against the policy and answers the question. */
+/**
+ * Fetches the bundle, receipt or checkpoint at `path`. Throws E_PROOF unless it verifies against the policy, and
+ * NotCurrent unless it is current. The caller must check that it is about the requested subject or record.
+ */
+export async function fetchProof(
+  node: LedgerNode,
+  policy: string,
+  path: string,
+): Promise<{ proof: string; found: Verification }> {
+  const { proof, found, position } = await readCurrentProof(node, policy, path, async (file) => {
+    const verification = verify(file, policy);
+    return { proof: file, found: verification, position: positionOf(verification.facts) };
+  });
+  if (!position) throw invalidProof(path);
+  return { proof, found };
+}
+
+/** The same for a bundle, which must also answer the question. `facts.block.time_ms` is the time of the answer. */
 export async function proveSubject(
   node: LedgerNode,
   policy: string,
   subject: string,
   question: AssetQuestion,
 ): Promise<{ proof: string; facts: BundleFacts }> {
-  const proof = await askText(node, `/v1/proofs/${subject}?${new URLSearchParams(queryOf(question))}`);
-  const found = verify(proof, policy);
+  const path = `/v1/proofs/${subject}?${new URLSearchParams(queryOf(question))}`;
+  const { proof, found } = await fetchProof(node, policy, path);
   if (found.kind !== "bundle" || !found.facts || !isAnswer(found.facts, subject, question))
-    throw new LedgerError("E_PROOF", `the node's proof of ${subject} is invalid; use another node`);
+    throw invalidProof(path);
   return { proof, facts: found.facts };
 }
+
+const invalidProof = (path: string) =>
+  new LedgerError("E_PROOF", `the node's proof at ${path} is invalid; use another node`);

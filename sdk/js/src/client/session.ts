@@ -38,8 +38,12 @@ export async function openSession(
     if (rejected === session.token || Date.now() >= openedMs + renewalMs) renewal ??= replaceToken();
     await renewal;
   };
+  const reopen = (other: LedgerNode) => signIn(other, signingKey, chainId);
   // Not enumerable, so that a session can be cloned and stored.
-  return Object.defineProperty(session, "renew", { value: renew, configurable: true });
+  return Object.defineProperties(session, {
+    renew: { value: renew, configurable: true },
+    reopen: { value: reopen, configurable: true },
+  });
 }
 
 async function signIn(

@@ -41,9 +41,12 @@ export async function headsFromTiles(
       return { old: both, new: both };
     }
     const middle = from + split(to - from);
-    const left = await heads(from, middle);
-    if (oldSize <= middle) return { old: left.old, new: treeHead([left.new, await head(middle, to)]) };
-    const right = await heads(middle, to);
+    // Both halves at once, so that all tiles arrive in one round trip.
+    if (oldSize <= middle) {
+      const [left, right] = await Promise.all([heads(from, middle), head(middle, to)]);
+      return { old: left.old, new: treeHead([left.new, right]) };
+    }
+    const [left, right] = await Promise.all([heads(from, middle), heads(middle, to)]);
     return { old: treeHead([left.old, right.old]), new: treeHead([left.new, right.new]) };
   };
   return heads(0, newSize);

@@ -110,6 +110,7 @@ describe("connect()", () => {
     const fetchOptions = { headers: { gateway: "a" } };
     expect(await connect(urls.join(", "), { fetchOptions, timeoutMs: 120_000 })).toEqual({
       url: urls[2],
+      urls,
       fetchOptions,
     });
     expect(nodes.map(({ asked }) => asked[0]?.headers)).toMatchObject([
@@ -123,8 +124,8 @@ describe("connect()", () => {
     const [voter, learner, behind] = await Promise.all(
       answers.map(async (one) => (await nodeThat(one)).node.url),
     );
-    expect(await connect(`${voter},${learner}`, { timeoutMs: 120_000 })).toEqual({ url: learner });
-    expect(await connect(`${voter},${behind}`, { timeoutMs: 120_000 })).toEqual({ url: voter });
+    expect(await connect(`${voter},${learner}`, { timeoutMs: 120_000 })).toMatchObject({ url: learner });
+    expect(await connect(`${voter},${behind}`, { timeoutMs: 120_000 })).toMatchObject({ url: voter });
   });
 
   it("reports why no node is ready", async () => {

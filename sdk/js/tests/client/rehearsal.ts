@@ -1,4 +1,5 @@
 // A consortium of its own on this machine, with one node by default, for as long as a test runs. CIRCULA_BIN names the program.
+
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -52,4 +53,31 @@ export function rehearse(...options: string[]): Rehearsal {
       rmSync(directory, { recursive: true });
     },
   };
+}
+
+/** Adds a record to the chain. */
+export function addKey({ run }: Rehearsal, member: string, name: string): void {
+  run("key", "new", name, "--home", `homes/${member}`);
+  run("submit", "key", "add", name, "-y", "--home", `homes/${member}`);
+}
+
+/** Restarts the only voter from a backup that is taken before `lost` runs. */
+export async function restartFromBackup(market: Rehearsal, lost: () => Promise<void>): Promise<void> {
+  const { run, directory } = market;
+  const operator = (...words: string[]) => run(...words, "-y", "--home", "homes/exchange-a");
+  const config = ["--config", "1/node.toml"];
+  addKey(market, "exchange-a", "second");
+  operator("backup", join(directory, "backup"), ...config);
+  await lost();
+  run("down", "--dir", directory);
+  for (const store of ["chain", "index", "meta", "state", "views"])
+    rmSync(join(directory, "1", store), { recursive: true, force: true });
+  operator("restore", "backup", ...config);
+  operator("recover", "plan", ...config, "--lost", "none", "-o", "recovery.json");
+  for (const key of ["officer", "second"]) operator("sign", "recovery.json", "--key", key);
+  operator("recover", "apply", "recovery.json", ...config, "--confirm", "without none");
+  run("up", "--dir", directory);
+  // This process has not yet noticed that its connections to the old node are closed.
+  for (let tries = 0; tries < 10; ++tries)
+    if (await fetch(`${market.url}/readyz`).catch(() => undefined)) return;
 }

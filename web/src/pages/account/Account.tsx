@@ -48,7 +48,6 @@ function AccountStatement({ of }: { of: Statement }) {
         context={[oid !== exchange && [<Organisation oid={oid} />, " · "], <Organisation oid={exchange} />]}
         actions={<PeriodPicker period={period} nowMs={nowMs} href={address} />}
         proof={<Proof href={proof} agrees={agreesWithStatement(of)} covers={say.covers} />}
-        at={String(nowMs)}
       />
       <Figures>
         {amount(say.openingBalance, of.openingMinor, day(fromMs))}

@@ -1,8 +1,8 @@
 import { decodeEntry, fromBase64Url, outcomes, recordTypes, toHex } from "circula";
-import { ApiProblem, askForText } from "../../api.ts";
+import { ApiProblem } from "../../api.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
-import { checkInclusion } from "../../proof/check.ts";
+import { fetchInclusion } from "../../proof/check.ts";
 import { type ProofState, stateOf } from "../../proof/use_proof.ts";
 import type { BlockEntry, RecordEntry } from "./load.ts";
 import { words } from "./words.ts";
@@ -20,8 +20,7 @@ interface Props {
 export function Inclusion({ entries, isConsistent, covers }: Props) {
   const check = async (entry: Entry, signal: AbortSignal): Promise<ProofState> => {
     try {
-      const file = await askForText(`/v1/entries/${entry.index}/proof`, { signal });
-      const checked = await checkInclusion(file, entry.bytes);
+      const { file, checked } = await fetchInclusion(entry.index, entry.bytes, signal);
       const isAtIndex = checked.kind === "tlog-proof" && /^index (\d+)$/m.exec(file)?.[1] === entry.index;
       return stateOf(file, checked, checked.verified && isAtIndex && isConsistent && matchesBytes(entry));
     } catch (fault) {

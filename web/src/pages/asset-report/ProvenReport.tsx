@@ -1,6 +1,8 @@
 // Computes the report from verified proofs. It is loaded on demand, because it contains the verifier.
+
 import { assetReport, LedgerError, type ProvenAssetReport } from "circula";
 import { Download } from "lucide-preact";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -9,7 +11,7 @@ import { downloadText } from "../../download.ts";
 import { language } from "../../language.ts";
 import { AssetTables } from "../../ledger/asset_report/AssetTables.tsx";
 import { words } from "../../ledger/asset_report/words.ts";
-import { FromProofs, MatchBadge } from "../../proof/FromProofs.tsx";
+import { FromProofs } from "../../proof/FromProofs.tsx";
 
 export default function ProvenReport({ holder, year }: { holder: string; year: string }) {
   return (
@@ -17,12 +19,12 @@ export default function ProvenReport({ holder, year }: { holder: string; year: s
       first={`income/${encodeURIComponent(holder)}/CNY`}
       compute={(node, policy) => assetReport(node, policy, holder, Number(year))}
     >
-      {(result) => <Report {...result} />}
+      {(result, proof) => <Report {...result} proof={proof} />}
     </FromProofs>
   );
 }
 
-function Report({ report, document }: ProvenAssetReport) {
+function Report({ report, document, proof }: ProvenAssetReport & { proof: ComponentChildren }) {
   const say = words();
   const [isTooLarge, setTooLarge] = useState(false);
   const save = () => {
@@ -36,7 +38,7 @@ function Report({ report, document }: ProvenAssetReport) {
   return (
     <>
       <div class="spread">
-        <MatchBadge />
+        {proof}
         <Button kind="primary" icon={Download} onClick={save}>
           {say.download}
         </Button>

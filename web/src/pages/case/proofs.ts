@@ -1,8 +1,8 @@
 // The proofs of a case, and the case file: concatenated bundles, which verify.html accepts.
 
 import type { JsonObject } from "circula";
-import { askForText } from "../../api.ts";
 import type { History } from "../../ledger/history.ts";
+import { proofFile } from "../../proof/check.ts";
 import { momentsOf, namedIn } from "../../proof/details.ts";
 import { historyProof, isSame, valueProof } from "../../proof/same.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
@@ -62,6 +62,6 @@ export async function fileOf(record: CaseRecord, found: readonly ProofState[]): 
   const details = [...names.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(historiesIn(record))];
   const texts: string[] = files.map(({ file }) => file);
   // Sequential, because nodes limit concurrent requests.
-  for (const path of details.slice(0, detailsMax)) texts.push(await askForText(path).catch(() => ""));
+  for (const path of details.slice(0, detailsMax)) texts.push(await proofFile(path).catch(() => ""));
   return [...new Set(texts)].join("");
 }

@@ -115,7 +115,6 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
         context={list ? <a href={to(list)}>{say.pages[list]}</a> : say.deal}
         title={<ProductName id={terms.product} />}
         status={<DealStatus of={status} />}
-        at={String(deal.nowMs)}
         proof={<AllProofs key={shown} of={proofs} covers={say.covers} />}
         actions={
           <>

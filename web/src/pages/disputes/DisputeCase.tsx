@@ -1,7 +1,6 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { askForText } from "../../api.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { DownloadButton } from "../../components/DownloadButton.tsx";
@@ -17,6 +16,7 @@ import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { unlessWithheld } from "../../ledger/queries.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
+import { proofFile } from "../../proof/check.ts";
 import { lastValid } from "../../time.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { Action } from "../new/offers.ts";
@@ -131,8 +131,8 @@ function SaveProofs({ of: { id, fields }, proofs }: Pick<Props, "of" | "proofs">
     const names = [fields.seller, fields.buyer, fields.exchange, fields.forum].filter(Boolean);
     let text = "";
     // Sequential, because nodes limit concurrent requests.
-    for (const path of proofs) text += await askForText(path);
-    for (const oid of names) text += (await unlessWithheld(askForText(`/v1/proofs/org/${oid}`))) ?? "";
+    for (const path of proofs) text += await proofFile(path);
+    for (const oid of names) text += (await unlessWithheld(proofFile(`/v1/proofs/org/${oid}`))) ?? "";
     downloadText(`case-${id}.proofs.json`, "application/json", text);
   };
   return (

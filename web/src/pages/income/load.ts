@@ -1,10 +1,9 @@
-import { askForText } from "../../api.ts";
 import { postingTimes } from "../../ledger/history.ts";
 import type { Line } from "../../ledger/income/lines.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
 import { ledgerTime } from "../../ledger/queries.ts";
-import { checkProof } from "../../proof/check.ts";
+import { fetchProof } from "../../proof/check.ts";
 import type { Proven } from "../../proof/checked.ts";
 import { type ProofState, stateOf } from "../../proof/use_proof.ts";
 import { boundsOf, momentsOf, monthAfter, monthOf } from "./periods.ts";
@@ -75,8 +74,10 @@ async function loadPeriod(
 }
 
 export async function periodProof(subject: string, period: string, signal: AbortSignal) {
-  const file = await askForText(`/v1/proofs/${subject}?${new URLSearchParams(boundsOf(period))}`, { signal });
-  const checked = await checkProof(file);
+  const { file, checked } = await fetchProof(
+    `/v1/proofs/${subject}?${new URLSearchParams(boundsOf(period))}`,
+    signal,
+  );
   const isCovered = covers(checked.proven, subject, period);
   return { file, proof: stateOf(file, checked, isCovered), proven: isCovered ? checked.proven : undefined };
 }

@@ -47,7 +47,6 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
       <PageHeader
         title={say.pages.month}
         status={!books.isOver && <Badge tone="pending">{say.inProgress}</Badge>}
-        at={String(nowMs)}
         proof={books.parts.bank > 0n && <BalanceProof {...books} />}
         actions={[
           <CurrencyPicker currency={currency} href={(other) => address(month, { currency: other })} />,

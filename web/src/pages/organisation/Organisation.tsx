@@ -151,7 +151,6 @@ function Content({
             )}
           />
         }
-        at={String(nowMs)}
       />
       {status !== "active" && (
         <Banner tone="warning" title={fields.status === "exited" ? say.exited(since) : suspension}>

@@ -97,7 +97,6 @@ function Shown({ of, oid, isOwn, again }: ShownProps) {
           )
         }
         proof={proof}
-        at={of.timeMs}
       />
       <Figures>
         <Figure label={say.price} value={amount(gross_minor)} unit={currency} />

@@ -1,8 +1,8 @@
 import { type JsonObject, objectId, toHex } from "circula";
-import { ask, askForText } from "../../api.ts";
+import { ask } from "../../api.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
-import { checkProof } from "../../proof/check.ts";
+import { checkProof, fetchProof } from "../../proof/check.ts";
 import type { Checked, Proven } from "../../proof/checked.ts";
 import type { ProvenSale } from "../../proof/sale.ts";
 
@@ -21,8 +21,6 @@ export interface LoadedSale {
   /** What each line of a part has given back since, by the part's path. */
   readonly returned: ReadonlyMap<string, readonly bigint[]>;
   readonly names: KnownNames;
-  /** As of which the refunds are all. */
-  readonly timeMs?: string | undefined;
 }
 
 interface History {
@@ -33,8 +31,7 @@ interface History {
 export async function loadSale(id: string, signal: AbortSignal): Promise<LoadedSale> {
   const subject = `event/${encodeURIComponent(id)}`;
   // Asked for first: the node may list what has come since, but hide nothing of what the voters have signed.
-  const file = await askForText(`/v1/proofs/${subject}?history=1`, { signal });
-  const checked = await checkProof(file);
+  const { file, checked } = await fetchProof(`/v1/proofs/${subject}?history=1`, signal);
   const { rows } = await ask<History>(`/v1/history/${subject}?limit=1000`, { signal });
   const past = checked.proven;
   const isWhole = past?.events.every(({ index }) => rows.some((row) => row.index === index));
@@ -46,7 +43,9 @@ export async function loadSale(id: string, signal: AbortSignal): Promise<LoadedS
   // What is left of a sale must be as certain as the sale.
   const shown = isOfSale && later ? sale.sale : undefined;
   const names = await namesIn(shown);
-  return { ...sale, sale: shown, ...(later ?? noRefunds), names, timeMs: past.timeMs };
+  // The history's block is the time as of which the refunds are complete.
+  const dated = { ...sale.checked, position: checked.position };
+  return { file: sale.file, checked: dated, sale: shown, ...(later ?? noRefunds), names };
 }
 
 async function settledSale(
@@ -54,11 +53,10 @@ async function settledSale(
   id: string,
   signal: AbortSignal,
 ): Promise<Pick<LoadedSale, "file" | "checked" | "sale">> {
-  const file = await askForText(`/v1/records/${record}/receipt`, { signal });
-  const { sale: recorded } = await checkProof(file);
+  const { file, checked: receipt } = await fetchProof(`/v1/records/${record}/receipt`, signal);
   const proofsOf = (keys: readonly string[]) =>
-    Promise.all(keys.map((key) => askForText(`/v1/proofs/${key}`, { signal })));
-  const publicKeys = recorded?.needed ?? [];
+    Promise.all(keys.map(async (key) => (await fetchProof(`/v1/proofs/${key}`, signal)).file));
+  const publicKeys = receipt.sale?.needed ?? [];
   const agreements = await proofsOf(publicKeys);
   let checked = await checkProof(file, ...agreements);
   const confidential = checked.sale?.needed.filter((key) => !publicKeys.includes(key)) ?? [];
@@ -106,6 +104,6 @@ function namesIn(sale: ProvenSale | undefined): Promise<KnownNames> {
 
 /** Undefined if the node's proof is invalid. */
 export async function prove(key: string, signal: AbortSignal) {
-  const { proven } = await checkProof(await askForText(`/v1/proofs/${key}`, { signal }));
+  const { proven } = (await fetchProof(`/v1/proofs/${key}`, signal)).checked;
   return proven?.subject === key ? proven : undefined;
 }

@@ -1,4 +1,5 @@
 import { fingerprint, fromHex } from "circula";
+import { chainIdIn } from "circula/internal";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Button, FileButton } from "../../components/Button.tsx";
@@ -8,7 +9,7 @@ import { Form } from "../../components/Form.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { type Connection, chainIdIn, connection, saveConnection } from "../../connection.ts";
+import { type Connection, connection, saveConnection } from "../../connection.ts";
 import { InputError } from "../../identity/input.ts";
 import { signOut } from "../../identity/sign_out.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";

@@ -1,7 +1,8 @@
 import { ask, askText, Fault, parsePolicy } from "circula";
+import { chainIdIn } from "circula/internal";
 import { ApiProblem, answerTimeoutMs, nodeAt, problemOf } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
-import { type Connection, chainIdIn, connection, pinnedChainId } from "../../connection.ts";
+import { type Connection, connection, pinnedChainId } from "../../connection.ts";
 import { InputError, readText } from "../../identity/input.ts";
 import { orUndefined } from "../../or_undefined.ts";
 import type { Portal } from "../../portal/client.ts";

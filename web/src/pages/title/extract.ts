@@ -1,10 +1,9 @@
 // A dated extract: one document that proves the holders of each right, and their pledges, at the end of a day.
 
-import { askForText } from "../../api.ts";
 import { until } from "../../ledger/history.ts";
 import { pledgesAt } from "../../ledger/pledged.ts";
 import { unlessWithheld } from "../../ledger/queries.ts";
-import { documentOf } from "../../proof/check.ts";
+import { documentOf, proofFile } from "../../proof/check.ts";
 import { momentsOf } from "../../proof/details.ts";
 import { isoDay } from "../../time.ts";
 import { dayAfter, startOf } from "./day.ts";
@@ -27,7 +26,7 @@ export async function extractOf(id: string, date: string): Promise<string> {
   }));
   const proofs = await Promise.all(
     histories.map((history) =>
-      askForText(day ? datedProofPath(history, day) : `/v1/proofs/${history.subject}?history=1`),
+      proofFile(day ? datedProofPath(history, day) : `/v1/proofs/${history.subject}?history=1`),
     ),
   );
   const lenders = pledgesAt(pledges, lastMs).map(({ lender }) => lender);
@@ -38,6 +37,6 @@ export async function extractOf(id: string, date: string): Promise<string> {
   const paths = [...subjects.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(histories)];
   let details = "";
   // Sequential, because nodes limit concurrent requests.
-  for (const path of paths.slice(0, detailsMax)) details += (await unlessWithheld(askForText(path))) ?? "";
+  for (const path of paths.slice(0, detailsMax)) details += (await unlessWithheld(proofFile(path))) ?? "";
   return documentOf(proofs, details);
 }

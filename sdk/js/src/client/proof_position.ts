@@ -1,0 +1,51 @@
+// The place of a verified proof in its chain. Plain data, so that a worker can verify the proof.
+
+import { toHex } from "../crypto/bytes.ts";
+import { votingCosigners } from "../crypto/witness_policy.ts";
+import { Parameters } from "../generated/messages.ts";
+import { contentAs } from "../proof/subject.ts";
+import type { Verification } from "../verify/verification.ts";
+
+export interface ProofPosition {
+  readonly head: LogHead;
+  /** The time of the last voter's cosignature, by that voter's clock. */
+  readonly signedMs?: number;
+  /** The block whose state a bundle proves. A receipt or an inclusion proof has none, and stays true at any age. */
+  readonly block?: ProvenBlock;
+  /** Present in a proof of `config/parameters`. */
+  readonly outageAfterMs?: number;
+}
+
+export interface LogHead {
+  readonly size: number;
+  /** In hex. */
+  readonly root: string;
+}
+
+export interface ProvenBlock {
+  readonly height: number;
+  /** The size of the log at the end of the block. */
+  readonly logSize: number;
+  readonly timeMs: number;
+  readonly rules: number;
+}
+
+const outageAfterDefaultMs = 30n * 60_000n;
+
+/** Undefined unless the facts are those of a verified proof with one checkpoint. */
+export function positionOf(facts: Verification["facts"]): ProofPosition | undefined {
+  if (!facts || !("checkpoint" in facts)) return undefined;
+  const { size, root } = facts.checkpoint.checkpoint;
+  const signedMs = Math.max(0, ...votingCosigners(facts.checkpoint).map(({ timeS }) => Number(timeS) * 1000));
+  const checkpoint = { head: { size: Number(size), root: toHex(root) }, ...(signedMs > 0 && { signedMs }) };
+  if (!("block" in facts)) return checkpoint;
+  const { height, first, entries, time_ms, rules } = facts.block;
+  const logSize = Number(first) + entries + 1;
+  const parameters =
+    facts.subject === "config/parameters" && facts.value && contentAs(Parameters, facts.value.content);
+  return {
+    ...checkpoint,
+    block: { height: Number(height), logSize, timeMs: Number(time_ms), rules },
+    ...(parameters && { outageAfterMs: Number(parameters.outage_after_ms ?? outageAfterDefaultMs) }),
+  };
+}
