@@ -25,6 +25,7 @@
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
+#include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
@@ -222,7 +223,13 @@ Result<int> market(Shell& shell, const Arguments&) {
                  "report; use the public statistics in the web UI");
   if (!report) return report.error();
   CIRCULA_TRY(const auto text, market_text(names, *report));
-  shell.answer("market", market_json(names, *report), text);
+  CIRCULA_TRY(const auto block,
+              reading.client.get("/v1/blocks/" + std::to_string(number_at(*report, "height"))));
+  shell.answer(
+      "market", market_json(names, *report),
+      tr("Market summary as of {} (block {}), reported by the node, unverified\n",
+         date_text(ledger::format_time_ms(number_at(block, "time_ms"))), number_at(*report, "height")) +
+          text);
   return 0;
 }
 

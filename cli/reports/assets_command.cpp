@@ -29,12 +29,15 @@ Result<int> report_assets(Shell& shell, const Arguments& arguments) {
   Names names(client, home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(const auto holder,
               names.organisation(arguments.has("org") ? arguments.text("org") : home.settings.oid));
-  CIRCULA_TRY(const auto candidates, fetch_asset_candidates(client, holder, year));
   ReportProofs proofs(client, policy);
-  CIRCULA_TRY(const auto report, compute_asset_report(holder, year, candidates, std::ref(proofs)));
+  const auto build = [&]() -> Result<AssetReport> {
+    CIRCULA_TRY(const auto candidates, fetch_asset_candidates(client, holder, year));
+    return compute_asset_report(holder, year, candidates, std::ref(proofs));
+  };
+  CIRCULA_TRY(const auto report, proofs.compute(build));
   if (format == "html") return proofs.print_document(shell, arguments, kAssetReportVersion);
-  print_yearly_report(shell, {"asset_report", "asset_notes", report.is_provisional(), proven_content(report)},
-                      format == "csv");
+  proofs.print(shell, {"asset_report", "asset_notes", report.is_provisional(), proven_content(report)},
+               format == "csv");
   return 0;
 }
 

@@ -118,8 +118,7 @@ Result<std::string> market_text(Names& names, const boost::json::object& report)
     std::ranges::replace(text, '_', ' ');
     return text;
   };
-  std::string text = tr("Market summary at block {}\n", number_at(report, "height"));
-  text += counts_section(tr("Members by role"), object_at(report, "institutions"), term);
+  std::string text = counts_section(tr("Members by role"), object_at(report, "institutions"), term);
   text += registrations_section(report);
   text += counts_section(tr("Listings by exchange"), object_at(report, "listed"),
                          [&names](const std::string& oid) { return names.display(oid); });

@@ -17,15 +17,16 @@ Result<int> report_operation(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto typed, names.object(arguments.text("OPERATION"), "operation"));
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kOperation, typed));
   ReportProofs proofs(client, policy);
-  CIRCULA_TRY(const auto report, compute_operation_report(id, year, std::ref(proofs)));
+  CIRCULA_TRY(const auto report,
+              proofs.compute([&] { return compute_operation_report(id, year, std::ref(proofs)); }));
   if (year.to <= report.operation.from_s())
     return error(Code::E_USAGE, UserMessage("--year must not be before the operation's first year, {}",
                                             ledger::year_key(report.operation.from_s())));
   if (format == "html") return proofs.print_document(shell, arguments, kOperationReportVersion);
-  print_yearly_report(shell,
-                      {"operation_report", "operation_report", report.is_provisional(),
-                       proven_content(report, shell.language())},
-                      format == "csv");
+  proofs.print(shell,
+               {"operation_report", "operation_report", report.is_provisional(),
+                proven_content(report, shell.language())},
+               format == "csv");
   return 0;
 }
 

@@ -40,7 +40,21 @@ Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::Subj
   const auto& verdict = verdicts_.emplace_back(std::move(fetched.verdict));
   CIRCULA_TRY(verdict.result());
   texts_.push_back(std::move(fetched.text));
+  CIRCULA_TRY(has_changed_, differs_from_first_block(verdict));
+  if (has_changed_)
+    return error(Code::E_UNAVAILABLE,
+                 UserMessage("{} keeps changing during the report; retry later", ledger::shown_key(key)));
   return &verdict;
+}
+
+Result<bool> ReportProofs::differs_from_first_block(const ledger::BundleVerdict& verdict) {
+  const ledger::BlockProof& first = verdicts_.front().bundle->block;
+  if (verdict.bundle->block.index() == first.index() || !verdict.facts->value) return false;
+  if (!std::holds_alternative<ledger::AskState>(verdict.bundle->question))
+    return !verdict.facts->answer.empty() && verdict.facts->answer.back().log_index > first.index();
+  CIRCULA_TRY(const auto then, proven_answer(client_, verdict.bundle->subject,
+                                             ledger::AskHeight{first.entry.height}, policy_));
+  return then.facts.after.has_value();
 }
 
 Result<int> ReportProofs::print_document(Shell& shell, const Arguments& arguments, unsigned version) {
@@ -63,19 +77,22 @@ Result<int> ReportProofs::print_document(Shell& shell, const Arguments& argument
   return 0;
 }
 
-void print_yearly_report(Shell& shell, PrintedReport report, bool as_csv) {
+void ReportProofs::print(Shell& shell, PrintedReport report, bool as_csv) {
+  const ProvenAnswer first = answer_from(std::move(verdicts_.front()), {});
   const auto note = [&](std::string_view name) { return word(shell.language(), report.notes, name); };
   ProvenContent& content = report.content;
   if (as_csv) {
+    shell.terminal().complain(checkpoint_heading(first));
     shell.terminal().print(content.csv);
     if (report.is_provisional) shell.terminal().note(note("provisional"));
     return shell.terminal().note(tr("CSV contains no proofs. For a verifiable report, use -o FILE.html."));
   }
+  content.json["checkpoint"] = checkpoint_json(first);
   content.json["shows"] = word(Language::kEnglish, report.notes, "proven");
   content.json["does_not_show"] = word(Language::kEnglish, report.notes, "unproven");
-  shell.answer(
-      report.kind, content.json,
-      content.text + tr("\nProven: {}\n", note("proven")) + tr("Not proven: {}\n", note("unproven")));
+  shell.answer(report.kind, content.json,
+               checkpoint_heading(first) + content.text + tr("\nProven: {}\n", note("proven")) +
+                   tr("Not proven: {}\n", note("unproven")));
 }
 
 }  // namespace circula::cli

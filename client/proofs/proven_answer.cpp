@@ -38,11 +38,14 @@ std::string proof_query(const ledger::BundleQuestion& question) {
 Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey& subject,
                                    const ledger::BundleQuestion& question, const crypto::Policy& policy) {
   CIRCULA_TRY(auto fetched, current_bundle(client, subject, question, policy));
-  ledger::BundleVerdict& verdict = fetched.verdict;
-  CIRCULA_TRY(verdict.result());
+  CIRCULA_TRY(fetched.verdict.result());
+  return answer_from(std::move(fetched.verdict), std::move(fetched.text));
+}
+
+ProvenAnswer answer_from(ledger::BundleVerdict verdict, std::string text) {
   const ledger::BlockProof& block = verdict.bundle->block;
-  ProvenAnswer answer{std::move(*verdict.facts), std::move(fetched.text), block.entry.time_ms,
-                      block.entry.height,        block.index() + 1,       {}};
+  ProvenAnswer answer{std::move(*verdict.facts), std::move(text),   block.entry.time_ms,
+                      block.entry.height,        block.index() + 1, {}};
   const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
   answer.by = UserMessage("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
                           ledger::format_time_ms(answer.as_of_ms));

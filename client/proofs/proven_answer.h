@@ -35,6 +35,9 @@ struct ProvenAnswer {
                                                  const ledger::BundleQuestion& question,
                                                  const crypto::Policy& policy);
 
+// REQUIRES: verdict.good().
+[[nodiscard]] ProvenAnswer answer_from(ledger::BundleVerdict verdict, std::string text);
+
 // The first line of a proven answer, and its field "checkpoint".
 [[nodiscard]] std::string checkpoint_heading(const ProvenAnswer& answer);
 [[nodiscard]] boost::json::object checkpoint_json(const ProvenAnswer& answer);

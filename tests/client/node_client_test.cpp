@@ -55,6 +55,10 @@ class Client : public ::testing::Test {
              return respond(Response::problem(error(Code::E_UNAVAILABLE, "not now"), request.trace));
            if (!known_key_.empty() && !is_public_ && !was_signed_in_)
              return respond(Response::problem(error(Code::E_SESSION, "who asks?"), request.trace));
+           const bool is_latest = request.header("ledger-min-seq") == "latest";
+           confirmations_ += is_latest ? 1 : 0;
+           if (asked_ <= stale_answers_ && is_latest)
+             return respond(Response::problem(error(Code::E_UNAVAILABLE, "no quorum"), request.trace));
            if (asked_ <= stale_answers_)
              return respond(
                  {200, "application/json", R"({"ledger_time_ms":"3"})", {{"Ledger-Stale", "1"}}, nullptr});
@@ -89,6 +93,7 @@ class Client : public ::testing::Test {
   bool refuses_first_ = false;
   bool refuses_second_ = false;
   std::atomic<int> stale_answers_ = 0;
+  std::atomic<int> confirmations_ = 0;
   std::atomic<int> rejections_ = 0;
   std::atomic<Code> rejection_ = Code::E_QUOTA;
   std::string reason_;
@@ -130,12 +135,23 @@ TEST_F(Client, asks_the_next_node_when_one_has_no_views) {
   EXPECT_EQ(ask(server_->origin() + "," + server_->origin()).error().code, Code::E_NO_VIEWS);
 }
 
-TEST_F(Client, takes_a_stale_answer_only_if_no_node_has_a_better_one) {
+TEST_F(Client, leaves_a_node_that_becomes_stale_after_a_confirmed_read) {
+  auto client = NodeClient::make_for(context_, server_->origin() + "," + server_->origin()).value();
+  ASSERT_TRUE(client.get("/v1/clock"));
+  EXPECT_EQ(confirmations_, 1);
+  stale_answers_ = 3;
+  EXPECT_EQ(number_at(client.get("/v1/clock").value(), "ledger_time_ms"), 7U);
+}
+
+TEST_F(Client, takes_a_stale_answer_only_if_the_user_allows_it) {
   const std::string two = server_->origin() + "," + server_->origin();
   stale_answers_ = 1;
   EXPECT_EQ(number_at(ask(two).value(), "ledger_time_ms"), 7U);
   stale_answers_ = 100;
+  EXPECT_EQ(ask(two).error().code, Code::E_UNAVAILABLE);
+  context_.is_stale_allowed = true;
   EXPECT_EQ(number_at(ask(two).value(), "ledger_time_ms"), 3U);
+  context_.is_stale_allowed = false;
   asked_ = 0;
   EXPECT_TRUE(ask(two, "/v1/records"));
   EXPECT_EQ(asked_, 1) << "a submission is not repeated";

@@ -44,6 +44,7 @@ set(debian_python /usr/bin/python3)  # it has Debian's packages
 
 circula_story(upgrade ci python3 upgrade.py 900 newest)
 circula_story(backup ci python3 backup.py 600)
+circula_story(current_answers ci python3 current_answers.py 300)
 circula_story(budgets ci python3 budgets.py 300)
 circula_story(sell_and_buy ci python3 sell_and_buy.py 600)
 circula_story(connector_story ci python3 connector_story.py 300)

@@ -160,9 +160,11 @@ TEST_F(AssetReports, verify_offline_unless_a_figure_or_a_proof_is_changed) {
   go_to("2024-01-01");
   const std::string page = report({"--format", "html"}).out;
   EXPECT_THAT(page, HasSubstr("<q>&lt;R&amp;D&gt;</q>"));
+  const std::string text = report({}).out;
+  EXPECT_THAT(text, ::testing::StartsWith("Ledger as of 2024-01-01T00:00:00+08:00 (block "));
   EXPECT_THAT(verify(page, policy_).out,
               ::testing::AllOf(HasSubstr("VERIFIED offline"), HasSubstr("not book values"),
-                               HasSubstr(report({}).out)));
+                               HasSubstr(text.substr(text.find('\n')))));
   EXPECT_EQ(verify(std::string(page).replace(page.find("1.00 CNY"), 1, "9"), policy_).exit, 7);
 
   const DocumentParts parts = read_document(page).value();

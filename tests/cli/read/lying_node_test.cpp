@@ -99,6 +99,27 @@ TEST_F(LyingNode, market_works_although_a_block_precedes_every_request) {
   EXPECT_NE(market.out.find(R"("bank_minor":"700")"), std::string::npos) << market.out;
 }
 
+TEST_F(LyingNode, cannot_mix_two_states_in_one_report) {
+  const std::vector<std::string> report{"report", "assets", "--year", "this", "--org", chain.oid("exchange"),
+                                        "--json"};
+  unsigned changes = 1, members = 600;
+  ask_instead_ = [&](Request& request) {
+    if (!request.path.starts_with("/v1/proofs/org/") || request.query.contains("height")) return;
+    if (changes == 0) return (void)record(registration("member", ++members));
+    --changes;
+    rename("exchange", 1);
+  };
+  const CommandRun repeated = ask(report);
+  ASSERT_EQ(repeated.exit, 0) << repeated.err;
+  const auto answer = boost::json::parse(repeated.out).as_object();
+  EXPECT_EQ(text_at(answer, "holder_name"), "exchange 1");
+  EXPECT_EQ(number_at(object_at(answer, "checkpoint"), "height"), backend.status().executed_height - 1)
+      << "the block of the new name, which the unrelated one follows";
+
+  changes = 100;
+  EXPECT_EQ(ask(report).exit, 6);
+}
+
 TEST_F(LyingNode, cannot_move_the_decimal_point_of_a_whole_amount) {
   const auto sale =
       chain.put_on_sale("provider", "Index", 500, ledger::testing::all_to(chain.oid("provider")));
