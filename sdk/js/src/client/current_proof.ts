@@ -2,7 +2,7 @@
 // The caller verifies the file, so that a page can do so in a worker.
 import { LedgerError } from "../values/problem.ts";
 import { recall } from "./chain_memory.ts";
-import { joinRememberedLog } from "./consistency.ts";
+import { hasRecoverySince, joinRememberedLog } from "./consistency.ts";
 import { askText, type LedgerNode, NodeProblem } from "./node.ts";
 import { NotCurrent } from "./not_current.ts";
 import { isRecent } from "./proof_age.ts";
@@ -81,30 +81,23 @@ async function readFrom<Found>(
   const { position } = found;
   if (!position) return found;
   const { head, block } = position;
-  if (
-    block &&
-    !node.allowStale &&
-    !(await isRecent(node, policy, block, async (at) => (await read(at)).position))
-  )
-    throw refuse(
-      "stale",
-      "proves a block that is older than outage_after_ms by this computer's clock",
-      block.timeMs,
-    );
+  const prove = async (at: string) => (await read(at)).position;
+  if (block && !node.allowStale && !(await isRecent(node, policy, block, prove)))
+    throw refuse("stale", "proves a block older than outage_after_ms by this computer's clock", block.timeMs);
 
   const rememberedSize = before.head?.size ?? 0;
-  const restarted = () =>
-    refuse("restarted", `lacks the ${rememberedSize} log entries that were verified earlier`);
-  // A node can pair an old block with a new checkpoint.
-  if ((block?.logSize ?? head.size) < rememberedSize) {
-    // On one log, an earlier block never has a later time.
+  const restarted = () => refuse("restarted", "serves a log that was restarted, or lacks verified entries");
+  if (head.size < rememberedSize) {
+    // A confirmed read returns the newest block. Any other block is no later than those that follow it on its log.
     const isLater =
       block && before.block && block.logSize <= before.block.logSize && block.timeMs > before.block.timeMs;
-    // Only a bundle waits for the checkpoint of the confirmed block.
-    if (head.size < rememberedSize && (node.allowStale ? isLater : block)) throw restarted();
-    if (!node.allowStale) throw refuse("stale", "returned an older proof than one that was verified earlier");
-    if (head.size < rememberedSize) return found;
+    if (node.allowStale ? isLater : block) throw restarted();
+    if (node.allowStale) return found;
   }
+  // A node can pair an old block with a new checkpoint.
+  if (!node.allowStale && (block?.logSize ?? head.size) < rememberedSize)
+    throw refuse("stale", "returned an older proof than one that was verified earlier");
+  if (await hasRecoverySince(node, before, position, prove)) throw restarted();
   if (!(await joinRememberedLog(node, policy, position))) throw restarted();
   return found;
 }

@@ -6,7 +6,7 @@ export class NotCurrent extends LedgerError {
   override readonly name = "NotCurrent";
   /**
    * "stale" (E_UNAVAILABLE): no quorum confirmed the read, or the proof is too old.
-   * "restarted" (E_PROOF): the proof's log does not extend the remembered checkpoint.
+   * "restarted" (E_PROOF): the log does not extend the remembered checkpoint, or has had a recovery since.
    */
   readonly reason: "stale" | "restarted";
   /** The time of the newest block that was proven, if any. */

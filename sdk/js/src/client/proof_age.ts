@@ -8,18 +8,18 @@ import { LedgerError } from "../values/problem.ts";
 import { decode } from "../wire/message.ts";
 import { chainIdIn, recall, remember } from "./chain_memory.ts";
 import { askText, type LedgerNode } from "./node.ts";
-import type { ProofPosition, ProvenBlock } from "./proof_position.ts";
+import type { ProveAlso, ProvenBlock } from "./proof_position.ts";
 
 const firstRulesWithHeartbeat = 4;
 /** The lowest `outage_after_ms` that a chain can set. */
 const ageLimitMinMs = 10_000;
 
-/** `prove` fetches and verifies another proof. It is needed at most once per age limit while the node is current. */
+/** While the node is current, this sends at most one request per age limit. */
 export async function isRecent(
   node: LedgerNode,
   policy: string,
   block: ProvenBlock,
-  prove: (path: string) => Promise<ProofPosition | undefined>,
+  prove: ProveAlso,
 ): Promise<boolean> {
   const nowMs = Date.now();
   if (block.rules < firstRulesWithHeartbeat || nowMs - block.timeMs <= ageLimitMinMs) return true;

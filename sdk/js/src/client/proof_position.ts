@@ -2,7 +2,8 @@
 
 import { toHex } from "../crypto/bytes.ts";
 import { votingCosigners } from "../crypto/witness_policy.ts";
-import { Parameters } from "../generated/messages.ts";
+import { Parameters, VotersSet } from "../generated/messages.ts";
+import type { BundleFacts } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import type { Verification } from "../verify/verification.ts";
 
@@ -14,6 +15,8 @@ export interface ProofPosition {
   readonly block?: ProvenBlock;
   /** Present in a proof of `config/parameters`. */
   readonly outageAfterMs?: number;
+  /** Present in a proof of the history of `config/voters`: the log indices of its recoveries. */
+  readonly recoveries?: readonly number[];
 }
 
 export interface LogHead {
@@ -27,6 +30,7 @@ export interface ProvenBlock {
   /** The size of the log at the end of the block. */
   readonly logSize: number;
   readonly timeMs: number;
+  readonly term: number;
   readonly rules: number;
 }
 
@@ -39,13 +43,19 @@ export function positionOf(facts: Verification["facts"]): ProofPosition | undefi
   const signedMs = Math.max(0, ...votingCosigners(facts.checkpoint).map(({ timeS }) => Number(timeS) * 1000));
   const checkpoint = { head: { size: Number(size), root: toHex(root) }, ...(signedMs > 0 && { signedMs }) };
   if (!("block" in facts)) return checkpoint;
-  const { height, first, entries, time_ms, rules } = facts.block;
+  const { height, first, entries, time_ms, term, rules } = facts.block;
   const logSize = Number(first) + entries + 1;
-  const parameters =
-    facts.subject === "config/parameters" && facts.value && contentAs(Parameters, facts.value.content);
-  return {
-    ...checkpoint,
-    block: { height: Number(height), logSize, timeMs: Number(time_ms), rules },
-    ...(parameters && { outageAfterMs: Number(parameters.outage_after_ms ?? outageAfterDefaultMs) }),
-  };
+  const block = { height: Number(height), logSize, timeMs: Number(time_ms), term, rules };
+  return { ...checkpoint, block, ...settingsIn(facts) };
 }
+
+function settingsIn({ subject, question, value, events }: BundleFacts): Partial<ProofPosition> {
+  const parameters = subject === "config/parameters" && value && contentAs(Parameters, value.content);
+  if (parameters) return { outageAfterMs: Number(parameters.outage_after_ms ?? outageAfterDefaultMs) };
+  if (subject !== "config/voters" || question.ask !== "history") return {};
+  const recoveries = events.filter(({ content }) => contentAs(VotersSet, content)?.configuration?.recovery);
+  return { recoveries: recoveries.map(({ entry }) => Number(entry)) };
+}
+
+/** Fetches and verifies a further proof from the same node. */
+export type ProveAlso = (path: string) => Promise<ProofPosition | undefined>;

@@ -201,7 +201,8 @@ describe.skipIf(!program)("a proof from a chain on a scripted clock (needs CIRCU
   });
 
   it("fails after a restart from a backup until that is accepted, however long the new log grows", async () => {
-    const node = newClient();
+    const [node, unaffected] = [newClient(), newClient()];
+    await prove(unaffected);
     await restartFromBackup(chain.market, async () => {
       for (let i = 0; i < 3; ++i) grow();
       await prove(node);
@@ -210,7 +211,11 @@ describe.skipIf(!program)("a proof from a chain on a scripted clock (needs CIRCU
     for (let i = 0; i < 4; ++i) grow();
     await expect(prove(node)).rejects.toMatchObject(restarted);
     await expect(prove({ ...node, allowStale: true })).rejects.toMatchObject(restarted);
-    acceptRestart(node, chain.policy);
+    // Its checkpoint precedes the backup, so the new log extends it.
+    await expect(prove(unaffected)).rejects.toMatchObject(restarted);
+    for (const client of [node, unaffected]) acceptRestart(client, chain.policy);
+    await Promise.all([prove(node), prove(unaffected)]);
+    grow();
     await prove(node);
   });
 });

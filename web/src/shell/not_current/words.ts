@@ -11,7 +11,7 @@ export const words = inBothLanguages(
     restarted: {
       title: "The ledger's history has changed",
       cause:
-        "The node's ledger lacks records that this browser verified earlier. Either the ledger was restarted from a backup and lost them, or the node is dishonest.",
+        "Since this browser last verified the ledger, it was restarted from a backup and may have lost final records, or the node is dishonest.",
       remedy:
         "Ask your exchange or regulator whether there was a restart. If so, check whether your recent records still exist. Otherwise, use another node.",
     },
@@ -31,8 +31,7 @@ export const words = inBothLanguages(
     },
     restarted: {
       title: "账本的历史已改变",
-      cause:
-        "该节点的账本缺少本浏览器此前验证过的记录。可能是账本从备份重启而丢失了这些记录，也可能是节点作假。",
+      cause: "自本浏览器上次验证以来，账本已从备份重启并可能丢失了已最终确认的记录，或者该节点作假。",
       remedy:
         "请向数据交易机构或监管机构确认是否发生过重启。如是，请检查您最近的记录是否仍然存在；否则请改用其他节点。",
     },
