@@ -1,4 +1,5 @@
 // verify.html as people use it: opened from a disk, with files dropped on it, and no network.
+import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -129,6 +130,62 @@ describe.skipIf(!chromiumPath)(
         /^1 of the \d+ proofs in this file failed verification/,
       );
     });
+
+    const verdicts = (page: Page) =>
+      page
+        .locator(".verdict")
+        .evaluateAll((all) =>
+          all.map(
+            (one) =>
+              `${one.querySelector("h2")?.textContent}: ${one.querySelector(".banner")?.getAttribute("data-tone")}`,
+          ),
+        );
+    const firstTone = (page: Page) => page.locator(".banner").first().getAttribute("data-tone");
+    const fileOf = (name: string, text: string) => ({ name, mimeType: "", buffer: Buffer.from(text) });
+    const textOf = (name: string) => readFileSync(proof(name), "utf8");
+    const forged = (text: string) => text.replace(/("state_proof": ".{20})./, "$1/");
+
+    test.each([
+      ["case.proofs.json", textOf("period.bundle.json") + forged(textOf("value.bundle.json"))],
+      ["edited.html", textOf("../documents/income.en.html").replace("<body", "\n}\n{<body")],
+      ["forged.json", forged(textOf("value.bundle.json"))],
+      ["forged.details", forged(textOf("history.bundle.json.details"))],
+      ["recovery.json", textOf("../finality/recovery.json")],
+      ["voters.json", textOf("../finality/voters.json")],
+      ["cut.draft.json", '{"format": "circula-draft-1"'],
+    ])("never leaves %s under the green banner of another file", async (name, text) => {
+      const [bad, good] = [fileOf(name, text), fileOf("good.json", textOf("history.bundle.json"))];
+      for (const batches of [[[good], [bad]], [[bad], [good]], [[bad, good]]]) {
+        const page = await open([policy]);
+        for (const files of batches) await page.setInputFiles("input[type=file]", files);
+        await page.locator(".banner", { hasText: `Files not verified: 1 of 3${name}` }).waitFor();
+        expect(await firstTone(page)).toBe("down");
+        expect((await verdicts(page)).at(-1)).toBe("good.json: valid");
+        await page.getByRole("button", { name: `Remove: ${name}` }).click();
+        await expect.poll(() => firstTone(page)).toBe("valid");
+        await page.close();
+      }
+    });
+
+    test("heads each verdict with its file's name and its checkpoint's time", async () => {
+      const page = await open([proof("period.bundle.json"), proof("settled.receipt.json"), policy]);
+      await finding(page, /The ledger accepted a settlement/);
+      expect(await verdicts(page)).toEqual(["period.bundle.json: valid", "settled.receipt.json: valid"]);
+      expect(await page.locator(".verdict > .banner b").allInnerTexts()).toEqual([
+        expect.stringMatching(/^Ledger as of 2\sJune\s2023, 18:40.* \(block 5\)/),
+        expect.stringMatching(/^Checkpoint signed on 2\sJune\s2023, 18:40/),
+      ]);
+      expect(await barriers(page)).toEqual([]);
+    });
+
+    test.each(["strangers.policy.txt", "../finality/genesis.json"])(
+      "verifies nothing once %s contradicts the trust policy",
+      async (name) => {
+        const page = await open([proof("period.bundle.json"), proof(name), policy]);
+        await page.getByText("The trust files contradict each other").waitFor();
+        expect(await page.locator("[data-tone=valid]").count()).toBe(0);
+      },
+    );
 
     test("contains the licence notices of its packages", async () => {
       const html = await readFile(new URL(inject("verifier")), "utf8");

@@ -1,5 +1,6 @@
-import { type BundleFacts, bundlesIn, ledgerTerms, Names, toHex, verify } from "circula";
-import { useMemo, useState } from "preact/hooks";
+import { type BundleFacts, ledgerTerms, Names, toHex, type Verification } from "circula";
+import { positionOf } from "circula/internal";
+import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
@@ -9,44 +10,54 @@ import { csvLabels } from "../csv/labels.ts";
 import { language } from "../language.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
+import { checkpointHeading } from "../proof/checkpoint_heading.ts";
 import type { Given } from "./given.ts";
 import { provenIsoMoment, provenMoment } from "./Moment.tsx";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
 interface Part {
-  readonly file: string;
+  readonly found: Verification;
   /** Absent when the proof does not hold. */
   readonly facts?: BundleFacts | undefined;
 }
 
 /** A file with many proofs, such as a regulator's case: the overall result, and each proof. */
-export function Collection({ given }: { given: Given }) {
-  const [opened, setOpened] = useState<Part>();
-  const parts = useMemo(() => partsOf(given), [given]);
+export function Collection({ found, given }: { found: readonly Verification[]; given: Given }) {
+  const [opened, setOpened] = useState<number>();
+  const parts = found.map(
+    (one): Part => ({ found: one, facts: one.kind === "bundle" ? one.facts : undefined }),
+  );
   const say = words();
-  if (opened) {
-    const proof = { name: given.collection ?? "", bytes: new TextEncoder().encode(opened.file) };
-    return (
-      <>
-        <p>
-          <Button onClick={() => setOpened(undefined)}>{say.backToAll}</Button>
-        </p>
-        <Verdict given={{ ...given, proof }} />
-      </>
-    );
-  }
   const failed = parts.filter(({ facts }) => !facts).length;
   // Names and times serve the other proofs, and say nothing by themselves.
-  const shown = parts.filter(({ facts }) => !facts || !isBeside(facts));
+  const essential = parts.filter(({ facts }) => !facts || !isBeside(facts));
+  const shown = essential.length > 0 ? essential : parts;
   const all = count(shown.length);
+  const openedProof = opened === undefined ? undefined : found[opened];
   return (
-    <article class="verdict stack">
-      <Banner tone={failed === 0 ? "valid" : "down"} title={failed === 0 ? say.verified : say.notVerified}>
-        <p class="finding">{failed === 0 ? say.allValid(all) : say.someFail(count(failed), all)}</p>
-      </Banner>
-      <Parts of={shown} names={namesIn(parts)} open={setOpened} />
-    </article>
+    <>
+      {(failed > 0 || !openedProof) && (
+        <Banner tone={failed === 0 ? "valid" : "down"} title={failed === 0 ? say.verified : say.notVerified}>
+          {failed === 0 && (
+            <p>
+              <b>{checkpointHeading(shown.map(({ facts }) => positionOf(facts)))}</b>
+            </p>
+          )}
+          <p class="finding">{failed === 0 ? say.allValid(all) : say.someFail(count(failed), all)}</p>
+        </Banner>
+      )}
+      {openedProof ? (
+        <>
+          <p>
+            <Button onClick={() => setOpened(undefined)}>{say.backToAll}</Button>
+          </p>
+          <Verdict found={openedProof} given={given} />
+        </>
+      ) : (
+        <Parts of={shown} names={namesIn(parts)} open={(part) => setOpened(found.indexOf(part.found))} />
+      )}
+    </>
   );
 }
 
@@ -92,13 +103,6 @@ function Parts({ of: parts, names, open }: PartsProps) {
     },
   ];
   return <Table caption={say.proofs} columns={columns} rows={parts} file="proofs" />;
-}
-
-function partsOf({ details, policy, earlier }: Given): Part[] {
-  return bundlesIn(details).map((file) => {
-    const found = verify(file, policy?.text ?? "", { earlier });
-    return { file, facts: found.kind === "bundle" ? found.facts : undefined };
-  });
 }
 
 function namesIn(parts: readonly Part[]): Names {

@@ -35,7 +35,7 @@ export function DraftContent({ draft: opened, given }: { draft: Draft; given: Gi
   const [draft, setDraft] = useState(opened);
   const [isSigning, setSigning] = useState(true);
   const say = words();
-  const policy = given.policy?.text;
+  const { policy } = given;
   const proofs = useMemo(() => verifyDraftProofs(opened, policy, language()), [policy, language()]);
   const founders = foundersIn(given, draft);
   const state: ProvenState = (subject) => proofs.state(subject) ?? founders(subject);

@@ -4,11 +4,10 @@ import {
   Names,
   type ProofDetails,
   readDetails,
-  readRecovery,
   toHex,
   type Verification,
-  verify,
 } from "circula";
+import { positionOf } from "circula/internal";
 import { useMemo } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
@@ -19,6 +18,7 @@ import { Disclosure, Section } from "../components/Layout.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords } from "../ledger/words.ts";
+import { checkpointHeading } from "../proof/checkpoint_heading.ts";
 import { ProofSteps } from "../proof/ProofSteps.tsx";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
@@ -28,25 +28,24 @@ import type { Given } from "./given.ts";
 import { ReceiptContent } from "./ReceiptContent.tsx";
 import { words } from "./words.ts";
 
-/** The result of verifying one file. */
-export function Verdict({ given }: { given: Given }) {
-  const { proof, policy, earlier, details, founding, recoveries } = given;
-  const found = useMemo(() => {
-    const accepted = founding ? recoveries.map((text) => readRecovery(founding, text)) : [];
-    const options = { earlier, recoveries: accepted, ...(founding && { founding }) };
-    return verify(proof?.bytes ?? "", policy?.text ?? "", options);
-  }, [proof, policy, earlier, founding, recoveries]);
+/** The result of verifying one proof or document. */
+export function Verdict({ found, given }: { found: Verification; given: Given }) {
+  const { policy, earlier, details, founding } = given;
   const names = (found.kind === "document" && found.facts?.details) || details;
   const beside = useMemo(() => {
-    const read = names ? readDetails(names, policy?.text ?? "", { earlier }) : undefined;
+    const read = names ? readDetails(names, policy ?? "", { earlier }) : undefined;
     return besideOf(found, read, given);
   }, [found, names, founding]);
   const say = words();
   return (
-    <article class="verdict stack">
+    <>
       {found.verified ? (
         <Banner tone="valid" title={say.verified}>
-          {found.kind === "document" ? say.documentIntact : say.proofValid}
+          <p>
+            <b>{checkpointHeading(proofsIn(found).map(positionOf))}</b>
+          </p>
+          <p>{found.kind === "document" ? say.documentIntact : say.proofValid}</p>
+          {found.policyUntil !== undefined && <p>{say.byEarlierPolicy}</p>}
         </Banner>
       ) : (
         <Failure found={found} />
@@ -56,16 +55,18 @@ export function Verdict({ given }: { given: Given }) {
         <p class="quiet">{say.nameless}</p>
       )}
       <Steps found={found} />
-    </article>
+    </>
   );
 }
+
+const proofsIn = (found: Verification) =>
+  found.kind === "document" ? (found.facts?.proven ?? []) : [found.facts];
 
 function besideOf(found: Verification, details: ProofDetails | undefined, { founding }: Given): Beside {
   const names = new Names();
   if (founding) names.addGenesis(founding.genesis);
   for (const facts of details?.subjects.values() ?? []) names.add(facts);
-  const proven = found.kind === "document" ? (found.facts?.proven ?? []) : [found.facts];
-  for (const facts of proven) if (facts && "subject" in facts) names.add(facts);
+  for (const facts of proofsIn(found)) if (facts && "subject" in facts) names.add(facts);
   return { names, timeOf: (entry) => details?.timesMs.get(entry) };
 }
 

@@ -1,6 +1,7 @@
-// What was dropped on the page: each file is known by what is in it, whatever it is called.
+// What was dropped on the page: each file is known by what is in it, whatever it is called. No file replaces another.
 
 import {
+  type AcceptedRecovery,
   type Draft,
   type EarlierPolicy,
   Fault,
@@ -9,62 +10,77 @@ import {
   parsePolicy,
   readDraft,
   readGenesis,
+  readRecovery,
   recogniseFile,
+  toHex,
 } from "circula";
-import { type GivenFile, isProof, wrongFileKind } from "./wrong_file.ts";
+import { chainIdIn } from "circula/internal";
+import { orUndefined } from "../or_undefined.ts";
+import { type GivenFile, wrongFileKind } from "./wrong_file.ts";
 
+type Content =
+  /** A file to verify. Evidence and voters are checked with the genesis, and not with a trust policy. */
+  | { readonly kind: "proof"; readonly needsGenesis: boolean }
+  /** Concatenated bundles: a case file, or the names and times for another proof. */
+  | { readonly kind: "collection" | "details"; readonly text: string }
+  | { readonly kind: "draft"; readonly draft: Draft }
+  | { readonly kind: "policy" | "recovery"; readonly text: string }
+  | { readonly kind: "earlierPolicy"; readonly policy: EarlierPolicy }
+  | { readonly kind: "genesis"; readonly founding: Founding }
+  | { readonly kind: "wrong"; readonly wrong: NonNullable<ReturnType<typeof wrongFileKind>> }
+  | { readonly kind: "unreadable"; readonly fault: string };
+
+export type Added = GivenFile & Content;
+
+/** The files by which the others are verified. */
 export interface Given {
-  /** To be verified. */
-  readonly proof?: GivenFile | undefined;
-  readonly policy?: { readonly name: string; readonly text: string };
+  readonly policy?: string | undefined;
   readonly earlier: readonly EarlierPolicy[];
-  /** Names and times beside the proof. */
+  readonly founding?: Founding | undefined;
+  readonly recoveries: readonly AcceptedRecovery[];
+  /** The proofs of names and times in all files. */
   readonly details: string;
-  /** The name of a file with many proofs, which are in `details` as well: each has names for the others. */
-  readonly collection?: string;
-  readonly founding?: Founding;
-  /** What people who run nodes accepted after a majority was lost: read by the genesis of the same ledger. */
-  readonly recoveries: readonly string[];
-  readonly draft?: { readonly name: string; readonly draft: Draft };
-  /** What is wrong with a file that is what it says, and cannot be read. */
-  readonly faults: readonly { readonly name: string; readonly text: string }[];
+  /** The policies and genesis files disagree. None of them is used then. */
+  readonly isConflicting: boolean;
 }
 
-export const nothing: Given = { earlier: [], details: "", recoveries: [], faults: [] };
+export const faultText = (fault: unknown) => (fault instanceof Error ? fault.message : String(fault));
 
-/** Whether it is checked with the genesis of its ledger, and not with a trust policy. */
-export function needsGenesis({ proof }: Given): boolean {
-  const found = proof && recogniseFile(proof.bytes, proof.bytes.length);
-  return found !== undefined && "kind" in found && (found.kind === "evidence" || found.kind === "voters");
-}
-
-/** Later files take the place of earlier ones of their kind. */
-export function withFile(given: Given, file: GivenFile): Given {
-  // An uncompressed archive contains the text of its proofs, and must not be read as them.
-  if (wrongFileKind(file)) return { ...given, proof: file };
-  const text = new TextDecoder().decode(file.bytes.subarray(0, mostTextBytes));
-  const { name } = file;
+export function recognise(file: GivenFile): Added {
   try {
-    if (isDraft(text)) return { ...given, draft: { name, draft: readDraft(text) } };
-    if (text.includes('"circula-genesis-')) return { ...given, founding: readGenesis(text) };
-    if (text.includes('"circula-recovery-')) return { ...given, recoveries: [...given.recoveries, text] };
-    if (name.endsWith(".details")) return { ...given, details: text };
-    if (text.includes("\n}\n{")) {
-      const proof = given.proof && isProof(given.proof) ? given.proof : undefined;
-      return { ...given, proof, details: text, collection: name };
-    }
-    // Its lines are not signed, so those of Windows will do.
-    const lines = text.replaceAll("\r\n", "\n");
-    if (isPolicy(lines)) return withPolicy(given, name, lines);
+    return { ...file, ...contentOf(file) };
   } catch (fault) {
-    const fileFault = { name, text: fault instanceof Error ? fault.message : String(fault) };
-    return { ...given, faults: [...given.faults, fileFault] };
+    return { ...file, kind: "unreadable", fault: faultText(fault) };
   }
-  return { ...given, proof: file };
 }
 
 /** Larger files are proofs, or nothing that this page knows. */
 const mostTextBytes = 64 * 1024 * 1024;
+
+function contentOf(file: GivenFile): Content {
+  // An uncompressed archive contains the text of its proofs, and must not be read as them.
+  const wrong = wrongFileKind(file);
+  if (wrong) return { kind: "wrong", wrong };
+  const { name, bytes } = file;
+  const found = recogniseFile(bytes, bytes.length);
+  const kind = "kind" in found ? found.kind : undefined;
+  const proof = { kind: "proof", needsGenesis: kind === "evidence" || kind === "voters" } as const;
+  if ((kind && kind !== "bundle") || bytes.length > mostTextBytes) return proof;
+  const text = new TextDecoder().decode(bytes);
+  if (kind === "bundle") {
+    if (name.endsWith(".details")) return { kind: "details", text };
+    return text.includes("\n}\n{") ? { kind: "collection", text } : proof;
+  }
+  if (isDraft(text)) return { kind: "draft", draft: readDraft(text) };
+  if (text.includes('"circula-genesis-')) return { kind: "genesis", founding: readGenesis(text) };
+  if (text.includes('"circula-recovery-')) return { kind: "recovery", text };
+  // Its lines are not signed, so those of Windows will do.
+  const lines = text.replaceAll("\r\n", "\n");
+  if (!isPolicy(lines)) return proof;
+  const [, until] = /\.until-(\d+)/.exec(name) ?? [];
+  if (until === undefined) return { kind: "policy", text: lines };
+  return { kind: "earlierPolicy", policy: { text: lines, logSize: BigInt(until) } };
+}
 
 function isPolicy(text: string): boolean {
   try {
@@ -76,8 +92,30 @@ function isPolicy(text: string): boolean {
   }
 }
 
-function withPolicy(given: Given, name: string, text: string): Given {
-  const [, until] = /\.until-(\d+)/.exec(name) ?? [];
-  if (until === undefined) return { ...given, policy: { name, text } };
-  return { ...given, earlier: [...given.earlier, { text, logSize: BigInt(until) }] };
+export function givenBy(files: readonly Added[]): Given {
+  const policies = files.flatMap((file) => (file.kind === "policy" ? file.text : []));
+  const earlier = files.flatMap((file) => (file.kind === "earlierPolicy" ? file.policy : []));
+  const foundings = files.flatMap((file) => (file.kind === "genesis" ? file.founding : []));
+  // Anybody can make a genesis that gives other names to the same organisation codes.
+  const chains = [
+    ...[...policies, ...earlier.map(({ text }) => text)].map(chainIdIn),
+    ...foundings.map(({ chainId }) => toHex(chainId)),
+  ];
+  if (new Set(policies).size > 1 || new Set(chains).size > 1)
+    return { earlier: [], recoveries: [], details: "", isConflicting: true };
+  const [founding] = foundings;
+  const recoveries = files.flatMap((file) =>
+    file.kind === "recovery" && founding ? (orUndefined(() => readRecovery(founding, file.text)) ?? []) : [],
+  );
+  const details = files.map((file) =>
+    file.kind === "collection" || file.kind === "details" ? file.text : "",
+  );
+  return {
+    policy: policies[0],
+    earlier,
+    founding,
+    recoveries,
+    details: details.join(""),
+    isConflicting: false,
+  };
 }

@@ -13,7 +13,7 @@ const signatures = [
   ["utf16", "\xff\xfe", "\xfe\xff"],
 ] as const;
 
-export const isProof = ({ bytes }: GivenFile) => "kind" in recogniseFile(bytes, bytes.length);
+const isProof = ({ bytes }: GivenFile) => "kind" in recogniseFile(bytes, bytes.length);
 
 export function wrongFileKind(file: GivenFile) {
   if (isProof(file)) return undefined;

@@ -47,7 +47,8 @@ export function readVoters(
 }
 
 function readFile(text: string): ProvenVoters | undefined {
-  const { format, voters } = parseObject(text);
+  const { format, voters, ...unproven } = parseObject(text);
+  if (Object.keys(unproven).length > 0) return undefined;
   const bytes = format === fileFormat && typeof voters === "string" ? fromBase64(voters) : undefined;
   return bytes && decode(ProvenVoters, bytes, memberProofLimits);
 }
