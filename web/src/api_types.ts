@@ -16,6 +16,8 @@ export type NodeFinding = NonNullable<NodeMember["findings"]>[number];
 /** `GET /v1/subjects/…`, with the fields of its kind, such as `Subject<Shape<"AssetState">>`. */
 export type Subject<Fields> = Shape<"Subject"> & {
   readonly kind: string;
+  /** The key as the page requested it, which a proof must match. Absent in a list. */
+  readonly requested?: string;
   readonly fields: Fields;
   readonly last: { readonly index: string; readonly height: string; readonly time_ms: string };
 };

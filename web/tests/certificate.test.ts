@@ -48,12 +48,16 @@ describePages("a certificate", (pages) => {
     });
     const said = await page.locator("main .banner").first().innerText();
     expect(await page.getByText("Current holders").count()).toBe(/^(Valid|Frozen)/.test(said) ? 1 : 0);
+    // This node has no proofs.
+    expect(await page.locator("main .banner[data-tone=valid]").count()).toBe(0);
     await page.context().close();
     return said.replaceAll(/\s+/g, " ");
   };
 
   test("says whether it is valid by the ledger's time", async () => {
-    expect(await verdict({})).toBe("Valid This certificate is valid until 3 January 2029.");
+    expect(await verdict({})).toBe(
+      "Valid This certificate is valid until 3 January 2029. This result is reported by the node, unverified.",
+    );
     expect(await verdict({ valid_to_s: seconds("2026-12-22") })).toContain(
       "Expired This certificate was valid until 21 December 2026",
     );
@@ -74,7 +78,7 @@ describePages("a certificate", (pages) => {
     };
     const honest = await pages.open(`#/certificate/${certificate.id}`, proven);
     // Only the certificate has a recorded proof.
-    await honest.getByText("1 of 2 proofs not checked").waitFor();
+    await honest.getByText("5 of 6 proofs not checked").waitFor();
     await honest.getByText("This certificate").waitFor();
 
     certificate.fields.valid_to_s = String(BigInt(certificate.fields.valid_to_s) + 86400n);

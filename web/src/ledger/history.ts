@@ -16,6 +16,8 @@ export interface HistoryRow<Fields = object> {
 
 export interface History<Fields = object> {
   readonly subject: string;
+  /** The key as the page requested it, which a proof must match. */
+  readonly requested?: string;
   readonly rows: readonly HistoryRow<Fields>[];
 }
 
@@ -51,7 +53,7 @@ async function allRows<Row>(
   subject: string,
   signal: AbortSignal | undefined,
   period?: Period,
-): Promise<{ subject: string; rows: Row[] } | undefined> {
+): Promise<{ subject: string; requested: string; rows: Row[] } | undefined> {
   const rows: Row[] = [];
   let key = subject;
   const query = new URLSearchParams({ limit: String(rowsAtOnce), ...period });
@@ -67,7 +69,7 @@ async function allRows<Row>(
     if (fault instanceof ApiProblem && fault.problem.code === "E_NOT_FOUND") return undefined;
     throw fault;
   }
-  return { subject: key, rows };
+  return { subject: key, requested: subject, rows };
 }
 
 /** What had happened by then. */

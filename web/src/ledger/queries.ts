@@ -14,8 +14,10 @@ export async function rulesInForce(signal?: AbortSignal): Promise<number> {
 }
 
 /** `key` is "kind/id". */
-export const readSubject = <Fields>(key: string, signal?: AbortSignal) =>
-  ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+export const readSubject = async <Fields>(key: string, signal?: AbortSignal): Promise<Subject<Fields>> => ({
+  ...(await ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal })),
+  requested: key,
+});
 
 /** Resolves a response to undefined if the node refuses it with one of these codes. */
 export const unless =

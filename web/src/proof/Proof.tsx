@@ -6,26 +6,18 @@ import { ConfirmedButton } from "../components/ConfirmedButton.tsx";
 import { isSigningApp } from "../connection.ts";
 import { downloadText } from "../download.ts";
 import { trustThisNode } from "./check.ts";
-import type { Proven } from "./checked.ts";
 import { OtherNode } from "./compare/OtherNode.tsx";
 import { detailsOf } from "./details.ts";
 import { ProofSteps } from "./ProofSteps.tsx";
 import { type Coverage, MatchBadge, Scope } from "./Scope.tsx";
-import { agreesWith } from "./same.ts";
-import { type Agreement, type NotCheckedReason, type ProofState, useProof } from "./use_proof.ts";
+import { valueProof } from "./same.ts";
+import { type Checkable, type NotCheckedReason, type ProofState, useProof } from "./use_proof.ts";
 import { words } from "./words.ts";
 
-interface Props extends Coverage {
-  /** "/v1/proofs/…" with the subject's key as the API writes it under `proof`. */
-  readonly href: string;
-  /** Compares what is proven with what the page shows. */
-  readonly agrees: (proven: Proven) => Agreement;
-}
-
 /** Whether what the page shows matches what the voters have signed; opens the steps. */
-export function Proof({ href, agrees, covers }: Props) {
+export function Proof({ covers, ...item }: Coverage & Checkable) {
   const [round, setRound] = useState(0);
-  const proof = useProof(href, agrees, round);
+  const proof = useProof(item, round);
   const trust = async () => {
     await trustThisNode();
     setRound(round + 1);
@@ -44,7 +36,7 @@ export function ProofNote(props: Coverage & { readonly proof: ProofState; readon
 
 /** For what `GET /v1/subjects/…` has answered, as it came. */
 export function SubjectProof({ of, covers }: Coverage & { of: Subject<object> }) {
-  return <Proof href={of.proof} agrees={agreesWith(of)} covers={covers} />;
+  return <Proof {...valueProof(of)} covers={covers} />;
 }
 
 function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: () => void }) {

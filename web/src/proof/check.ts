@@ -26,7 +26,7 @@ export interface FetchedProof {
 
 /**
  * A proof that the page's content rests on. Unless it is current, this rejects and the shell replaces the page with the
- * reason. An invalid proof is returned, so that the page can show its steps.
+ * reason. An invalid proof, or one of something else, is returned unverified, so that the page can show its steps.
  */
 export const fetchProof = (path: string, signal?: AbortSignal, check = checkProof) =>
   readProof(path, signal, check).catch((fault) => failProof(fault, signal, { hidesPage: true }));
@@ -60,14 +60,17 @@ async function readProof(
     enumerable: true,
   });
   void loadCheckFile().catch(() => undefined); // loads while the node responds
-  const [{ readCurrentProof }, policy] = await Promise.all([
+  const [{ answersPath, readCurrentProof }, policy] = await Promise.all([
     imported(import("./read_current.ts")),
     trustedPolicy(),
   ]);
-  return readCurrentProof(node, policy, path, async (file) => {
-    const checked = await check(file);
-    return { file, checked, position: checked.position };
+  const { file, checked } = await readCurrentProof(node, policy, path, async (text) => {
+    const found = await check(text);
+    return { file: text, checked: found, position: found.position };
   });
+  if (!checked.position || answersPath(checked.position, path)) return { file, checked };
+  const { kind, steps, shows, doesNotShow } = checked;
+  return { file, checked: { kind, steps, shows, doesNotShow, verified: false, contradicts: true } };
 }
 
 /** Converts an error of a proven read. A restart always hides the page, because only there can it be accepted. */

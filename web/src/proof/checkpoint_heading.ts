@@ -5,8 +5,13 @@ import { words } from "./words.ts";
 
 /** Names the oldest block among the proofs or, if none has a block, the oldest checkpoint's time of signing. */
 export function checkpointHeading(positions: readonly (ProofPosition | undefined)[]): string | undefined {
-  const [block] = positions.flatMap((one) => one?.block ?? []).sort((a, b) => a.height - b.height);
-  if (block) return words().ledgerAsOf(moment(block.timeMs), count(block.height));
+  const say = words();
+  const blocks = positions.flatMap((one) => one?.block ?? []).sort((a, b) => a.height - b.height);
+  const [first, last] = [blocks[0], blocks.at(-1)];
+  if (first && last) {
+    const heading = say.ledgerAsOf(moment(first.timeMs), count(first.height));
+    return last.height === first.height ? heading : `${heading} ${say.laterBlocks(count(last.height))}`;
+  }
   const [signedMs] = positions.flatMap((one) => one?.signedMs ?? []).sort((a, b) => a - b);
-  return signedMs === undefined ? undefined : words().signedAt(moment(signedMs));
+  return signedMs === undefined ? undefined : say.signedAt(moment(signedMs));
 }

@@ -1,2 +1,2 @@
 // A module of its own, so that it loads with a page's first proof and not with the page.
-export { readCurrentProof } from "circula/internal";
+export { answersPath, readCurrentProof } from "circula/internal";

@@ -1,23 +1,37 @@
 import type { Json, JsonObject } from "circula";
+import { isKeyOf } from "circula/internal";
 import type { Subject } from "../api_types.ts";
 import type { History } from "../ledger/history.ts";
 import type { Proven } from "./checked.ts";
 import type { Agreement } from "./use_proof.ts";
 import type { Checkable } from "./use_proofs.ts";
 
-export const valueProof = (value: Pick<Subject<object>, "subject" | "version" | "fields">): Checkable => ({
+type Value = Pick<Subject<object>, "subject" | "version" | "fields" | "requested"> & { readonly id?: string };
+
+export const valueProof = (value: Value): Checkable => ({
   href: `/v1/proofs/${value.subject}`,
   agrees: agreesWith(value),
+  shown: [value.id, value.version, value.fields],
 });
 
 export const historyProof = (history: History): Checkable => ({
   href: `/v1/proofs/${history.subject}?history=1`,
   agrees: agreesWithHistory(history),
+  shown: history.rows,
+});
+
+/** For a subject that the node reports as missing. */
+export const absenceProof = (subject: string): Checkable => ({
+  href: `/v1/proofs/${subject}`,
+  agrees: ({ version }) => (version === "0" ? "same" : "newer"),
 });
 
 /** Compares a subject, as the node has answered it, with what is proven. */
-export function agreesWith(shown: Pick<Subject<object>, "version" | "fields">) {
-  return ({ version, fields }: Proven): Agreement => {
+function agreesWith(shown: Value) {
+  return ({ subject, version, fields }: Proven): Agreement => {
+    // The node could return another subject, whose proof is valid too.
+    const names = [shown.requested, shown.id && `${subject.split("/")[0]}/${shown.id}`];
+    if (names.some((name) => name && !isKeyOf(name, subject))) return "other";
     const further = BigInt(version) - BigInt(shown.version);
     if (further !== 0n) return further > 0n ? "newer" : "older";
     return isSame(shown.fields as JsonObject, fields) ? "same" : "other";
@@ -25,8 +39,9 @@ export function agreesWith(shown: Pick<Subject<object>, "version" | "fields">) {
 }
 
 /** The same for a whole history: no event is missing, and each is as it was posted. */
-function agreesWithHistory({ rows }: History) {
-  return ({ events }: Proven): Agreement => {
+function agreesWithHistory({ rows, requested }: History) {
+  return ({ subject, events }: Proven): Agreement => {
+    if (requested && !isKeyOf(requested, subject)) return "other";
     if (events.length !== rows.length) return events.length > rows.length ? "newer" : "older";
     const areSame = rows.every(({ index, type, fields }, seq) => {
       const event = events[seq];

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { ApiProblem } from "../api.ts";
 import { fetchProof } from "./check.ts";
 import type { Checked, Proven } from "./checked.ts";
@@ -22,11 +22,24 @@ export type Agreement = "same" | "other" | "older" | "newer";
 
 export const againMs = 3000;
 
-/** Fetches a proof and checks it; `agrees` compares what it proves with what the page shows. */
-export function useProof(href: string, agrees: (proven: Proven) => Agreement, round: number): ProofState {
+export interface Checkable {
+  /** "/v1/proofs/…" */
+  readonly href: string;
+  /** Compares what is proven with what the page shows. */
+  readonly agrees: (proven: Proven) => Agreement;
+  /** The values that `agrees` compares. The check starts again when they change. */
+  readonly shown?: unknown;
+}
+
+export const identityOf = ({ href, shown }: Checkable) =>
+  JSON.stringify([href, shown], (_, value) => (typeof value === "bigint" ? String(value) : value));
+
+/** Fetches a proof and checks it. */
+export function useProof(item: Checkable, round: number): ProofState {
+  const { href, agrees } = item;
   const [state, setState] = useState<ProofState>({ state: "checking" });
-  // `agrees` belongs to what the page has under `href`, and is another function each time it is drawn.
-  useEffect(() => {
+  useLayoutEffect(() => {
+    setState({ state: "checking" });
     const stop = new AbortController();
     let next: ReturnType<typeof setTimeout> | undefined;
     const turn = async () => {
@@ -40,7 +53,7 @@ export function useProof(href: string, agrees: (proven: Proven) => Agreement, ro
       stop.abort();
       clearTimeout(next);
     };
-  }, [href, round]);
+  }, [identityOf(item), round]);
   return state;
 }
 
@@ -52,7 +65,7 @@ export async function lookAt(
 ): Promise<ProofState> {
   try {
     const { file, checked } = await fetchProof(href, signal);
-    return judged(file, checked, subjectOf(href), agrees);
+    return judged(file, checked, agrees);
   } catch (fault) {
     if (!(fault instanceof ApiProblem)) return { state: "not-checked", why: "unreadable" };
     return fault.problem.code === "E_FINALITY_STALLED"
@@ -61,17 +74,11 @@ export async function lookAt(
   }
 }
 
-function judged(
-  file: string,
-  checked: Checked,
-  subject: string,
-  agrees: (proven: Proven) => Agreement,
-): ProofState {
+function judged(file: string, checked: Checked, agrees: (proven: Proven) => Agreement): ProofState {
   const { proven, contradicts, reason } = checked;
   if (contradicts) return { state: "differs", file, checked };
   if (!proven) return { state: "not-checked", why: reason === "policy" ? "otherSigners" : "unreadable" };
-  // A good proof of something else is no answer.
-  switch (proven.subject === subject ? agrees(proven) : "other") {
+  switch (agrees(proven)) {
     case "same":
       return { state: "matches", file, checked };
     case "older":
@@ -81,9 +88,4 @@ function judged(
     default:
       return { state: "differs", file, checked };
   }
-}
-
-function subjectOf(href: string): string {
-  const [path = ""] = href.split("?");
-  return decodeURIComponent(path.replace("/v1/proofs/", ""));
 }

@@ -1,13 +1,8 @@
 // Many proofs at once: whether all that a page shows matches, and one file that has them all.
-import { useEffect, useState } from "preact/hooks";
-import type { Proven } from "./checked.ts";
-import { type Agreement, againMs, lookAt, type ProofState } from "./use_proof.ts";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { againMs, type Checkable, identityOf, lookAt, type ProofState } from "./use_proof.ts";
 
-export interface Checkable {
-  /** "/v1/proofs/…" */
-  readonly href: string;
-  readonly agrees: (proven: Proven) => Agreement;
-}
+export type { Checkable };
 
 /** The node and the worker are for the rest of the page, too. */
 const atOnce = 4;
@@ -15,8 +10,7 @@ const atOnce = 4;
 /** What each has come to, as far as they are checked. */
 export function useProofs(items: readonly Checkable[]): readonly ProofState[] {
   const [states, setStates] = useState<readonly ProofState[]>([]);
-  const hrefs = items.map(({ href }) => href).join("\n");
-  useEffect(() => {
+  useLayoutEffect(() => {
     const stop = new AbortController();
     const found: ProofState[] = [];
     setStates([]);
@@ -35,6 +29,6 @@ export function useProofs(items: readonly Checkable[]): readonly ProofState[] {
     };
     for (let worker = 0; worker < atOnce; ++worker) void work();
     return () => stop.abort();
-  }, [hrefs]);
+  }, [items.map(identityOf).join()]);
   return states.filter(Boolean);
 }

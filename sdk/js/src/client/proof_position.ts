@@ -1,9 +1,10 @@
-// The place of a verified proof in its chain. Plain data, so that a worker can verify the proof.
+// The place of a verified proof in its chain, and what it is about. Plain data, so that a worker can verify the proof.
 
 import { toHex } from "../crypto/bytes.ts";
 import { votingCosigners } from "../crypto/witness_policy.ts";
 import { Parameters, VotersSet } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
+import type { BundleQuestion } from "../proof/bundle_file.ts";
 import { contentAs } from "../proof/subject.ts";
 import type { Verification } from "../verify/verification.ts";
 
@@ -13,6 +14,11 @@ export interface ProofPosition {
   readonly signedMs?: number;
   /** The block whose state a bundle proves. A receipt or an inclusion proof has none, and stays true at any age. */
   readonly block?: ProvenBlock;
+  readonly subject?: string;
+  /** Absent if the subject does not exist. */
+  readonly question?: BundleQuestion;
+  /** The ids of a receipt's record and envelope, in hex. */
+  readonly recordIds?: readonly string[];
   /** Present in a proof of `config/parameters`. */
   readonly outageAfterMs?: number;
   /** Present in a proof of the history of `config/voters`: the log indices of its recoveries. */
@@ -42,11 +48,14 @@ export function positionOf(facts: Verification["facts"]): ProofPosition | undefi
   const { size, root } = facts.checkpoint.checkpoint;
   const signedMs = Math.max(0, ...votingCosigners(facts.checkpoint).map(({ timeS }) => Number(timeS) * 1000));
   const checkpoint = { head: { size: Number(size), root: toHex(root) }, ...(signedMs > 0 && { signedMs }) };
+  if ("entry" in facts)
+    return { ...checkpoint, recordIds: [facts.entry.record_id, facts.entry.envelope_id].map(toHex) };
   if (!("block" in facts)) return checkpoint;
   const { height, first, entries, time_ms, term, rules } = facts.block;
   const logSize = Number(first) + entries + 1;
   const block = { height: Number(height), logSize, timeMs: Number(time_ms), term, rules };
-  return { ...checkpoint, block, ...settingsIn(facts) };
+  const { subject, question, value } = facts;
+  return { ...checkpoint, block, subject, ...(value && { question }), ...settingsIn(facts) };
 }
 
 function settingsIn({ subject, question, value, events }: BundleFacts): Partial<ProofPosition> {

@@ -1,6 +1,5 @@
 import type { AssetQuestion } from "../content/asset_report.ts";
 import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
-
 import { LedgerError } from "../values/problem.ts";
 import { timeTextMs } from "../values/time.ts";
 import type { Verification } from "../verify/verification.ts";
@@ -8,6 +7,7 @@ import { verify } from "../verify/verify.ts";
 import { readCurrentProof } from "./current_proof.ts";
 import type { LedgerNode } from "./node.ts";
 import { positionOf } from "./proof_position.ts";
+import { answersPath } from "./requested.ts";
 
 function queryOf(question: AssetQuestion): Record<string, string> {
   if (question.ask === "period") return { from: timeTextMs(question.fromMs), to: timeTextMs(question.toMs) };
@@ -16,8 +16,8 @@ function queryOf(question: AssetQuestion): Record<string, string> {
 }
 
 /**
- * Fetches the bundle, receipt or checkpoint at `path`. Throws E_PROOF unless it verifies against the policy, and
- * NotCurrent unless it is current. The caller must check that it is about the requested subject or record.
+ * Fetches the bundle, receipt or checkpoint at `path`. Throws E_PROOF unless it verifies against the policy and is the
+ * one requested, and NotCurrent unless it is current.
  */
 export async function fetchProof(
   node: LedgerNode,
@@ -28,11 +28,11 @@ export async function fetchProof(
     const verification = verify(file, policy);
     return { proof: file, found: verification, position: positionOf(verification.facts) };
   });
-  if (!position) throw invalidProof(path);
+  if (!position || !answersPath(position, path)) throw invalidProof(path);
   return { proof, found };
 }
 
-/** The same for a bundle, which must also answer the question. `facts.block.time_ms` is the time of the answer. */
+/** The same for a bundle, by its subject's key. `facts.block.time_ms` is the time of the answer. */
 export async function proveSubject(
   node: LedgerNode,
   policy: string,

@@ -174,6 +174,22 @@ describe.skipIf(!program)("a proof from a chain on the wall clock (needs CIRCULA
     await expect(prove(node)).rejects.toMatchObject(restarted);
   });
 
+  it("must be about the subject, question or record that was requested", async () => {
+    const node = newClient();
+    const org = `/v1/proofs/org/${chain.market.oid("provider")}`;
+    for (const [asked, served] of [
+      [`${org}?history=1`, `${org}?history_to=0`],
+      [`${org}?before=2030-01-02`, `${org}?before=2030-01`],
+      [org, path],
+      [`/v1/records/${"ab".repeat(32)}/receipt`, "/checkpoint"],
+    ] as const) {
+      vi.unstubAllGlobals();
+      const { proof } = await fetchProof(node, chain.policy, served);
+      intercept((url) => (url.pathname + url.search === asked ? proof : undefined));
+      await expect(fetchProof(node, chain.policy, asked), asked).rejects.toThrow("is invalid");
+    }
+  });
+
   it("is invalid, and no restart, if the tiles are wrong", async () => {
     const node = newClient();
     await prove(node);

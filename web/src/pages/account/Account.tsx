@@ -47,7 +47,14 @@ function AccountStatement({ of }: { of: Statement }) {
         title={say.kinds[kind]}
         context={[oid !== exchange && [<Organisation oid={oid} />, " · "], <Organisation oid={exchange} />]}
         actions={<PeriodPicker period={period} nowMs={nowMs} href={address} />}
-        proof={<Proof href={proof} agrees={agreesWithStatement(of)} covers={say.covers} />}
+        proof={
+          <Proof
+            href={proof}
+            agrees={agreesWithStatement(of)}
+            shown={[of.openingMinor, of.closingMinor, of.movements]}
+            covers={say.covers}
+          />
+        }
       />
       <Figures>
         {amount(say.openingBalance, of.openingMinor, day(fromMs))}

@@ -11,7 +11,7 @@ export const words = inBothLanguages(
       due: "Receivables",
     },
     covers:
-      "The proof covers the balances and the amount of every movement. Dates and descriptions are reported by the node.",
+      "The proof covers the balances and the amount of every movement. Dates and descriptions are unverified.",
     increases: "Increases",
     decreases: "Decreases",
     movements: "Movements",

@@ -31,9 +31,9 @@ export const words = inBothLanguages(
     logRoot: "Log root",
     automatic: "Applied automatically",
     blockCovers:
-      "The proof shows that this block is part of the ledger, and covers its number, time, proposer, rules version, number of entries, hash and state root. Each record is checked on its own page.",
+      "The proof shows that this block is part of the ledger, and covers its number, time, proposer, rules version, number of entries, hash and state root. The list of records is unverified; each is checked on its own page.",
     recordCovers:
-      "The proofs cover the record's type, outcome, block, time and any signed content shown. Its effects and the signers' organisations are reported by the node.",
+      "The proofs cover the record's type, outcome, block, time and any signed content shown. Its effects and the signers' organisations are unverified.",
     offline: "To check a record offline, download its receipt and open it in verify.html.",
     noBlock: "Block not found",
     noRecord: "Record not found",
@@ -87,9 +87,9 @@ export const words = inBothLanguages(
     logRoot: "日志根",
     automatic: "已自动处理",
     blockCovers:
-      "证明表明本区块已写入账本，并涵盖其编号、时间、提议节点、规则版本、条目数、哈希和状态根（账本状态的摘要）。各条记录在其页面上分别核对。",
+      "证明表明本区块已写入账本，并涵盖其编号、时间、提议节点、规则版本、条目数、哈希和状态根（账本状态的摘要）。记录列表未经验证；各条记录在其页面上分别核对。",
     recordCovers:
-      "证明涵盖记录的类型、执行结果、区块、时间和所显示的签署内容。变更和签署方所属机构由节点提供，未经证明。",
+      "证明涵盖记录的类型、执行结果、区块、时间和所显示的签署内容。变更和签署方所属机构未经验证。",
     offline: "如需离线验证某条记录，请下载其回执并用 verify.html 打开。",
     noBlock: "未找到区块",
     noRecord: "未找到记录",

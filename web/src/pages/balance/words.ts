@@ -3,7 +3,7 @@ import { inBothLanguages, type Part } from "../../language.ts";
 export const words = inBothLanguages(
   {
     covers:
-      "The proofs cover the balance of each listed account. Held and in-transit amounts are reported by the node.",
+      "The proofs cover the balance of each listed account. Held and in-transit amounts, and that there is no other account, are unverified.",
     byExchange: "Balance by exchange",
     exchange: "Exchange",
     parts: {
@@ -58,7 +58,7 @@ export const words = inBothLanguages(
     dismiss: "Dismiss",
   },
   {
-    covers: "证明涵盖所列各账户的余额。预留和在途金额由节点报告，未经验证。",
+    covers: "证明涵盖所列各账户的余额。预留和在途金额，以及是否另有账户，未经验证。",
     byExchange: "各交易机构余额",
     exchange: "交易机构",
     parts: {

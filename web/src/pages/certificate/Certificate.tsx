@@ -15,7 +15,7 @@ import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
-import { historyProof } from "../../proof/same.ts";
+import { absenceProof, historyProof } from "../../proof/same.ts";
 import { day, lastValid } from "../../time.ts";
 import { Shares } from "../title/Holders.tsx";
 import { PledgeLine } from "../title/PledgeLine.tsx";
@@ -78,21 +78,28 @@ async function load(number: string, signal: AbortSignal): Promise<Shown> {
 
 function TitleCertificate(shown: Shown) {
   const say = words();
-  const { certificate, named, title, pledges, restriction, nowMs } = shown;
+  const { certificate, named, title, pledges, restriction } = shown;
   const pledged = pledgesAt(pledges).map((one) => <PledgeLine of={one} />);
   const { asset, registrar, issued_at_s, valid_to_s } = certificate.fields;
   const { rights = [], national_no, remarks = [] } = title?.fields ?? {};
-  const verdict = verdictOf(shown);
+  const [tone] = verdictOf(shown, 0);
+  const id = named.subject.split("/")[1];
+  const missing = [
+    ...(title ? [] : [`title/${id}`]),
+    ...Object.entries(rightKinds).flatMap(([letter, kind]) =>
+      shown.held.some((one) => one.kind === kind) ? [] : `right/${id}/${letter}`,
+    ),
+  ];
   // An expired or revoked certificate has no current holders.
-  const held = verdict[0] === "down" ? [] : shown.held;
+  const held = tone === "down" ? [] : shown.held;
   return (
     <Result
       kind={say.title}
       number={certificate.id}
-      verdict={verdict}
+      verdictAt={(provenMs) => verdictOf(shown, provenMs)}
+      unverified={restriction ? say.restrictionUnverified : tone === "valid" ? say.noRestriction : undefined}
       subjects={[certificate, named, ...(title ? [title] : []), ...held.map(({ right }) => right)]}
-      otherProofs={pledges ? [historyProof(pledges)] : []}
-      at={nowMs}
+      otherProofs={[...(pledges ? [historyProof(pledges)] : []), ...missing.map(absenceProof)]}
     >
       <Section>
         <Facts
@@ -132,11 +139,13 @@ function TitleCertificate(shown: Shown) {
   );
 }
 
-function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verdict {
+function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown, provenMs: number): Verdict {
   const say = words();
   const until = lastValid(fields.valid_to_s);
   if (fields.revoked) return ["down", say.invalid, say.revoked(dayOf(fields.revoked_at_s))];
-  if (BigInt(nowMs) / 1000n >= BigInt(fields.valid_to_s)) return ["down", say.expired, say.wasValid(until)];
+  // The node's clock is unverified, and must not make an expired certificate valid.
+  if (Math.max(Number(nowMs), provenMs) / 1000 >= Number(fields.valid_to_s))
+    return ["down", say.expired, say.wasValid(until)];
   if (restriction?.freeze?.recall) return ["down", say.recalled, say.titleRecalled];
   if (restriction?.freeze)
     return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];

@@ -26,7 +26,8 @@ export function Check({ unknown = "" }: { unknown?: string }) {
           title={say.unknown}
           actions={<Button href={to("find", unknown)}>{say.search}</Button>}
         >
-          {say.unknownHow}
+          <p>{say.unknownHow}</p>
+          <p>{say.unverifiedResult}</p>
         </Banner>
       )}
       <Section title={say.byNumber}>

@@ -15,37 +15,39 @@ export type Verdict = readonly [tone: Tone, headline: string, explanation: strin
 interface Props {
   readonly kind: string;
   readonly number: string;
-  readonly verdict: Verdict;
+  /** `provenMs` is the time of the newest proof, or 0. */
+  readonly verdictAt: (provenMs: number) => Verdict;
+  /** The part of the verdict that no proof covers. */
+  readonly unverified?: string | undefined;
   readonly subjects: readonly Subject<object>[];
   readonly otherProofs?: readonly Checkable[];
-  readonly at?: string;
   readonly children: ComponentChildren;
 }
 
-/** The result of a check. The verdict is withdrawn if the node's response contradicts a proof. */
-export function Result({
-  kind,
-  number,
-  verdict: [tone, headline, explanation],
-  subjects,
-  otherProofs = [],
-  at,
-  children,
-}: Props) {
+/** The result of a check. The verdict is green only once it is proven, and is withdrawn if a proof contradicts it. */
+export function Result({ kind, number, verdictAt, unverified, subjects, otherProofs = [], children }: Props) {
   const say = words();
   const proofs = [...subjects.map(valueProof), ...otherProofs];
   const found = useProofs(proofs);
+  const matches = found.flatMap((one) => (one.state === "matches" ? [one.checked.position] : []));
+  const isProven = matches.length === proofs.length;
+  const [tone, headline, explanation] = verdictAt(
+    Math.max(0, ...matches.map((one) => one?.block?.timeMs ?? 0)),
+  );
   return (
     <div class="stack narrow">
       <PageHeader
         context={kind}
         title={number}
-        at={at}
         proof={<ProofsNote found={found} wanted={proofs.length} covers={say.covers} />}
       />
       {found.every(({ state }) => state !== "differs") && (
-        <Banner tone={tone} title={<span class="key-value">{headline}</span>}>
-          {explanation}
+        <Banner
+          tone={tone === "valid" && !isProven ? "pending" : tone}
+          title={<span class="key-value">{headline}</span>}
+        >
+          <p>{explanation}</p>
+          <p>{isProven ? unverified : say.unverifiedResult}</p>
         </Banner>
       )}
       {children}

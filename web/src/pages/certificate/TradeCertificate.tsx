@@ -32,7 +32,7 @@ function Copy({ certificate }: { certificate: Subject<Shape<"TradeCertificateSta
     <Result
       kind={say.tradeCertificate}
       number={certificate.id}
-      verdict={["valid", say.settled, say.settledOn(settled)]}
+      verdictAt={() => ["valid", say.settled, say.settledOn(settled)]}
       subjects={[certificate]}
     >
       <Section>

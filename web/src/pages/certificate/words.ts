@@ -14,9 +14,12 @@ export const words = inBothLanguages(
     unknownHow:
       "Check it for typing errors. For a partial number, or a number from another register, use the search.",
     search: "Search for it",
+    unverifiedResult: "This result is reported by the node, unverified.",
+    noRestriction: "The node reports no freeze or other restriction, unverified.",
+    restrictionUnverified: "The restriction is reported by the node, unverified.",
     another: "Check another certificate",
     covers:
-      "The proofs cover the certificate, its particulars and any holders shown. Names and restrictions on sales are reported by the node.",
+      "The proofs cover the certificate, its particulars and any holders shown. Names, and whether sales are frozen or restricted, are unverified.",
 
     title: "Title certificate",
     valid: "Valid",
@@ -53,8 +56,11 @@ export const words = inBothLanguages(
     unknown: "未找到此编号的凭证",
     unknownHow: "请核对编号是否有误。编号不完整或来自其他登记系统的，请使用搜索。",
     search: "搜索此编号",
+    unverifiedResult: "此结果由节点报告，未经验证。",
+    noRestriction: "节点报告无冻结或其他限制，未经验证。",
+    restrictionUnverified: "该限制由节点报告，未经验证。",
     another: "查验其他凭证",
-    covers: "证明涵盖凭证、其记载事项和所列权利人。名称和交易限制由节点报告。",
+    covers: "证明涵盖凭证、其记载事项和所列权利人。名称以及是否存在冻结或交易限制未经验证。",
 
     title: "数据产权登记凭证",
     valid: "凭证有效",

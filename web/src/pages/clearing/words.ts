@@ -4,8 +4,8 @@ export const words = inBothLanguages(
   {
     summary: "Members move money between exchanges. Each cycle nets those moves into bank payments.",
     covers:
-      "Each position has a proof. The statuses and the list of payments are reported by the node; open a cycle to check its proof.",
-    coversCycle: "The proof covers the cycle and all its payments.",
+      "Each position has a proof. Names, statuses, the list of payments, and that there is no other position are unverified; open a cycle to check its proof.",
+    coversCycle: "The proof covers the cycle and all its payments. Names are unverified.",
     join: "Join clearing",
     changeLimit: "Change limit",
     leave: "Leave clearing",
@@ -47,8 +47,8 @@ export const words = inBothLanguages(
   },
   {
     summary: "成员在交易机构之间划转资金，每个清算批次将划转轧差为银行付款。",
-    covers: "各头寸均有证明。状态和清算款列表由节点报告；打开清算批次可核对其证明。",
-    coversCycle: "证明涵盖该批次及其全部清算款。",
+    covers: "各头寸均有证明。名称、状态、清算款列表以及是否另有头寸未经验证；打开清算批次可核对其证明。",
+    coversCycle: "证明涵盖该批次及其全部清算款。名称未经验证。",
     join: "加入清算",
     changeLimit: "变更限额",
     leave: "退出清算",

@@ -99,8 +99,6 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
     ...(deal.metering?.subjects ?? []),
   ].filter((subject) => subject !== undefined);
   const proofs = [...subjects.map(valueProof), ...histories.map(historyProof)];
-  // A refresh that changes any displayed value restarts the checks.
-  const shown = JSON.stringify([subjects.map(({ fields }) => fields), histories.map(({ rows }) => rows)]);
   const sales = milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
   const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
   const canLeave =
@@ -115,7 +113,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
         context={list ? <a href={to(list)}>{say.pages[list]}</a> : say.deal}
         title={<ProductName id={terms.product} />}
         status={<DealStatus of={status} />}
-        proof={<AllProofs key={shown} of={proofs} covers={say.covers} />}
+        proof={<AllProofs of={proofs} covers={say.covers} />}
         actions={
           <>
             <PrintButton />

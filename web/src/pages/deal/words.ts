@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     deal: "Deal",
     publicPart: "A settled deal has a public trade certificate, which shows the product, seller and date.",
     covers:
-      "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
+      "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances, payouts, and that there is no other dispute are unverified.",
     cancel: "Cancel order",
     terminate: "End later periods",
     countsAfterMonth: "The seller reports the final count after the month ends",
@@ -99,7 +99,7 @@ export const words = inBothLanguages(
     deal: "交易",
     publicPart: "已结算的交易有公开的交易凭证，载明产品、卖方和日期。",
     covers:
-      "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经验证。",
+      "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额、出金以及是否另有争议未经验证。",
     cancel: "取消订单",
     terminate: "终止后续各期",
     countsAfterMonth: "月末之后由卖方上报最终调用量",

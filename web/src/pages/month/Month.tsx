@@ -88,6 +88,7 @@ function BalanceProof({ exchange, currency, month, isOver, parts }: Books) {
     <Proof
       href={isOver ? `${account}?before=${boundsOf(month).to}` : account}
       agrees={agrees}
+      shown={parts.bank}
       covers={words().covers}
     />
   );

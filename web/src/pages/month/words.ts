@@ -11,7 +11,7 @@ export const words = inBothLanguages(
     members: "Members",
     inProgress: "Month in progress",
     covers:
-      "The proof covers the expected bank balance. Its breakdown, the open items and the movements used for reconciliation are reported by the node.",
+      "The proof covers the expected bank balance. Its breakdown, the open items and the movements used for reconciliation are unverified.",
     expected: "Expected bank balance",
     tooMany: "Too many items to total",
     tabs: { bank: "Reconciliation", open: "Open items", funds: "Balance breakdown", clearing: "Clearing" },

@@ -6,7 +6,7 @@ export const words = inBothLanguages(
     notFoundWhy: "Check the link, or search for the name or ID.",
     open: "Open main page",
     covers:
-      "The proof covers the status and the fields in the overview. Names, tasks, the history and related items are reported by the node.",
+      "The proof covers the status and the fields in the overview. Names, tasks, the history and related items are unverified.",
     id: "ID",
     lastBlock: "Last changed in block",
     assignee: "Assigned to",
@@ -19,7 +19,7 @@ export const words = inBothLanguages(
     notFound: "未找到该对象",
     notFoundWhy: "请检查链接，或按名称、编号搜索。",
     open: "打开主页面",
-    covers: "证明涵盖状态和概览中的各字段。名称、待办、历史和相关事项由节点提供，未经证明。",
+    covers: "证明涵盖状态和概览中的各字段。名称、待办、历史和相关事项未经验证。",
     id: "编号",
     lastBlock: "最近变更所在区块",
     assignee: "办理方",

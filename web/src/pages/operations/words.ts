@@ -19,7 +19,7 @@ export const words = inBothLanguages(
     ended: "Ended early",
     end: "End operation",
     covers:
-      "The proofs cover the terms, licences, caps, income and filings shown. Names, and years without an entry, are reported by the node; a year's report proves its income.",
+      "The proofs cover the terms, licences, caps, income and filings shown. Names, years without an entry, and that the lists are complete are unverified; a year's report proves its income.",
     products: "Products",
     noProducts: "Products appear here once the operator registers them from a resource.",
     register: "Register a product",
@@ -57,7 +57,7 @@ export const words = inBothLanguages(
     ended: "已提前终止",
     end: "终止授权",
     covers:
-      "证明涵盖所示的授权条件、许可、上限、收入和报送记录。名称及无记录的年度由节点报告；年度报告可证明该年收入。",
+      "证明涵盖所示的授权条件、许可、上限、收入和报送记录。名称、无记录的年度以及列表是否完整未经验证；年度报告可证明该年收入。",
     products: "产品",
     noProducts: "运营机构基于公共数据资源登记产品后，将在此显示。",
     register: "登记产品",

@@ -32,7 +32,7 @@ export const words = inBothLanguages(
     noCredentials: "No attestations concern this organisation",
     accredit: "Accredit as assessor",
     proofCovers:
-      "The proofs cover the current profile and status, and the shares on the Titles tab. Dates and other lists are unverified.",
+      "The proofs cover the current profile and status, and the shares on the Titles tab. Dates, other lists, and that it holds no other share are unverified.",
     profile: "Profile",
     code: "Credit code",
     role: "Role",
@@ -86,7 +86,8 @@ export const words = inBothLanguages(
     credentials: "资质、标准与任命",
     noCredentials: "该机构暂无鉴证",
     accredit: "授予评估资质",
-    proofCovers: "证明涵盖当前的机构资料、状态，以及“产权登记”页签中的份额。日期和其他列表未经验证。",
+    proofCovers:
+      "证明涵盖当前的机构资料、状态，以及“产权登记”页签中的份额。日期、其他列表以及是否另持有份额未经验证。",
     profile: "机构资料",
     code: "信用代码",
     role: "机构类型",

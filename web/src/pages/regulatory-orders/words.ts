@@ -31,7 +31,8 @@ export const words = inBothLanguages(
     viewTitle: "View title",
     lift: "Lift freeze",
     kinds: { freeze: "Freeze", recall: "Recall" },
-    covers: "The order and each seizure have a proof. Recipients and their duties are reported by the node.",
+    covers:
+      "The order and each seizure have a proof. Names, recipients, their duties, and that there is no other recall or seizure are unverified.",
     history: "View history",
     recall: "Recall data",
     recallEffect:
@@ -81,7 +82,7 @@ export const words = inBothLanguages(
     viewTitle: "查看产权登记",
     lift: "解除冻结",
     kinds: { freeze: "冻结", recall: "召回" },
-    covers: "监管命令和每次强制划转均有证明。接收方及其义务由节点报告。",
+    covers: "监管命令和每次强制划转均有证明。名称、接收方及其义务，以及是否另有召回或强制划转，未经验证。",
     history: "查看历史",
     recall: "召回数据",
     recallEffect:

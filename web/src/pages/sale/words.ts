@@ -4,7 +4,7 @@ export const words = inBothLanguages(
   {
     title: "Sale",
     covers:
-      "The proofs cover the sale, its distribution and the refunded amounts. Names and refund dates are reported by the node.",
+      "The proofs cover the sale, its distribution and the refunded amounts. Names and refund dates are unverified.",
     price: "Sale amount",
     yourShare: "Your share",
     payeeShare: "Payee's share",

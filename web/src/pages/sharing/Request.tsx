@@ -85,7 +85,7 @@ function Details({ request, duties, conditions, nowMs, who, reload }: DetailsPro
         title={<UserText text={name} />}
         status={<RequestStatus of={fields} nowMs={nowMs} />}
         actions={<ObjectActions key={request.version} id={id} by={who.oid} main={actions} />}
-        proof={<SubjectProof key={request.version} of={request} covers={say.requestCovers} />}
+        proof={<SubjectProof of={request} covers={say.requestCovers} />}
       />
       <Table<Partial<Duty>>
         caption={say.deadlines}
