@@ -5,7 +5,10 @@
 #include <filesystem>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/membership.h"
 #include "ledger/officers.h"
+#include "node/chain/first_start.h"
 #include "node/finality/block_proof.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -89,6 +92,10 @@ Result<void> Daemon::open() {
   ledger_ = storage_.ledger.get();
   read_rule_faults();
   start_replica(std::move(started->restored));
+  // A founder that is no longer a voter would be one again on empty stores.
+  if (replica_->raft() != nullptr || ledger::is_voter(genesis_->configuration(), config_.node_id)) {
+    CIRCULA_TRY(record_first_start(config_, *genesis_));
+  }
   return start_transport();
 }
 

@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "node/budget/envelope_work.h"
+#include "node/chain/first_start.h"
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -120,6 +121,10 @@ void Daemon::carry_out(ReplicaEffects effects) {
   for (const proto::Evidence& evidence : effects.evidence) keep_evidence(evidence);
   if (effects.stop) end_process(kExitDiverged, UserMessage(*effects.stop));
   if (effects.outdated) end_process(kExitOutdated, UserMessage(*effects.outdated));
+  if ((effects.save || effects.connect) && replica_->raft() != nullptr) {  // it may have been promoted
+    if (auto recorded = record_first_start(config_, *genesis_); !recorded)
+      end_process(kExitDisk, recorded.error().detail);
+  }
   if (effects.save) {
     if (auto saved = store_->save_hard_state(*effects.save); !saved)
       end_process(kExitDisk, saved.error().detail);

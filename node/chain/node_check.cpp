@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 
+#include "node/chain/first_start.h"
 #include "node/chain/invite.h"
 #include "node/chain/node_files.h"
 #include "node/chain/withheld_list.h"
@@ -106,6 +107,8 @@ class Checker {
       }
     }
     look_at_data();
+    if (const auto remain = check_stores_remain(config_, *genesis); !remain)
+      return check_.faults.push_back(remain.error());
     // One that joined later stands in its blocks.
     if (!self && !std::filesystem::exists(config_.data_dir / "chain", failed))
       fault(Code::E_CONFIG,

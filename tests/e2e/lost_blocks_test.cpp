@@ -55,9 +55,21 @@ TEST_F(LostBlocks, a_node_with_the_disk_of_another_one_does_not_start) {
   expect_no_start(kExitConfig, "the data directory belongs to another node");
 }
 
-// An empty disk looks like that of a new node; the other voters remember.
+TEST_F(LostBlocks, a_voter_without_any_store_does_not_start_but_a_learner_does) {
+  for (const char* node : {"/1/", "/5/"}) {
+    for (const char* part : {"chain", "meta", "state", "index", "views"}) fs::remove_all(net() + node + part);
+  }
+  expect_no_start(kExitCorrupt, "circula restore");
+  EXPECT_FALSE(fs::exists(net() + "/1/meta")) << "it would prevent the restore";
+  EXPECT_EQ(run({"config", "check", net() + "/5/node.toml"}, variables()).exit, 0);
+}
+
+// With keys that were copied before its first start, it looks like a new node; the other voters remember.
 TEST_F(LostBlocks, a_node_that_lost_everything_follows_and_its_word_does_not_count) {
   for (const char* part : {"meta", "state", "index"}) fs::remove_all(net() + "/1/" + part);
+  for (const auto& entry : fs::directory_iterator(net() + "/homes/exchange-a/node/keys")) {
+    if (entry.path().filename().string().starts_with("node.started-")) fs::remove(entry);
+  }
   ASSERT_EQ(run({"up", "--dir", net()}, variables()).exit, 0);
   const std::string asset = submit_asset("third");
   const auto cluster = cli::read_cluster(net());
