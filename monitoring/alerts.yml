@@ -40,7 +40,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The node at {{ $labels.instance }} has stored evidence of misbehaviour
-          description: Run `circula evidence` against its operator port.
+          description: Run `circula evidence --config node.toml` on its machine.
 
   # Every node reports on all nodes, so these rules merge the reports into one alert.
   - name: circula-findings

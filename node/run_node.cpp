@@ -15,8 +15,10 @@
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "crypto/sm2.h"
+#include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/api.h"
+#include "node/api/operator_token.h"
 #include "node/chain/node_check.h"
 #include "node/daemon.h"
 #include "node/http/certificate_end.h"
@@ -158,8 +160,9 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
       {skips_ahead, restarting(Restart::kToSkipAhead), restarting(Restart::kToRebuild)}, damage);
   if (!daemon) return told_to_stop() ? Result<Restart>(Restart::kNo) : daemon.error();
 
-  const auto witnesses = start_witnesses(config, **daemon);
   api::ApiOptions options;
+  CIRCULA_TRY(options.operator_token, api::renew_operator_token(config.data_dir));
+  const auto witnesses = start_witnesses(config, **daemon);
   options.witnesses = witnesses.get();
   options.words = program.words;
   options.version = program.version;

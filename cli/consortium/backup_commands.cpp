@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "cli/audit/node_chain.h"
+#include "cli/consortium/operator_client.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
@@ -57,10 +58,7 @@ Result<int> run_backup(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto genesis, node::load_genesis(config.genesis));
   if (arguments.has("url"))
     return error(Code::E_USAGE, "backup connects to the listen.operator address in --config; omit --url");
-  if (config.listen_operator.port == 0)
-    return error(Code::E_CONFIG, "a backup requires a fixed port: set one and restart the node",
-                 "listen.operator");
-  CIRCULA_TRY(auto client, NodeClient::make_for(shell, "http://" + config.listen_operator.text()));
+  CIRCULA_TRY(auto client, operator_client(shell, config));
   CIRCULA_TRY(const auto source, backup_source(client, genesis));
   CIRCULA_TRY(const auto contents, node::write_backup(genesis, source, arguments.text("DIR")));
   std::string advice = tr("Back up separately: the node's keys, its configuration and the genesis file.\n");

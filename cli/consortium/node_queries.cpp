@@ -6,6 +6,7 @@
 #include "cli/consortium/decisions.h"
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
+#include "cli/consortium/operator_client.h"
 #include "cli/shell/command.h"
 #include "cli/shell/duration.h"
 #include "cli/shell/time_option.h"
@@ -164,12 +165,8 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
-Result<int> rejections(Shell& shell, const Arguments&) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  // Operator's routes are on a listener of their own.
-  CIRCULA_TRY(auto url, shell.operator_url());
-  CIRCULA_TRY(auto client, NodeClient::make_for(shell, url));
+Result<int> rejections(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto client, operator_client(shell, arguments));
   CIRCULA_TRY(auto answer, client.get("/v1/rejections"));
   std::string text;
   for (const boost::json::value& item : array_at(answer, "rejections")) {
@@ -185,8 +182,7 @@ Result<int> rejections(Shell& shell, const Arguments&) {
 
 // Lists what the node holds, or writes one piece as a file for others.
 Result<int> evidence(Shell& shell, const Arguments& arguments) {
-  CIRCULA_TRY(auto url, shell.operator_url());
-  CIRCULA_TRY(auto client, NodeClient::make_for(shell, url));
+  CIRCULA_TRY(auto client, operator_client(shell, arguments));
   if (arguments.has("ID")) {
     const std::string id = arguments.id("ID");
     CIRCULA_TRY(auto file, client.get_text("/v1/evidence/" + id));
@@ -209,8 +205,11 @@ Result<int> evidence(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
+constexpr Option kNodeConfig{"--config", "FILE", "Configuration of a node running on this machine"};
+constexpr Option kRejectionOptions[] = {kNodeConfig};
 constexpr Option kEvidenceOptions[] = {
     {"ID", "", "Id of the evidence to save"},
+    kNodeConfig,
     {"-o,--output", "FILE", "Write the evidence to FILE (default: ID.evidence.json)"},
 };
 constexpr Option kAdvanceOptions[] = {
@@ -218,7 +217,8 @@ constexpr Option kAdvanceOptions[] = {
     {"--by", "TIME", "Advance by a duration, such as 90m, 12h or 30d"},
 };
 
-constexpr std::string_view kOperatorOnly = "Requires access to the node's operator listener.";
+constexpr std::string_view kOperatorOnly =
+    "Requires access to the node's operator listener and data directory. The default is the home's own node.";
 
 const Command kNodeQueryCommands[] = {
     {"status", "Show the health of the node and the chain", {}, &status, "--json"},
@@ -226,12 +226,8 @@ const Command kNodeQueryCommands[] = {
     {"clock advance", "Advance a scripted clock (founding exchange)", kAdvanceOptions, &advance, "--by 3d"},
     {"evidence", "List or save evidence of node misconduct", kEvidenceOptions, &evidence, "--ctx exchange-a",
      kOperatorOnly},
-    {"rejections",
-     "List the records that the node recently refused",
-     {},
-     &rejections,
-     "--ctx exchange-a",
-     kOperatorOnly},
+    {"rejections", "List the records that the node recently refused", kRejectionOptions, &rejections,
+     "--ctx exchange-a", kOperatorOnly},
 };
 
 }  // namespace

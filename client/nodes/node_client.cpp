@@ -84,8 +84,7 @@ bool is_read_request(std::string_view method, std::string_view target) {
 
 // An operator asks for the first of these in order to learn why its node is stale. The others never change.
 bool depends_on_ledger_state(std::string_view target) {
-  return std::ranges::none_of(std::array{"/v1/status", "/v1/nodes", "/v1/evidence", "/v1/rejections",
-                                         "/v1/peers", "/v1/genesis", "/v1/chain/", "/tile/"},
+  return std::ranges::none_of(std::array{"/v1/status", "/v1/nodes", "/v1/genesis", "/tile/"},
                               [&](std::string_view prefix) { return target.starts_with(prefix); });
 }
 
@@ -192,7 +191,8 @@ Result<void> NodeClient::connect() {
 Result<node::HttpReply> NodeClient::send(const Request& request) {
   CIRCULA_TRY(connect());
   node::HttpHeaders headers;
-  if (!sessions_[current_].token.empty()) headers["Authorization"] = "Bearer " + sessions_[current_].token;
+  if (const std::string token = operator_token_.value_or(sessions_[current_].token); !token.empty())
+    headers["Authorization"] = "Bearer " + token;
   if (request.freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
   if (request.method == "GET") return http_->get(request.target, headers);
   return http_->post(request.target,
@@ -227,6 +227,8 @@ Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
 }
 
 Result<node::HttpReply> NodeClient::send_confirmed(Request request) {
+  // An operator asks about this very node, and backs it up even after the loss of all voters.
+  if (operator_token_) return send(request);
   const std::uint64_t began_ms = node::mono_ms();
   if (request.freshness == Freshness::kCurrent) {
     if (context_->allows_stale() || !is_read_request(request.method, request.target) ||

@@ -13,6 +13,7 @@
 #include "node/api/dead_tokens.h"
 #include "node/api/deal_readers.h"
 #include "node/api/followed_names.h"
+#include "node/api/operator_token.h"
 #include "node/api/unused_view.h"
 #include "node/api/withholding.h"
 #include "node/http/header_fields.h"
@@ -266,6 +267,7 @@ ledger::Result<RouteTable> Api::routes() const {
   for (Route& route : all) {
     withhold_texts(route, context_);
     refuse_dead_tokens(route);
+    require_operator_token(route, context_->options.operator_token);
   }
   all.push_back(openapi_route(context_, all));
   for (Route& route : all) {

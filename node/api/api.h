@@ -53,6 +53,7 @@ struct ApiOptions {
   std::string filing_number = {};
   std::shared_ptr<const WithheldList> withheld = std::make_shared<WithheldList>();
   std::shared_ptr<AccessLog> access_log = {};  // null: none
+  std::string operator_token = {};             // empty: the routes that require one refuse every request
 };
 
 // The trust policy of the voters in the executed state.

@@ -84,9 +84,7 @@ Answer show_block(const Context& context, const Request& request) {
   const bool is_final = block.size_after() <= backend.final_checkpoint().size;
   view["final"] = is_final;
   Response response = json_answer(view);
-  if (is_final && request.params.at("height") != "latest") {
-    keep_for_ever(response, crypto::to_hex(crypto::as_bytes(block.block_hash())), Keep::kPublic);
-  }
+  if (is_final && request.params.at("height") != "latest") keep_for_ever(response, Keep::kPublic);
   return response;
 }
 
@@ -155,7 +153,7 @@ Answer show_entry(const Context& context, const Request& request) {
   auto row = final_entry(context.backend, *index, context.backend.final_checkpoint().size);
   if (!row) return row.error();
   Response response = json_answer(entry_with_bytes(*index, *row));
-  keep_for_ever(response, "entry-" + std::to_string(*index), Keep::kPublic);
+  keep_for_ever(response, Keep::kPublic);
   return response;
 }
 
@@ -225,7 +223,7 @@ Answer tile(const Context& context, const Request& request) {
                            : entry_bundle(backend, *name);
   if (!bytes) return bytes.error();
   Response response = Response::bytes(*bytes);
-  keep_for_ever(response, path, Keep::kPublic);
+  keep_for_ever(response, Keep::kPublic);
   return response;
 }
 
@@ -234,7 +232,7 @@ Answer genesis(const Context& context) {
   std::string text = context.options.genesis_file;
   if (text.empty()) text = ledger::write_genesis_file({genesis.bytes(), {}});
   Response response = Response::json(200, std::move(text));
-  keep_for_ever(response, "genesis", Keep::kPublic);
+  keep_for_ever(response, Keep::kPublic);
   return response;
 }
 

@@ -64,11 +64,7 @@ Answer show(const Context& context, const Request& request) {
   const FoundRecord& last = found->records.back();
   Response response = json_answer(found->is_envelope ? envelope_view(backend, caller, *found, final_size)
                                                      : record_view(backend, caller, last, final_size));
-  // What a caller may see of the effects is the caller's, so the tag names who asked, too.
-  if (last.index < final_size) {
-    const Digest& id = found->is_envelope ? last.entry.envelope_id : last.entry.record_id;
-    keep_for_ever(response, crypto::to_hex(id.view()) + "-" + caller.oid(), Keep::kPrivate);
-  }
+  if (last.index < final_size) keep_for_ever(response, Keep::kPrivate);
   return response;
 }
 

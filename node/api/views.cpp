@@ -110,8 +110,8 @@ Response json_answer(const json::object& object, std::uint16_t status) {
   return Response::json(status, json::serialize(object));
 }
 
-void keep_for_ever(Response& response, std::string_view tag, Keep keep) {
-  response.headers.emplace_back("ETag", "\"" + std::string(tag) + "\"");
+void keep_for_ever(Response& response, Keep keep) {
+  response.headers.emplace_back("ETag", "\"" + crypto::to_hex(crypto::sha256(response.body).view()) + "\"");
   response.headers.emplace_back("Cache-Control",
                                 keep == Keep::kPublic ? "public, no-cache" : "private, no-cache");
 }

@@ -21,10 +21,10 @@ namespace circula::node::api {
 void put_time(boost::json::object& object, std::string_view name, std::uint64_t time_ms);
 
 [[nodiscard]] Response json_answer(const boost::json::object& object, std::uint16_t status = 200);
-// Makes a response cacheable; `tag` identifies its content within the chain. Caches must revalidate, because the
-// address may serve another chain later and a caller may lose access.
+// Makes a response cacheable, with the digest of its body as the tag. Caches must revalidate, because a restart from a
+// backup can put other content at the same path, and a caller may lose access.
 enum class Keep : std::uint8_t { kPublic, kPrivate };
-void keep_for_ever(Response& response, std::string_view tag, Keep keep);
+void keep_for_ever(Response& response, Keep keep);
 
 // How an outcome stands in every answer: outcome, code, retryable; with `details` what was found.
 void put_outcome(boost::json::object& object, ledger::Code code);

@@ -25,24 +25,27 @@ ledger::Result<void> record_first_start(const NodeConfig& config, const ledger::
   const std::string path = record_path(config, genesis);
   if (ledger::file_exists(ledger::system_disk(), path)) return {};
   const auto written = ledger::write_file_durably(
-      ledger::system_disk(), path, crypto::as_bytes("These keys have voted on this chain. Keep this file with them.\n"));
+      ledger::system_disk(), path,
+      crypto::as_bytes("These keys have voted on this chain. Keep this file with them.\n"));
   if (written) return {};
-  return error(Code::E_FILE,
-               UserMessage("{}; a voter records its first start beside its keys, so make that directory writable",
-                           written.error().detail),
-               "keys_dir");
+  return error(
+      Code::E_FILE,
+      UserMessage("{}; a voter records its first start beside its keys, so make that directory writable",
+                  written.error().detail),
+      "keys_dir");
 }
 
 ledger::Result<void> check_stores_remain(const NodeConfig& config, const ledger::Genesis& genesis) {
   if (!ledger::file_exists(ledger::system_disk(), record_path(config, genesis)) ||
       !is_absent(config.data_dir / "chain") || !is_absent(config.data_dir / "meta"))
     return {};
-  return error(Code::E_STORAGE_CORRUPT,
-               UserMessage("voter {} has run before, but its stores are missing from {}. Check that the volume is "
-                           "mounted. If the data is lost and the chain still runs, use `circula voter replace`; "
-                           "otherwise use `circula restore` (docs/operations/runbook.md)",
-                           config.node_id, config.data_dir.string()),
-               "data_dir");
+  return error(
+      Code::E_STORAGE_CORRUPT,
+      UserMessage("voter {} has run before, but its stores are missing from {}. Check that the volume is "
+                  "mounted. If the data is lost and the chain still runs, use `circula voter replace`; "
+                  "otherwise use `circula restore` (docs/operations/runbook.md)",
+                  config.node_id, config.data_dir.string()),
+      "data_dir");
 }
 
 }  // namespace circula::node

@@ -10,9 +10,11 @@
 namespace circula::node {
 
 // Does nothing if the record exists.
-[[nodiscard]] ledger::Result<void> record_first_start(const NodeConfig& config, const ledger::Genesis& genesis);
+[[nodiscard]] ledger::Result<void> record_first_start(const NodeConfig& config,
+                                                      const ledger::Genesis& genesis);
 
 // E_STORAGE_CORRUPT if the record exists, but neither chain/ nor meta/ does. Creates nothing, so a restore can follow.
-[[nodiscard]] ledger::Result<void> check_stores_remain(const NodeConfig& config, const ledger::Genesis& genesis);
+[[nodiscard]] ledger::Result<void> check_stores_remain(const NodeConfig& config,
+                                                       const ledger::Genesis& genesis);
 
 }  // namespace circula::node

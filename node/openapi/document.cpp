@@ -164,7 +164,8 @@ json::array security_of(const Route& route) {
     case Visibility::operator_:
       break;
   }
-  return {};
+  if (std::ranges::count(route.errors, ledger::Code::E_SESSION) == 0) return {};
+  return {json::value(json::object{{"operator", json::array()}})};
 }
 
 json::object operation_of(const Route& route, const Path& path, json::object& shared) {
@@ -196,6 +197,9 @@ std::string document(std::span<const Route> routes, Schemas values, const std::s
   assert(values.empty() && "two schemas have one name");
   for (const auto& [name, schema] : all) schemas[name] = schema;
   const json::object session{{"type", "http"}, {"scheme", "bearer"}, {"description", "Of POST /v1/session"}};
+  const json::object operator_token{{"type", "http"},
+                                    {"scheme", "bearer"},
+                                    {"description", "The file operator.token in the node's data directory"}};
   return json::serialize(json::object{
       {"openapi", "3.1.0"},
       {"info", json::object{{"title", "Circula node"},
@@ -204,9 +208,10 @@ std::string document(std::span<const Route> routes, Schemas values, const std::s
       {"servers", json::array{json::object{{"url", "/"}}}},
       {"tags", tag_definitions()},
       {"paths", std::move(paths)},
-      {"components", json::object{{"securitySchemes", json::object{{"session", session}}},
-                                  {"responses", std::move(refusals)},
-                                  {"schemas", std::move(schemas)}}}});
+      {"components",
+       json::object{{"securitySchemes", json::object{{"session", session}, {"operator", operator_token}}},
+                    {"responses", std::move(refusals)},
+                    {"schemas", std::move(schemas)}}}});
 }
 
 }  // namespace circula::node::openapi

@@ -27,6 +27,7 @@ class Caller:
         node = json.loads((market.net / "cluster.json").read_text())["nodes"][0]
         self.port = node["http_port"]
         self.clients = {"public": Client(self.port), "operator": Client(node["operator_port"])}
+        self.clients["operator"].headers["Authorization"] = "Bearer " + (market.net / "1/operator.token").read_text()
         self.document = Document(self.clients["public"].ask("GET", "/v1/openapi.json").body)
         self.answered, self.faults, self.calls = set(), [], 0
         self.sign_in(market)

@@ -27,6 +27,7 @@ void ApiServer::serve(bool has_views) {
       "1.2.3", {}, [this] { return now_ms; }, [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }};
   settings.has_views = has_views;
   settings.withheld = withheld_;
+  settings.operator_token = "secret";
   api = std::make_unique<api::Api>(backend, std::move(settings));
   HttpOptions options;
   options.operator_listener = HttpListener{};
@@ -101,7 +102,7 @@ ApiServer::Reply ApiServer::remove(const std::string& target, const std::string&
 }
 
 ApiServer::Reply ApiServer::get_as_operator(const std::string& target) {
-  return answer(operator_client_->get(target));
+  return answer(operator_client_->get(target, {{"Authorization", "Bearer secret"}}));
 }
 
 ApiServer::Reply ApiServer::open_session(const std::string& key, const std::string& origin,

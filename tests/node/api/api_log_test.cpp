@@ -261,12 +261,13 @@ TEST_F(ApiLog, a_stream_goes_on_when_the_log_grows) {
   EXPECT_EQ(ids(lines), (std::vector<std::string>{"1", "2"})) << "first where it begins, without an event";
 }
 
-TEST_F(ApiLog, cached_responses_are_revalidated_against_the_chain_id) {
+TEST_F(ApiLog, cached_responses_are_revalidated_against_the_chain_id_and_the_content) {
   grow(1);
   for (const char* path : {"/v1/genesis", "/v1/entries/1", "/v1/blocks/1", "/tile/0/000.p/2"}) {
     const Reply reply = get(path);
     const std::string tag = reply.headers.at("etag");
     EXPECT_TRUE(tag.starts_with('"' + crypto::to_hex(chain.genesis().chain_id().view()))) << path;
+    EXPECT_NE(tag.find(crypto::to_hex(crypto::sha256(reply.body).view())), std::string::npos) << path;
     EXPECT_EQ(reply.headers.at("cache-control"), "public, no-cache") << path;
     for (const std::string& matching : {tag, "W/" + tag, "\"other\", " + tag, std::string("*")})
       EXPECT_EQ(get(path, "", {{"If-None-Match", matching}}).status, 304) << path << " " << matching;

@@ -298,7 +298,7 @@ TEST_F(OpenApiDocument, asks_for_a_session_where_one_is_needed) {
   for (const auto& [name, operation] : operations()) {
     const std::string visibility = text(operation, "x-visibility");
     const json::array& security = operation.at("security").as_array();
-    const bool is_needed = !security.empty() && !security.front().as_object().empty();
+    const bool is_needed = !security.empty() && security.front().as_object().contains("session");
     EXPECT_EQ(is_needed, visibility == "party" || visibility == "regulator") << name;
   }
 }

@@ -205,6 +205,11 @@ class ApiVisibility : public testing::ApiServer {
     return method == Method::delete_ ? remove(target, as) : get(target, as);
   }
 
+  std::uint16_t operator_status(const std::string& target, const HttpHeaders& headers = {}) {
+    auto client = HttpClient::make({.url = "http://127.0.0.1:" + std::to_string(server->operator_port())});
+    return client.value().get(target, headers).value().status;
+  }
+
   std::string member = ledger::testing::test_oid(500);
   std::string own;     // id of the member's record
   std::string replay;  // the hour in whose bucket it is spent
@@ -289,6 +294,19 @@ TEST_F(ApiVisibility, every_route_refuses_a_request_without_a_required_parameter
   EXPECT_GE(omitted, 10);
 }
 
+TEST_F(ApiVisibility, the_operators_listener_serves_no_ledger_data_without_its_token) {
+  const std::map<std::string, Row> all = rows();
+  for (const HttpHeaders& headers : {HttpHeaders{}, HttpHeaders{{"Authorization", "Bearer secre"}},
+                                     HttpHeaders{{"Authorization", "Bearer " + token("auditor")}}}) {
+    std::set<std::string> open;
+    for (const Route& route : server->routes().routes()) {
+      if (route.visibility.value != Visibility::operator_) continue;
+      if (operator_status(all.at("GET " + route.pattern).target, headers) != 401) open.insert(route.pattern);
+    }
+    EXPECT_EQ(open, (std::set<std::string>{"/metrics", "/v1/peers"}));
+  }
+}
+
 TEST_F(ApiVisibility, the_operators_listener_has_its_own_routes_and_the_public_ones_only) {
   const std::map<std::string, Row> all = rows();
   for (const Route& route : server->routes().routes()) {
@@ -297,7 +315,10 @@ TEST_F(ApiVisibility, the_operators_listener_has_its_own_routes_and_the_public_o
     const Visibility visibility = route.visibility.value;
     const bool is_there =
         visibility == Visibility::operator_ || (visibility == Visibility::public_ && row.expected[0] == 200);
-    EXPECT_EQ(get_as_operator(row.target).status, is_there ? 200 : 404) << route.pattern;
+    EXPECT_EQ(visibility == Visibility::operator_ ? get_as_operator(row.target).status
+                                                  : operator_status(row.target),
+              is_there ? 200 : 404)
+        << route.pattern;
   }
 }
 
