@@ -5,11 +5,13 @@
 
 #include "cli/audit/audit_text.h"
 #include "cli/audit/node_chain.h"
+#include "cli/audit/trusted_chain.h"
 #include "cli/documents/asked_document.h"
 #include "cli/documents/document.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/language.h"
 #include "crypto/checkpoint.h"
 #include "crypto/note.h"
@@ -34,11 +36,6 @@ void add_finding_messages(boost::json::value& report) {
   }
 }
 
-Result<ledger::GenesisFile> read_genesis(const std::string& path) {
-  CIRCULA_TRY(auto text, read_text(path));
-  return ledger::read_genesis_file(text);
-}
-
 // Where the genesis of a node's directory is: given, in it, or beside it.
 Result<std::string> genesis_path(const Arguments& arguments, const std::string& directory) {
   if (arguments.has("genesis")) return arguments.text("genesis");
@@ -59,51 +56,61 @@ Result<std::string> genesis_path(const Arguments& arguments, const std::string& 
       UserMessage("no genesis.json in {} or its parent directory; specify it with --genesis", directory));
 }
 
-// A chain out of a file or from a node brings its own genesis, and so proves nothing about the chain that somebody
-// founded.
-Result<void> check_beginning(const std::string& source, const ledger::GenesisFile& own,
-                             const std::string& genesis) {
-  CIRCULA_TRY(auto founded, read_genesis(genesis));
-  if (own.genesis == founded.genesis) return {};
-  return error(Code::E_CHAIN, UserMessage("{} does not start from the genesis in {}", source, genesis));
+struct Audit {
+  ledger::AuditReport report;
+  std::string genesis_path = {};  // for a directory
+};
+
+Result<void> demand_trusted_chain(Shell& shell, const Arguments& arguments,
+                                  const ledger::GenesisFile& genesis, const std::string& place) {
+  CIRCULA_TRY(const bool is_trusted, is_trusted_chain(shell, arguments, genesis, place));
+  if (is_trusted) return {};
+  return error(Code::E_USAGE,
+               UserMessage("no home or trust policy names the chain that {} must belong to; specify "
+                           "a genesis from a trusted source with --genesis FILE",
+                           place));
 }
 
-Result<ledger::AuditReport> audit_stored(const Arguments& arguments, const std::string& directory,
-                                         const ledger::AuditOptions& options) {
+Result<Audit> audit_stored(Shell& shell, const Arguments& arguments, const std::string& directory,
+                           const ledger::AuditOptions& options) {
   if (!ledger::holds_a_chain(directory))
     return error(Code::E_NOTHING, UserMessage("nothing to audit in {}", directory));
   CIRCULA_TRY(auto path, genesis_path(arguments, directory));
-  CIRCULA_TRY(auto genesis, read_genesis(path));
-  return ledger::audit_directory(directory, genesis, options);
-}
-
-Result<ledger::AuditReport> audit_exported(const Arguments& arguments, const std::string& file,
-                                           const ledger::AuditOptions& options) {
-  if (arguments.has("genesis")) {
-    CIRCULA_TRY(auto chain, ledger::ChainFileReader::open(file));
-    CIRCULA_TRY(check_beginning(file, chain->genesis(), arguments.text("genesis")));
+  CIRCULA_TRY(const auto genesis, read_genesis(path));
+  CIRCULA_TRY(const bool has_home, has_chosen_home(shell));
+  if (has_home) {
+    CIRCULA_TRY(is_trusted_chain(shell, arguments, genesis, directory));
   }
-  return ledger::audit_file(file, options);
+  CIRCULA_TRY(auto report, ledger::audit_directory(directory, genesis, options));
+  return Audit{std::move(report), std::move(path)};
 }
 
-Result<ledger::AuditReport> audit_running(Shell& shell, const Arguments& arguments,
-                                          const ledger::AuditOptions& options) {
+Result<Audit> audit_exported(Shell& shell, const Arguments& arguments, const std::string& file,
+                             const ledger::AuditOptions& options) {
+  CIRCULA_TRY(const auto chain, ledger::ChainFileReader::open(file));
+  CIRCULA_TRY(demand_trusted_chain(shell, arguments, chain->genesis(), file));
+  CIRCULA_TRY(auto report, ledger::audit_file(file, options));
+  return Audit{std::move(report)};
+}
+
+// The blocks must reproduce a checkpoint that is proven to be current, so the node cannot choose where the chain ends.
+Result<Audit> audit_running(Shell& shell, const Arguments& arguments, const std::string& place,
+                            const ledger::AuditOptions& options) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto home, shell.home());
-  CIRCULA_TRY(auto chain, NodeChain::open(client));
-  std::string genesis = arguments.text("genesis");
-  if (genesis.empty() && !home.settings.genesis.empty()) genesis = home.resolve(home.settings.genesis);
-  if (!genesis.empty()) {
-    CIRCULA_TRY(check_beginning("the node's chain", chain.genesis(), genesis));
-  } else {
-    shell.terminal().note(
-        tr("No trusted genesis is configured. Compare the chain id with a trusted source, or specify "
-           "--genesis FILE."));
-  }
-  shell.terminal().note(tr("Final blocks on the node: {}", chain.height()));
-  auto report = ledger::audit_chain({chain.genesis(), chain, chain.final_note()}, options);
+  CIRCULA_TRY(const auto genesis, node_genesis(client));
+  CIRCULA_TRY(demand_trusted_chain(shell, arguments, genesis, place));
+  CIRCULA_TRY(const auto policy, shell.trust_policy());
+  CIRCULA_TRY(const auto current,
+              current_bundle(client, ledger::config_key("voters"), ledger::AskHistory{}, policy));
+  CIRCULA_TRY(current.verdict.result());
+  CIRCULA_TRY(const auto height,
+              height_at_log_size(client, current.verdict.facts->checkpoint.checkpoint.size));
+  shell.terminal().note(tr("Final blocks on the node: {}", height));
+  NodeChain chain(client, height);
+  auto report = ledger::audit_chain({genesis, chain, current.verdict.bundle->checkpoint}, options);
   if (chain.failure()) return *chain.failure();
-  return report;
+  if (!report) return report.error();
+  return Audit{std::move(*report)};
 }
 
 Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& arguments) {
@@ -136,6 +143,16 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
   return options;
 }
 
+// The checkpoint, the genesis, and the fields that also reflect blocks after that checkpoint.
+void add_scope(boost::json::object& json, const Audit& audit) {
+  if (const auto checkpoint = audited_checkpoint(audit.report))
+    json["checkpoint"] = checkpoint_json(*checkpoint);
+  if (!audit.genesis_path.empty()) json["genesis"] = audit.genesis_path;
+  if (audit.report.checkpoint_size < audit.report.log_size)
+    json["unverified"] = {"height",  "time_ms", "log_size",   "log_root", "state_root",    "blocks",
+                          "entries", "records", "signatures", "effects",  "roots_compared"};
+}
+
 Result<int> audit(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(at_most_one(arguments, {"FILE", "--dir"}));
   CIRCULA_TRY(auto options, audit_options(shell, arguments));
@@ -147,14 +164,16 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   };
   const std::string place = arguments.text("dir", arguments.text("FILE", "the node's chain"));
   const auto began = std::chrono::steady_clock::now();
-  CIRCULA_TRY(auto report, arguments.has("dir")    ? audit_stored(arguments, place, options)
-                           : arguments.has("FILE") ? audit_exported(arguments, place, options)
-                                                   : audit_running(shell, arguments, options));
+  CIRCULA_TRY(const auto done, arguments.has("dir")    ? audit_stored(shell, arguments, place, options)
+                               : arguments.has("FILE") ? audit_exported(shell, arguments, place, options)
+                                                       : audit_running(shell, arguments, place, options));
+  const ledger::AuditReport& report = done.report;
   const auto took =
       std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began).count();
-  std::string text = audit_text(shell.terminal(), report, static_cast<std::uint64_t>(took));
+  std::string text =
+      audit_text(shell.terminal(), report, done.genesis_path, static_cast<std::uint64_t>(took));
   if (report.is_saved) text += tr("  To resume from here next time, use --continue {}\n", options.point_file);
-  const std::string json = ledger::audit_json(report);
+  boost::json::value json = boost::json::parse(ledger::audit_json(report));
   if (wants_document(shell, arguments)) {
     if (report.checkpoint_size == 0)
       return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
@@ -164,14 +183,14 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
                    "cannot write the audit report: no block after the saved audit is final; try again later, "
                    "or omit --continue");
     }
-    CIRCULA_TRY(auto page, audit_document(shell, report.checkpoint, json));
+    json.at("height") = report.checkpoint_height;  // for the headline, which must match the checkpoint
+    CIRCULA_TRY(auto page, audit_document(shell, report.checkpoint, boost::json::serialize(json)));
     shell.terminal().print(page);
     shell.terminal().note(text);
   } else {
-    boost::system::error_code failed;
-    boost::json::value object = boost::json::parse(json, failed);
-    add_finding_messages(object);
-    shell.answer("audit", failed ? boost::json::object{} : std::move(object.get_object()), text);
+    add_finding_messages(json);
+    add_scope(json.as_object(), done);
+    shell.answer("audit", json.as_object(), text);
   }
   if (!report.good()) {
     return error(Code::E_FINDINGS, UserMessage("audit findings in {}: {}", place, report.findings.count()));
@@ -201,7 +220,8 @@ constexpr Option kAuditOptions[] = {
     {"--dir", "DIR", "Read the chain from a stopped node's directory"},
     {"--continue", "FILE", "Resume from the position saved in FILE, and save the new position"},
     {"--genesis", "FILE",
-     "Require this genesis (default: the one in DIR or its parent, in the context, or in the export)"},
+     "Require this genesis (default: the one that the home or the trust policy names; with --dir, the one in "
+     "DIR or its parent)"},
     {"--checkpoint", "FILE",
      "Require the chain to extend this checkpoint, or the one in an earlier audit report"},
 };

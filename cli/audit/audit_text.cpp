@@ -104,12 +104,10 @@ std::string counts_text(const ledger::AuditReport& report) {
   add(tr("Signatures verified"), report.signatures);
   add(tr("Effects"), report.effects);
   add(tr("Root hashes compared"), report.roots_compared);
-  if (report.checkpoint_size > 0) {
-    add(tr("Final entries"), report.checkpoint_size);
-    if (report.checkpoint_size < report.log_size)
-      add(tr("Entries not yet final"), report.log_size - report.checkpoint_size,
-          tr("signed only by their proposers"));
-  }
+  if (report.checkpoint_size > 0) add(tr("Final entries"), report.checkpoint_size);
+  if (report.checkpoint_size < report.log_size)
+    add(tr("Entries not yet final"), report.log_size - report.checkpoint_size,
+        tr("unverified: signed only by their proposers, up to block {}", report.height));
   if (report.torn_tails > 0)
     add(tr("Files with a torn write"), report.torn_tails,
         tr("truncated; the removed bytes are in quarantine/"));
@@ -123,9 +121,21 @@ bool is_one_nodes_word(const ledger::AuditReport& report) {
   return report.good() && report.checkpoint_size == 0 && report.height > 0;
 }
 
-std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report, std::uint64_t took_ms) {
-  std::string text = tr("Audit of {} up to block {}\n", report.origin, report.height) +
-                     tr("  Chain id: {}\n", crypto::to_hex(report.chain_id.view())) + counts_text(report);
+std::optional<ProvenAnswer> audited_checkpoint(const ledger::AuditReport& report) {
+  if (report.checkpoint.empty()) return std::nullopt;
+  return ProvenAnswer{{}, {}, report.checkpoint_time_ms, report.checkpoint_height, report.checkpoint_size,
+                      {}};
+}
+
+std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report,
+                       const std::string& genesis_path, std::uint64_t took_ms) {
+  const auto checkpoint = audited_checkpoint(report);
+  std::string text = checkpoint ? checkpoint_heading(*checkpoint) +
+                                      tr("Audit of {} up to block {}\n", report.origin, checkpoint->height)
+                                : tr("Audit of {}: no new block is verified as final\n", report.origin);
+  text += tr("  Chain id: {}\n", crypto::to_hex(report.chain_id.view()));
+  if (!genesis_path.empty()) text += tr("  Genesis: {}\n", genesis_path);
+  text += counts_text(report);
   const ledger::AuditList& observed = report.findings.observed();
   std::size_t shown = 0;
   for (const ledger::AuditFinding& one : observed.kept) {

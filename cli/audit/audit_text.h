@@ -1,9 +1,11 @@
 // What an audit has come to, for people.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "cli/shell/terminal.h"
+#include "client/proofs/proven_answer.h"
 #include "ledger/audit/audit.h"
 
 namespace circula::cli {
@@ -13,7 +15,11 @@ namespace circula::cli {
 inline constexpr std::string_view kOneNodesWord =
     "no quorum has signed this chain, so a single node could have fabricated or omitted records";
 
+// The position of the final checkpoint, for the heading. Absent if this run did not pass one.
+[[nodiscard]] std::optional<ProvenAnswer> audited_checkpoint(const ledger::AuditReport& report);
+
+// `genesis_path` may be empty.
 [[nodiscard]] std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report,
-                                     std::uint64_t took_ms);
+                                     const std::string& genesis_path, std::uint64_t took_ms);
 
 }  // namespace circula::cli

@@ -1,4 +1,4 @@
-// The chain of a running node, block by block over HTTP, for an audit: up to its newest final checkpoint.
+// The chain of a running node, block by block over HTTP, for an audit: up to a given block.
 #pragma once
 
 #include <string>
@@ -12,14 +12,13 @@ namespace circula::cli {
 // The height of the block that ends at this log size. Searches backwards from the latest block.
 [[nodiscard]] Result<std::uint64_t> height_at_log_size(NodeClient& client, std::uint64_t log_size);
 
+[[nodiscard]] Result<ledger::GenesisFile> node_genesis(NodeClient& client);
+
+// Reading fails with E_NOT_PARTY for those who may not read everything.
 class NodeChain final : public ledger::ChainSource {
  public:
-  // E_NOT_PARTY for those who may not read everything.
-  [[nodiscard]] static Result<NodeChain> open(NodeClient& client);
+  NodeChain(NodeClient& client, std::uint64_t last) : client_(&client), last_(last) {}
 
-  [[nodiscard]] const ledger::GenesisFile& genesis() const { return genesis_; }
-  [[nodiscard]] const std::string& final_note() const { return final_note_; }
-  [[nodiscard]] std::uint64_t height() const { return last_; }
   // Why the node gave no block: what was found in the chain then says nothing about it.
   [[nodiscard]] const std::optional<Error>& failure() const { return failure_; }
 
@@ -27,12 +26,8 @@ class NodeChain final : public ledger::ChainSource {
   [[nodiscard]] Result<std::optional<ledger::Bytes>> go_to(std::uint64_t height) override;
 
  private:
-  explicit NodeChain(NodeClient& client) : client_(&client) {}
-
   NodeClient* client_;
-  ledger::GenesisFile genesis_;
-  std::string final_note_;
-  std::uint64_t last_ = 0;  // the block that the checkpoint ends with
+  std::uint64_t last_;
   std::uint64_t height_ = 0;
   std::optional<Error> failure_;
 };

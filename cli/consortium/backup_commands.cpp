@@ -31,15 +31,16 @@ Result<std::string> current_voters_file(NodeClient& client, std::uint64_t log_si
 }
 
 Result<node::BackupSource> backup_source(NodeClient& client, const ledger::Genesis& genesis) {
-  CIRCULA_TRY(const auto chain, NodeChain::open(client));
-  if (chain.genesis().genesis != genesis.bytes())
+  CIRCULA_TRY(auto file, node_genesis(client));
+  if (file.genesis != genesis.bytes())
     return error(Code::E_CHAIN, "the node at listen.operator belongs to another chain");
-  CIRCULA_TRY(auto voters, current_voters_file(client, node::size_of_note(chain.final_note())));
+  CIRCULA_TRY(const auto note, client.get_text("/checkpoint"));
+  CIRCULA_TRY(auto voters, current_voters_file(client, node::size_of_note(note)));
   CIRCULA_TRY(const auto height, height_at_log_size(client, node::backup_log_size(voters)));
   const auto fetch = [&client](std::uint64_t at) {
     return client.get_text("/v1/chain/" + std::to_string(at));
   };
-  return node::BackupSource{chain.genesis(), std::move(voters), height, fetch};
+  return node::BackupSource{std::move(file), std::move(voters), height, fetch};
 }
 
 void report_backup(Shell& shell, std::string_view schema, const std::string& directory,

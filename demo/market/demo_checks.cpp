@@ -369,7 +369,8 @@ void check_audit(DemoSubject& demo) {
   const ClusterNode& node = demo.cluster.nodes.back();
   if (const auto process = read_pid_file(demo.cluster.pid_file(node)))
     (void)stop_processes({*process}, kGoneWithin);
-  auto text = run_command({"audit", "--dir", demo.cluster.node_directory(node), "--json"});
+  auto text = run_command({"audit", "--dir", demo.cluster.node_directory(node), "--genesis",
+                           demo.cluster.directory + "/genesis.json", "--json"});
   if (!text) return demo.report.fail(what, text.error());
   boost::system::error_code failed;
   const boost::json::value value = boost::json::parse(*text, failed);

@@ -48,6 +48,7 @@ struct AuditReport {
   Digest state_root{};
   std::uint64_t checkpoint_size = 0;  // of the final checkpoint that agreed; 0: none
   std::string checkpoint;             // the same, as it was signed
+  std::uint64_t checkpoint_height = 0, checkpoint_time_ms = 0;  // of its block, if `checkpoint` is set
 
   std::uint64_t blocks = 0;
   std::uint64_t entries = 0;     // of the log, all kinds

@@ -38,7 +38,7 @@ Result<void> CheckpointAudit::begin_at(const Position& here) {
     if (final_->root != here.log.root()) {
       report_.findings.add("I37", here.height, "the log that the voters signed differs from the audited log");
     } else if (final_->size == report_.checkpoint_size) {
-      report_.checkpoint = final_note_;  // the earlier audit found this root final, but saved only its size
+      report_final(here);  // the earlier audit found this root final, but saved only its size
     }
   }
   final_.reset();
@@ -98,8 +98,14 @@ void CheckpointAudit::compare_final(const Ledger& ledger, const proto::Configura
                     crypto::to_hex(checkpoint.root.view()), crypto::to_hex(here.log.root().view())));
     return;
   }
-  report_.checkpoint_size = checkpoint.size;
+  report_final(here);
+}
+
+void CheckpointAudit::report_final(const Position& here) {
   report_.checkpoint = final_note_;
+  report_.checkpoint_size = here.log.size();
+  report_.checkpoint_height = here.height;
+  report_.checkpoint_time_ms = here.time_ms;
 }
 
 // Voters that cannot reach their quorum any more hand over by a majority, with the quorum of those who take over.

@@ -29,6 +29,7 @@ class CheckpointAudit {
 
  private:
   void compare_final(const Ledger& ledger, const proto::Configuration& voters);
+  void report_final(const Position& here);
   void compare_known(const Position& here);
   [[nodiscard]] crypto::Policy policy_of(const Ledger& ledger, const proto::Configuration& voters) const;
   [[nodiscard]] crypto::Result<crypto::AcceptedCheckpoint> accept_note(

@@ -24,9 +24,7 @@ bool is_absent(const std::filesystem::path& store) {
 ledger::Result<void> record_first_start(const NodeConfig& config, const ledger::Genesis& genesis) {
   const std::string path = record_path(config, genesis);
   if (ledger::file_exists(ledger::system_disk(), path)) return {};
-  const auto written = ledger::write_file_durably(
-      ledger::system_disk(), path,
-      crypto::as_bytes("These keys have voted on this chain. Keep this file with them.\n"));
+  const auto written = ledger::write_file_durably(ledger::system_disk(), path, {});
   if (written) return {};
   return error(
       Code::E_FILE,

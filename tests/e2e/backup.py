@@ -137,8 +137,16 @@ def drill(directory, foreign):
         eventually("node 4 has left", lambda: cluster.status(4)["role"] == "left")
         cluster.rename_provider("Second name")
 
+    with cluster.running(1, LEARNER):
+        eventually("the learner reaches a voter", lambda: cluster.status(LEARNER)["voters_up"] == 1)
+        assert "no working quorum" in cluster.status(LEARNER)["not_ready"]
+        assert "no leader could confirm" in run("audit", "--home", cluster.directory / "homes/regulator", expected=6)
+        cluster.at(1, "rejections")
+        assert (cluster.data(1) / "operator.token").stat().st_mode & 0o077 == 0
+
     for voter in (1, 2, 3, 4):
         cluster.lose_disk(voter)
+    assert "circula restore" in cluster.at(1, "node", "run", expected=20)
     with cluster.running(LEARNER):
         cluster.at(LEARNER, "backup", latest)
     refuses_bad_backups(cluster, latest, older, foreign)

@@ -61,7 +61,7 @@ TEST_F(Consortium, a_record_is_final_proven_and_audited) {
   }
   const Ended exported = run({"export", "chain", "--dir", net() + "/2", "-o", file("chain")}, {});
   EXPECT_EQ(exported.exit, 0) << exported.err;
-  EXPECT_EQ(run({"audit", file("chain")}, {}).exit, 0);
+  EXPECT_EQ(run({"audit", file("chain"), "--genesis", net() + "/genesis.json"}, {}).exit, 0);
 }
 
 // The record has the whole profile: a new name took the region away.

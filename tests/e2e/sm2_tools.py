@@ -162,7 +162,7 @@ class Tools(Sm2Member):
             run("down", *cluster)
         self.assertEqual(format_of(home / "net/genesis.json"), "circula-genesis-2")
         run("export", "chain", "--dir", home / "net/1", "-o", home / "chain")
-        run("audit", home / "chain")
+        run("audit", home / "chain", "--home", home)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,10 @@
 #include "cli/audit/audit_text.h"
 #include "cli/documents/audit_sheet.h"
 #include "client/text/language.h"
+#include "crypto/encoding.h"
+#include "ledger/proof/chain_file.h"
 #include "ledger/proof/trust_policy.h"
+#include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/scratch_directory.h"
@@ -42,29 +45,94 @@ TEST(AuditCommand, has_a_code_for_what_it_finds) {
   EXPECT_EQ(found.out.find("\"findings\":0"), std::string::npos) << found.out;
 }
 
-// The option was ignored: a forged chain with a genesis of its own passed for the founders'.
-TEST(AuditCommand, holds_an_exported_chain_against_the_genesis_that_it_is_given) {
-  const ledger::testing::AuditSample sample(3);
+class AuditedChain : public ::testing::Test {
+ protected:
+  AuditedChain() {
+    sample.store(scratch / "node");
+    for (const auto& [name, one] :
+         {std::pair<std::string, const ledger::testing::AuditSample*>("own", &sample), {"other", &other}}) {
+      std::filesystem::create_directories(scratch / name);
+      ledger::test::write_text(scratch / (name + "/genesis.json"), ledger::write_genesis_file(one->genesis));
+      ledger::test::write_text(scratch / (name + "/policy.txt"), ledger::policy_file(one->chain.genesis()));
+    }
+    std::filesystem::copy(scratch / "own/genesis.json", scratch / "genesis.json");
+    EXPECT_EQ(run({"export", "chain", "--dir", scratch / "node", "-o", exported}).exit, 0);
+  }
+
+  // Every way to name the chain of `name`.
+  std::vector<std::vector<std::string>> trusting(const std::string& name, const ledger::Genesis& genesis) {
+    const std::string directory = scratch / name;
+    std::vector<std::vector<std::string>> ways{{"--policy", directory + "/policy.txt"}};
+    for (const auto& [setting, value] : {std::pair<std::string, std::string>("genesis", "../genesis.json"),
+                                         {"policy", "../policy.txt"},
+                                         {"chain_id", crypto::to_hex(genesis.chain_id().view())}}) {
+      const std::string home = directory + "/" + setting;
+      std::filesystem::create_directories(home);
+      ledger::test::write_text(home + "/settings.json",
+                               boost::json::serialize(boost::json::object{{setting, value}}));
+      ways.push_back({"--home", home});
+    }
+    return ways;
+  }
+
+  const ledger::testing::AuditSample sample{3}, other{3, {.voters = 3}};
   const ledger::test::ScratchDirectory scratch;
-  sample.store(scratch / "node");
-  ledger::test::write_text(scratch / "genesis.json", ledger::write_genesis_file(sample.genesis));
-  ledger::GenesisFile other = sample.genesis;
-  other.genesis.back() ^= 1;
-  ledger::test::write_text(scratch / "other.json", ledger::write_genesis_file(other));
-  const std::string file = scratch / "chain.export";
-  ASSERT_EQ(run({"export", "chain", "--dir", scratch / "node", "-o", file}).exit, 0);
-  EXPECT_EQ(run({"audit", file, "--genesis", scratch / "genesis.json"}).exit, 0);
-  const CommandRun forged = run({"audit", file, "--genesis", scratch / "other.json"});
-  EXPECT_EQ(forged.exit, 4);
+  const std::string exported = scratch / "chain.export";
+};
+
+TEST_F(AuditedChain, must_be_the_one_that_the_home_or_the_policy_names) {
+  for (const auto& [name, one, exit] : {std::tuple("own", &sample, 0), {"other", &other, 4}}) {
+    for (const std::vector<std::string>& way : trusting(name, one->chain.genesis())) {
+      EXPECT_EQ(run({"audit", exported, way[0], way[1]}).exit, exit) << way[1];
+      EXPECT_EQ(run({"audit", "--dir", scratch / "node", way[0], way[1]}).exit, exit) << way[1];
+      EXPECT_EQ(run({"audit", exported, way[0], way[1], "--genesis", scratch / "genesis.json"}).exit, 0)
+          << way[1];
+    }
+  }
+}
+
+TEST_F(AuditedChain, requires_a_genesis_for_an_export_and_names_that_of_a_directory) {
+  const CommandRun alone = run({"audit", exported});
+  EXPECT_EQ(alone.exit, 2);
+  EXPECT_NE(alone.err.find("--genesis"), std::string::npos) << alone.err;
+  const CommandRun forged = run({"audit", exported, "--genesis", scratch / "other/genesis.json"});
   EXPECT_NE(forged.err.find("E_CHAIN"), std::string::npos) << forged.err;
+  const CommandRun stored = run({"audit", "--dir", scratch / "node"});
+  EXPECT_NE(stored.out.find(scratch / "genesis.json"), std::string::npos) << stored.out;
+}
+
+TEST_F(AuditedChain, is_headed_with_its_checkpoint_and_marks_later_blocks_as_unverified) {
+  EXPECT_EQ(run({"audit", "--dir", scratch / "node", "--json"}).out.find("unverified"), std::string::npos);
+  ledger::testing::AuditSample shorter(2);
+  const ledger::Position& last_final = shorter.chain.ledger().position();
+  ledger::testing::AuditSample longer(3);
+  longer.note = shorter.note;
+  longer.store(scratch / "longer");
+  const std::string height = std::to_string(last_final.height),
+                    time = ledger::format_time_ms(last_final.time_ms);
+  const std::string text = run({"audit", "--dir", scratch / "longer"}).out;
+  EXPECT_TRUE(text.starts_with("Ledger as of " + time + " (block " + height + ")\n")) << text;
+  EXPECT_NE(text.find("up to block " + height + "\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("unverified"), std::string::npos) << text;
+  const auto json = boost::json::parse(run({"audit", "--dir", scratch / "longer", "--json"}).out);
+  EXPECT_EQ(json.at_pointer("/checkpoint/height").as_string(), height);
+  EXPECT_EQ(json.at_pointer("/unverified/0"), "height");
+}
+
+// Resumes the audit of the released chain from `scratch`/saved.
+CommandRun audit_released_chain(const ledger::test::ScratchDirectory& scratch) {
+  const std::string chain = paths::source("tests/vectors/audit/chain.export");
+  ledger::test::write_text(
+      scratch / "genesis.json",
+      ledger::write_genesis_file(ledger::ChainFileReader::open(chain).value()->genesis()));
+  return run({"audit", chain, "--genesis", scratch / "genesis.json", "--continue", scratch / "saved"});
 }
 
 // tests/vectors/audit was written by 0.2.0: a chain on which a rival derives from exclusively licensed data, and its saved audit.
 TEST(AuditCommand, keeps_reporting_a_legacy_violation_without_failing) {
   const ledger::test::ScratchDirectory scratch;
   for (const char* pass : {"from genesis", "resumed"}) {
-    const CommandRun audit =
-        run({"audit", paths::source("tests/vectors/audit/chain.export"), "--continue", scratch / "saved"});
+    const CommandRun audit = audit_released_chain(scratch);
     EXPECT_EQ(audit.exit, 0) << pass << audit.err;
     EXPECT_NE(audit.out.find("exclusivity/derived  block"), std::string::npos) << pass << audit.out;
   }
@@ -74,8 +142,7 @@ TEST(AuditCommand, resumes_a_released_audit_and_warns_that_guarantees_are_unchec
   const ledger::test::ScratchDirectory scratch;
   const std::string released = ledger::test::read_text(paths::source("tests/vectors/audit/saved.audit"));
   ledger::test::write_text(scratch / "saved", released);
-  const CommandRun audit =
-      run({"audit", paths::source("tests/vectors/audit/chain.export"), "--continue", scratch / "saved"});
+  const CommandRun audit = audit_released_chain(scratch);
   EXPECT_EQ(audit.exit, 0) << audit.err;
   EXPECT_NE(audit.out.find("The guarantees were not checked"), std::string::npos) << audit.out;
   EXPECT_TRUE(ledger::test::read_text(scratch / "saved") == released) << "the released layout has changed";
@@ -104,7 +171,7 @@ TEST(AuditText, labels_overdue_duties_and_explains_observations) {
   std::stringstream stream;
   const Terminal terminal{Streams{stream, stream, stream}};
   const LanguageScope chinese(Language::kChinese);
-  const std::string text = audit_text(terminal, report, 0);
+  const std::string text = audit_text(terminal, report, "", 0);
   for (const char* part : {"删除", "ro-1", "不影响审计结论"})
     EXPECT_NE(text.find(part), std::string::npos) << text;
 }

@@ -31,7 +31,10 @@ export const mostCharacters = 1_000_000;
 /** Undefined unless the text is a report that can be displayed. A stored malformed one would break every visit. */
 export function readAudit(text: string): AuditResult | undefined {
   try {
-    const report: AuditResult & { schema: string } = JSON.parse(text);
+    const { checkpoint, ...all } = JSON.parse(text);
+    // Blocks after the final checkpoint are unverified.
+    const final = checkpoint && { height: Number(checkpoint.height), time_ms: Number(checkpoint.time_ms) };
+    const report: AuditResult & { schema: string } = { ...all, ...final };
     const lists = [report.details, report.observed, report.guarantees?.details ?? []];
     const isValid =
       report.schema.startsWith("circula.audit/") &&
