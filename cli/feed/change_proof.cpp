@@ -9,6 +9,7 @@
 #include "ledger/families.h"
 #include "ledger/format/new_message.h"
 #include "ledger/format/subject.h"
+#include "ledger/proof/entry_proofs.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 #include "node/chain/withheld_list.h"
@@ -17,7 +18,6 @@ namespace circula::cli {
 namespace {
 
 using EntryChanges = std::span<const boost::json::value>;
-using EffectSalt = crypto::FixedBytes<16, struct EffectSaltTag>;
 
 struct CommittedEffects {
   std::size_t count = 0;
@@ -90,15 +90,6 @@ Result<bool> check_effect_view(const boost::json::object& change, crypto::ByteVi
   return true;
 }
 
-crypto::Digest salted_effect_leaf(const EffectSalt& salt, std::string_view subject, crypto::ByteView effect) {
-  crypto::Bytes leaf;
-  crypto::put_bytes(leaf, salt.view());
-  crypto::put_u16be(leaf, static_cast<std::uint16_t>(subject.size()));
-  crypto::put_bytes(leaf, subject);
-  crypto::put_bytes(leaf, effect);
-  return crypto::leaf_hash(leaf);
-}
-
 Result<bool> verify_entry_effects(std::uint64_t index, const CommittedEffects& committed,
                                   EntryChanges changes, const boost::json::array& effects) {
   const auto mismatch = [index] {
@@ -115,12 +106,12 @@ Result<bool> verify_entry_effects(std::uint64_t index, const CommittedEffects& c
       leaves.push_back(*hash);
       continue;
     }
-    const auto salt = crypto::fixed_from_hex<EffectSalt>(text_at(effect, "salt"));
+    const auto salt = crypto::fixed_from_hex<ledger::EffectSalt>(text_at(effect, "salt"));
     const auto bytes = crypto::from_base64url(text_at(effect, "bytes"));
     if (!salt || !bytes || changes.empty()) return mismatch();
     const boost::json::object& change = object_in(changes.front());
     changes = changes.subspan(1);
-    leaves.push_back(salted_effect_leaf(*salt, text_at(change, "subject"), *bytes));
+    leaves.push_back(ledger::salted_effect_leaf(*salt, text_at(change, "subject"), *bytes));
     CIRCULA_TRY(const bool is_known, check_effect_view(change, *bytes));
     is_proven = is_proven && is_known;
   }

@@ -1,14 +1,12 @@
 #include "ledger/proof/receipt.h"
 
 #include <algorithm>
-#include <set>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
-#include "crypto/sm2.h"
-#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/proof/receipt_file.h"
+#include "ledger/proof/receipt_signatures.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::ledger {
@@ -31,13 +29,6 @@ Result<crypto::Checkpoint> checkpoint_of(const crypto::TlogProof& proof) {
   return std::move(*checkpoint);
 }
 
-// Author and signers, ascending: the keys whose signatures count for the record.
-std::set<std::string> signer_keys(const proto::Record& record) {
-  std::set<std::string> keys(record.signers().begin(), record.signers().end());
-  keys.insert(record.author());
-  return keys;
-}
-
 // Verifies one receipt, one member function a step.
 class ReceiptCheck {
  public:
@@ -46,7 +37,7 @@ class ReceiptCheck {
 
   void run() {
     if (!verdict_.add("record", record())) return;
-    if (!verdict_.add("signatures", signatures())) return;
+    if (!verdict_.add("signatures", check_signatures(receipt_, *verdict_.entry, *verdict_.record))) return;
     if (!verdict_.add("effects", effects())) return;
     if (!verdict_.add("inclusion", inclusion())) return;
     verdict_.checkpoint = verify_final_note(policy_, receipt_.proof.checkpoint, verdict_);
@@ -90,55 +81,6 @@ class ReceiptCheck {
     verdict_.entry = *found;
     verdict_.record = std::move(*record);
     return UserMessage("{}, outcome {}", crypto::to_hex(id.view()), receipt_.outcome_name);
-  }
-
-  // The log does not contain the SM3 root, so only the path binds it to the record.
-  Result<Bytes> sm2_signing_bytes() const {
-    if (!receipt_.has_sm2_signature()) return Bytes();
-    const auto included = crypto::verify_inclusion(
-        crypto::sm3_leaf_hash(receipt_.record), verdict_.entry->position, receipt_.envelope_records,
-        receipt_.sm3.path, receipt_.sm3.root, crypto::sm3_node_hash);
-    if (!included)
-      return proof_error(UserMessage("the record's path in its envelope: {}", included.error().detail));
-    return envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.sm3.root,
-                                  Scheme::kSm2);
-  }
-
-  // The signatures stand for the envelope; the path shows that the record is part of it.
-  Result<UserMessage> signatures() {
-    const Bytes message =
-        envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.envelope_root);
-    if (crypto::sha256(message) != verdict_.entry->envelope_id) {
-      return proof_error(
-          "the envelope's chain, record count and root hash do not match the entry's envelope id");
-    }
-    if (auto included = crypto::verify_inclusion(verdict_.entry->record_id, verdict_.entry->position,
-                                                 receipt_.envelope_records, receipt_.envelope_path,
-                                                 receipt_.envelope_root);
-        !included) {
-      return proof_error(UserMessage("the record's path in its envelope: {}", included.error().detail));
-    }
-    const std::set<std::string> keys = signer_keys(*verdict_.record);
-    if (!std::equal(
-            keys.begin(), keys.end(), receipt_.signatures.begin(), receipt_.signatures.end(),
-            [](const std::string& key, const Receipt::Signed& one) { return key == one.key.text(); })) {
-      return proof_error("the signatures do not match the record's author and signers");
-    }
-    CIRCULA_TRY(const Bytes sm2_message, sm2_signing_bytes());
-    std::vector<crypto::VerifyJob> jobs;
-    for (const Receipt::Signed& one : receipt_.signatures)
-      jobs.push_back({one.key, one.signature.is_sm2() ? sm2_message : message, one.signature});
-    const std::vector<bool> good = crypto::verify_batch(jobs);
-    for (std::size_t number = 0; number < jobs.size(); ++number) {
-      if (!good[number]) {
-        return proof_error(
-            UserMessage("the signature of {} does not verify", crypto::to_hex(jobs[number].key.view())));
-      }
-    }
-    return UserMessage(
-        "{} by author and signers over the envelope of {}",
-        jobs.size() == 1 ? "1 signature" : UserMessage("{} signatures", jobs.size()),
-        receipt_.envelope_records == 1 ? "1 record" : UserMessage("{} records", receipt_.envelope_records));
   }
 
   Result<UserMessage> effects() {
@@ -256,16 +198,7 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
     receipt.effects.push_back({effect.subject(), Bytes(bytes.begin(), bytes.end()), std::nullopt});
   }
 
-  crypto::Inclusion place = body.inclusion(found->position, Scheme::kEd25519);
-  receipt.envelope_path = std::move(place.path);
-  receipt.envelope_root = place.root;
-  receipt.envelope_records = static_cast<std::uint32_t>(body.records().size());
-  receipt.chain_id = chain_id;
-  const std::set<std::string> keys = signer_keys(record.fields);
-  for (const crypto::VerifyJob& job : body.signature_jobs()) {
-    if (keys.contains(std::string(job.key.text()))) receipt.signatures.push_back({job.key, job.signature});
-  }
-  if (receipt.has_sm2_signature()) receipt.sm3 = body.inclusion(found->position, Scheme::kSm2);
+  add_signatures(receipt, chain_id, body, found->position);
   return write_receipt(receipt);
 }
 

@@ -1,6 +1,8 @@
 #include "ledger/proof/receipt_file.h"
 
+#include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
+#include "ledger/proof/receipt_signatures.h"
 
 namespace circula::ledger {
 namespace {
@@ -19,20 +21,6 @@ std::string write(const ReceiptFile& file) {
     else
       effects.push_back(json::object{{"subject", effect.subject}, {"effect", json_base64(effect.effect)}});
   }
-  json::array signatures;
-  for (const Receipt::Signed& one : receipt.signatures) {
-    signatures.push_back(
-        {{"key", json_hex(one.key.view())}, {"signature", json_base64(one.signature.view())}});
-  }
-  json::object envelope{{"chain_id", json_hex(receipt.chain_id.view())},
-                        {"records", json_number(receipt.envelope_records)},
-                        {"root", json_hex(receipt.envelope_root.view())},
-                        {"path", json_path(receipt.envelope_path)}};
-  if (receipt.has_sm2_signature()) {
-    envelope["sm3_root"] = json_hex(receipt.sm3.root.view());
-    envelope["sm3_path"] = json_path(receipt.sm3.path);
-  }
-  envelope["signatures"] = std::move(signatures);
   return proof_text(json::object{
       {"format", receipt.has_sm2_signature() ? kSm2ReceiptFormat : kReceiptFormat},
       {"shows", file.shows},
@@ -41,7 +29,7 @@ std::string write(const ReceiptFile& file) {
       {"entry", json_base64(receipt.entry)},
       {"record", json_base64(receipt.record)},
       {"effects", std::move(effects)},
-      {"envelope", std::move(envelope)},
+      {"envelope", signatures_json(receipt)},
       {"tlog_proof", receipt.proof.format()},
   });
 }
@@ -77,19 +65,7 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
     else
       receipt.effects.push_back({effect.text("subject"), effect.base64("effect"), std::nullopt});
   }
-  ProofFields envelope = fields.object("envelope");
-  receipt.chain_id = envelope.hex<Digest>("chain_id");
-  receipt.envelope_records = static_cast<std::uint32_t>(envelope.number("records"));
-  receipt.envelope_root = envelope.hex<Digest>("root");
-  receipt.envelope_path = envelope.path("path");
-  if (is_sm2) receipt.sm3 = {envelope.hex<Digest>("sm3_root"), envelope.path("sm3_path")};
-  for (ProofFields& one : envelope.objects("signatures")) {
-    const auto key = one.hex<PublicKey>("key");
-    const auto signature = MemberSignature::parse(one.base64("signature"));
-    if (!signature || (signature->is_sm2() && !is_sm2))
-      return error(Code::E_PROOF, "a signature must be 64 bytes long");
-    receipt.signatures.push_back({key, *signature});
-  }
+  CIRCULA_TRY(read_signatures(fields.object("envelope"), is_sm2, receipt));
   auto proof = crypto::TlogProof::parse(fields.text("tlog_proof"));
   if (fault) return *fault;
   if (!proof) return error(Code::E_PROOF, proof.error().detail);

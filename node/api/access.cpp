@@ -53,6 +53,22 @@ void add_income_of(const ledger::proto::IndexedEntry& entry, Oids& found) {
   }
 }
 
+// The parties to a transfer sign its request, and the registrar signs the answer, but each of them needs both records.
+// A request that merely ended with the record, and the first holders of a right, give no access.
+void add_title_parties(const ledger::proto::IndexedEntry& entry, Oids& found) {
+  for (const ledger::proto::IndexedEffect& indexed : entry.effects()) {
+    const auto kind = ledger::find_kind(indexed.subject());
+    if (kind != SubjectKind::kRight && kind != SubjectKind::kTitleRequest) continue;
+    const auto effect = ledger::decode_effect(crypto::as_bytes(indexed.effect()));
+    if (!effect || (kind == SubjectKind::kRight && effect->seq == 0)) continue;
+    ledger::proto::TitleRequestState request;
+    if (kind == SubjectKind::kTitleRequest && (!request.ParseFromString(effect->fields) ||
+                                               request.status() == ledger::proto::TITLE_REQUEST_STATUS_ENDED))
+      continue;
+    if (const auto fields = effect_message(effect->type, effect->fields)) add_named(*fields, found);
+  }
+}
+
 // Everybody who was given income by the entry that made the subject: a distribution is open to every payee
 // of the same event.
 void add_payees(const Backend& backend, const SubjectKey& key, Oids& found) {
@@ -260,6 +276,7 @@ Oids parties_of_record(const Backend& backend, const ledger::proto::Record& reco
   for (const std::string& signer : record.signers()) add_key(signer);
   if (!record.on_behalf().empty()) found.insert(record.on_behalf());
   add_income_of(entry, found);
+  add_title_parties(entry, found);
   return found;
 }
 

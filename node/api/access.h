@@ -1,7 +1,7 @@
 // Who may read what (docs/reference/api.md, "Access control").
 //
-//   record    the organisations of its author and signers, the one that it acts for, and those that were
-//             given income by it
+//   record    the organisations of its author and signers, the one that it acts for, those that were
+//             given income by it, and the parties to the transfer or title request that it decides
 //   subject   by kind: public; or the organisations that it names, an income's own one, a counter's
 //             agreement's; of a contract, its licence and its holds the two sides and the exchange; of an
 //             account or a payout its owner, the exchange and the settlement bank; of a deposit the latter

@@ -257,7 +257,8 @@ ledger::Result<RouteTable> Api::routes() const {
                       &session_routes,        &restriction_routes, &export_total_routes, &report_routes,
                       &asset_report_routes,   &coverage_routes,    &task_routes,         &duty_routes,
                       &import_routes,         &dcat_routes,        &unused_routes,       &browse_routes,
-                      &sharing_report_routes, &change_routes,      &entitlement_routes,  &reader_routes}) {
+                      &sharing_report_routes, &change_routes,      &entitlement_routes,  &reader_routes,
+                      &receipt_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

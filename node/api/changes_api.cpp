@@ -127,14 +127,8 @@ class ChangesPage {
 
  private:
   bool includes(const SubjectKey& key) {
-    const ledger::SubjectKind kind = ledger::kind_of(key);
-    if (kind == ledger::SubjectKind::kReplay) return false;
-    if (caller_.reads_everything()) return true;
-    // Each certificate is public, but a list of them would reveal every seller's turnover.
-    if (kind == ledger::SubjectKind::kTradeCertificate)
-      return caller_.may_read(parties_of_subject(backend_, key));
     const auto [known, is_new] = readable_.try_emplace(key, false);
-    if (is_new) known->second = caller_.may_read_subject(key);
+    if (is_new) known->second = may_follow(backend_, caller_, key);
     return known->second;
   }
 

@@ -89,6 +89,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes browse_routes(const ContextPtr& context);
 [[nodiscard]] Routes search_routes(const ContextPtr& context);
 [[nodiscard]] Routes proof_routes(const ContextPtr& context);
+[[nodiscard]] Routes receipt_routes(const ContextPtr& context);
 [[nodiscard]] Routes log_routes(const ContextPtr& context);
 [[nodiscard]] Routes event_routes(const ContextPtr& context);
 [[nodiscard]] Routes change_routes(const ContextPtr& context);

@@ -8,32 +8,40 @@
 #include "node/api/views.h"
 
 namespace circula::node::api {
-namespace {
 
-// docs/reference/formats.md, "Effects". `seeded` has hashed the context and the seed.
-boost::json::string effect_salt_text(crypto::Sha256 seeded, std::uint16_t number) {
+EffectSalts::EffectSalts(crypto::ByteView seed) {
+  seeded_.update(std::string_view("circula/v1/effect")).update(seed);
+}
+
+boost::json::string EffectSalts::text(std::uint16_t number) const {
   constexpr std::size_t kSaltBytes = 16;
   crypto::Bytes bytes;
   crypto::put_u16be(bytes, number);
-  const crypto::Digest hash = seeded.update(bytes).finish();
+  const crypto::Digest hash = crypto::Sha256(seeded_).update(bytes).finish();
   return hex_text(hash.view().first(kSaltBytes));
 }
 
-}  // namespace
+bool may_follow(const Backend& backend, const Caller& caller, const ledger::SubjectKey& key) {
+  const ledger::SubjectKind kind = ledger::kind_of(key);
+  if (kind == ledger::SubjectKind::kReplay) return false;
+  // Each certificate is public, but a list of them would reveal every seller's turnover.
+  if (kind == ledger::SubjectKind::kTradeCertificate && !caller.reads_everything())
+    return caller.may_read(parties_of_subject(backend, key));
+  return caller.may_read_subject(key);
+}
 
 ledger::Result<boost::json::array> EffectProofs::of(const ledger::proto::IndexedEntry& entry,
                                                     const std::vector<bool>& is_disclosed) {
   CIRCULA_TRY(const auto seed, salt_seed(entry));
   const ledger::EffectLeaves leaves(seed);
-  crypto::Sha256 seeded;
-  seeded.update(std::string_view("circula/v1/effect")).update(seed);
+  const EffectSalts salts(seed);
   boost::json::array effects;
   for (const ledger::proto::IndexedEffect& effect : entry.effects()) {
     const auto number = static_cast<std::uint16_t>(effects.size());
     const crypto::ByteView bytes = crypto::as_bytes(effect.effect());
     boost::json::object& leaf = effects.emplace_back(boost::json::object()).get_object();
     if (is_disclosed[number]) {
-      leaf["salt"] = effect_salt_text(seeded, number);
+      leaf["salt"] = salts.text(number);
       leaf["bytes"] = base64url_text(bytes);
     } else {
       leaf["withheld"] = hex_text(leaves.leaf(number, effect.subject(), bytes).view());

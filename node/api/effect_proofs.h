@@ -6,12 +6,27 @@
 #include <optional>
 #include <vector>
 
+#include "crypto/hash.h"
 #include "ledger/format/block.pb.h"
 #include "ledger/format/envelope.pb.h"
 #include "ledger/state/index.pb.h"
+#include "node/api/access.h"
 #include "node/api/backend.h"
 
 namespace circula::node::api {
+
+// docs/reference/formats.md, "Effects".
+class EffectSalts {
+ public:
+  explicit EffectSalts(crypto::ByteView seed);
+  [[nodiscard]] boost::json::string text(std::uint16_t number) const;
+
+ private:
+  crypto::Sha256 seeded_;
+};
+
+// Whether a reader may see the subject's effects without access to the record that caused them.
+[[nodiscard]] bool may_follow(const Backend& backend, const Caller& caller, const ledger::SubjectKey& key);
 
 // Keeps the last block and envelope, so pass entries in log order.
 class EffectProofs {
@@ -20,10 +35,10 @@ class EffectProofs {
 
   [[nodiscard]] ledger::Result<boost::json::array> of(const ledger::proto::IndexedEntry& entry,
                                                       const std::vector<bool>& is_disclosed);
-
- private:
+  // Valid until the next call.
   [[nodiscard]] ledger::Result<crypto::ByteView> salt_seed(const ledger::proto::IndexedEntry& entry);
 
+ private:
   const Backend& backend_;
   std::optional<std::uint64_t> height_;
   ledger::proto::StoredBlock block_;

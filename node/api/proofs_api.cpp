@@ -19,13 +19,6 @@ namespace {
 using ledger::Code;
 using ledger::error;
 
-// Between a change of the voters and the first checkpoint that the new ones sign.
-ledger::Error until_new_voters_sign(const ledger::Error& why) {
-  if (why.code != Code::E_TRUST) return why;
-  return error(Code::E_FINALITY_STALLED,
-               "the voters have changed, and the new voters have not signed a checkpoint yet");
-}
-
 Answer receipt_of(const Context& context, const Caller& caller, std::uint64_t index,
                   const ledger::EnvelopePtr& body, const std::string& note, const crypto::Policy& policy) {
   const Backend& backend = context.backend;

@@ -52,6 +52,12 @@ ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t in
   return FoundRecord{index, std::move(**row), *entry, std::move(body)};
 }
 
+bool may_read_record(const Backend& backend, const Caller& caller, const FoundRecord& found) {
+  const ledger::proto::Record& fields = found.record().fields;
+  return is_about_decisions(fields) ? !caller.oid().empty()
+                                    : caller.may_read(parties_of_record(backend, fields, found.row));
+}
+
 ledger::Result<FoundRecords> readable_records(const Backend& backend, const Request& request,
                                               const Caller& caller) {
   auto id = id_in_path(backend, request);
@@ -70,10 +76,7 @@ ledger::Result<FoundRecords> readable_records(const Backend& backend, const Requ
     auto record =
         find_record(backend, place->first + n, found.records.empty() ? nullptr : found.records.back().body);
     if (!record) return record.error();
-    const ledger::proto::Record& fields = record->record().fields;
-    if (!is_about_decisions(fields) && !caller.may_read(parties_of_record(backend, fields, record->row))) {
-      return Caller::not_party();
-    }
+    if (!may_read_record(backend, caller, *record)) return Caller::not_party();
     if ((bytes += record->row.ByteSizeLong()) > kBytesMax)
       return error(Code::E_LIMIT,
                    "the envelope's effects are too large for one response; request its records individually");

@@ -28,6 +28,8 @@ struct FoundRecord {
 [[nodiscard]] ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t index,
                                                       ledger::EnvelopePtr body);
 
+[[nodiscard]] bool may_read_record(const Backend& backend, const Caller& caller, const FoundRecord& found);
+
 // One record, or those of an envelope; never empty.
 struct FoundRecords {
   std::vector<FoundRecord> records;

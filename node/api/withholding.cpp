@@ -12,15 +12,6 @@
 namespace circula::node::api {
 namespace {
 
-// Null if the caller receives everything.
-std::shared_ptr<const WithheldTexts> texts_withheld_from(const Context& context,
-                                                         const std::optional<crypto::PublicKey>& key) {
-  auto texts = context.options.withheld->texts();
-  if (!texts) return nullptr;
-  const Caller caller = Caller::of(context.backend, key);
-  return caller.reads_everything() || caller.is_regulator_in_part() ? nullptr : texts;
-}
-
 // Records, effects and values are served in base64, and a draft inside a message in hex.
 bool encodes_withheld_text(const WithheldTexts& texts, std::string_view value) {
   const auto is_hex = [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); };
@@ -109,6 +100,14 @@ bool has_withheld_words(const Backend& backend, const WithheldTexts& texts, cons
 }
 
 }  // namespace
+
+std::shared_ptr<const WithheldTexts> texts_withheld_from(const Context& context,
+                                                         const std::optional<crypto::PublicKey>& key) {
+  auto texts = context.options.withheld->texts();
+  if (!texts) return nullptr;
+  const Caller caller = Caller::of(context.backend, key);
+  return caller.reads_everything() || caller.is_regulator_in_part() ? nullptr : texts;
+}
 
 void withhold_texts(Route& route, const ContextPtr& context) {
   const Visibility visibility = route.visibility.value;

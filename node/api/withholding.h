@@ -9,6 +9,10 @@
 
 namespace circula::node::api {
 
+// Null if the caller receives everything.
+[[nodiscard]] std::shared_ptr<const WithheldTexts> texts_withheld_from(
+    const Context& context, const std::optional<crypto::PublicKey>& key);
+
 // Replaces the texts in the route's responses. A route whose errors include E_WITHHELD returns that instead.
 void withhold_texts(Route& route, const ContextPtr& context);
 

@@ -46,6 +46,12 @@ ledger::Result<std::optional<WitnessQuorum>> requested_witnesses(const Context& 
   return WitnessQuorum{among, threshold};
 }
 
+ledger::Error until_new_voters_sign(const ledger::Error& why) {
+  if (why.code != ledger::Code::E_TRUST) return why;
+  return ledger::error(ledger::Code::E_FINALITY_STALLED,
+                       "the voters have changed, and the new voters have not signed a checkpoint yet");
+}
+
 void respond_when_witnessed(const ContextPtr& context, const WitnessedProof& proof, const Request& request,
                             const Respond& respond) {
   const auto build = [context, proof](const std::string& note) {

@@ -18,6 +18,9 @@ namespace circula::node::api {
 [[nodiscard]] ledger::Result<std::optional<WitnessQuorum>> requested_witnesses(const Context& context,
                                                                                const Request& request);
 
+// Between a change of voters and their first checkpoint, turns E_TRUST into a retryable error.
+[[nodiscard]] ledger::Error until_new_voters_sign(const ledger::Error& why);
+
 struct WitnessedProof {
   std::uint64_t log_size;  // that the checkpoint must reach
   WitnessQuorum quorum;

@@ -8,19 +8,33 @@ Members proof_words() { return {{"shows", text()}, {"does_not_show", text()}}; }
 Schema hash_path() { return list_of(base64()); }
 Schema block_proof() { return object({has("entry", base64()), has("path", hash_path())}); }
 
+Schema envelope_schema() {
+  return object({has("chain_id", hex()), has("records", decimal()), has("root", hex()),
+                 has("path", hash_path()), may_have("sm3_root", hex()), may_have("sm3_path", hash_path()),
+                 has("signatures", list_of(object({has("key", hex()), has("signature", base64())})))});
+}
+
 Schema receipt_schema() {
+  return object("A record's entry in the log",
+                {has("format", word_of({"circula-receipt-1", "circula-receipt-2"})), proof_words(),
+                 has("outcome", object({has("number", decimal()), has("name", text())})),
+                 has("entry", base64()), has("record", base64()),
+                 has("effects", list_of(any_of({object({has("subject", text()), has("effect", base64())}),
+                                                object({has("withheld", hex())})}))),
+                 has("envelope", envelope_schema()), has("tlog_proof", text())});
+}
+
+Schema entry_proofs_schema() {
+  const Schema effect = any_of({object({has("subject", text()), has("salt", hex()), has("effect", base64())}),
+                                object({has("withheld", hex())})});
+  const Schema entry =
+      object({has("index", decimal()), has("entry", base64()), may_have("effects", list_of(effect)),
+              may_have("record", base64()), may_have("envelope", envelope_schema())});
   return object(
-      "A record's entry in the log",
-      {has("format", word_of({"circula-receipt-1", "circula-receipt-2"})), proof_words(),
-       has("outcome", object({has("number", decimal()), has("name", text())})), has("entry", base64()),
-       has("record", base64()),
-       has("effects", list_of(any_of({object({has("subject", text()), has("effect", base64())}),
-                                      object({has("withheld", hex())})}))),
-       has("envelope",
-           object({has("chain_id", hex()), has("records", decimal()), has("root", hex()),
-                   has("path", hash_path()), may_have("sm3_root", hex()), may_have("sm3_path", hash_path()),
-                   has("signatures", list_of(object({has("key", hex()), has("signature", base64())})))})),
-       has("tlog_proof", text())});
+      "Log entries under one checkpoint",
+      {has("format", word_of({"circula-entries-1"})), has("with", word_of({"times", "effects", "records"})),
+       has("entries", list_of(entry)), has("blocks", list_of(object({has("entry", base64())}))),
+       has("path", hash_path()), has("checkpoint", text())});
 }
 
 Schema bundle_schema() {
@@ -44,6 +58,7 @@ Schema bundle_schema() {
 Schemas file_schemas() {
   return {
       {"Receipt", receipt_schema()},
+      {"EntryProofs", entry_proofs_schema()},
       {"Bundle", bundle_schema()},
       {"Voters", object("Who votes, proven from genesis",
                         {has("format", word_of({"circula-voters-1"})), has("voters", base64())})},

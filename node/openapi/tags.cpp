@@ -22,7 +22,7 @@ const std::vector<Tag>& tag_table() {
        {"subjects", "state", "related", "titles", "tasks", "duties", "exports", "catalogue", "restrictions",
         "entitlements", "readers"}},
       {"History", "Read the effects on a subject", {"history", "lines", "movements"}},
-      {"Proofs", "Fetch proofs for offline verification", {"proofs", "policy", "voters"}},
+      {"Proofs", "Fetch proofs for offline verification", {"proofs", "receipts", "policy", "voters"}},
       {"Changes", "Follow the ledger", {"changes", "events"}},
       {"Market", "Read market statistics", {"market", "coverage", "unused"}},
       {"Reports", "Compile regulatory, tax and accounting reports", {"reports"}},

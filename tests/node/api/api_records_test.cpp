@@ -1,4 +1,5 @@
 #include "crypto/encoding.h"
+#include "ledger/proof/entry_proofs.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/node/api_server.h"
@@ -266,6 +267,40 @@ TEST_F(ApiRecords, a_receipt_is_good_under_the_policy_and_comes_when_the_record_
   const auto verdict = ledger::verify_receipt(reply.body, ledger::make_policy(chain.genesis()));
   EXPECT_TRUE(verdict.good());
   EXPECT_EQ(get("/v1/records/" + hex(envelope->id()) + "/receipt", "exchange").body, reply.body);
+}
+
+TEST_F(ApiRecords, many_entries_are_proven_together_and_only_parties_receive_their_records) {
+  const auto envelope = chain.envelope({registration("one", 500), registration("two", 501)});
+  (void)backend.run({envelope});
+  (void)backend.run({registered("three", 502)});
+  const crypto::Policy policy = ledger::make_policy(chain.genesis());
+  const std::uint64_t index = backend.index().record(envelope->records()[1].id).value().value();
+  const std::string target = "/v1/receipts?entries=0," + std::to_string(index);
+  const Reply reply = get(target, "exchange");
+  const auto verdict = ledger::verify_entry_proofs(reply.body, policy);
+  ASSERT_TRUE(verdict.good()) << reply.body;
+  const ledger::ProvenEntry& entry = verdict.proofs->entries.at(index);
+  EXPECT_EQ(entry.record.value().body(), envelope->records()[1].fields.body());
+  EXPECT_EQ(entry.time_ms, backend.index().block(entry.height).value().value().time_ms());
+  EXPECT_FALSE(verdict.proofs->entries.at(0).record_id);
+
+  const auto anonymous = ledger::verify_entry_proofs(get(target, "").body, policy);
+  ASSERT_TRUE(anonymous.good());
+  EXPECT_FALSE(anonymous.proofs->entries.at(index).record);
+  for (const ledger::Receipt::Effect& effect : anonymous.proofs->entries.at(index).effects)
+    EXPECT_TRUE(effect.withheld || !ledger::has_blind(ledger::kind_of(effect.subject))) << effect.subject;
+  EXPECT_FALSE(anonymous.proofs->entries.at(index).effects.empty());
+
+  for (const std::string member :
+       {"index", "entry", "subject", "salt", "effect", "withheld", "record", "signature"}) {
+    std::string changed = reply.body;
+    char& first = changed.at(changed.rfind('"' + member + "\":\"") + member.size() + 4);
+    first = first == '1' ? '2' : '1';
+    EXPECT_FALSE(ledger::verify_entry_proofs(changed, policy).good()) << member;
+  }
+  EXPECT_EQ(get("/v1/receipts?entries=999", "").code(), "E_FINALITY_STALLED");
+  EXPECT_EQ(get("/v1/receipts?entries=" + std::to_string(index + 1), "").code(), "E_REQUEST");
+  EXPECT_EQ(get("/v1/receipts", "").code(), "E_REQUEST");
 }
 
 // The last checkpoint before a change of the voters says nothing to those who know the new ones only.

@@ -166,6 +166,7 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/entries/{index}/proof", {"/v1/entries/2/proof", kEverybody}},
         {"GET /checkpoint", {"/checkpoint", kEverybody}},
         {"GET /tile/{tile*}", {"/tile/0/000.p/2", kEverybody}},
+        {"GET /v1/receipts", {"/v1/receipts?entries=0", kEverybody}},
         {"GET /v1/changes", {"/v1/changes", kEverybody}},
         {"GET /v1/events", {"/v1/events", kEverybody}},
         {"GET /v1/status", {"/v1/status", kEverybody}},

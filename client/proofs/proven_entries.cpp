@@ -1,0 +1,46 @@
+#include "client/proofs/proven_entries.h"
+
+#include "client/proofs/current_checkpoint.h"
+#include "client/proofs/current_voters.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view text,
+                                            const std::optional<crypto::Policy>& policy) {
+  if (!policy) return ledger::read_entry_proofs(text);
+  auto verdict = verify_current(client, ledger::verify_entry_proofs, text, *policy);
+  CIRCULA_TRY(verdict.result());
+  CIRCULA_TRY(check_checkpoint(client, verdict.proofs->checkpoint));
+  return std::move(*verdict.proofs);
+}
+
+}  // namespace
+
+Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& question,
+                                 const std::optional<crypto::Policy>& policy, const VisitEntries& visit) {
+  const Error other = error(Code::E_PROOF, "the node proved other entries than the requested ones");
+  const auto end = question.indexes.end();
+  std::optional<std::uint64_t> height = question.height;
+  for (auto next = question.indexes.begin(); next != end || height; height.reset()) {
+    std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(question.detail));
+    if (height) target += "&height=" + std::to_string(*height);
+    std::size_t count = 0;
+    for (auto index = next; index != end && count < ledger::kEntryProofsMax; ++index, ++count)
+      target += (count == 0 ? "&entries=" : ",") + std::to_string(*index);
+    CIRCULA_TRY(auto text, client.get_text(target));
+    CIRCULA_TRY(auto proofs, checked_entries(client, text, policy));
+    if (proofs.detail != question.detail || (height && !proofs.blocks.contains(*height)) ||
+        (count > 0 && proofs.entries.empty()))
+      return other;
+    // A large response ends early.
+    for (const auto& [index, entry] : proofs.entries) {
+      if (next == end || *next++ != index) return other;
+    }
+    CIRCULA_TRY(visit(std::move(proofs), std::move(text)));
+  }
+  return {};
+}
+
+}  // namespace circula::cli
