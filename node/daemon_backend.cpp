@@ -20,9 +20,11 @@ constexpr std::uint64_t kAliveMs = 5'000;      // the replica's thread has stepp
 constexpr std::uint64_t kReadyLagBlocks = 64;  // execution may be so far behind commit
 
 // Why the node receives no further blocks. Nothing is committed without a leader, so its full disk hides nothing.
-std::optional<UserMessage> why_not_following(const NodeStatus& status) {
-  if (status.role == "left") return "this node has left the chain and can be shut down";
-  if (status.read_only && status.role != "leader") return "this node's free disk space is below the reserve";
+std::optional<ledger::Error> why_not_following(const NodeStatus& status) {
+  if (status.role == "left")
+    return error(Code::E_UNAVAILABLE, "this node has left the chain and can be shut down");
+  if (status.read_only && status.role != "leader")
+    return error(Code::E_DISK_FULL, "this node's free disk space is below the reserve");
   return std::nullopt;
 }
 
@@ -72,7 +74,7 @@ std::optional<UserMessage> Daemon::not_ready() const {
   const Lock lock(published_);
   const NodeStatus& now = status_;
   if (stopping_) return "stopping";
-  if (auto why = why_not_following(now)) return why;
+  if (const auto why = why_not_following(now)) return why->detail;
   if (now.is_isolated) return "this node has no contact with any voter";
   const bool pulls = now.role == "learner" || now.role == "guest";
   if (!pulls && now.leader == 0) return "no leader is known";
@@ -266,7 +268,7 @@ void Daemon::catch_up(std::chrono::milliseconds timeout, std::function<void(ledg
   const auto answer = [this, done = std::move(done)](const ledger::Result<void>& result) {
     answers_->post([done, result] { done(result); });
   };
-  if (const auto why = why_not_following(status())) return answer(error(Code::E_UNAVAILABLE, *why));
+  if (const auto why = why_not_following(status())) return answer(*why);
   replica_thread_->post([this, answer, timeout_ms = static_cast<std::uint64_t>(timeout.count())] {
     if (const std::uint64_t token = latest_reads_.add(mono_ms(), timeout_ms, answer)) ask_for_latest(token);
   });
