@@ -1,6 +1,6 @@
 // Shows a report that the SDK computes from verified proofs, or why it cannot be computed.
 
-import { LedgerError, type LedgerNode, NotCurrent } from "circula";
+import { LedgerError, type LedgerNode } from "circula";
 import type { ComponentChildren } from "preact";
 import { thisNode } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
@@ -28,7 +28,7 @@ export function FromProofs<Report extends object>({ first, compute, children }: 
       return { report: await compute(thisNode(signal), await trustedPolicy()), position };
     } catch (fault) {
       const isInvalid = fault instanceof LedgerError && fault.code === "E_PROOF";
-      return isInvalid && !(fault instanceof NotCurrent) ? "differs" : failProof(fault, signal);
+      return isInvalid ? "differs" : failProof(fault, signal);
     }
   }, []);
   return (

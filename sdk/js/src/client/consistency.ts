@@ -3,28 +3,21 @@ import { toHex } from "../crypto/bytes.ts";
 import { Fault } from "../crypto/fault.ts";
 import { headsFromTiles } from "../crypto/tiles.ts";
 import { LedgerError } from "../values/problem.ts";
-import { type ChainMemory, recall, remember } from "./chain_memory.ts";
+import { recall, remember } from "./chain_memory.ts";
 import { askBytes, type LedgerNode } from "./node.ts";
 import type { LogHead, ProofPosition, ProveAlso } from "./proof_position.ts";
 
-/**
- * Whether the chain has had a recovery since `before`. Its log can extend the remembered checkpoint, and still have lost
- * records that only others saw. A recovery begins a Raft term, so within one term this sends no request.
- */
-export async function hasRecoverySince(
+/** The log indices of the recoveries on the log of `head`. */
+export async function recoveriesOn(
   node: LedgerNode,
-  before: ChainMemory,
-  { head, block }: ProofPosition,
+  head: LogHead,
   prove: ProveAlso,
-): Promise<boolean> {
-  if (!before.head || !block || block.term <= (before.block?.term ?? -1)) return false;
+): Promise<readonly number[]> {
   const voters = await prove("/v1/proofs/config/voters?history=1");
   const isOfThisLog =
     voters?.block && voters.block.logSize >= head.size && (await isPrefix(node, head, voters.head));
-  if (!isOfThisLog || !voters.recoveries)
-    throw new LedgerError("E_PROOF", "the node's proof of config/voters is invalid; use another node");
-  const knownSize = before.block?.logSize ?? before.head.size;
-  return voters.recoveries.some((index) => index >= knownSize);
+  if (isOfThisLog && voters.recoveries) return voters.recoveries;
+  throw new LedgerError("E_PROOF", "the node's proof of config/voters is invalid; use another node");
 }
 
 /**

@@ -1,12 +1,12 @@
 // The only way in which the SDK and the web UI get a proof from a node (docs/reference/proofs.md, "Current answers").
 // The caller verifies the file, so that a page can do so in a worker.
 import { LedgerError } from "../values/problem.ts";
-import { recall } from "./chain_memory.ts";
-import { hasRecoverySince, joinRememberedLog } from "./consistency.ts";
-import { askText, type LedgerNode, NodeProblem } from "./node.ts";
+import { type ChainMemory, recall } from "./chain_memory.ts";
+import { joinRememberedLog, recoveriesOn } from "./consistency.ts";
+import { askText, confirmed, type LedgerNode, NodeProblem } from "./node.ts";
 import { NotCurrent } from "./not_current.ts";
 import { isRecent } from "./proof_age.ts";
-import type { ProofPosition } from "./proof_position.ts";
+import type { ProofPosition, ProveAlso } from "./proof_position.ts";
 
 /** A result without a position, as of an invalid proof, is returned unchecked. */
 export type CheckProof<Found> = (file: string) => Promise<Found & { position?: ProofPosition | undefined }>;
@@ -67,7 +67,7 @@ async function readFrom<Found>(
   };
   const read = async (at: string) => {
     try {
-      return await check(await askConfirmed(node, at));
+      return await check(await askText(node, at, confirmed(node)));
     } catch (fault) {
       if (!(fault instanceof NodeProblem && fault.code === "E_UNAVAILABLE")) throw fault;
       const old = await askText(node, anyProof)
@@ -85,27 +85,34 @@ async function readFrom<Found>(
   if (block && !node.allowStale && !(await isRecent(node, policy, block, prove)))
     throw refuse("stale", "proves a block older than outage_after_ms by this computer's clock", block.timeMs);
 
-  const rememberedSize = before.head?.size ?? 0;
   const restarted = () => refuse("restarted", "serves a log that was restarted, or lacks verified entries");
-  if (head.size < rememberedSize) {
-    // A confirmed read returns the newest block. Any other block is no later than those that follow it on its log.
-    const isLater =
-      block && before.block && block.logSize <= before.block.logSize && block.timeMs > before.block.timeMs;
-    if (node.allowStale ? isLater : block) throw restarted();
-    if (node.allowStale) return found;
-  }
+  if (await hasRestarted(node, before, position, prove)) throw restarted();
+  const rememberedSize = before.head?.size ?? 0;
   // A node can pair an old block with a new checkpoint.
   if (!node.allowStale && (block?.logSize ?? head.size) < rememberedSize)
     throw refuse("stale", "returned an older proof than one that was verified earlier");
-  if (await hasRecoverySince(node, before, position, prove)) throw restarted();
-  if (!(await joinRememberedLog(node, policy, position))) throw restarted();
+  // A stale node lacks the tiles that lead to the remembered checkpoint.
+  if (head.size >= rememberedSize && !(await joinRememberedLog(node, policy, position))) throw restarted();
   return found;
+}
+
+/** A restarted log can be shorter than the remembered one, or extend it and lack records that only others saw. */
+async function hasRestarted(
+  node: LedgerNode,
+  { head: knownHead, block: known }: ChainMemory,
+  { head, block }: ProofPosition,
+  prove: ProveAlso,
+): Promise<boolean> {
+  if (!knownHead || !block) return false;
+  if (head.size < knownHead.size) {
+    if (!node.allowStale) return (await recoveriesOn(node, head, prove)).length > 0;
+    // Old state is expected here. But on one log, no block is later than those that follow it.
+    return known !== undefined && block.logSize <= known.logSize && block.timeMs > known.timeMs;
+  }
+  // A recovery begins a Raft term.
+  if (known && block.term <= known.term) return false;
+  return (await recoveriesOn(node, head, prove)).some((index) => index >= (known?.logSize ?? knownHead.size));
 }
 
 /** Public, and returned at once or not at all. */
 const anyProof = "/v1/proofs/config/chain?timeout_ms=1000";
-
-/** A read that a quorum has confirmed, unless the node allows stale ones. */
-export function askConfirmed(node: LedgerNode, path: string): Promise<string> {
-  return askText(node, path, node.allowStale ? {} : { headers: { "Ledger-Min-Seq": "latest" } });
-}

@@ -10,8 +10,7 @@ import { recordSentence } from "../records/words/sentence.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
 import type { JsonObject } from "../wire/json_text.ts";
 import { toView } from "../wire/view.ts";
-import { askConfirmed } from "./current_proof.ts";
-import { ask, type LedgerNode } from "./node.ts";
+import { ask, askText, confirmed, type LedgerNode } from "./node.ts";
 
 export interface NameProof {
   /** For the `proofs` of a draft. Absent if the node cannot prove the subject at present. */
@@ -62,7 +61,7 @@ export async function collectSummarySubjects<Found extends { fields: JsonObject 
 }
 
 async function fetchProof(node: LedgerNode, subject: string): Promise<NameProof | undefined> {
-  const bundle = await askConfirmed(node, `/v1/proofs/${subject}`).catch(() => undefined);
+  const bundle = await askText(node, `/v1/proofs/${subject}`, confirmed(node)).catch(() => undefined);
   if (bundle === undefined) {
     const { fields } = await ask<{ fields: JsonObject }>(node, `/v1/subjects/${subject}`);
     return { fields, unverified: true };

@@ -38,6 +38,10 @@ export interface Question {
   headers?: Readonly<Record<string, string>>;
 }
 
+/** Asks for a read that a quorum confirms, unless `node` allows stale state. */
+export const confirmed = ({ allowStale }: LedgerNode): Question =>
+  allowStale ? {} : { headers: { "Ledger-Min-Seq": "latest" } };
+
 const answerBytesMax = 64 * 1024 * 1024;
 
 /** A node's refusal, with what to do about it. A newer node may name a code that `outcomes` does not have. */

@@ -6,7 +6,7 @@ export class NotCurrent extends LedgerError {
   override readonly name = "NotCurrent";
   /**
    * "stale" (E_UNAVAILABLE): no quorum confirmed the read, or the proof is too old.
-   * "restarted" (E_PROOF): the log does not extend the remembered checkpoint, or has had a recovery since.
+   * "restarted" (E_TRUST): the log does not extend the remembered checkpoint, or has had a recovery since.
    */
   readonly reason: "stale" | "restarted";
   /** The time of the newest block that was proven, if any. */
@@ -14,7 +14,7 @@ export class NotCurrent extends LedgerError {
 
   constructor(reason: NotCurrent["reason"], fault: string, provenMs: bigint | undefined) {
     const proven = provenMs === undefined ? "" : `; the ledger was last proven as of ${timeTextMs(provenMs)}`;
-    super(reason === "stale" ? "E_UNAVAILABLE" : "E_PROOF", `${fault}${proven}; ${remedies[reason]}`);
+    super(reason === "stale" ? "E_UNAVAILABLE" : "E_TRUST", `${fault}${proven}; ${remedies[reason]}`);
     this.reason = reason;
     this.provenMs = provenMs;
   }

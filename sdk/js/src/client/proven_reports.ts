@@ -16,7 +16,7 @@ import { objectId } from "../values/object_id.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 import type { Answer } from "./answers.ts";
-import { ask, type LedgerNode } from "./node.ts";
+import { ask, confirmed, type LedgerNode } from "./node.ts";
 import { proveSubject } from "./proven_subject.ts";
 
 export type ProvenAssetReport = ProvenReport<AssetReport>;
@@ -33,8 +33,14 @@ export async function assetReport(
   holder: string,
   year: number,
 ): Promise<ProvenAssetReport> {
+  // This moves to a current node, which must also be the one that lists the candidates.
+  await proveSubject(node, policy, "config/chain", { ask: "value" });
   const query = new URLSearchParams({ holder, before: `${year + 1}-01-01` });
-  const { candidates } = await ask<Answer<"listAssetCandidates">>(node, `/v1/reports/assets?${query}`);
+  const { candidates } = await ask<Answer<"listAssetCandidates">>(
+    node,
+    `/v1/reports/assets?${query}`,
+    confirmed(node),
+  );
   return proveReport(node, policy, assetReportSteps(holder, year, candidates), assetReportVersion);
 }
 

@@ -23,7 +23,7 @@ const realFetch = fetch;
 const minuteMs = 60_000;
 const path = "/v1/proofs/config/chain";
 const stale = { name: "NotCurrent", reason: "stale", code: "E_UNAVAILABLE" };
-const restarted = { name: "NotCurrent", reason: "restarted", code: "E_PROOF" };
+const restarted = { name: "NotCurrent", reason: "restarted", code: "E_TRUST" };
 
 type Reply = string | Response | undefined;
 
@@ -148,7 +148,7 @@ describe.skipIf(!program)("a proof from a chain on the wall clock (needs CIRCULA
     grow();
     await prove(node);
     replay(proof);
-    await expect(prove(node)).rejects.toMatchObject(restarted);
+    await expect(prove(node)).rejects.toMatchObject(stale);
     await prove({ ...node, allowStale: true });
 
     const index = facts.block.first + BigInt(facts.block.entries);
@@ -171,7 +171,7 @@ describe.skipIf(!program)("a proof from a chain on the wall clock (needs CIRCULA
     });
     expect((await prove(node)).proof).toBe(proof);
     replay(proof);
-    await expect(prove(node)).rejects.toMatchObject(restarted);
+    await expect(prove(node)).rejects.toMatchObject(stale);
   });
 
   it("must be about the subject, question or record that was requested", async () => {
