@@ -3,7 +3,7 @@
 import { checkAmounts, LedgerError, type LedgerNode, NodeProblem, NotCurrent, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { nodeUrl, pinnedChainId } from "./connection.ts";
-import { allowsStale, noteResponse } from "./proof/currency.ts";
+import { allowsStale, noteResponse } from "./page_currency.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;

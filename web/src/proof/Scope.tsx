@@ -1,7 +1,7 @@
 import type { ProofPosition } from "circula/internal";
 import { Badge } from "../components/Badge.tsx";
+import { allowsStale } from "../page_currency.ts";
 import { checkpointHeading } from "./checkpoint_heading.ts";
-import { allowsStale } from "./currency.ts";
 import { words } from "./words.ts";
 
 export interface Coverage {

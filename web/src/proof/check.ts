@@ -8,8 +8,8 @@ import { ApiProblem, answerTimeoutMs, askForText, invalidProof, problemOf, thisN
 import { imported } from "../components/lazy.tsx";
 import { isSigningApp, pinnedPolicy, pinPolicy } from "../connection.ts";
 import { language } from "../language.ts";
+import { reportFailure } from "../page_currency.ts";
 import type { Checked } from "./checked.ts";
-import { reportFailure } from "./currency.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";
 import ProofWorker from "./worker.ts?worker";
 

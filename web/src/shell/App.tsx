@@ -9,7 +9,7 @@ import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
-import { dismissFailure, useCurrency, watchOpening } from "../proof/currency.ts";
+import { dismissFailure, useCurrency, watchOpening } from "../page_currency.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";

@@ -3,8 +3,8 @@ import { money } from "../../amount.ts";
 import { ask } from "../../api.ts";
 import { Organisations } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
-import { Receipt } from "../../ledger/Receipt.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { Receipt } from "../../proof/Receipt.tsx";
 import { words } from "./words.ts";
 
 interface Transfer {

@@ -6,7 +6,7 @@ import { ConfirmedButton } from "../../components/ConfirmedButton.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { words as componentWords } from "../../components/words.ts";
 import { pinnedPolicy } from "../../connection.ts";
-import { dismissFailure, type Failure } from "../../proof/currency.ts";
+import { dismissFailure, type Failure } from "../../page_currency.ts";
 import { moment } from "../../time.ts";
 import { words } from "./words.ts";
 

@@ -2,7 +2,7 @@
 // until the reader retries, chooses the old state or accepts a restart.
 
 import type { NotCurrent } from "circula";
-import { changeNotifier } from "../changes.ts";
+import { changeNotifier } from "./changes.ts";
 
 export interface Failure extends Pick<NotCurrent, "reason" | "provenMs"> {
   /** The page lacks a proof, so it must be loaded again to show the old state. */

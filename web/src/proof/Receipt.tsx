@@ -1,7 +1,7 @@
 import { DownloadButton } from "../components/DownloadButton.tsx";
 import { downloadText } from "../download.ts";
-import { proofFile } from "../proof/check.ts";
-import { words } from "./words.ts";
+import { words } from "../ledger/words.ts";
+import { proofFile } from "./check.ts";
 
 /** Saves a record's receipt byte for byte, as the verifiers require. */
 export function Receipt({ id }: { id: string }) {
