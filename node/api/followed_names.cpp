@@ -64,22 +64,19 @@ std::string folded_number(std::string_view text) {
 FoldedName folded_name(const views::Change& change) {
   namespace proto = ledger::proto;
   const SubjectKey& key = change.key;
-  const auto unless_refused = [&key](const auto& title, FoldedName name) {
-    if (title.status() == proto::ASSET_STATUS_REFUSED) name = {key, {}, {}, {}, true};
-    return name;
-  };
   if (change.subject.kind == SubjectKind::kAsset) {
     const auto& asset = change.fields<proto::AssetState>();
-    return unless_refused(
-        asset,
-        {key, folded_text(asset.description().title()), asset.applicant(), folded_number(asset.certificate()),
-         asset.status() != proto::ASSET_STATUS_CERTIFIED, folded_text(asset.description().summary())});
+    return {key,
+            folded_text(asset.description().title()),
+            asset.applicant(),
+            folded_number(asset.certificate()),
+            asset.status() != proto::ASSET_STATUS_CERTIFIED,
+            folded_text(asset.description().summary())};
   }
   if (change.subject.kind == SubjectKind::kProduct) {
     const auto& product = change.fields<proto::ProductState>();
-    return unless_refused(
-        product, {key, folded_text(product.title()), product.maker(), folded_number(product.certificate()),
-                  product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
+    return {key, folded_text(product.title()), product.maker(), folded_number(product.certificate()),
+            product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED};
   }
   if (change.subject.kind == SubjectKind::kCatalogue) {
     const auto& entry = change.fields<proto::CatalogueState>();
@@ -102,14 +99,6 @@ FoldedName folded_name(const views::Change& change) {
 
 }  // namespace
 
-bool is_refused_application(const ledger::Subject& subject) {
-  const auto is_refused = [&subject](auto state) {
-    return state.ParseFromString(subject.fields) && state.status() == ledger::proto::ASSET_STATUS_REFUSED;
-  };
-  return (subject.kind == SubjectKind::kAsset && is_refused(ledger::proto::AssetState())) ||
-         (subject.kind == SubjectKind::kProduct && is_refused(ledger::proto::ProductState()));
-}
-
 ledger::Result<std::string> organisation_name(const Backend& backend, const std::string& oid) {
   const auto organisation = stored_fields<ledger::proto::OrgState>(backend, ledger::org_key(oid));
   if (!organisation) return organisation.error();
@@ -119,7 +108,7 @@ ledger::Result<std::string> organisation_name(const Backend& backend, const std:
 // Rows that were folded without the dictionaries are rebuilt once these are installed. Increment the number
 // after changing a released label that listings are found by.
 std::string_view FollowedNames::version() const {
-  return check_chinese_dictionaries() ? "names 3" : "names 3 without OpenCC";
+  return check_chinese_dictionaries() ? "names 4" : "names 4 without OpenCC";
 }
 
 bool FollowedNames::follows(SubjectKind kind) const {

@@ -17,9 +17,6 @@
 
 namespace circula::node::api {
 
-// Whether the subject is an asset or product that a registrar has refused. Search omits these.
-[[nodiscard]] bool is_refused_application(const ledger::Subject& subject);
-
 // Empty if there is no such organisation.
 [[nodiscard]] ledger::Result<std::string> organisation_name(const Backend& backend, const std::string& oid);
 

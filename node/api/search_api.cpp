@@ -8,13 +8,17 @@
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
+#include <ranges>
 #include <sstream>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
+#include "ledger/assets/asset.pb.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/members/identity.pb.h"
+#include "ledger/values/calendar.h"
 #include "ledger/values/certificate_number.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
@@ -36,6 +40,7 @@ using ledger::SubjectKey;
 using FoundKeys = std::vector<SubjectKey>;
 
 constexpr std::size_t kQuestionBytesMax = 200;
+constexpr std::uint64_t kDataChangesMax = 100;  // bounds the work of a search by digest
 
 // What was typed, folded, without the blanks: the digits of an id or a digest, or nothing.
 std::string hex_digits(std::string_view text) {
@@ -44,14 +49,23 @@ std::string hex_digits(std::string_view text) {
   return digits.find_first_not_of("0123456789abcdef") == std::string::npos ? digits : std::string();
 }
 
-// All titles to data with this digest, or the only one under rules 1.
+// All titles to data with this digest, or the only one under rules 1. A title that has ended leaves the data's list, so
+// this reads the list's history, the current titles first.
 ledger::Result<FoundKeys> titles_to_data(const Backend& backend, const Digest& digest) {
   FoundKeys keys;
-  const auto data = stored_fields<ledger::proto::DataState>(backend, ledger::data_key(digest));
-  if (!data) return data.error();
-  if (*data) {
-    for (const std::string& asset : (*data)->assets())
-      keys.push_back(ledger::asset_key(ledger::short_id(asset)));
+  const SubjectKey list = ledger::data_key(digest);
+  CIRCULA_TRY(const auto data, backend.subject(list));
+  const std::uint64_t count = data ? data->count() : 0;
+  CIRCULA_TRY(const auto rows,
+              backend.index().history(list, count - std::min(count, kDataChangesMax), count));
+  for (const ledger::HistoryRow& row : std::views::reverse(rows)) {
+    CIRCULA_TRY(const auto effect, ledger::decode_effect(row.effect));
+    ledger::proto::DataState listed;
+    listed.ParseFromString(effect.fields);
+    for (const std::string& asset : listed.assets()) {
+      SubjectKey key = ledger::asset_key(ledger::short_id(asset));
+      if (std::ranges::count(keys, key) == 0) keys.push_back(std::move(key));
+    }
   }
   if (!keys.empty()) return keys;
   const auto taken =
@@ -147,6 +161,16 @@ ledger::Result<SubjectKey> title_of(const Backend& backend, const SubjectKey& ke
   return *product ? ledger::product_key(id) : ledger::asset_key(id);
 }
 
+// The stored status of a title remains "certified" after its certificate expires.
+bool has_lapsed(const ledger::Subject& subject, std::uint64_t now_ms) {
+  const auto is_expired = [&](auto title) {
+    return title.ParseFromString(subject.fields) && title.status() == ledger::proto::ASSET_STATUS_CERTIFIED &&
+           ledger::ledger_ms(title.valid_to_s()) <= now_ms;
+  };
+  return (subject.kind == ledger::SubjectKind::kAsset && is_expired(ledger::proto::AssetState())) ||
+         (subject.kind == ledger::SubjectKind::kProduct && is_expired(ledger::proto::ProductState()));
+}
+
 ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey& key,
                                         const ledger::Subject& subject) {
   json::object view{{"kind", key.substr(0, key.find('/'))},
@@ -170,6 +194,7 @@ ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey
   put("status", fields, "status");
   put("certificate", fields, "certificate");
   put("valid_to_s", fields, "valid_to_s");
+  if (has_lapsed(subject, backend.status().ledger_time_ms)) view["status"] = "lapsed";
   if (subject.kind == ledger::SubjectKind::kListing) {
     CIRCULA_TRY(const auto product, listed_product(backend, key));
     view["title"] = product.description.title();
@@ -194,7 +219,7 @@ ledger::Result<json::array> found_rows(const Backend& backend, const FoundKeys& 
     if (!key) return key.error();
     const auto subject = backend.subject(*key);
     if (!subject) return subject.error();
-    if (!*subject || is_refused_application(**subject)) continue;
+    if (!*subject) continue;
     auto view = found_view(backend, *key, **subject);
     if (!view) return view.error();
     if (*key != found) (*view)["voucher"] = found.substr(found.find('/') + 1);

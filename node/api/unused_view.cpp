@@ -6,6 +6,7 @@
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/title.pb.h"
 #include "ledger/sharing/catalogue_content.h"
 #include "ledger/sharing/share.pb.h"
 #include "ledger/trade/lending.pb.h"
@@ -49,7 +50,8 @@ Result<void> group_asset(const Backend& backend, const std::string& id,
   }
   if (asset.certificate().empty()) return {};
   std::optional<views::UnusedGroup> group;
-  if (asset.status() == ledger::proto::ASSET_STATUS_CERTIFIED) {
+  CIRCULA_TRY(const auto title, stored_fields<ledger::proto::TitleState>(backend, ledger::title_key(id)));
+  if (asset.status() == ledger::proto::ASSET_STATUS_CERTIFIED && !(title && title->lapsed())) {
     CIRCULA_TRY(auto holder, largest_holder(backend, id));
     group = {std::move(holder), "asset", asset.description().region().substr(0, 2)};
   }
@@ -117,7 +119,7 @@ Result<void> mark_used_by(const views::Change& change, WriteBehind& rows) {
 bool UnusedView::follows(SubjectKind kind) const {
   using enum SubjectKind;
   return kind == kAsset || kind == kRight || kind == kAgreement || kind == kProduct || kind == kGrant ||
-         kind == kCatalogue || kind == kShare;
+         kind == kCatalogue || kind == kShare || kind == kTitle;
 }
 
 Result<void> UnusedView::note(const views::Change& change, WriteBehind& rows) {
@@ -126,6 +128,10 @@ Result<void> UnusedView::note(const views::Change& change, WriteBehind& rows) {
   const std::string id = change.key.substr(change.key.find('/') + 1, 2 * ledger::ShortId::kSize);
   if (kind == SubjectKind::kCatalogue) return group_entry(change, rows);
   if (kind == SubjectKind::kAsset) return group_asset(backend_, id, change.fields<AssetState>(), rows);
+  if (kind == SubjectKind::kTitle) {
+    if (!change.fields<ledger::proto::TitleState>().lapsed()) return {};
+    return views::set_unused_group(rows, ledger::asset_key(id), std::nullopt);
+  }
   if (kind != SubjectKind::kRight) return mark_used_by(change, rows);
   if (change.subject.count() == 1) return {};  // the certificate that opens a right also changes its asset
   return follow_holder(backend_, id, change, rows);

@@ -14,7 +14,7 @@ class UnusedView final : public views::View {
   // REQUIRES: the backend outlives this.
   explicit UnusedView(const Backend& backend) : backend_(backend) {}
 
-  [[nodiscard]] std::string_view version() const override { return "unused 1"; }
+  [[nodiscard]] std::string_view version() const override { return "unused 2"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const views::Change& change, ledger::WriteBehind& rows) override;
 

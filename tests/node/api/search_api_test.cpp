@@ -161,7 +161,7 @@ TEST_F(ApiSearch, matches_across_chinese_scripts_and_accents) {
   EXPECT_EQ(found("meteo zurich"), (Names{"Données météo de Zürich"}));
 }
 
-TEST_F(ApiSearch, omits_refused_applications) {
+TEST_F(ApiSearch, finds_refused_applications_with_their_status) {
   const ledger::ShortId source = title("Patient counts by region");
   const ledger::ShortId asset = ledger::testing::registered(chain, "provider", asset_body("Patient list"));
   const ledger::ShortId product = chain.made_by(chain.product_spec("provider", source, "Patient index"));
@@ -179,10 +179,21 @@ TEST_F(ApiSearch, omits_refused_applications) {
     chain.must(
         ledger::testing::spec("registrar", ledger::testing::kCertify, ledger::testing::refuse_body(id)));
   backend.finalise();
-  for (const std::string& query : queries) EXPECT_EQ(found(query), Names{}) << query;
-  const json::object page = get("/v1/search?q=patient&limit=1").json();
-  EXPECT_EQ(page.at("found").as_array().size(), 1U);
-  EXPECT_FALSE(page.contains("next"));
+  for (const std::string& query : queries) EXPECT_EQ(text(rows(query).at(0), "status"), "refused") << query;
+  EXPECT_EQ(found("patient"), (Names{"Patient counts by region", "Patient list", "Patient index"}))
+      << "titles in force come first";
+}
+
+TEST_F(ApiSearch, reports_an_expired_certificate_as_lapsed) {
+  const ledger::ShortId id = title("River weather 2023");
+  const std::uint64_t end_ms =
+      ledger::ledger_ms(chain.read<ledger::proto::AssetState>(ledger::asset_key(id))->valid_to_s());
+  for (const auto& [time_ms, status] : {std::pair{end_ms - 1000, "certified"}, {end_ms, "lapsed"}}) {
+    chain.set_time_ms(time_ms);
+    (void)ledger::testing::registered(chain, "provider", asset_body(status));
+    backend.finalise();
+    EXPECT_EQ(text(rows("weather").at(0), "status"), status);
+  }
 }
 
 TEST_F(ApiSearch, reports_storage_damage_instead_of_an_empty_result) {
