@@ -117,7 +117,8 @@ std::vector<Consequence> commit_explained(BlockState& state, Execution& executio
   execution.commit();
   const TasksBySubject after = tasks_now(state, chain, watched);
 
-  for (const auto find : {find_counts, find_money, find_replaced_values, find_irreversible})
+  for (const auto find :
+       {find_counts, find_money, find_replaced_values, find_irreversible, find_remaining_freezes})
     (void)contain("consequences", [&] { find(changes); });
   add_deadline(changes, before, after);
   add_next_steps(changes, before, after);

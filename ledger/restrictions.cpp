@@ -2,6 +2,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/chain_context.h"
 #include "ledger/market/listing.h"
@@ -49,6 +50,22 @@ Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, Subje
     }
   }
   return found;
+} catch (const StorageFault& fault) {
+  return fault.error;
+}
+
+Result<std::vector<ShortId>> find_freezes(const Genesis& genesis, SubjectReader read, std::uint64_t time_ms,
+                                          const SubjectKey& title) try {
+  BlockState state(std::move(read));
+  CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
+  Execution execution(state, chain, {.time_ms = time_ms});
+  CIRCULA_TRY(const ShortId id, find_saleable_object(execution, title));
+  std::vector<ShortId> orders;
+  const auto collect = [&] {
+    for (const StandingOrder& order : covering_orders(execution, id)) orders.push_back(order.id);
+  };
+  if (contain("restrictions", collect)) return rule_fault_error();
+  return orders;
 } catch (const StorageFault& fault) {
   return fault.error;
 }

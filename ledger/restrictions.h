@@ -26,4 +26,9 @@ struct Restriction {
                                                                  std::span<const SubjectKey> subjects,
                                                                  const RuleBook& book = rule_book());
 
+// The ids of all regulatory orders in force on an asset or product: its own, those on its data, and those that any of
+// its versions inherits from a source. A restriction names only the first.
+[[nodiscard]] Result<std::vector<ShortId>> find_freezes(const Genesis& genesis, SubjectReader read,
+                                                        std::uint64_t time_ms, const SubjectKey& title);
+
 }  // namespace circula::ledger

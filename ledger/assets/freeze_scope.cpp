@@ -249,4 +249,14 @@ std::vector<StandingOrder> standing_orders(Execution& execution, const Target& t
   return orders;
 }
 
+std::vector<StandingOrder> covering_orders(Execution& execution, const ShortId& title) {
+  std::vector<StandingOrder> orders;
+  for (const Target& target : {Target::newest(title), Target::title(title)}) {
+    for (StandingOrder& order : standing_orders(execution, target)) {
+      if (std::ranges::count(orders, order.id, &StandingOrder::id) == 0) orders.push_back(std::move(order));
+    }
+  }
+  return orders;
+}
+
 }  // namespace circula::ledger

@@ -32,5 +32,7 @@ struct StandingOrder {
 };
 // The freezes and recalls that cover the target, including inherited ones.
 [[nodiscard]] std::vector<StandingOrder> standing_orders(Execution& execution, const Target& target);
+// For display: those that cover a title or its newest version. Before rules 3, only versions inherit freezes.
+[[nodiscard]] std::vector<StandingOrder> covering_orders(Execution& execution, const ShortId& title);
 
 }  // namespace circula::ledger

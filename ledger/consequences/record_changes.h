@@ -59,5 +59,6 @@ void find_money(RecordChanges& changes);
 void find_counts(RecordChanges& changes);
 void find_replaced_values(RecordChanges& changes);
 void find_irreversible(RecordChanges& changes);
+void find_remaining_freezes(RecordChanges& changes);
 
 }  // namespace circula::ledger

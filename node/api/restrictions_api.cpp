@@ -1,6 +1,7 @@
 // GET /v1/restrictions: why assets, products or listings cannot be sold now (docs/reference/api.md, "Subjects").
 #include <boost/json/array.hpp>
 
+#include "crypto/try.h"
 #include "ledger/duties/recall.pb.h"
 #include "ledger/restrictions.h"
 #include "ledger/values/object_id.h"
@@ -63,13 +64,23 @@ Answer list_restrictions(const Backend& backend, const Request& request) {
   const auto keys = subjects_to_check(backend, request.query_value("of").value_or(""));
   if (!keys) return keys.error();
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  const auto found = ledger::find_restrictions(backend.genesis(), backend.reader(), now_ms, *keys);
+  const ledger::SubjectReader reader = backend.reader();
+  const auto found = ledger::find_restrictions(backend.genesis(), reader, now_ms, *keys);
   if (!found) return found.error();
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);
   boost::json::array& shown = answer["restrictions"].emplace_array();
   for (const ledger::Restriction& restriction : *found)
     shown.push_back(restriction_view(backend, restriction));
+  boost::json::array& freezes = answer["freezes"].emplace_array();
+  for (const ledger::SubjectKey& key : *keys) {
+    if (ledger::kind_of(key) == ledger::SubjectKind::kListing) continue;
+    CIRCULA_TRY(const auto orders, ledger::find_freezes(backend.genesis(), reader, now_ms, key));
+    for (const ledger::ShortId& order : orders) {
+      freezes.emplace_back(subject_reference(backend, key)).as_object()["reg_order"] =
+          ledger::object_text(ledger::ObjectKind::kRegOrder, order);
+    }
+  }
   return json_answer(answer);
 }
 

@@ -25,10 +25,11 @@ class Restrictions : public node::testing::ApiServer {
     source_ = ledger::short_id(
         chain.read<ledger::proto::ProductVersionState>(ledger::product_key(sale_.product, 1))->ancestors(0));
   }
-  ledger::ShortId freeze_source(bool with_products) {
+  ledger::ShortId freeze_source(bool with_products) { return freeze_title(source_, with_products); }
+  ledger::ShortId freeze_title(const ledger::ShortId& title, bool with_products) {
     ledger::proto::RegOrder body;
     ledger::proto::RegFreeze& freeze = *body.mutable_freeze();
-    freeze.set_subject(std::string(source_.text()));
+    freeze.set_subject(std::string(title.text()));
     freeze.set_with_products(with_products);
     freeze.set_reason("inquiry");
     *freeze.mutable_document() = ledger::testing::data_digest("order");
@@ -90,6 +91,18 @@ TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   lift.mutable_unfreeze()->set_reason("closed");
   chain.must(ledger::testing::spec("regulator", kRegOrderType, lift));
   EXPECT_EQ(reported(), "asset E_FROZEN");
+}
+
+TEST_F(Restrictions, list_every_freeze_of_a_product_once) {
+  freeze_source(false);
+  const ledger::ShortId inherited = freeze_source(true), own = freeze_title(sale_.product, false);
+  backend.finalise();
+  const auto response = get("/v1/restrictions?of=" + ledger::product_key(sale_.product)).json();
+  std::vector<std::string> orders;
+  for (const auto& one : response.at("freezes").as_array())
+    orders.push_back(node::testing::text(one, "reg_order"));
+  EXPECT_EQ(orders, (std::vector{ledger::object_text(ledger::ObjectKind::kRegOrder, own),
+                                 ledger::object_text(ledger::ObjectKind::kRegOrder, inherited)}));
 }
 
 TEST_F(Restrictions, identify_a_recall) {

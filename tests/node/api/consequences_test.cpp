@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "ledger/approvals/approval.h"
+#include "ledger/assets/reg_order.pb.h"
 #include "tests/ledger/control_records.h"
 #include "tests/ledger/dispute_records.h"
 #include "tests/ledger/pledge_records.h"
@@ -74,6 +75,37 @@ class Consequences : public testing::ApiServer {
     return id;
   }
 };
+
+TEST_F(Consequences, of_lifting_a_freeze_name_the_orders_that_remain) {
+  constexpr std::uint16_t kRegOrderType = 33;
+  const auto freeze = [&](const auto& set_target) {
+    ledger::proto::RegOrder body;
+    set_target(*body.mutable_freeze());
+    body.mutable_freeze()->set_reason("inquiry");
+    *body.mutable_freeze()->mutable_document() = made::data_digest("order");
+    const ShortId order = chain.made_by(made::spec("regulator", kRegOrderType, body));
+    body.mutable_unfreeze()->set_reg_order(std::string(order.text()));
+    body.mutable_unfreeze()->set_reason("closed");
+    return made::spec("regulator", kRegOrderType, body);
+  };
+  const ShortId product = on_sale().product;
+  const RecordSpec lift_own = freeze([&](auto& order) { order.set_subject(std::string(product.text())); });
+  EXPECT_THAT(predict(lift_own, "regulator").codes, Not(Contains("next still_frozen")));
+  freeze([&](auto& order) {
+    order.set_subject(
+        chain.read<ledger::proto::ProductVersionState>(ledger::product_key(product, 1))->ancestors(0));
+    order.set_with_products(true);
+  });
+  const Predicted lifted = predict(lift_own, "regulator");
+  EXPECT_EQ(lifted.at("still_frozen/target"), ledger::object_text(ledger::ObjectKind::kProduct, product));
+  EXPECT_EQ(lifted.at("still_frozen/regulators/0"), chain.oid("regulator"));
+
+  const auto of_money = [&](auto& order) { order.set_organisation(chain.oid("buyer")); };
+  const RecordSpec lift_money = freeze(of_money);
+  EXPECT_THAT(predict(lift_money, "regulator").codes, Not(Contains("next money_still_frozen")));
+  freeze(of_money);
+  EXPECT_EQ(predict(lift_money, "regulator").at("money_still_frozen/target"), chain.oid("buyer"));
+}
 
 TEST_F(Consequences, of_a_final_count_are_its_bill_and_a_warning_of_a_misplaced_digit) {
   const ShortId id = counted_month();
