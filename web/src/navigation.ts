@@ -77,6 +77,7 @@ const supervisor: Link[] = [
   "operations",
   "organisations",
   "titles",
+  "pledges",
   "regulatory-orders",
   "security",
 ];

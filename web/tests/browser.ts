@@ -91,7 +91,7 @@ interface ServedPages extends Pages {
 }
 
 const defaults: Answers = {
-  "/v1/restrictions": { restrictions: [] },
+  "/v1/restrictions": { restrictions: [], freezes: [] },
   "/v1/entitlements": { entitlements: [] },
   "/v1/tasks": { subjects: [] },
   "/v1/titles": { subjects: [] },

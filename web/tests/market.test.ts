@@ -97,6 +97,13 @@ describePages("the market", (pages) => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  test.each(["unused", "standards", "cdo"])("shows no current figures under a past year: %s", async (tab) => {
+    const page = await pages.open(`#/market/2025?tab=${tab}`, answers);
+    await page.getByText("available only as of today, not for 2025").waitFor();
+    const today = page.getByRole("link", { name: "View today's figures" });
+    expect(await today.getAttribute("href")).toBe(`#/market/2026?currency=CNY&tab=${tab}`);
+  });
+
   test("says why some figures stand together, in both languages", async () => {
     const page = await pages.open("#/market/2026", answers);
     await page.getByRole("row", { name: "February to March 2026" }).waitFor();

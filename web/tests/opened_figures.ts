@@ -29,6 +29,6 @@ export async function openEachPart(page: Page): Promise<string[]> {
   const parts = (name: string) => page.getByRole("table", { name }).locator("td[data-title^=Value] a");
   return [
     ...(await openEach(page, parts("Sales by exchange"), "Sales")),
-    ...(await openEach(page, parts("Income by role"), "Sales")),
+    ...(await openEach(page, parts("Gross sales by recipient"), "Sales")),
   ];
 }

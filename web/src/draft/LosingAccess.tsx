@@ -2,30 +2,21 @@ import type { LedgerRecord } from "circula";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { type AnyLicence, licenceStatus } from "../ledger/deal/licence_status.ts";
-import { allDerived } from "../ledger/derived.ts";
+import { type OrderTarget, titlesUnder } from "../ledger/derived.ts";
 import { loadEach } from "../ledger/load_each.ts";
 import { Organisation, TitleName } from "../ledger/NameLinks.tsx";
 import { titleSubject } from "../ledger/names.ts";
-import { ledgerTime, relatedTo, subjectFields } from "../ledger/queries.ts";
+import { ledgerTime, relatedTo } from "../ledger/queries.ts";
 import { listed } from "../listed.ts";
 import { useLoaded } from "../loaded.ts";
 import { bodyOf } from "./requests.ts";
 import { words } from "./words.ts";
 
-interface Order {
-  readonly subject?: string;
-  readonly data?: string;
-  readonly with_products?: boolean;
-}
-
 /** The titles of each organisation whose licence is in force, or has yet to start. */
-async function loadLicensees({ subject, data, with_products }: Order, signal: AbortSignal) {
-  const named = subject
-    ? [subject]
-    : ((await subjectFields<{ assets: string[] }>(`data/${data}`, signal))?.assets ?? []);
-  const derived = with_products ? await loadEach(named, (id) => allDerived(id, signal)) : [];
+async function loadLicensees(order: OrderTarget, signal: AbortSignal) {
+  const { named, derived } = await titlesUnder(order, signal);
   const [licences, nowMs] = await Promise.all([
-    loadEach([...new Set([...named, ...derived.flat()])], (id) =>
+    loadEach([...named, ...derived], (id) =>
       relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
     ),
     ledgerTime(signal),
@@ -41,12 +32,12 @@ async function loadLicensees({ subject, data, with_products }: Order, signal: Ab
 
 /** For a freeze or a recall of data: the buyers that it cuts off. */
 export function LosingAccess({ record }: { record: LedgerRecord }) {
-  const order: Order | undefined =
+  const order: OrderTarget | undefined =
     bodyOf({ record }, "RegOrder")?.freeze ?? bodyOf({ record }, "RegEnforcement")?.recall;
   return order?.subject || order?.data ? <Licensees order={order} /> : null;
 }
 
-function Licensees({ order }: { order: Order }) {
+function Licensees({ order }: { order: OrderTarget }) {
   const say = words().losing;
   return (
     <Answer of={useLoaded((signal) => loadLicensees(order, signal), [JSON.stringify(order)])} isPart>

@@ -37,6 +37,7 @@ import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
 import type { Reviewed } from "./reviewed.ts";
 import { SampleSplit } from "./SampleSplit.tsx";
+import { StillFrozen } from "./StillFrozen.tsx";
 import { SubscriptionNote } from "./SubscriptionNote.tsx";
 import { words } from "./words.ts";
 
@@ -99,6 +100,7 @@ export function Review(props: Props) {
         {record && <RecordDocuments record={record} chosen={props.chosen} />}
         {record && <Admission record={record} />}
         {record && <LosingAccess record={record} />}
+        {record && <StillFrozen record={record} />}
         {record && <KeyName record={record} names={names} />}
         {record && <PriceUnit record={record} />}
         {record && <SubscriptionNote record={record} />}

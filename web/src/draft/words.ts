@@ -145,6 +145,8 @@ export const words = inBothLanguages(
         `Automatic, unless you reject the delivery within ${days} ${days === 1 ? "day" : "days"}`,
       records: "Signed records",
     },
+    stillFrozen:
+      "These derived titles stay frozen by another regulatory order, so their buyers remain without access:",
     losing: {
       title: (count: number) =>
         `${count} ${count === 1 ? "organisation loses" : "organisations lose"} access`,
@@ -253,6 +255,7 @@ export const words = inBothLanguages(
       acceptance: (days) => `交付后 ${days} 天内未拒收的，视为验收`,
       records: "签署的记录",
     },
+    stillFrozen: "以下衍生产品和数据仍被其他监管命令冻结，买方仍无法访问：",
     losing: {
       title: (count) => `${count} 家机构将无法访问数据`,
       nobody: "本命令不涉及任何有效许可。",

@@ -111,7 +111,7 @@ const searchFor = (kinds: readonly string[]) => async (text: string, signal: Abo
   const { found } = await ask<SearchAnswer>(`/v1/search?${query}`, { signal });
   return distinct(
     found
-      .filter(({ kind }) => kinds.includes(kind))
+      .filter(({ kind, status }) => kinds.includes(kind) && status !== "refused")
       .map(({ id, title, name }) => [id, [...new Set([title, name])].filter(Boolean).join(" · ") || id]),
   );
 };

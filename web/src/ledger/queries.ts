@@ -1,6 +1,6 @@
 import type { Answer } from "circula";
 import { ask, hasCode } from "../api.ts";
-import type { RelatedSubject, Subject } from "../api_types.ts";
+import type { RelatedSubject, Subject, Who } from "../api_types.ts";
 import { allPages } from "./all_pages.ts";
 
 /** In milliseconds. */
@@ -57,7 +57,14 @@ export function relatedTo<Fields = object>(
   return allPages<RelatedSubject<Fields>>(relatedPath(to, kinds, { open, limit: "1000" }), signal);
 }
 
-/** The start of that list, which includes all that changed at or after `sinceMs`. */
+/** All subjects of a private kind for a national regulator or an auditor; for others, those that name the reader. */
+export function listedFor<Fields>(who: Who, kind: string, signal: AbortSignal) {
+  return who.reads === "all"
+    ? allPages<RelatedSubject<Fields>>(`/v1/state?prefix=${kind}/&view=1&limit=1000`, signal)
+    : relatedTo<Fields>(`org/${who.oid}`, [kind], signal);
+}
+
+/** The start of the list at `relatedPath`, which includes all that changed at or after `sinceMs`. */
 export function relatedSince<Fields>(
   to: string,
   kinds: readonly string[],

@@ -118,6 +118,39 @@ describe.skipIf(!program || !chromiumPath)(
       await expectRows(page, "Regulatory orders", [/^Roads .* Lifted/, /^Roads .* Lifted/]);
     });
 
+    test("a product frozen directly and through its source has two freezes, and lifting one names the other", async () => {
+      const { page, go } = await signIn("regulator");
+      const submit = (...words: string[]) =>
+        market.run(
+          "submit",
+          ...words,
+          "--reason",
+          "Inquiry",
+          "-y",
+          "--home",
+          join(market.directory, "homes/regulator"),
+        );
+      const freeze = (...words: string[]) =>
+        /ro-[0-9a-z]{26}/.exec(submit("freeze", ...words, "--document", file("order.pdf")))?.[0] ?? "";
+      const [inherited, own] = [freeze(asset, "--with-products"), freeze(product)];
+      await go(`#/case/${product}`);
+      await expectRows(page, "Regulatory orders", [
+        /^Traffic .* In force/,
+        /^Roads With derived products .* In force/,
+      ]);
+      expect(await page.locator(".key-value:visible").last().innerText()).toBe("2");
+      for (const [order, warning] of [
+        [own, /Traffic stays frozen by another regulatory order of .*, so its buyers remain without access/],
+        [inherited, /These derived titles stay frozen .* without access:\s*Traffic/],
+      ] as const) {
+        await go(`#/freeze/${order}`);
+        await page.getByLabel("Reason for lifting").fill("Inquiry closed");
+        await page.getByRole("button", { name: "Review" }).click();
+        await page.getByText(warning).waitFor();
+      }
+      for (const order of [own, inherited]) submit("unfreeze", order);
+    });
+
     test("an auditor loads a real audit report, and cannot freeze", async () => {
       const { page, go, run } = await signIn("auditor");
       const output = run("audit", "--json");

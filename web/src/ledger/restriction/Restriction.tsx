@@ -4,10 +4,11 @@ import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Cause } from "../../components/errors/Cause.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
+import type { Column } from "../../components/Table.tsx";
 import { words as shared } from "../../components/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
-import { Status } from "../Status.tsx";
+import { Status, statusColumn } from "../Status.tsx";
 import { type Restriction, restrictionOf } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -82,3 +83,11 @@ export function LiveStatus({ subject, status }: { subject: string; status: strin
     badge
   );
 }
+
+export const liveStatusColumn = <Row,>(
+  subjectOf: (row: Row) => string,
+  statusOf: (row: Row) => string | undefined,
+): Column<Row> => ({
+  ...statusColumn(statusOf),
+  show: (row) => <LiveStatus subject={subjectOf(row)} status={statusOf(row)} />,
+});

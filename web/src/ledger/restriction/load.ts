@@ -18,10 +18,21 @@ let previous: Promise<unknown> = Promise.resolve();
 
 /** `subject` is a kind and a full id, such as "listing/ls-…". Resolves to undefined if it is unrestricted. */
 export async function restrictionOf(subject: string): Promise<Restriction | undefined> {
+  return (await responseFor(subject)).restrictions.find(isAbout(subject));
+}
+
+/** The ids of all regulatory orders in force on an asset or product, including those on its sources. */
+export async function freezesOf(subject: string): Promise<string[]> {
+  return (await responseFor(subject)).freezes.filter(isAbout(subject)).map(({ reg_order }) => reg_order);
+}
+
+const isAbout = (subject: string) => (row: Pick<Restriction, "kind" | "id">) =>
+  `${row.kind}/${row.id}` === subject;
+
+function responseFor(subject: string): Batch["response"] {
   if (!open || open.subjects.length === batchMax) open = newBatch();
   open.subjects.push(subject);
-  const { restrictions } = await open.response;
-  return restrictions.find(({ kind, id }) => `${kind}/${id}` === subject);
+  return open.response;
 }
 
 /** Batches are sent one at a time, and accept subjects until then. */

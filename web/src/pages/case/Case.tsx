@@ -15,7 +15,8 @@ import { UserText } from "../../components/UserText.tsx";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { textColumn, titleColumn } from "../../ledger/columns.tsx";
 import { itemsMax } from "../../ledger/load_each.ts";
-import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { titleSubject } from "../../ledger/names.ts";
+import { liveStatusColumn, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
@@ -23,25 +24,26 @@ import { useProofs } from "../../proof/use_proofs.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { titleOrderActions } from "../regulatory-orders/buttons.tsx";
 import { isActive } from "../regulatory-orders/orders.ts";
-import { TitleBadges } from "../title/TitleBadges.tsx";
 import { words as titleWords, typeName } from "../title/words.ts";
 import { Cases, FindCase } from "./Cases.tsx";
 import { Contracts } from "./Contracts.tsx";
 import { Disputes } from "./Disputes.tsx";
 import { DownloadCase } from "./DownloadCase.tsx";
 import { Events } from "./Events.tsx";
-import { fileDigest, titlesFor } from "./find.ts";
+import { fileDigest, type Match, titlesFor } from "./find.ts";
 import type { CaseRecord } from "./load.ts";
 import { readCase } from "./load.ts";
 import { OpenTable } from "./OpenTable.tsx";
 import { casesIn } from "./open.ts";
 import { Payments } from "./Payments.tsx";
+
 import { proofsOf } from "./proofs.ts";
-import { Derived, Titles } from "./Titles.tsx";
+import { Badges, Derived, Titles } from "./Titles.tsx";
 import { words } from "./words.ts";
 
 const Recipients = lazy(() => import("../../ledger/security/Recipients.tsx"));
 const DocumentTable = lazy(() => import("./CaseDocuments.tsx"));
+const Pledged = lazy(() => import("./Pledged.tsx"));
 const allTabs = ["overview", "money", "contracts", "documents", "recipients", "timeline"] as const;
 
 type View = Pick<PageProps, "query" | "who"> & { readonly search: string };
@@ -55,32 +57,39 @@ function Lookup(view: View) {
   const { search } = view;
   const found = useLoaded(
     async (signal) => {
-      const ids = await titlesFor(search, signal);
+      const titles = await titlesFor(search, signal);
+      const ids = titles.map(({ id }) => id);
       const isOneCase = ids.length === 1 || (fileDigest.test(search) && ids.length > 0);
-      return { ids, record: isOneCase ? await readCase(ids, signal) : undefined };
+      return { titles, record: isOneCase ? await readCase(ids, signal) : undefined };
     },
     [search],
   );
   return (
     <Answer of={found}>
-      {({ ids, record }) => (record ? <CaseFile record={record} {...view} /> : <Matches ids={ids} />)}
+      {({ titles, record }) =>
+        record ? <CaseFile record={record} {...view} /> : <Matches titles={titles} />
+      }
     </Answer>
   );
 }
 
-function Matches({ ids }: { ids: readonly string[] }) {
+function Matches({ titles }: { titles: readonly Match[] }) {
   const say = words();
   const columns = [
-    titleColumn(say.name, (id: string) => id, "case"),
-    textColumn(titleWords().type, typeName),
+    titleColumn(say.name, ({ id }: Match) => id, "case"),
+    textColumn(titleWords().type, ({ id }: Match) => typeName(id)),
+    liveStatusColumn<Match>(
+      ({ id }) => titleSubject(id),
+      ({ status }) => status,
+    ),
   ];
   return (
     <>
       <PageHeader
         context={<a href={to("case")}>{say.pages.case}</a>}
-        title={ids.length > 0 ? say.chooseTitle : say.unknown}
+        title={titles.length > 0 ? say.chooseTitle : say.unknown}
       />
-      {ids.length > 0 && <Table caption={say.matches} columns={columns} rows={ids} />}
+      {titles.length > 0 && <Table caption={say.matches} columns={columns} rows={titles} />}
       <FindCase />
     </>
   );
@@ -127,10 +136,9 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <PageHeader
         context={<a href={to("case")}>{say.pages.case}</a>}
         title={<UserText text={record.nameOf(id)} />}
-        status={first && <TitleBadges standing={first.standing} inherited={first.register.inherited} />}
+        status={first && <Badges of={first} />}
         actions={actions}
         proof={<ProofsNote found={found} wanted={proofs.length} covers={say.covers} />}
-        at={String(record.nowMs)}
       />
       {inherited && <RestrictionNotice of={inherited} />}
       <p class="quiet">{say.scope}</p>
@@ -153,6 +161,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
         {deadlines.length > 0 && <OpenTable caption={say.deadlines} cases={deadlines} />}
         <Titles of={record} />
         <Disputes of={record} who={who} />
+        <Pledged of={record} />
         <Derived of={record} />
       </div>
       <div class={tab === "money" ? "stack" : "stack print-only"}>

@@ -1,44 +1,40 @@
+import type { Holder } from "circula";
 import { share } from "../../amount.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Facts } from "../../components/Facts.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
-import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
-import { statusColumn } from "../../ledger/Status.tsx";
+import { pledgesAt } from "../../ledger/pledged.ts";
+import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
 import { listed } from "../../listed.ts";
+import { shortDay } from "../../time.ts";
 import { certificateColumn } from "../title/CertificateLink.tsx";
 import { Shares } from "../title/Holders.tsx";
 import { applicantsOf } from "../title/register.ts";
 import { TitleBadges } from "../title/TitleBadges.tsx";
+import { rightName } from "../title/words.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, CaseTitle, Made } from "./load.ts";
 import { words } from "./words.ts";
 
-/** Shows the holders of each title's first right. The title's own page has the other rights. */
 export function Titles({ of: record }: { of: CaseRecord }) {
   const say = words();
-  const holders = ({ standing }: CaseTitle) => standing.rights[0]?.holders ?? [];
+  const shares = (holders: readonly Holder[]) =>
+    holders.map(({ oid, ppm }) => `${record.nameOf(oid)} ${share(ppm)}`).join(", ");
   const columns: Column<CaseTitle>[] = [
     byName(record).title(say.name, ({ register }) => register.id),
     {
       title: say.holders,
-      show: (title) =>
-        holders(title).length > 0 ? (
-          <Shares of={holders(title)} />
-        ) : (
-          <span>
-            {say.appliedBy(listed(applicantsOf(title.register).map((oid) => <Organisation oid={oid} />)))}
-          </span>
-        ),
-      csv: (title) =>
-        holders(title)
-          .map(({ oid, ppm }) => `${record.nameOf(oid)} ${share(ppm)}`)
-          .join(", "),
+      show: (title) => <Rights of={title} />,
+      csv: ({ standing }) =>
+        standing.rights.map(({ kind, holders }) => `${rightName(kind)}: ${shares(holders)}`).join("; "),
     },
     {
       title: say.status,
-      show: ({ standing, register }) => <TitleBadges standing={standing} inherited={register.inherited} />,
+      show: (title) => <Badges of={title} />,
       csv: ({ standing }) => standing.state,
     },
     certificateColumn(({ register }) => register.registered.fields.certificate),
@@ -54,15 +50,47 @@ export function Titles({ of: record }: { of: CaseRecord }) {
   );
 }
 
+export function Badges({ of: { standing, register } }: { of: CaseTitle }) {
+  const isPledged = pledgesAt(register.pledges).length > 0;
+  return <TitleBadges standing={standing} inherited={register.inherited} isPledged={isPledged} />;
+}
+
+/** The holders of each right, and the seizures that moved it. */
+function Rights({ of: { register } }: { of: CaseTitle }) {
+  const say = words();
+  if (register.rights.length === 0)
+    return (
+      <span>{say.appliedBy(listed(applicantsOf(register).map((oid) => <Organisation oid={oid} />)))}</span>
+    );
+  return (
+    <Facts
+      rows={register.rights.map(({ kind, changes }) => [
+        rightName(kind),
+        [
+          <Shares of={changes.at(-1)?.after ?? []} />,
+          ...changes
+            .filter(({ step }) => step === "seized")
+            .map(({ from = "", ppm, timeMs }) => (
+              <div>
+                <Badge tone="down">{say.events.seized}</Badge>{" "}
+                {say.seizedFrom(share(ppm), <Organisation oid={from} />, shortDay(Number(timeMs)))}
+              </div>
+            )),
+        ],
+      ])}
+    />
+  );
+}
+
 export function Derived({ of: record }: { of: CaseRecord }) {
   const say = words();
   const columns: Column<Made>[] = [
     byName(record).title(say.name, ({ id }) => id),
     byName(record).organisation(say.maker, ({ maker }) => maker),
-    {
-      ...statusColumn<Made>(({ state }) => state),
-      show: ({ id, state }) => <LiveStatus subject={titleSubject(id)} status={state} />,
-    },
+    liveStatusColumn(
+      ({ id }) => titleSubject(id),
+      ({ state }) => state,
+    ),
   ];
   return (
     <Table

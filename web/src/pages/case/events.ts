@@ -24,12 +24,14 @@ export function eventsOf({
   objections,
   orders,
   seizures,
+  pledges,
   money,
   recipients = [],
 }: CaseRecord): CaseEvent[] {
   const events: CaseEvent[] = [
     ...titles.flatMap(titleEvents),
     ...made.map(({ id, maker, history }) => event(timeOf(history.rows[0]), "made", id, maker)),
+    ...pledges.flatMap(pledgeEvents),
     ...deals.map(({ fields }) =>
       event(Number(fields.signed_at_s) * 1000, "bought", fields.product, fields.buyer),
     ),
@@ -99,6 +101,18 @@ function titleEvents({ register }: CaseTitle): CaseEvent[] {
     ...(revoked ? [event(timeOf(revoked), "revoked", id, registrar)] : []),
     ...moves.values(),
   ];
+}
+
+/** Each row of the history is the whole list of the title's active pledges. */
+function pledgeEvents({ title, history: { rows } }: CaseRecord["pledges"][number]): CaseEvent[] {
+  return rows.flatMap((row, at) => {
+    const [before, after] = [rows[at - 1]?.fields.pledges ?? [], row.fields.pledges ?? []];
+    const only = (list: typeof after, other: typeof after, happening: Happening) =>
+      list
+        .filter(({ pledge }) => !other.some((one) => one.pledge === pledge))
+        .map(({ holder, lender }) => event(timeOf(row), happening, title, holder, lender));
+    return [...only(before, after, "pledgeEnded"), ...only(after, before, "pledged")];
+  });
 }
 
 const event = (ms: number, happening: Happening, about: string, ...by: string[]): CaseEvent => ({

@@ -7,7 +7,9 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { itemsMax, loadEach } from "../../ledger/load_each.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
-import { readSubject, relatedTo, subjectFields } from "../../ledger/queries.ts";
+import { type PledgeHistory, pledgeHistory } from "../../ledger/pledged.ts";
+import { readSubject, relatedTo, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
+import { freezesOf } from "../../ledger/restriction/load.ts";
 import { loadRecipients, type Recipient } from "../../ledger/security/duties.ts";
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
 import { sessionToken } from "../../session.ts";
@@ -46,6 +48,7 @@ export interface CaseRecord {
   readonly objections: readonly Objection[];
   readonly orders: readonly (Subject<Order["fields"]> & Order)[];
   readonly seizures: readonly Seizure[];
+  readonly pledges: readonly { readonly title: string; readonly history: PledgeHistory }[];
   /** Undefined without a session, and before rules 3. */
   readonly recipients: readonly Recipient[] | undefined;
   readonly money: CaseMoney;
@@ -67,6 +70,11 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
   );
   const deals = contracts.slice(0, itemsMax);
   const filed = ofKind<ObjectionFields>("objection");
+  const covered = [...registers, ...made].map(({ id }) => titleSubject(id));
+  const [freezes, pledges] = await Promise.all([
+    Promise.all(covered.map(freezesOf)),
+    readPledges(registers, made, signal),
+  ]);
   const orderIds = [
     ...new Set([
       ...ofKind("reg_order").map(({ id }) => id),
@@ -75,10 +83,9 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
           rows.flatMap(({ fields }) => fields.reg_orders ?? []),
         ),
       ),
-      ...registers.flatMap(({ inherited }) => inherited?.freeze?.reg_order ?? []),
+      ...freezes.flat(),
     ]),
   ];
-  const covered = [...registers, ...made].map(({ id }) => titleSubject(id));
   const [objections, orders, money, duties] = await Promise.all([
     loadEach(filed, (one) => readObjection(one, signal)),
     loadEach(orderIds, (id) => readSubject<Order["fields"]>(`reg_order/${id}`, signal)),
@@ -93,6 +100,11 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     ...deals.flatMap(({ fields }) => [fields.seller, fields.buyer]),
     ...objections.flatMap(({ fields }) => [fields.objector, fields.decided_by]),
     ...orders.map(({ fields }) => fields.regulator),
+    ...pledges.flatMap(({ history }) =>
+      history.rows.flatMap(
+        ({ fields }) => fields.pledges?.flatMap(({ holder, lender }) => [holder, lender]) ?? [],
+      ),
+    ),
     ...recipientsOf(money).map(({ oid }) => oid),
   ]);
   for (const register of registers) names.set(register.id, titleName(register));
@@ -105,6 +117,7 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     objections,
     orders: await withRecalls(orders, signal),
     seizures,
+    pledges,
     recipients,
     money,
     duties: distinct(duties.flat()),
@@ -124,14 +137,33 @@ async function readEnforcement(titles: readonly Register[], orders: readonly Ord
   return { seizures: seizures.flat(), recipients: distinct(recipients.flat()) };
 }
 
+/** Few derived titles have ever been pledged, so one request finds these first. */
+async function readPledges(titles: readonly Register[], made: readonly Made[], signal: AbortSignal) {
+  const pledged = await subjectsWithIds(
+    "pledged",
+    made.map(({ id }) => id),
+    signal,
+  );
+  const all = [
+    ...titles.map(({ id, pledges }) => ({ title: id, history: pledges })),
+    ...(await loadEach(pledged, async ({ id, subject }) => ({
+      title: id,
+      history: await pledgeHistory(subject, signal),
+    }))),
+  ];
+  return all.flatMap(({ title, history }) => (history ? { title, history } : []));
+}
+
 export function distinct<Item extends { subject: string }>(items: readonly Item[]): Item[] {
   return [...new Map(items.map((item) => [item.subject, item])).values()];
 }
 
-/** The lists of one title lead to all others to the same data. */
+/** The lists of one title lead to all others to the same data. Their histories include those that have ended. */
 async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<Register[]> {
   const first = await Promise.all(ids.map((id) => readRegister(id, signal)));
-  const listed = first.flatMap(({ lists }) => lists.flatMap(({ rows }) => rows.at(-1)?.fields.assets ?? []));
+  const listed = first.flatMap(({ lists }) =>
+    lists.flatMap(({ rows }) => rows.flatMap(({ fields }) => fields.assets ?? [])),
+  );
   const known = new Set(first.map(({ id }) => id));
   const others = [...new Set(listed)].filter((id) => !known.has(id));
   return [...first, ...(await Promise.all(others.map((id) => readRegister(id, signal))))];

@@ -42,10 +42,12 @@ function guaranteeProof({ subject, row }: GuaranteePosting): Checkable {
   };
 }
 
-function historiesIn({ titles, made, objections, money }: CaseRecord): History[] {
+function historiesIn({ titles, made, objections, pledges, money }: CaseRecord): History[] {
   return distinct([
     ...titles.flatMap(({ register }) => historiesOf(register)),
-    ...[...made, ...objections, ...money.sales, ...money.agreements].map(({ history }) => history),
+    ...[...made, ...objections, ...pledges, ...money.sales, ...money.agreements].map(
+      ({ history }) => history,
+    ),
   ]);
 }
 

@@ -29,13 +29,14 @@ export const words = inBothLanguages(
     failedDocuments: (n: string) =>
       `Documents that could not be fetched, or do not match their digests: ${n}. documents.csv names them.`,
     appliedBy: (names: Part): Part => ["None. Applicant: ", names],
+    seizedFrom: (share: string, owner: Part, day: string): Part => [`${share} from `, owner, ` on ${day}`],
     archiveHint:
       "The case file contains private data; share it only with authorised people. It has the proofs, for verify.html, and any documents. Extract a ZIP archive before verifying it. Print gives a readable copy of all tabs, also as PDF.",
     downloadHint:
       "The case file contains private data; share it only with authorised people. It has the proofs, for verify.html. Print gives a readable copy of all tabs, also as PDF.",
     missing: (n: string) => `Proofs missing from the file: ${n}. Reload to try again.`,
     covers:
-      "Each title, objection, regulatory order, contract, agreement and payment has a proof. Names, posting dates, deadlines, recipients, erasures and sale restrictions are reported by the node, and no proof shows that its lists are complete.",
+      "Each title, objection, regulatory order, pledge, contract, agreement and payment has a proof. Names, posting dates, deadlines, recipients, erasures and sale restrictions are unverified, and so is the completeness of each list.",
     scope:
       "Open a contract for its listing, purchase order and licence, and a title for its transfers. A case does not include deposits, payouts, or royalties from products that do not name this data as a source.",
     omitted: "Omitted from this page and the case file",
@@ -104,6 +105,8 @@ export const words = inBothLanguages(
       certified: "Certificate issued",
       revoked: "Certificate ended",
       moved: "Rights transferred",
+      pledged: "Pledge registered",
+      pledgeEnded: "Pledge ended",
       made: "Derived title filed",
       agreed: "Revenue agreement registered",
       bought: "Contract signed",
@@ -151,13 +154,14 @@ export const words = inBothLanguages(
     noDocuments: "无法获取文件列表，案卷仅包含证明。详见“文件”标签页。",
     failedDocuments: (n) => `有 ${n} 份文件未能获取或与摘要不一致，详见 documents.csv。`,
     appliedBy: (names) => ["无。申请人：", names],
+    seizedFrom: (share, owner, day) => [`${day}自 `, owner, ` 划转 ${share}`],
     archiveHint:
       "案卷含有非公开数据，请勿交给无权查阅的人员。其中有供 verify.html 验证的证明及相关文件，压缩包须先解压再验证。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
     downloadHint:
       "案卷含有非公开数据，请勿交给无权查阅的人员。其中的证明可用 verify.html 验证。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
     missing: (n) => `案卷缺少 ${n} 项证明，请刷新后重试。`,
     covers:
-      "每项产权登记、异议、监管命令、合同、协议和款项均有证明。名称、入账日期、办理期限、接收方、删除情况和交易限制由节点报告；证明不保证节点所列项目没有遗漏。",
+      "每项产权登记、异议、监管命令、质押、合同、协议和款项均有证明。名称、入账日期、办理期限、接收方、删除情况、交易限制以及各列表是否完整，均未经验证。",
     scope:
       "挂牌、订单和许可条款见各合同，产权转让见各产权。案件不包含入金、出金，以及未将本数据登记为来源的产品所付的许可使用费。",
     omitted: "本页和案卷均不包含以下内容",
@@ -225,6 +229,8 @@ export const words = inBothLanguages(
       certified: "核发凭证",
       revoked: "凭证终止",
       moved: "权利变动",
+      pledged: "质押登记",
+      pledgeEnded: "质押终止",
       made: "申请衍生登记",
       agreed: "登记收益分配协议",
       bought: "签署合同",

@@ -1,4 +1,5 @@
 import { to } from "../../address.ts";
+import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
@@ -13,18 +14,18 @@ import {
   textColumn,
   titleColumn,
 } from "../../ledger/columns.tsx";
-import type { Dispute } from "../../ledger/deal/disputed.ts";
+import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { optionLabel } from "../../ledger/labels/labels.ts";
-import { ledgerTime } from "../../ledger/queries.ts";
+import { ledgerTime, listedFor, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { disputesOf, Stage, stageOf } from "./dispute.tsx";
+import { Stage, stageOf } from "./dispute.tsx";
 import { words } from "./words.ts";
 
 export default membersOnly(Disputes);
 
-/** The disputes of a forum, a side or an exchange. */
+/** The disputes of a forum, a side or an exchange. A national regulator sees all. */
 function Disputes({ who }: MemberPageProps) {
-  const loaded = useLoaded((signal) => load(who.oid, signal), [who.oid]);
+  const loaded = useLoaded((signal) => load(who, signal), [who.oid]);
   const say = words();
   return (
     <>
@@ -38,7 +39,10 @@ function Disputes({ who }: MemberPageProps) {
               rows={open}
               file="open-disputes"
               empty={
-                <EmptyState title={say.none} action={<Button href={to("tasks")}>{say.viewTasks}</Button>}>
+                <EmptyState
+                  title={who.reads === "all" ? say.noneAtAll : say.none}
+                  action={<Button href={to("tasks")}>{say.viewTasks}</Button>}
+                >
                   {isSupported ? say.howToOpen : say.needsUpgrade}
                 </EmptyState>
               }
@@ -58,13 +62,15 @@ function Disputes({ who }: MemberPageProps) {
   );
 }
 
-async function load(oid: string, signal: AbortSignal) {
-  const [all, nowMs] = await Promise.all([disputesOf(`org/${oid}`, signal), ledgerTime(signal)]);
-  const open = (all ?? [])
+async function load(who: Who, signal: AbortSignal) {
+  const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
+  const isSupported = rules >= 3;
+  const all = isSupported ? await listedFor<DisputeFields>(who, "dispute", signal) : [];
+  const open = all
     .filter(({ fields }) => fields.status === "open")
     .sort((a, b) => Number(a.fields.rule_by_s) - Number(b.fields.rule_by_s));
-  const ended = (all ?? []).filter(({ fields }) => fields.status !== "open");
-  return { isSupported: all !== undefined, nowMs, open, ended };
+  const ended = all.filter(({ fields }) => fields.status !== "open");
+  return { isSupported, nowMs, open, ended };
 }
 
 function columns(nowMs: number, isOpen: boolean): Column<Dispute>[] {

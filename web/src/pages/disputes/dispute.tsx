@@ -4,7 +4,7 @@ import type { DisputeFields } from "../../ledger/deal/disputed.ts";
 import { relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { words } from "./words.ts";
 
-/** The disputes of a contract or organisation, most recently changed first. Undefined before rules 3. */
+/** The disputes of a contract, most recently changed first. Undefined before rules 3. */
 export async function disputesOf(subject: string, signal: AbortSignal) {
   return (await rulesInForce(signal)) >= 3
     ? relatedTo<DisputeFields>(subject, ["dispute"], signal)

@@ -12,8 +12,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { codeColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
-import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
-import { statusColumn } from "../../ledger/Status.tsx";
+import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { addressOf, search } from "./search.ts";
 import { words } from "./words.ts";
@@ -78,10 +77,10 @@ export function foundColumns(): Column<Found>[] {
       ...organisationColumn(say.holder, ({ title, oid }) => title && oid),
       csv: ({ title, name }) => (title && name) || "",
     },
-    {
-      ...statusColumn(({ status }) => status),
-      show: ({ kind, id, status }) => <LiveStatus subject={`${kind}/${id}`} status={status} />,
-    },
+    liveStatusColumn(
+      ({ kind, id }) => `${kind}/${id}`,
+      ({ status }) => status,
+    ),
     { title: say.number, show: (found) => <Id value={numberOf(found)} />, csv: numberOf, isMinor: true },
   ];
 }

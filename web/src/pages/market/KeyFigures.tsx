@@ -45,6 +45,7 @@ export function KeyFigures({ market, year, sales, currency, mayReadSales }: Year
             say.unused(<a href={linesOf(year, "dormant")}>{count(dormant)}</a>, percent(dormant, certified))}
         </Figure>
       </Figures>
+      {year < market.ledger_time.slice(0, 4) && <p class="quiet">{say.atYearEnd(year)}</p>}
       {withheld > 0 && (
         <p class="quiet">
           {say.withheld(

@@ -1,8 +1,11 @@
+import type { VNode } from "preact";
 import { to } from "../../address.ts";
 import { currencyName } from "../../amount.ts";
 import { ask } from "../../api.ts";
+import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
@@ -15,6 +18,7 @@ import { byRole, type Market as Figures, sumOf, type YearView, yearBefore } from
 import { KeyFigures } from "./KeyFigures.tsx";
 import { Months } from "./Months.tsx";
 import { ByExchange, ByRole } from "./Parts.tsx";
+import { Totals } from "./Totals.tsx";
 import { Unused } from "./unused/Unused.tsx";
 import { words } from "./words.ts";
 
@@ -22,7 +26,7 @@ type Asked = Pick<YearView, "market" | "year">;
 
 interface Props {
   readonly query: URLSearchParams;
-  readonly mayReadSales: boolean;
+  readonly who: Who | undefined;
 }
 
 export function MarketYear({ wanted, ...props }: Props & { wanted: string | undefined }) {
@@ -57,16 +61,25 @@ const sections = {
     <p class="quiet">{words().dormantMeans}</p>,
     <Institutions {...view} />,
   ],
-  unused: ({ year }: YearView) => <Unused year={year} />,
-  standards: ({ year }: YearView) => <Coverage year={year} tab="standards" />,
-  cdo: ({ year }: YearView) => <Coverage year={year} tab="cdo" />,
+  unused: (view: YearView) => todayOnly(view, "unused", <Unused year={view.year} />),
+  standards: (view: YearView) => todayOnly(view, "standards", <Coverage year={view.year} tab="standards" />),
+  cdo: (view: YearView) => todayOnly(view, "cdo", <Coverage year={view.year} tab="cdo" />),
   comparison: (view: YearView) => <Comparison {...view} />,
+  totals: (view: YearView) => todayOnly(view, "totals", <Totals currency={view.currency} />),
 };
-const tabs = Object.keys(sections) as (keyof typeof sections)[];
+const allTabs = Object.keys(sections) as (keyof typeof sections)[];
+
+/** The node keeps no history of these figures, so they must not appear under another year. */
+function todayOnly({ market, year, currency }: YearView, tab: string, section: VNode): VNode {
+  const present = market.ledger_time.slice(0, 4);
+  if (year === present) return section;
+  const action = <Button href={to("market", present, { currency, tab })}>{words().viewToday}</Button>;
+  return <EmptyState title={words().notKept(year)} action={action} />;
+}
 
 const Unpublished = () => <EmptyState title={words().none}>{words().whenPublished}</EmptyState>;
 
-function Year({ market, year, query, mayReadSales }: Asked & Props) {
+function Year({ market, year, query, who }: Asked & Props) {
   const say = words();
   const currencies = market.sales.map((sales) => sales.currency);
   const currency = query.get("currency") ?? (currencies.includes("CNY") ? "CNY" : (currencies[0] ?? "CNY"));
@@ -74,9 +87,10 @@ function Year({ market, year, query, mayReadSales }: Asked & Props) {
     market,
     year,
     currency,
-    mayReadSales,
+    mayReadSales: who !== undefined,
     sales: market.sales.find((each) => each.currency === currency),
   };
+  const tabs = allTabs.filter((name) => name !== "totals" || who?.reads === "all");
   const tab = tabs.find((name) => name === query.get("tab")) ?? "sales";
   const known = [...market.months.map(({ month }) => month), year, market.ledger_time];
   const years = [...new Set(known.map((date) => date.slice(0, 4)))];

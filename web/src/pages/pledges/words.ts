@@ -3,6 +3,11 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     summary: "This list is reported by the node. Select a pledge to check its proof.",
+    scopes: {
+      all: "All pledges on the ledger.",
+      supervised: "Active pledges with a party in your region and industry.",
+      own: "Pledges in which your organisation is the holder, lender or registrar.",
+    },
     openPledges: "Active pledges",
     endedPledges: "Ended pledges",
     none: "No active pledges",
@@ -35,6 +40,11 @@ export const words = inBothLanguages(
   },
   {
     summary: "本列表由节点报告。选择一笔质押可核对其证明。",
+    scopes: {
+      all: "账本上的全部质押。",
+      supervised: "当事方在您管辖地区和行业内、且仍在存续的质押。",
+      own: "本机构作为出质人、质权人或登记机构的质押。",
+    },
     openPledges: "存续中的质押",
     endedPledges: "已终止的质押",
     none: "暂无存续中的质押",

@@ -7,6 +7,8 @@ import { Field, TextInput } from "../../components/Field.tsx";
 import { FilterBar } from "../../components/FilterBar.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { titleSubject } from "../../ledger/names.ts";
+import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 import { DateField } from "../title/DateField.tsx";
@@ -50,7 +52,7 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
     async (signal) => {
       const query = new URLSearchParams({ q: search, kind: "asset,product" });
       const { found } = await ask<SearchAnswer>(`/v1/search?${query}`, { signal });
-      return found.filter(({ kind, certificate }) => certificate && (kind === "asset" || kind === "product"));
+      return found.filter(({ kind }) => kind === "asset" || kind === "product");
     },
     [search],
   );
@@ -58,16 +60,18 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
     <Answer of={titles} isPart>
       {(found) => (
         <>
-          {found.slice(0, matchesMax).map(({ id, title = id, name = "", certificate }) => (
+          {found.slice(0, matchesMax).map(({ id, title = id, name = "", certificate, status }) => (
             <div key={id} class="spread">
               <div>
-                <UserText text={title} href={to("title", id, { at: extract.date })} />
+                <UserText text={title} href={to("title", id, { at: extract.date })} />{" "}
+                <LiveStatus subject={titleSubject(id)} status={status} />
                 <div class="quiet">
-                  {certificate} · {say.applicant}
+                  {certificate && `${certificate} · `}
+                  {say.applicant}
                   <UserText text={name} />
                 </div>
               </div>
-              <ExtractButton id={id} certificate={certificate} {...extract} />
+              {certificate && <ExtractButton id={id} certificate={certificate} {...extract} />}
             </div>
           ))}
           {found.length > 0 && <p class="quiet">{titleWords().extractHint}</p>}

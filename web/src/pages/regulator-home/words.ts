@@ -10,7 +10,7 @@ export const words = inBothLanguages(
     extractSummary: "A printable document that proves a title's holders at the end of a day.",
     search: "Name or certificate number",
     applicant: "Applicant: ",
-    noMatch: "No title with a certificate matches. Check the spelling, or use fewer words.",
+    noMatch: "No title matches. Check the spelling, or use fewer words.",
     moreMatches: (shown: number) => `Showing the best ${shown} matches. Add a word to narrow the search.`,
 
     audit: "Latest audit",
@@ -40,7 +40,7 @@ export const words = inBothLanguages(
     extractSummary: "可打印的文件，内含证明，载明某日日终的权利人。",
     search: "名称或凭证编号",
     applicant: "申请人：",
-    noMatch: "未找到已发证的产权登记。请核对输入，或减少关键词。",
+    noMatch: "未找到匹配的产权登记。请核对输入，或减少关键词。",
     moreMatches: (shown) => `仅显示最匹配的 ${shown} 项，请增加关键词以缩小范围。`,
 
     audit: "最近一次审计",

@@ -16,7 +16,7 @@ export const words = inBothLanguages(
     back: "All holders",
     none: "No unused data",
     meaning:
-      "These are current figures. Registered data is unused until it has a revenue agreement, a licence or derived data; private sales are not examined. A shareable government entry is unused until a request for it is granted. The count of dormant titles differs: it omits entries and ignores licences.",
+      "These are current figures. Registered data is unused until it has a revenue agreement, a licence or derived data; private sales are not examined. A shareable government entry is unused until a request for it is granted. The count of dormant assets differs: it omits entries and ignores licences.",
   },
   {
     byRegion: "各地区从未使用的数据",

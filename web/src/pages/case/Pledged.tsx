@@ -1,0 +1,31 @@
+import { type Column, Table } from "../../components/Table.tsx";
+import { type PledgedShare, pledgesAt } from "../../ledger/pledged.ts";
+import { pledgeColumn } from "../pledges/column.ts";
+import { words } from "../pledges/words.ts";
+import { byName } from "./by_name.ts";
+import type { CaseRecord } from "./load.ts";
+
+type Row = PledgedShare & { readonly title: string };
+
+/** The public part of the active pledges on the case's titles, including derived ones. */
+export default function Pledged({ of: record }: { of: CaseRecord }) {
+  const say = words();
+  const rows = record.pledges.flatMap(({ title, history }) =>
+    pledgesAt(history).map((pledge) => ({ ...pledge, title })),
+  );
+  const columns: Column<Row>[] = [
+    pledgeColumn((row) => row),
+    byName(record).title(say.data, ({ title }) => title),
+    byName(record).organisation(say.holder, ({ holder }) => holder),
+    byName(record).organisation(say.lender, ({ lender }) => lender),
+  ];
+  return (
+    <Table
+      caption={say.openPledges}
+      columns={columns}
+      rows={rows}
+      file={`pledges-${record.id}`}
+      empty={say.none}
+    />
+  );
+}
