@@ -150,8 +150,7 @@ void add_line(StatementSheet& sheet, SheetLine line) {
   sheet.lines.push_back(std::move(line));
 }
 
-void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::IncomeBooked>& entry,
-               const ledger::ObjectKindOf& kind_of) {
+void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::IncomeBooked>& entry) {
   const proto::IncomeBooked& booked = entry.booked;
   for (const proto::IncomeLine& one : booked.lines()) {
     SheetLine line;
@@ -163,10 +162,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Income
     line.where = place_of(one.went());
     line.kind = words_of(booked.cause());
     line.what = words_of(one.kind(), one.amount_minor() < 0);
-    if (one.product().size() == ObjectId::kSize) {
-      const ObjectId id = ledger::short_id(one.product());
-      line.product = ledger::object_text(kind_of ? kind_of(id) : ObjectKind::kProduct, id);
-    }
+    line.product = object_id(ObjectKind::kProduct, one.product());
     const bool is_closed_period = booked.cause() == proto::INCOME_CAUSE_PERIOD_CLOSE;
     line.party = is_closed_period ? one.for_party() : booked.payer();
     line.exchange = booked.exchange();
@@ -179,8 +175,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Income
   }
 }
 
-void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted>& entry,
-               const ledger::ObjectKindOf& /*kind_of*/) {
+void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted>& entry) {
   const bool is_deposit = entry.booked.cause() == proto::MONEY_CAUSE_FUNDS_IN;
   for (const proto::PostingLine& one : entry.booked.lines()) {
     MoneyWords words = words_of(entry.booked.cause());
@@ -211,12 +206,11 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
 
 template <class Lines>
 ledger::Result<StatementSheet> filled_sheet(StatementSheet sheet,
-                                            const ledger::Result<ledger::Statement<Lines>>& made,
-                                            const ledger::ObjectKindOf& kind_of) {
+                                            const ledger::Result<ledger::Statement<Lines>>& made) {
   if (!made) return made.error();
   sheet.opening_minor = made->opening_minor;
   sheet.closing_minor = made->closing_minor;
-  for (const auto& entry : made->entries) add_entry(sheet, entry, kind_of);
+  for (const auto& entry : made->entries) add_entry(sheet, entry);
   return sheet;
 }
 
@@ -228,8 +222,7 @@ bool has_sheet(std::string_view subject) {
 
 ledger::Result<StatementSheet> make_sheet(std::string_view subject,
                                           std::span<const ledger::StatementRow> rows,
-                                          const std::optional<ledger::Period>& period,
-                                          const ledger::ObjectKindOf& kind_of) {
+                                          const std::optional<ledger::Period>& period) {
   const auto parts = key_parts_of(subject);
   StatementSheet sheet;
   sheet.period = period;
@@ -238,21 +231,22 @@ ledger::Result<StatementSheet> make_sheet(std::string_view subject,
       period ? SheetBounds{ledger::ledger_ms(period->from), ledger::ledger_ms(period->to)} : SheetBounds{};
   if (parts.front() == "income") {
     sheet.owner = parts[1];
-    return filled_sheet(std::move(sheet), ledger::make_income_statement(rows, bounds.from_ms, bounds.to_ms),
-                        kind_of);
+    return filled_sheet(std::move(sheet), ledger::make_income_statement(rows, bounds.from_ms, bounds.to_ms));
   }
   const auto at = parts[2].find('@');
   sheet.account = parts[1];
   sheet.owner = parts[2].substr(0, at);
   sheet.exchange = parts[2].substr(at + 1);
-  return filled_sheet(std::move(sheet), ledger::make_account_statement(rows, bounds.from_ms, bounds.to_ms),
-                      kind_of);
+  return filled_sheet(std::move(sheet), ledger::make_account_statement(rows, bounds.from_ms, bounds.to_ms));
 }
 
 ledger::Result<std::optional<StatementSheet>> sheet_of(const ledger::Bundle& bundle,
                                                        const ledger::BundleFacts& facts) {
   const auto* asked = std::get_if<ledger::AskPeriod>(&bundle.question);
   if (!has_sheet(bundle.subject) || (asked == nullptr && bundle.kind() != "history"))
+    return std::optional<StatementSheet>();
+  // A sheet's period is in seconds, and rounding would claim lines that the bundle does not cover.
+  if (asked != nullptr && (asked->from_ms % 1000 != 0 || asked->to_ms % 1000 != 0))
     return std::optional<StatementSheet>();
   std::optional<ledger::Period> period;
   if (asked != nullptr)

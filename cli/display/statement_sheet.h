@@ -65,13 +65,12 @@ struct StatementSheet {
 // Whether the history of this subject is a statement: income/<oid>/<currency> or account/….
 [[nodiscard]] bool has_sheet(std::string_view subject);
 
-// Rows that follow each other; they may begin before the period, and give its opening. `kind_of` tells whether
-// what was sold is a product or an asset; without it all are products. E_PROOF names a row that does not fit.
+// Rows that follow each other; they may begin before the period, and give its opening. Everything sold gets the
+// prefix of a product. E_PROOF names a row that does not fit.
 // REQUIRES has_sheet(subject).
 [[nodiscard]] ledger::Result<StatementSheet> make_sheet(std::string_view subject,
                                                         std::span<const ledger::StatementRow> rows,
-                                                        const std::optional<ledger::Period>& period,
-                                                        const ledger::ObjectKindOf& kind_of = {});
+                                                        const std::optional<ledger::Period>& period);
 
 // What a good bundle says, without a node: nothing unless it proves a period or all of such a history.
 [[nodiscard]] ledger::Result<std::optional<StatementSheet>> sheet_of(const ledger::Bundle& bundle,

@@ -265,9 +265,11 @@ Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<
     const auto file = ledger::read_bundle(proof);
     return file && file->bundle.subject.starts_with("income/");
   };
-  parts.details = fetch_details(client, views, std::ranges::none_of(views, is_income));
+  FetchedDetails details = fetch_details(client, views, std::ranges::none_of(views, is_income));
+  parts.details = std::move(details.text);
   const VerifiedParts verified = verify_parts(parts, policy);
   CIRCULA_TRY(verified.verdict.result());
+  CIRCULA_TRY(details.status);
   return document_page(parts, verified);
 }
 

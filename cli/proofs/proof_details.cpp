@@ -5,8 +5,10 @@
 #include <set>
 
 #include "client/files/local_file.h"
-#include "client/proofs/proven_answer.h"
+#include "client/proofs/current_checkpoint.h"
+#include "client/proofs/proven_entries.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/message_view.h"
 #include "ledger/proof/bundle_file.h"
@@ -101,8 +103,9 @@ class DetailsFetcher {
   void fetch(const Named& named) {
     Named next;
     for (const ledger::SubjectKey& subject : named.subjects()) {
+      if (!ledger::is_subject_key(subject)) continue;
       if (done_.size() == kSubjectsMax || !done_.insert(subject).second) continue;
-      const auto state = fetch_bundle(subject);
+      const auto state = fetch_bundle(subject, ledger::AskState{});
       const auto file =
           state ? ledger::read_bundle(*state) : ledger::Result<ledger::BundleFile>(state.error());
       // Of the two that an id may be, one is not there.
@@ -121,34 +124,39 @@ class DetailsFetcher {
 
   // The times of the events, each shown by a period of a millisecond.
   void fetch_times(const ledger::Bundle& bundle) {
-    if (bundle.leaves.empty()) return;
-    const auto rows = client_.get_all("/v1/history/" + bundle.subject + "?limit=1000&from=" +
-                                          std::to_string(bundle.leaves.front().log_index) +
-                                          "&at=" + std::to_string(bundle.leaves.back().log_index + 1),
-                                      "rows");
-    if (!rows) return;
+    if (!status_ || !policy_) return;
+    EntriesQuestion question{{}, ledger::EntryDetail::kTimes};
+    for (const ledger::HistoryRow& leaf : bundle.leaves) question.indexes.insert(leaf.log_index);
     std::set<std::uint64_t> moments_ms;
-    for (const boost::json::value& row : *rows) moments_ms.insert(number_at(object_in(row), "time_ms"));
+    status_ = each_proven_entries(client_, question, *policy_, [&](const auto& proofs, const auto&) {
+      for (const auto& [index, entry] : proofs.entries) moments_ms.insert(entry.time_ms);
+      return Result<void>();
+    });
     if (moments_ms.size() > kMomentsMax) return;
     for (const std::uint64_t time_ms : moments_ms) {
-      const auto proof = fetch_bundle(bundle.subject + proof_query(ledger::AskPeriod{time_ms, time_ms + 1}));
+      const auto proof = fetch_bundle(bundle.subject, ledger::AskPeriod{time_ms, time_ms + 1});
       if (proof) text_ += *proof;
     }
   }
 
-  [[nodiscard]] std::string take() { return std::move(text_); }
+  [[nodiscard]] FetchedDetails take() { return {std::move(text_), status_}; }
 
  private:
-  // Gives up after the first E_UNAVAILABLE: while a required witness is down, every request would wait for its timeout.
-  Result<std::string> fetch_bundle(const std::string& question) {
-    if (unavailable_) return *unavailable_;
-    auto bundle = client_.get_text("/v1/proofs/" + question);
-    if (!bundle && bundle.error().code == Code::E_UNAVAILABLE) unavailable_ = bundle.error();
-    return bundle;
+  // Gives up after the first failure: while a required witness is down, every request would wait for its timeout.
+  Result<std::string> fetch_bundle(const ledger::SubjectKey& subject,
+                                   const ledger::BundleQuestion& question) {
+    if (!policy_) status_ = policy_.error();
+    if (!status_) return status_.error();
+    auto bundle = current_bundle(client_, subject, question, *policy_);
+    if (bundle && *policy_ && !bundle->verdict.good()) bundle = bundle->verdict.result().error();
+    if (bundle) return std::move(bundle->text);
+    if (bundle.error().code != Code::E_WITHHELD) status_ = bundle.error();
+    return bundle.error();
   }
 
   NodeClient& client_;
-  std::optional<Error> unavailable_;
+  Result<std::optional<crypto::Policy>> policy_ = policy_if_named(client_.context());
+  Result<void> status_;
   std::set<ledger::SubjectKey> done_;
   std::string text_;
 };
@@ -207,7 +215,7 @@ std::size_t add_details(std::string_view text, const VerifyBundle& verify, Proof
   return failed;
 }
 
-std::string fetch_details(NodeClient& client, std::span<const std::string_view> proofs, bool with_times) {
+FetchedDetails fetch_details(NodeClient& client, std::span<const std::string_view> proofs, bool with_times) {
   DetailsFetcher fetcher(client);
   for (const std::string_view proof : proofs) {
     if (const auto receipt = ledger::read_receipt(proof)) {
@@ -220,10 +228,13 @@ std::string fetch_details(NodeClient& client, std::span<const std::string_view> 
   return fetcher.take();
 }
 
-Result<void> write_proof(NodeClient& client, const std::string& path, std::string_view proof) {
+Result<void> write_proof(NodeClient& client, const std::string& path, std::string_view proof,
+                         Details wanted) {
   if (auto written = write_text(path, proof); !written) return written.error();
   if (!file_bytes(path)) return {};  // a pipe has nothing beside it
-  return write_text(details_path(path), fetch_details(client, std::span(&proof, 1), true));
+  const FetchedDetails details = fetch_details(client, std::span(&proof, 1), true);
+  CIRCULA_TRY(write_text(details_path(path), details.text));
+  return wanted == Details::kAll ? details.status : Result<void>();
 }
 
 }  // namespace circula::cli

@@ -39,11 +39,17 @@ using VerifyBundle = std::function<ledger::BundleVerdict(std::string_view text)>
 [[nodiscard]] std::size_t add_details(std::string_view text, const VerifyBundle& verify,
                                       ProofDetails& details);
 
-// The details of these receipts and bundles, as far as the node has them. The times of many events are many proofs.
-[[nodiscard]] std::string fetch_details(NodeClient& client, std::span<const std::string_view> proofs,
-                                        bool with_times);
+struct FetchedDetails {
+  std::string text;
+  Result<void> status;  // why the text ends early; a withheld name is only left out
+};
+// The details of these receipts and bundles. The times of many events are many proofs.
+[[nodiscard]] FetchedDetails fetch_details(NodeClient& client, std::span<const std::string_view> proofs,
+                                           bool with_times);
 
-// Writes a receipt or bundle, and beside it the details as far as the node has them.
-[[nodiscard]] Result<void> write_proof(NodeClient& client, const std::string& path, std::string_view proof);
+enum class Details : std::uint8_t { kAvailable, kAll };
+// Writes a receipt or bundle, and its details beside it.
+[[nodiscard]] Result<void> write_proof(NodeClient& client, const std::string& path, std::string_view proof,
+                                       Details wanted = Details::kAvailable);
 
 }  // namespace circula::cli

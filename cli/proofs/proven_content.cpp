@@ -12,6 +12,7 @@
 #include "cli/statements/statement_csv.h"
 #include "client/nodes/node_client.h"
 #include "client/nodes/witness_policy.h"
+#include "client/text/amount.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -181,6 +182,23 @@ void add_sheet(StatementSheet sheet, bool is_over, const ProofDetails& details, 
   content.json["lines"] = std::move(lines);
 }
 
+// A period's total must not be taken for the whole, which the bundle's state value proves.
+void add_scope(const ledger::BundleVerdict& verdict, const StatementSheet& sheet, ProvenContent& content) {
+  const ledger::StateValue& value = *verdict.facts->value;
+  const bool is_whole = verdict.facts->answer.size() == value.count;
+  const json::object state = ledger::state_view(verdict.bundle->subject, crypto::as_bytes(value.fields));
+  const std::int64_t latest_minor = signed_at(state, sheet.account.empty() ? "total_minor" : "balance_minor");
+  content.json["covers_all_entries"] = is_whole;
+  content.json["latest_minor"] = std::to_string(latest_minor);
+  if (is_whole) return;
+  const std::string latest = amount_text(latest_minor, sheet.currency);
+  content.text = tr("This proof covers only one period: {} of {} entries.\n", verdict.facts->answer.size(),
+                    value.count) +
+                 (sheet.account.empty() ? tr("Total income of all periods: {}\n", latest)
+                                        : tr("Latest balance: {}\n", latest)) +
+                 content.text;
+}
+
 void add_events(const ledger::BundleVerdict& verdict, const ProofDetails& details, std::size_t width,
                 ProvenContent& content) {
   const NameOf name_of = details.names.name_of();
@@ -347,7 +365,8 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
     return with_rows(std::move(content));
   }
   if (auto sheet = sheet_of(bundle, *verdict.facts); sheet && *sheet) {
-    add_sheet(std::move(**sheet), verdict.facts->settled, details, width, content);
+    add_sheet(**sheet, verdict.facts->settled, details, width, content);
+    add_scope(verdict, **sheet, content);
     if (!verdict.facts->settled)
       content.text += tr("The period had not ended; these figures are as of {}.\n", as_of);
     content.json["period_is_over"] = verdict.facts->settled;

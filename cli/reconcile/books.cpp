@@ -46,7 +46,8 @@ Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
   const std::string owner = books.member.empty() ? "bank/" + books.exchange : "avail/" + books.member;
   const std::string subject = "account/" + owner + "@" + books.exchange + "/" + books.currency;
   CIRCULA_TRY(auto statement, proven_statement(books.client, subject, posted, policy ? &*policy : nullptr));
-  ProvenAccount result{{statement.sheet.opening_minor, {}}, statement.proven.by};
+  ProvenAccount result{{statement.sheet.opening_minor, {}},
+                       statement.proven.proof ? statement.proven.proof->by : UserMessage()};
   std::vector<Posting>& postings = result.account.postings;
   for (const SheetLine& line : statement.sheet.lines) {
     const Day day = ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000));

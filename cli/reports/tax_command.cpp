@@ -1,14 +1,17 @@
 // tax-report: displays an exchange's sales and refunds by seller, which the node computes (GET /v1/reports/tax).
+// No proof covers it.
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/display/subject_words.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
+#include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_csv.h"
 #include "cli/statements/statement_period.h"
 #include "client/files/local_file.h"
 #include "client/nodes/names.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/amount.h"
 #include "client/text/columns.h"
 #include "client/text/date_text.h"
@@ -32,26 +35,35 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home, NamesFrom::kLedgerToo);
-  const auto now = [&]() -> Result<ledger::Seconds> {
-    if (names.time_ms() == 0) return error(Code::E_UNAVAILABLE, "the node did not report the ledger time");
-    return static_cast<ledger::Seconds>(names.time_ms() / 1000);
+  // Before the report, which then includes everything up to this time.
+  std::optional<ProvenAnswer> checkpoint;
+  if (shell.policy_path()) {
+    CIRCULA_TRY(checkpoint, current_checkpoint(client));
+  }
+  const auto ask_now = [&]() -> Result<ledger::Seconds> {
+    if (checkpoint) return static_cast<ledger::Seconds>(checkpoint->as_of_ms / 1000);
+    return ledger_time(client);
   };
-  CIRCULA_TRY(const auto quarter, statement_period(arguments, now));
+  CIRCULA_TRY(const auto quarter, statement_period(arguments, ask_now));
   if (!quarter)
     return error(Code::E_USAGE, "a period is required, such as --quarter last or --quarter 2023-Q2");
   const ledger::Period& period = *quarter;
   CIRCULA_TRY(const auto exchange, exchange_asked(names, arguments, home.settings.oid));
+  CIRCULA_TRY(const auto now, ask_now());
+  const bool is_over = period.to <= now;
   const std::string from = ledger::format_time(period.from), to = ledger::format_time(period.to);
   CIRCULA_TRY(const auto report,
               client.get("/v1/reports/tax?exchange=" + exchange + "&from=" + from + "&to=" + to));
 
   const boost::json::array& sellers = array_at(report, "sellers");
-  std::string text = tr("Sales at {} from {} to {}\n", names.described(exchange),
-                        date_text(ledger::day_key(period.from)), date_text(ledger::day_key(period.to - 1)));
+  std::string text = checkpoint ? checkpoint_heading(*checkpoint) : "";
+  if (!is_over) text += tr("Provisional: the period has not ended, so more lines may follow.\n");
+  text += tr("Sales at {} from {} to {}, as reported by the node (unverified)\n", names.described(exchange),
+             date_text(ledger::day_key(period.from)), date_text(ledger::day_key(period.to - 1)));
   std::vector<std::vector<std::string>> table{
       {tr("Seller"), tr("Number of sales"), tr("Gross sales"), tr("Amount refunded")}};
   std::string csv = std::string(kCsvBeginning) + csv_row({"First day", "Last day", "Seller", "Code", "Sales",
-                                                          "Sold", "Refunded", "Currency"});
+                                                          "Sold", "Refunded", "Currency", "Status"});
   for (const boost::json::value& seller : sellers) {
     const boost::json::object& row = object_in(seller);
     const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
@@ -64,7 +76,8 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
     // The prefix stops spreadsheets from rounding the code.
     csv += csv_row({ledger::day_key(period.from), ledger::day_key(period.to - 1), names.recorded(oid),
                     "organisation " + oid, std::to_string(sales), ledger::format_amount(sold, currency),
-                    ledger::format_amount(refunded, currency), currency});
+                    ledger::format_amount(refunded, currency), currency,
+                    is_over ? "unverified" : "unverified and provisional"});
   }
   for (std::size_t column = 1; column < table.front().size(); ++column) right_align_column(table, column);
   text += sellers.empty() ? tr("  No sales or refunds in this period.\n") : aligned_rows(table);
@@ -73,8 +86,11 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(write_text(path, csv));
     text += tr("Saved {}\n", path);
   }
-  shell.answer("tax_report", {{"exchange", exchange}, {"from", from}, {"to", to}, {"sellers", sellers}},
-               text);
+  boost::json::object answer{
+      {"exchange", exchange}, {"from", from}, {"to", to}, {"period_is_over", is_over}, {"sellers", sellers}};
+  if (checkpoint) answer["checkpoint"] = checkpoint_json(*checkpoint);
+  answer["unverified"] = boost::json::array{"exchange", "sellers"};
+  shell.answer("tax_report", answer, text);
   return 0;
 }
 

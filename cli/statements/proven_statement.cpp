@@ -6,6 +6,7 @@
 #include "cli/statements/account_lines.h"
 #include "cli/statements/income_lines.h"
 #include "client/proofs/proven_answer.h"
+#include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 
@@ -26,18 +27,32 @@ boost::json::array totals_json(const StatementSheet& sheet) {
 }  // namespace
 
 bool ProvenStatement::is_over() const {
-  return !proven.by.empty() && (!sheet.period || ledger::ledger_ms(sheet.period->to) <= proven.as_of_ms);
+  return proven.proof && (!sheet.period || ledger::ledger_ms(sheet.period->to) <= proven.proof->as_of_ms);
 }
 
 UserMessage ProvenStatement::proven_by() const {
-  return proven.by.empty() || is_over() ? proven.by : UserMessage("{}, before the period is over", proven.by);
+  if (!proven.proof) return {};
+  return is_over() ? proven.proof->by : UserMessage("{}, before the period is over", proven.proof->by);
+}
+
+std::string ProvenStatement::heading() const {
+  if (!proven.proof) return tr("Reported by the node, unverified:\n");
+  return checkpoint_heading(*proven.proof) +
+         (is_over() ? "" : tr("Provisional: the period has not ended, so more lines may follow.\n"));
+}
+
+std::string ProvenStatement::footing() const {
+  if (!proven.proof) return proof_text({});
+  const std::string by = translated_with_times(proven.proof->by);
+  return is_over() ? tr("Complete and unaltered: proven against the {}.\n", by)
+                   : tr("The lines so far are proven against the {}.\n", by);
 }
 
 Result<ProvenStatement> proven_statement(NodeClient& client, const ledger::SubjectKey& subject,
                                          const std::optional<ledger::Period>& period,
-                                         const crypto::Policy* policy, const ledger::ObjectKindOf& kind_of) {
+                                         const crypto::Policy* policy) {
   CIRCULA_TRY(auto rows, proven_rows(client, subject, period, policy));
-  CIRCULA_TRY(auto sheet, make_sheet(subject, rows.rows, period, kind_of));
+  CIRCULA_TRY(auto sheet, make_sheet(subject, rows.rows, period));
   return ProvenStatement{subject, std::move(sheet), std::move(rows)};
 }
 
@@ -64,7 +79,8 @@ Result<boost::json::object> statement_json(const ProvenStatement& statement,
   out["closing_minor"] = std::to_string(sheet.closing_minor);
   out["totals"] = totals_json(sheet);
   out["proven_by"] = statement.proven_by().text();
-  if (!statement.proven.by.empty() && period) out["period_is_over"] = statement.is_over();
+  if (statement.proven.proof) out["checkpoint"] = checkpoint_json(*statement.proven.proof);
+  if (statement.proven.proof && period) out["period_is_over"] = statement.is_over();
   out["first_seq"] = std::to_string(inside.empty() ? 0 : inside.front().seq);
   out["end_seq"] = std::to_string(inside.empty() ? 0 : inside.back().seq + 1);
   out["count"] = lines.size();
@@ -73,10 +89,11 @@ Result<boost::json::object> statement_json(const ProvenStatement& statement,
 }
 
 std::string statement_text(const ProvenStatement& statement, const NameOf& name_of, std::size_t width) {
-  const std::string proof = proof_text(statement.proven_by());
-  if (statement.proven.is_there) return sheet_text(statement.sheet, name_of, width) + "\n" + proof;
-  return tr("{}: no transactions in {}\n", sheet_title(statement.sheet, name_of), statement.sheet.currency) +
-         proof;
+  const StatementSheet& sheet = statement.sheet;
+  const std::string content = statement.proven.is_there ? sheet_text(sheet, name_of, width) + "\n"
+                                                        : tr("{}: no transactions in {}\n",
+                                                             sheet_title(sheet, name_of), sheet.currency);
+  return statement.heading() + content + statement.footing();
 }
 
 }  // namespace circula::cli

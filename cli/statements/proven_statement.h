@@ -20,14 +20,16 @@ struct ProvenStatement {
   [[nodiscard]] bool is_over() const;
   // "checkpoint of size …"; empty: not proven.
   [[nodiscard]] UserMessage proven_by() const;
+  // For people: the checkpoint's time, and how far the statement is proven.
+  [[nodiscard]] std::string heading() const;
+  [[nodiscard]] std::string footing() const;
 };
 
 // Of the subject income/… or account/…; one that is not there has no lines. E_PROOF when the rows do not
-// follow from each other, or differ from what the verified bundles show.
+// follow from each other.
 [[nodiscard]] Result<ProvenStatement> proven_statement(NodeClient& client, const ledger::SubjectKey& subject,
                                                        const std::optional<ledger::Period>& period,
-                                                       const crypto::Policy* policy,
-                                                       const ledger::ObjectKindOf& kind_of = {});
+                                                       const crypto::Policy* policy);
 
 [[nodiscard]] Result<boost::json::object> statement_json(const ProvenStatement& statement,
                                                          const ledger::ObjectKindOf& kind_of);

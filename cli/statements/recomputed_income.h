@@ -1,15 +1,22 @@
-// An income statement computed again on the client's side: each sale is shared by the agreements in force,
-// each refund taken back from its lines, each guarantee applied, and every line compared. Events, agreements
-// and what parties had earned in a closed period are taken as the node shows them; that the lines are
-// complete and unaltered is what the statement's proof says.
+// An income statement computed again on the client's side: each sale is shared by the agreements in force, each refund
+// taken back from its lines, each guarantee applied, and every line compared. Sales, refunds and agreements are proven.
 #pragma once
+
+#include <functional>
 
 #include "cli/statements/proven_statement.h"
 
 namespace circula::cli {
 
-// How many lines: all came out as they were booked. E_PROOF with the place of the first that did not.
+struct Recomputed {
+  std::size_t lines = 0;          // all came out as they were booked
+  std::size_t partial_sales = 0;  // of which the node withheld the parts that pay only others
+};
+
+// E_PROOF with the place of the first line that differs. `progress` receives the number of lines so far.
 // REQUIRES a statement of income.
-[[nodiscard]] Result<std::size_t> recompute_income(NodeClient& client, const ProvenStatement& statement);
+[[nodiscard]] Result<Recomputed> recompute_income(NodeClient& client, const ProvenStatement& statement,
+                                                  const crypto::Policy& policy,
+                                                  const std::function<void(std::size_t)>& progress = {});
 
 }  // namespace circula::cli

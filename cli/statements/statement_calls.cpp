@@ -27,15 +27,18 @@ Result<Fields> effect_in_row(const ledger::StatementRow& row, std::uint16_t type
 }
 
 // The bill stays empty if the milestone has none.
-Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, const crypto::Policy* policy) {
+Result<MeteredIncome> trace_to_bill(NodeClient& client, const ProvenRows& statement, const SheetLine& line,
+                                    const crypto::Policy* policy) {
+  const auto history_of = [&](const ledger::SubjectKey& key) {
+    return proven_rows_as_of(statement, client, key, {}, policy);
+  };
   CIRCULA_TRY(const auto event, ledger::parse_object_id(ledger::ObjectKind::kEvent, line.reference, {}));
   CIRCULA_TRY(const auto contract, ledger::parse_object_id(ledger::ObjectKind::kContract, line.contract, {}));
-  CIRCULA_TRY(const auto history, proven_rows(client, ledger::event_key(event), {}, policy));
+  CIRCULA_TRY(const auto history, history_of(ledger::event_key(event)));
   if (history.rows.empty()) return error(Code::E_PROOF, UserMessage("event {} has no sale", line.reference));
   CIRCULA_TRY(const auto sale,
               effect_in_row<ledger::proto::EventSettled>(history.rows.front(), ledger::kEffectEventSettled));
-  CIRCULA_TRY(const auto bills,
-              proven_rows(client, ledger::bill_key(contract, sale.milestone()), {}, policy));
+  CIRCULA_TRY(const auto bills, history_of(ledger::bill_key(contract, sale.milestone())));
   MeteredIncome income{
       line.reference, line.product, fmt::format("bill/{}/{}", line.contract, sale.milestone()), {}};
   if (bills.rows.empty()) return income;
@@ -44,10 +47,8 @@ Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, c
   const ledger::proto::BilledUsage& usage = income.bill.metered();
   if (usage.listing().size() != ledger::ShortId::kSize)
     return error(Code::E_PROOF, UserMessage("{} has no tariff", income.bill_key));
-  CIRCULA_TRY(
-      const auto tariffs,
-      proven_rows(client, ledger::tariff_key(ledger::short_id(usage.listing()), usage.price_version()), {},
-                  policy));
+  CIRCULA_TRY(const auto tariffs,
+              history_of(ledger::tariff_key(ledger::short_id(usage.listing()), usage.price_version())));
   if (tariffs.rows.empty()) return error(Code::E_PROOF, UserMessage("{} has no tariff", income.bill_key));
   CIRCULA_TRY(const auto state,
               effect_in_row<ledger::proto::TariffState>(tariffs.rows.back(), ledger::kEffectTariffSet));
@@ -71,14 +72,14 @@ std::string bill_basis_text(const MeteredIncome& income) {
 
 }  // namespace
 
-Result<std::vector<MeteredIncome>> metered_income(NodeClient& client, const StatementSheet& sheet,
+Result<std::vector<MeteredIncome>> metered_income(NodeClient& client, const ProvenStatement& statement,
                                                   const crypto::Policy* policy) {
   std::vector<MeteredIncome> events;
   std::map<std::string, std::size_t> positions;
-  for (const SheetLine& line : sheet.lines) {
+  for (const SheetLine& line : statement.sheet.lines) {
     if (line.contract.empty() || line.exchange.empty()) continue;
     if (positions.try_emplace(line.reference, events.size()).second) {
-      CIRCULA_TRY(auto traced, trace_to_bill(client, line, policy));
+      CIRCULA_TRY(auto traced, trace_to_bill(client, statement.proven, line, policy));
       events.push_back(std::move(traced));
     }
     events[positions[line.reference]].income_minor += line.amount_minor;

@@ -20,7 +20,7 @@ struct MeteredIncome {
 
 // Reads three histories per revenue event, and verifies them if there is a policy. Omits events without a count.
 [[nodiscard]] Result<std::vector<MeteredIncome>> metered_income(NodeClient& client,
-                                                                const StatementSheet& sheet,
+                                                                const ProvenStatement& statement,
                                                                 const crypto::Policy* policy);
 
 [[nodiscard]] boost::json::array metered_income_json(std::span<const MeteredIncome> events);

@@ -41,8 +41,8 @@ Result<PlacedHolds> holds_placed_by(NodeClient& client, const ProvenStatement& s
   auto within = holds_placed_in(statement.proven.in_period());
   const auto& period = statement.sheet.period;
   if (!within || !period || statement.proven.rows.size() == statement.proven.inside) return within;
-  CIRCULA_TRY(const auto earlier,
-              proven_rows(client, statement.subject, ledger::Period{0, period->from}, policy));
+  CIRCULA_TRY(const auto earlier, proven_rows_as_of(statement.proven, client, statement.subject,
+                                                    ledger::Period{0, period->from}, policy));
   auto holds = holds_placed_in(earlier.rows);
   if (holds) holds->merge(*within);
   return holds;
@@ -70,7 +70,8 @@ Result<StatementHolds> statement_holds(NodeClient& client, const ProvenStatement
   CIRCULA_TRY(const auto placed, holds_placed_by(client, statement, policy));
   StatementHolds holds;
   for (const auto& [subject, hold] : placed) {
-    CIRCULA_TRY(const auto history, proven_rows(client, subject, statement.sheet.period, policy));
+    CIRCULA_TRY(const auto history,
+                proven_rows_as_of(statement.proven, client, subject, statement.sheet.period, policy));
     CIRCULA_TRY(add_hold_history(holds, hold, history));
   }
   std::ranges::stable_sort(holds.ended, {}, &EndedHold::entry);

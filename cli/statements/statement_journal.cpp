@@ -135,7 +135,7 @@ std::string hold_transaction(const StatementSheet& sheet, const EndedHold& hold)
 }  // namespace
 
 std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& name_of,
-                         const HoldsByCurrency& holds) {
+                         const HoldsByCurrency& holds, ledger::Seconds made) {
   std::string text = "decimal-mark .\n";
   const NameOf called = [&name_of](const std::string& id) { return name_and_id(name_of, id); };
   for (const StatementSheet& sheet : sheets) {
@@ -143,6 +143,8 @@ std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& n
     const StatementHolds own = has_holds ? holds.at(sheet.currency) : StatementHolds{};
     text +=
         "\n; " + described_in_journal(journal_title(sheet, called)) + ", " + period_name(sheet.period) + "\n";
+    if (sheet.period && made < sheet.period->to)
+      text += "; Provisional: the period had not ended at " + ledger::format_time(made) + "\n";
     text += opening_transaction(sheet, own.opening_minor);
     auto hold = own.ended.begin();
     for (const SheetLine& line : sheet.lines) {

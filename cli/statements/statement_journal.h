@@ -15,7 +15,8 @@ namespace circula::cli {
 using HoldsByCurrency = std::map<std::string, StatementHolds>;
 
 // `name_of` as of csv_text(). Without the holds of an available account, its purchases remain under "reserved".
+// A period that ends after `made` is marked as provisional.
 [[nodiscard]] std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& name_of,
-                                       const HoldsByCurrency& holds = {});
+                                       const HoldsByCurrency& holds = {}, ledger::Seconds made = INT64_MAX);
 
 }  // namespace circula::cli

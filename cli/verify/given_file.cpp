@@ -31,7 +31,7 @@ struct ProofRow {
 constexpr ProofRow kProofs[] = {
     {"circula-receipt-1", ProofKind::kReceipt, "a receipt", ledger::kProofFileBytesMax},
     {"circula-receipt-2", ProofKind::kReceipt, "a receipt", ledger::kProofFileBytesMax},
-    {"circula-bundle-1", ProofKind::kBundle, "a proof bundle", ledger::kProofFileBytesMax},
+    {"circula-bundle-1", ProofKind::kBundle, "a proof bundle", ledger::kBundleFileBytesMax},
     {"circula-evidence-2", ProofKind::kEvidence, "evidence against a member", kEvidenceBytesMax},
     {"circula-voters-1", ProofKind::kVoters, "a list of voters", ledger::kProofFileBytesMax},
 };

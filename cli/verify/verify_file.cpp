@@ -13,6 +13,7 @@
 #include "cli/verify/signer_certificate.h"
 #include "client/files/local_file.h"
 #include "client/nodes/witness_policy.h"
+#include "client/proofs/proven_answer.h"
 #include "client/text/columns.h"
 #include "client/text/date_text.h"
 #include "client/text/document_text.h"
@@ -40,7 +41,31 @@ struct Finding {
   std::string differs = {};  // from what was signed, where that accuses nobody
   ProvenContent content = {};
   std::optional<std::string> file = {};  // what goes into -o FILE in place of the answer
+  std::string heading = {};
+  boost::json::object checkpoint = {};
+  std::optional<bool> is_details_valid = {};  // of FILE.details, if it was read
 };
+
+void set_heading(const ledger::BundleVerdict& verdict, Finding& finding) {
+  const ledger::BlockProof& block = verdict.bundle->block;
+  const ProvenAnswer answer{{}, {}, block.entry.time_ms, block.entry.height, block.index() + 1, {}};
+  finding.heading = checkpoint_heading(answer);
+  finding.checkpoint = checkpoint_json(answer);
+}
+
+// Without a block, only the voters' clocks date a checkpoint.
+void set_heading(const crypto::AcceptedCheckpoint& checkpoint, Finding& finding) {
+  const std::uint64_t time_ms = final_at_s(checkpoint) * 1000;
+  const std::string time = ledger::format_time_ms(time_ms);
+  finding.heading = tr("Checkpoint signed at {} ({} entries)\n", date_text(time), checkpoint.checkpoint.size);
+  finding.checkpoint = {{"time_ms", std::to_string(time_ms)},
+                        {"time", time},
+                        {"log_size", std::to_string(checkpoint.checkpoint.size)}};
+}
+
+void set_heading(const ledger::ReceiptVerdict& verdict, Finding& finding) {
+  set_heading(*verdict.checkpoint, finding);
+}
 
 boost::json::array steps_json(const ledger::Verdict& verdict) {
   boost::json::array steps;
@@ -111,8 +136,8 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
     text = terminal.coloured_out(finding.policy.empty() ? tr("VERIFIED offline")
                                                         : tr("VERIFIED offline with {}", finding.policy),
                                  Colour::kGreen) +
-           "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
-           tr("\nProven: {}\n", proof_sentence(without_epoch(finding.shows))) +
+           "\n" + finding.heading + terminal.good() + " " + step_names(verdict) + "\n\n" +
+           finding.content.text + tr("\nProven: {}\n", proof_sentence(without_epoch(finding.shows))) +
            tr("Not proven: {}\n", proof_sentence(UserMessage(finding.does_not_show)));
   } else {
     text = steps_text(terminal, verdict) +
@@ -125,14 +150,18 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
                              {"shows", finding.shows.text()},
                              {"does_not_show", finding.does_not_show}};
   if (!finding.policy.empty()) answer["policy"] = finding.policy;
+  if (finding.is_details_valid) answer["details_verified"] = *finding.is_details_valid;
+  if (verdict.good() && !finding.checkpoint.empty()) answer["checkpoint"] = std::move(finding.checkpoint);
   if (verdict.good())
     answer["proven"] = std::move(finding.content.json);
   else
     answer["contradicts"] = verdict.contradicts;
-  if (verdict.good() && finding.file)
-    shell.terminal().print(*finding.file);
-  else
+  if (verdict.good() && finding.file) {
+    terminal.print(*finding.file);
+    terminal.note(finding.heading.substr(0, finding.heading.find('\n')));
+  } else {
     shell.answer("verify", answer, text);
+  }
   CIRCULA_TRY(verdict.result());
   return 0;
 }
@@ -205,36 +234,48 @@ void add_subjects(const ledger::BundleVerdict& verdict, KnownNames& names) {
   names.add_proven(verdict.bundle->subject, {});
 }
 
-// What the reader's own files and FILE.details say besides; `note` is for people.
-ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_view checkpoint,
-                        const ChosenPolicy& policy, bool expects_details, std::string& note) {
-  ProofDetails details;
+// The names in the reader's own files. Returns whether a genesis of this log is among them.
+Result<bool> add_own_names(Shell& shell, const Arguments& arguments, std::string_view checkpoint,
+                           KnownNames& names) {
   const std::string_view origin = checkpoint.substr(0, checkpoint.find('\n'));
   // The home is no condition: who got a file by mail has none. One of another chain has names for others.
   const auto home = shell.home();
   if (home && (home->settings.origin.empty() || home->settings.origin == origin)) {
-    if (const auto aliases = read_aliases(*home)) details.names.add_aliases(*aliases);
+    if (const auto aliases = read_aliases(*home)) names.add_aliases(*aliases);
   }
   const auto genesis = known_genesis(shell, arguments);
+  if (!genesis && arguments.has("genesis")) return genesis.error();
   const bool is_of_this_log = genesis && genesis->message().origin() == origin;
-  if (is_of_this_log) details.names.add_genesis(*genesis);
+  if (is_of_this_log) names.add_genesis(*genesis);
+  return is_of_this_log;
+}
+
+// FILE.details, if it exists, is one more step of the verdict. REQUIRES: FILE itself is valid.
+Result<void> check_details(const Arguments& arguments, const ChosenPolicy& policy, ProofDetails& details,
+                           ledger::Verdict& verdict, Finding& finding) {
   const std::string path = details_path(arguments.text("FILE"));
-  const auto text = exists(path) ? read_text(path, ledger::kProofFileBytesMax)
-                                 : Result<std::string>(error(ledger::Code::E_NOTHING, ""));
-  if (!text) {
-    if (expects_details || !is_of_this_log)
-      note = tr("Names, times and certificates require {}, which was not found.\n", path);
-    return details;
+  if (!exists(path)) return {};
+  CIRCULA_TRY(const auto text, read_text(path, ledger::kBundleFileBytesMax));
+  bool contradicts = false;
+  const auto verify_one = [&](std::string_view bundle) {
+    ChosenPolicy own = policy;
+    ledger::BundleVerdict one = judge(&ledger::verify_bundle, bundle, own);
+    contradicts = contradicts || one.contradicts;
+    return one;
+  };
+  const std::size_t failed = add_details(text, verify_one, details);
+  finding.is_details_valid = failed == 0;
+  if (failed == 0) {
+    verdict.add("names", UserMessage("every proof in {} is valid", path));
+    return {};
   }
-  const std::size_t failed = add_details(
-      *text,
-      [&policy](std::string_view bundle) {
-        ChosenPolicy own = policy;
-        return judge(&ledger::verify_bundle, bundle, own);
-      },
-      details);
-  if (failed > 0) note = tr("Invalid proofs ignored in {}: {}\n", path, failed);
-  return details;
+  verdict.add("names", error(Code::E_PROOF, UserMessage("invalid proofs in {}: {}", path, failed)));
+  verdict.contradicts = contradicts;
+  finding.differs =
+      tr("{} is valid, but {} is not.\nAsk for a new copy, or move it away to verify the proof "
+         "without names.",
+         arguments.text("FILE"), path);
+  return {};
 }
 
 bool ends_with(Shell& shell, const Arguments& arguments, std::string_view ending) {
@@ -249,7 +290,7 @@ Result<std::string> document_of_file(Shell& shell, const Arguments& arguments, c
   parts.proofs.push_back(text);
   const std::string path = details_path(arguments.text("FILE"));
   if (exists(path)) {
-    CIRCULA_TRY(auto details, read_text(path, ledger::kProofFileBytesMax));
+    CIRCULA_TRY(auto details, read_text(path, ledger::kBundleFileBytesMax));
     parts.details = std::move(details);
   }
   const VerifiedParts verified = verify_parts(parts, policy);
@@ -297,15 +338,20 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
     }
   }
   finding.policy = policy.path;
+  ProofDetails details;
+  bool has_genesis = false;
   if (verdict.good()) {
-    std::string note;
-    // The receipts that `submit` saves have no details file.
-    const bool expects_details = kind == "bundle";
-    ProofDetails details =
-        details_of(shell, arguments, checkpoint_in(verdict), policy, expects_details, note);
+    CIRCULA_TRY(has_genesis, add_own_names(shell, arguments, checkpoint_in(verdict), details.names));
+    CIRCULA_TRY(check_details(arguments, policy, details, verdict, finding));
+  }
+  if (verdict.good()) {
+    set_heading(verdict, finding);
     add_subjects(verdict, details.names);
     finding.content = proven_content(verdict, details, shell.terminal().width());
-    finding.content.text += note;
+    // The receipts that `submit` saves have no details file.
+    if (!finding.is_details_valid && (kind == "bundle" || !has_genesis))
+      finding.content.text += tr("Names, times and certificates require {}, which was not found.\n",
+                                 details_path(arguments.text("FILE")));
     if (ends_with(shell, arguments, ".csv")) finding.file = finding.content.csv;
     if (wants_document(shell, arguments)) {
       CIRCULA_TRY(auto page, document_of_file(shell, arguments, text, policy));
@@ -400,7 +446,10 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
   }
   verdict.add("document", "the page says what its proof shows, to the last character");
   CIRCULA_TRY(add_document_content(shell, *parts, verified, finding));
+  if (!verified.proofs.empty())
+    std::visit([&finding](const auto& first) { set_heading(first, finding); }, verified.proofs.front());
   if (verified.checkpoint) {
+    set_heading(*verified.checkpoint, finding);
     finding.content.text = tr("This document is an audit report. Its conclusions are the author's own.\n");
     finding.shows = log_shown(verified.checkpoint->checkpoint);
     finding.does_not_show =
@@ -413,7 +462,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
 
 // Many bundles, one behind the other, as a regulator hands in a case: each is judged by itself, and has names
 // or times for the others.
-Result<int> verify_bundles(Shell& shell, const std::string& text) {
+Result<int> verify_bundles(Shell& shell, const Arguments& arguments, const std::string& text) {
   const auto policy = chosen_policy(shell);
   if (!policy) return policy.error();
   std::vector<ledger::BundleVerdict> all;
@@ -438,6 +487,11 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
     return conclude(shell, verdict, std::move(finding));
   }
   verdict.add("proofs", UserMessage("all {} hold", count));
+  CIRCULA_TRY(check_details(arguments, *policy, details, verdict, finding));
+  // Only the oldest proof's time is reached by all of them.
+  set_heading(
+      *std::ranges::min_element(all, {}, [](const auto& one) { return one.bundle->block.entry.height; }),
+      finding);
   boost::json::array contents;
   for (const ledger::BundleVerdict& one : all) {
     const ledger::Bundle& bundle = *one.bundle;
@@ -483,9 +537,21 @@ Result<int> verify_checkpoint(Shell& shell, const GivenFile& file) {
                                                          "but not the entry itself; ask for a receipt",
                                                          proof->index)));
   }
+  set_heading(*accepted, finding);
   finding.shows = log_shown(tree);
   finding.does_not_show = "It does not show what the entries say: `circula audit --checkpoint FILE` does.";
   return conclude(shell, verdict, std::move(finding));
+}
+
+// FILE.2 is the statement of another currency or, from earlier releases, of another period.
+void note_unchecked_files(Shell& shell, const std::string& path, ProofKind kind) {
+  std::vector<std::string> others;
+  if (kind != ProofKind::kReceipt && kind != ProofKind::kBundle && exists(details_path(path)))
+    others.push_back(details_path(path));
+  for (unsigned number = 2; exists(fmt::format("{}.{}", path, number)); ++number)
+    others.push_back(fmt::format("{}.{}", path, number));
+  if (!others.empty())
+    shell.terminal().complain(tr("NOT CHECKED: {}. The verdict covers only {}.\n", enumerated(others), path));
 }
 
 }  // namespace
@@ -501,6 +567,7 @@ Result<int> verify(Shell& shell, const Arguments& arguments) {
   if (arguments.has("certificate") != arguments.has("ca") ||
       (arguments.has("ca") && file->kind != ProofKind::kReceipt))
     return error(Code::E_USAGE, "--certificate and --ca must be used together, and only with a receipt");
+  note_unchecked_files(shell, arguments.text("FILE"), file->kind);
   if (file->kind == ProofKind::kEvidence) return verify_held_evidence(shell, arguments, file->text);
   if (file->kind == ProofKind::kVoters) return verify_voters(shell, arguments, file->text);
   if (arguments.has("recovery"))
@@ -509,7 +576,7 @@ Result<int> verify(Shell& shell, const Arguments& arguments) {
   if (file->kind == ProofKind::kReceipt)
     return verify_proof(shell, arguments, "receipt", &ledger::verify_receipt, file->text);
   if (file->kind == ProofKind::kBundle && file->text.find("\n}\n{") != std::string::npos)
-    return verify_bundles(shell, file->text);
+    return verify_bundles(shell, arguments, file->text);
   if (file->kind == ProofKind::kBundle)
     return verify_proof(shell, arguments, "bundle", &ledger::verify_bundle, file->text);
   if (file->kind == ProofKind::kDocument) return verify_document(shell, arguments, file->text);

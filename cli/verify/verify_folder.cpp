@@ -21,7 +21,9 @@ Result<std::string> read_evidence(const std::string& path) {
   return text ? text : ledger::proof_error(text.error().detail);
 }
 
-connector::Prover saved_proofs(const folders::Mirror& mirror, const ChosenPolicy& newest) {
+// `oldest` receives the block that all proofs have reached.
+connector::Prover saved_proofs(const folders::Mirror& mirror, const ChosenPolicy& newest,
+                               ProvenAnswer& oldest) {
   return [&](const ledger::SubjectKey& key, const ledger::BundleQuestion& question) -> Result<ProvenAnswer> {
     CIRCULA_TRY(const auto bundle, read_evidence(mirror.proof_path(key)));
     auto verdict = ledger::verify_answer(bundle, newest.policy, key, question);
@@ -29,6 +31,9 @@ connector::Prover saved_proofs(const folders::Mirror& mirror, const ChosenPolicy
       verdict =
           ledger::verify_answer(bundle, policy_of_then(newest, checkpoint_in(verdict)).policy, key, question);
     CIRCULA_TRY(verdict.result());
+    const ledger::BlockProof& block = verdict.bundle->block;
+    if (oldest.log_size == 0 || block.entry.height < oldest.height)
+      oldest = {{}, {}, block.entry.time_ms, block.entry.height, block.index() + 1, {}};
     ProvenAnswer answer;
     answer.facts = std::move(*verdict.facts);
     return answer;
@@ -64,7 +69,8 @@ Result<int> verify_folder(Shell& shell, const Arguments& arguments) {
             "{} is a directory that `circula download` has not written; name its output, or a proof file",
             mirror.directory()));
   CIRCULA_TRY(const auto policy, chosen_policy(shell));
-  const connector::Prover prove = saved_proofs(mirror, policy);
+  ProvenAnswer oldest;
+  const connector::Prover prove = saved_proofs(mirror, policy, oldest);
   CIRCULA_TRY(const auto id, read_evidence(mirror.own("deal")));
   CIRCULA_TRY(const auto deal, connector::prove_deal(prove, id));
   CIRCULA_TRY(const auto statements, mirror.statements());
@@ -97,9 +103,11 @@ Result<int> verify_folder(Shell& shell, const Arguments& arguments) {
           tr("  {} signed it for {}, and dated it {}.\n", deal.provider, deal.id,
              date_text(ledger::format_time(statement->time_s))) +
           "  " + connector::revision_status(n <= recorded) + "\n";
-  if (others != 0) text += tr("  Other files, which are not part of the revision: {}\n", others);
+  if (others != 0)
+    text += tr("  Other files, which are not part of the revision and are unverified: {}\n", others);
   shell.answer("folder_verification",
                {{"valid", true},
+                {"checkpoint", checkpoint_json(oldest)},
                 {"subject", deal.id},
                 {"seller", deal.provider},
                 {"revision", n},
@@ -107,7 +115,7 @@ Result<int> verify_folder(Shell& shell, const Arguments& arguments) {
                 {"files", statement->files},
                 {"other_files", others},
                 {"list", list}},
-               text);
+               checkpoint_heading(oldest) + text);
   return 0;
 }
 

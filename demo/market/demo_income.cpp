@@ -14,12 +14,13 @@ namespace {
 
 constexpr std::string_view kVendor = "vendor-b";
 
-void recompute_all(DemoSubject& demo, NodeClient& client, const ProvenStatement& statement) {
+void recompute_all(DemoSubject& demo, NodeClient& client, const ProvenStatement& statement,
+                   const crypto::Policy& policy) {
   const CheckName what{"lines of " + std::string(kVendor) + " computed again from agreement and event",
                        tr("Income lines of {} recomputed from the agreements", kVendor)};
-  auto computed = recompute_income(client, statement);
+  auto computed = recompute_income(client, statement, policy);
   if (!computed) return demo.report.fail(what, computed.error());
-  demo.report.compare(what, std::to_string(*computed), std::to_string(statement.sheet.lines.size()));
+  demo.report.compare(what, std::to_string(computed->lines), std::to_string(statement.sheet.lines.size()));
 }
 
 // What an exchange would hand over that keeps a payment to itself: the statement's proof without its last
@@ -61,8 +62,8 @@ void check_income(DemoSubject& demo) {
   const auto expected = demo.truth.income.find(oid);
   demo.report.compare(what, std::to_string(statement->sheet.closing_minor),
                       std::to_string(expected == demo.truth.income.end() ? 0 : expected->second));
-  recompute_all(demo, *client, *statement);
-  check_truncated(demo, statement->proven.bundles.front());
+  recompute_all(demo, *client, *statement, *policy);
+  check_truncated(demo, statement->proven.proof->bundle);
 }
 
 }  // namespace circula::cli

@@ -4,8 +4,10 @@
 #include <set>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/proof/bundle_file.h"
+#include "ledger/proof/bundle_outline.h"
 #include "ledger/proof/bundle_range.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
@@ -16,8 +18,8 @@ namespace {
 // Makes one bundle.
 class BundleMaker {
  public:
-  BundleMaker(const ProofSource& source, const BundleQuestion& question)
-      : source_(source), hashes_(source.index.log_hashes()) {
+  BundleMaker(const ProofSource& source, const BundleQuestion& question, bool is_outline)
+      : source_(source), hashes_(source.index.log_hashes()), is_outline_(is_outline) {
     bundle_.question = question;
   }
 
@@ -26,7 +28,7 @@ class BundleMaker {
     if (bundle_.value && !std::holds_alternative<AskState>(bundle_.question)) {
       if (auto done = history(); !done) return done.error();
     }
-    return write_bundle(bundle_);
+    return is_outline_ ? write_bundle_file({bundle_, {}, {}}) : write_bundle(bundle_);
   }
 
  private:
@@ -78,22 +80,30 @@ class BundleMaker {
     auto range = range_of(value->count);
     if (!range) return range.error();
     const auto [begin, end] = *range;
-    if (end - begin > kBundleLeavesMax) {
+    if (!is_outline_ && end - begin > kBundleLeavesMax) {
       return error(Code::E_LIMIT,
                    UserMessage("{} events exceed the limit of {} per bundle; request shorter periods",
                                end - begin, kBundleLeavesMax));
     }
-    auto leaves = source_.index.history(bundle_.subject, begin, end);
-    if (!leaves) return leaves.error();
-    if (leaves->size() != end - begin) {
-      return error(Code::E_STORAGE_CORRUPT,
-                   UserMessage("index/: the history of {} has a gap", bundle_.subject));
+    const std::uint64_t gap = is_outline_ ? std::min(begin + 2, end) : end;
+    CIRCULA_TRY(add_leaves(begin, gap));
+    if (gap < end) {
+      CIRCULA_TRY(add_leaves(std::max(gap, end - 2), end));
     }
-    bundle_.leaves = std::move(*leaves);
     auto path = crypto::prove_range(*source_.index.history_hashes(bundle_.subject), begin, end, value->count);
     if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
     bundle_.history_path = std::move(*path);
     return outermost_blocks();
+  }
+
+  Result<void> add_leaves(std::uint64_t begin, std::uint64_t end) {
+    CIRCULA_TRY(auto leaves, source_.index.history(bundle_.subject, begin, end));
+    if (leaves.size() != end - begin) {
+      return error(Code::E_STORAGE_CORRUPT,
+                   UserMessage("index/: the history of {} has a gap", bundle_.subject));
+    }
+    std::ranges::move(leaves, std::back_inserter(bundle_.leaves));
+    return {};
   }
 
   // The leaves that the bundle needs, with neighbours: [first, second).
@@ -160,6 +170,7 @@ class BundleMaker {
 
   const ProofSource& source_;
   std::unique_ptr<crypto::HashSource> hashes_;
+  bool is_outline_;
   std::uint64_t tree_size_ = 0;
   Bundle bundle_;
 };
@@ -230,7 +241,11 @@ std::string Bundle::does_not_show() const {
 }
 
 Result<std::string> make_bundle(const ProofSource& source, const BundleQuestion& question) {
-  return BundleMaker(source, question).make();
+  return BundleMaker(source, question, false).make();
+}
+
+Result<std::string> make_bundle_outline(const ProofSource& source, const BundleQuestion& question) {
+  return BundleMaker(source, question, true).make();
 }
 
 }  // namespace circula::ledger

@@ -40,30 +40,6 @@ BundleQuestion read_question(ProofFields& fields) {
   return AskState{};
 }
 
-std::string write(const BundleFile& file) {
-  const Bundle& bundle = file.bundle;
-  json::object out{{"format", kBundleFormat},   {"kind", bundle.kind()},
-                   {"shows", file.shows},       {"does_not_show", file.does_not_show},
-                   {"subject", bundle.subject}, {"question", write_question(bundle.question)}};
-  if (bundle.value) out["value"] = json_base64(*bundle.value);
-  out["state_proof"] = json_base64(bundle.state_proof.encode());
-  out["block"] = write_block(bundle.block);
-  if (!bundle.leaves.empty()) {
-    json::array leaves;
-    for (const HistoryRow& leaf : bundle.leaves) {
-      leaves.push_back({{"entry", json_number(leaf.log_index)}, {"effect", json_base64(leaf.effect)}});
-    }
-    json::array blocks;
-    for (const BlockProof& block : bundle.blocks) blocks.emplace_back(write_block(block));
-    out["history"] = json::object{{"begin", json_number(bundle.leaves.front().seq)},
-                                  {"leaves", std::move(leaves)},
-                                  {"path", json_path(bundle.history_path)},
-                                  {"blocks", std::move(blocks)}};
-  }
-  out["checkpoint"] = bundle.checkpoint;
-  return proof_text(json::value(std::move(out)));
-}
-
 BlockProof read_block(ProofFields fields, std::optional<Error>& fault) {
   BlockProof block;
   const auto entry = decode_entry(fields.base64("entry"));
@@ -88,8 +64,32 @@ void read_history(ProofFields fields, Bundle& bundle, std::optional<Error>& faul
 
 }  // namespace
 
+std::string write_bundle_file(const BundleFile& file) {
+  const Bundle& bundle = file.bundle;
+  json::object out{{"format", kBundleFormat},   {"kind", bundle.kind()},
+                   {"shows", file.shows},       {"does_not_show", file.does_not_show},
+                   {"subject", bundle.subject}, {"question", write_question(bundle.question)}};
+  if (bundle.value) out["value"] = json_base64(*bundle.value);
+  out["state_proof"] = json_base64(bundle.state_proof.encode());
+  out["block"] = write_block(bundle.block);
+  if (!bundle.leaves.empty()) {
+    json::array leaves;
+    for (const HistoryRow& leaf : bundle.leaves) {
+      leaves.push_back({{"entry", json_number(leaf.log_index)}, {"effect", json_base64(leaf.effect)}});
+    }
+    json::array blocks;
+    for (const BlockProof& block : bundle.blocks) blocks.emplace_back(write_block(block));
+    out["history"] = json::object{{"begin", json_number(bundle.leaves.front().seq)},
+                                  {"leaves", std::move(leaves)},
+                                  {"path", json_path(bundle.history_path)},
+                                  {"blocks", std::move(blocks)}};
+  }
+  out["checkpoint"] = bundle.checkpoint;
+  return proof_text(json::value(std::move(out)));
+}
+
 std::string write_bundle(const Bundle& bundle) {
-  return write({bundle, bundle.shows().text(), bundle.does_not_show()});
+  return write_bundle_file({bundle, bundle.shows().text(), bundle.does_not_show()});
 }
 
 Result<BundleFile> read_bundle(std::string_view text) {
@@ -115,7 +115,7 @@ Result<BundleFile> read_bundle(std::string_view text) {
   if (fault) return *fault;
   if (!state_proof) return error(Code::E_PROOF, state_proof.error().detail);
   bundle.state_proof = std::move(*state_proof);
-  if (auto same = check_proof_text(text, write(file)); !same) return same.error();
+  if (auto same = check_proof_text(text, write_bundle_file(file)); !same) return same.error();
   return file;
 }
 

@@ -15,6 +15,7 @@ struct BundleFile {
   std::string shows;
   std::string does_not_show;
 };
+[[nodiscard]] std::string write_bundle_file(const BundleFile& file);
 [[nodiscard]] Result<BundleFile> read_bundle(std::string_view text);
 
 // Whether the text says that it is a bundle; for a command that takes receipts and bundles alike.

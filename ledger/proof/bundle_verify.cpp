@@ -7,6 +7,7 @@
 #include "ledger/format/subject_key.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/bundle_file.h"
+#include "ledger/proof/bundle_outline.h"
 #include "ledger/proof/bundle_range.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
@@ -187,6 +188,15 @@ BundleVerdict verify_bundle(std::string_view text, const crypto::Policy& policy)
   }
   verdict.bundle = file->bundle;
   BundleCheck(*file, policy, verdict).run();
+  return verdict;
+}
+
+BundleVerdict verify_completed(Bundle bundle, const crypto::Policy& policy) {
+  BundleFile file{{}, bundle.shows().text(), bundle.does_not_show()};
+  file.bundle = std::move(bundle);
+  BundleVerdict verdict;
+  BundleCheck(file, policy, verdict).run();
+  verdict.bundle = std::move(file.bundle);
   return verdict;
 }
 

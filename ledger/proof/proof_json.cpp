@@ -84,7 +84,7 @@ std::string proof_text(const json::value& value) {
 }
 
 Result<json::value> parse_proof_text(std::string_view text) {
-  if (text.size() > kProofFileBytesMax) return error(Code::E_PROOF, "the file exceeds 64 MiB");
+  if (text.size() > kBundleFileBytesMax) return error(Code::E_PROOF, "the file exceeds 256 MiB");
   json::parse_options options;
   options.max_depth = kProofJsonDepthMax;
   json::parser parser({}, options);

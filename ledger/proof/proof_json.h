@@ -21,6 +21,8 @@ namespace circula::ledger {
 inline constexpr std::size_t kProofJsonDepthMax = 8;
 // 2,048 effects of 16 KiB in base64 and as much again for the rest.
 inline constexpr std::size_t kProofFileBytesMax = 64U * 1024 * 1024;
+// A statement of some 800,000 entries.
+inline constexpr std::size_t kBundleFileBytesMax = 256U * 1024 * 1024;
 
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 

@@ -320,29 +320,30 @@ Result<void> check_income(const Distribution& distribution, std::string_view oid
   return compare(expected, booked);
 }
 
-Result<void> check_refund(const RecordedEvent& event, const GatheredAgreements& agreements,
-                          std::span<const std::int64_t> amounts_minor, std::string_view oid,
-                          const proto::IncomeBooked& booked) {
+Result<void> check_refunds(const RecordedEvent& event, const GatheredAgreements& agreements,
+                           std::span<const std::int64_t> amounts_minor, std::string_view oid,
+                           const std::map<std::size_t, proto::IncomeBooked>& booked) {
   auto sale = recompute(event, agreements);
   if (!sale) return sale.error();
   StatedVersions stated;
   if (auto read = stated.read(event, agreements); !read) return read;
   MemoryBook book = book_of(event);
   book.apply(sale->changes);
-  Refund last;
-  for (const std::int64_t amount_minor : amounts_minor) {
-    auto back = refund(sale->nodes, amount_minor, stated, book);
+  for (std::size_t at = 0; at < amounts_minor.size(); ++at) {
+    auto back = refund(sale->nodes, amounts_minor[at], stated, book);
     if (!back) return differs("refund", back.error().detail);
     apply_refund(*back, sale->nodes);
     book.apply(back->changes);
-    last = std::move(*back);
+    const auto entry = booked.find(at);
+    if (entry == booked.end()) continue;
+    std::vector<ExpectedLine> expected;
+    for (const RefundNode& reversed : back->nodes) {
+      for (const RefundLine& part : reversed.lines)
+        expect(sale->nodes[reversed.node], part.line, -part.amount_minor, oid, expected);
+    }
+    CIRCULA_TRY(compare(expected, entry->second));
   }
-  std::vector<ExpectedLine> expected;
-  for (const RefundNode& reversed : last.nodes) {
-    for (const RefundLine& part : reversed.lines)
-      expect(sale->nodes[reversed.node], part.line, -part.amount_minor, oid, expected);
-  }
-  return compare(expected, booked);
+  return {};
 }
 
 Result<void> check_top_ups(const GatheredAgreements& agreements, std::string_view oid,

@@ -64,11 +64,11 @@ struct GatheredAgreements {
 [[nodiscard]] Result<void> check_income(const Distribution& distribution, std::string_view oid,
                                         const proto::IncomeBooked& booked);
 
-// The same of a refund: `amounts_minor` of the event's refunds in their order, of which the last one is
-// meant. Errors as of recompute().
-[[nodiscard]] Result<void> check_refund(const RecordedEvent& event, const GatheredAgreements& agreements,
-                                        std::span<const std::int64_t> amounts_minor, std::string_view oid,
-                                        const proto::IncomeBooked& booked);
+// The same of refunds. `amounts_minor` lists the event's refunds from the first, and `booked` has the organisation's
+// entries by position in that list. Errors as of recompute().
+[[nodiscard]] Result<void> check_refunds(const RecordedEvent& event, const GatheredAgreements& agreements,
+                                         std::span<const std::int64_t> amounts_minor, std::string_view oid,
+                                         const std::map<std::size_t, proto::IncomeBooked>& booked);
 
 // The same of a closed period, by the guarantees of the versions that its lines name and by what each line
 // says that its party had earned.

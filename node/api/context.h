@@ -72,6 +72,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes submission_routes(const ContextPtr& context);
 [[nodiscard]] Routes import_routes(const ContextPtr& context);
 [[nodiscard]] Routes subject_routes(const ContextPtr& context);
+[[nodiscard]] Routes history_entry_routes(const ContextPtr& context);
 [[nodiscard]] Routes related_routes(const ContextPtr& context);
 [[nodiscard]] Routes restriction_routes(const ContextPtr& context);
 [[nodiscard]] Routes entitlement_routes(const ContextPtr& context);

@@ -1,7 +1,7 @@
 // Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
 #include "crypto/encoding.h"
 
-#include "ledger/proof/bundle.h"
+#include "ledger/proof/bundle_outline.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/access.h"
@@ -128,11 +128,12 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
 }
 
 Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question,
-                 const std::string& note, const crypto::Policy& policy) {
+                 bool is_outline, const std::string& note, const crypto::Policy& policy) {
   const auto* past = std::get_if<ledger::AskHeight>(&question);
   if (past != nullptr && past->height > state.answer.height)
     return error(Code::E_UNAVAILABLE, UserMessage("block {} is not final on this node yet", past->height));
-  auto text = ledger::make_bundle({state.answer, context.backend.index(), note, policy}, question);
+  const auto make = is_outline ? &ledger::make_bundle_outline : &ledger::make_bundle;
+  auto text = make({state.answer, context.backend.index(), note, policy}, question);
   if (!text) return until_new_voters_sign(text.error());
   return Response::json(200, std::move(*text));
 }
@@ -145,6 +146,9 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   };
   auto question = question_of(request);
   if (!question) return refuse(question.error());
+  auto outline = flag_parameter(request, "outline");
+  if (!outline) return refuse(outline.error());
+  const bool is_outline = *outline;
   auto timeout = timeout_parameter(request, "timeout_ms", kTimeoutDefaultMs);
   if (!timeout) return refuse(timeout.error());
   const auto witnesses = requested_witnesses(*context, request);
@@ -156,8 +160,9 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   const auto until = std::chrono::steady_clock::now() + *timeout;
   backend.proven(*key, *timeout, [=](const ledger::Result<ProvenState>& state) {
     if (!state) return refuse(state.error());
-    const auto build = [context, state, question](const std::string& note, const crypto::Policy& policy) {
-      return bundle_of(*context, *state, *question, note, policy);
+    const auto build = [context, state, question, is_outline](const std::string& note,
+                                                              const crypto::Policy& policy) {
+      return bundle_of(*context, *state, *question, is_outline, note, policy);
     };
     if (const auto& quorum = *witnesses)
       return respond_when_witnessed(
@@ -228,6 +233,7 @@ Routes proof_routes(const ContextPtr& context) {
               {"to", "end of the period, not in it"},
               {"before", "what stood before a time"},
               {"height", "what stood at a block, with it", "Decimal"},
+              {"outline", "1: omit the inner leaves, which /v1/lines returns", "YesOrNo"},
               {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}}),
          {},
          errors});

@@ -117,6 +117,8 @@ def read_subjects(caller):
         caller.call(get, id="none")
     for query in "?before=2026-05-01", "?height=3", "?history_to=3", "?from=2026-04-01&to=2026-05-01":
         caller.call("getOrgProof", query, id=ids_of(caller, "org")[0])
+    effects = [{"subject": f"org/{ids_of(caller, 'org')[0]}", "seq": "0"}]
+    caller.call("locateEffects", body=json.dumps({"effects": effects}), media_type="application/json")
 
 
 def search(caller):

@@ -208,7 +208,8 @@ TEST_F(Market, is_walked_by_hand_from_a_product_to_the_money_in_the_bank) {
   const Ended tax = as("exchange-a", {"tax-report", "--from", "2020-01-01", "-o", sellers, "--json"});
   EXPECT_EQ(value_at(tax.out, "/sellers/0/sold_minor"), "600000") << tax.out << tax.err;
   EXPECT_EQ(value_at(tax.out, "/sellers/0/refunded_minor"), "100000");
-  EXPECT_NE(read_text(sellers).find(",1,6000.00,1000.00,CNY\r\n"), std::string::npos) << read_text(sellers);
+  EXPECT_NE(read_text(sellers).find(",1,6000.00,1000.00,CNY,unverified"), std::string::npos)
+      << read_text(sellers);
   EXPECT_EQ(as("provider", {"tax-report", "--quarter", "last"}).exit, 2) << "it is no exchange";
 
   ASSERT_EQ(run({"down", "--dir", net()}, variables()).exit, 0);

@@ -112,8 +112,30 @@ TEST_F(VerifiedFiles, believe_no_name_that_is_not_proven) {
   details[at + 60] = details[at + 60] == 'A' ? 'B' : 'A';
   write_text(file + ".details", details);
   const CommandRun told = verify(file);
-  EXPECT_EQ(told.exit, 0) << "the proof itself holds";
-  EXPECT_PRED2(has, told.out, "Invalid proofs ignored in " + file + ".details: 1");
+  EXPECT_EQ(told.exit, 7);
+  EXPECT_PRED2(lacks, told.out, "VERIFIED offline");
+  EXPECT_PRED2(has, told.out, file + " is valid, but " + file + ".details is not");
+  EXPECT_PRED2(has, verify(file, {"--json"}).out, R"("details_verified":false)");
+}
+
+TEST_F(VerifiedFiles, have_no_verdict_for_files_that_were_not_checked) {
+  const std::string file = scratch_ / "org.json", two = scratch_ / "two.json";
+  const std::string other = read_text(receipt());
+  ASSERT_EQ(ask({"proof", "org/" + chain.oid("buyer"), "-o", file}).exit, 0);
+  write_text(file + ".2", "forged");
+  const CommandRun told = verify(file);
+  EXPECT_EQ(told.exit, 0);
+  EXPECT_PRED2(has, told.err, "NOT CHECKED: " + file + ".2");
+  EXPECT_PRED2(has, told.out, "\nLedger as of 2023-");
+
+  for (const std::string& text : {read_text(file) + "forged", other + read_text(file), other + other}) {
+    write_text(two, text);
+    EXPECT_EQ(verify(two).exit, 7);
+  }
+  write_text(two, read_text(file) + read_text(file));
+  EXPECT_EQ(verify(two).exit, 0);
+  write_text(two + ".details", "forged");
+  EXPECT_EQ(verify(two).exit, 7);
 }
 
 // Income of vendors was "24 events", so that a true proof beside a false spreadsheet passed.
@@ -204,7 +226,7 @@ TEST_F(VerifiedFiles, that_are_too_large_are_not_read) {
   std::filesystem::resize_file(file, 100'000'000'000);
   const CommandRun told = verify(file);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(has, told.out, "too large for a proof bundle; the limit is 64 MiB");
+  EXPECT_PRED2(has, told.out, "too large for a proof bundle; the limit is 256 MiB");
 }
 
 // Each changed bit is found (receipt_test.cpp). Somebody is accused when a file that reads well contradicts

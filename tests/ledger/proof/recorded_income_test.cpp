@@ -92,7 +92,7 @@ class RecordReader {
     if (computed) return check_income(*computed, oid, booked);
     if (record == "close") return check_top_ups(agreements_, oid, booked);
     const RecordedEvent& event = events_.at(ShortId::from(crypto::as_bytes(booked.event())));
-    return check_refund(event, agreements_, refunds_minor_, oid, booked);
+    return check_refunds(event, agreements_, refunds_minor_, oid, {{refunds_minor_.size() - 1, booked}});
   }
 
   GatheredAgreements agreements_;

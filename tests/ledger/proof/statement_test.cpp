@@ -177,10 +177,12 @@ TEST_F(Statements, compute_refunds_again) {
           *parse_canonical<proto::IncomeBooked>(crypto::as_bytes(decode_effect(row.effect)->fields));
       if (booked.cause() != proto::INCOME_CAUSE_REFUND) continue;
       const auto so_far = std::span(amounts).first(++refunds);
-      const auto checked = check_refund(event, agreements, so_far, chain_.oid(payee), booked);
+      const auto checked =
+          check_refunds(event, agreements, so_far, chain_.oid(payee), {{refunds - 1, booked}});
       EXPECT_TRUE(checked) << payee << " " << checked.error().field << " " << checked.error().detail;
       booked.mutable_lines(0)->set_amount_minor(booked.lines(0).amount_minor() - 1);
-      EXPECT_EQ(code_of(check_refund(event, agreements, so_far, chain_.oid(payee), booked)), "E_PROOF");
+      EXPECT_EQ(code_of(check_refunds(event, agreements, so_far, chain_.oid(payee), {{refunds - 1, booked}})),
+                "E_PROOF");
     }
     EXPECT_EQ(refunds, 2U) << payee;
   }

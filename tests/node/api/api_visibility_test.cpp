@@ -128,6 +128,7 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/records/{id}/status", {"/v1/records/" + own + "/status", kEverybody}},
         {"POST /v1/records", {"/v1/records", kMalformed}},
         {"POST /v1/rules", {"/v1/rules", kMalformed}},
+        {"POST /v1/history/entries", {"/v1/history/entries", {401, 400, 400, 400, 400, 400, 400}}},
         {"POST /v1/imports/plan", {"/v1/imports/plan", {401, 400, 400, 400, 400, 400, 400}}},
         {"POST /v1/dryrun", {"/v1/dryrun", kMalformed}},
         {"GET /v1/subjects", {"/v1/subjects?prefix=org/", kEverybody}},

@@ -160,8 +160,8 @@ TEST_F(ConfidentialTerms, let_every_payee_recompute_from_what_it_may_read) {
     ASSERT_TRUE(computed) << computed.error().detail;
     EXPECT_TRUE(ledger::check_income(*computed, chain.oid(name), income_in(settlement, name)));
     EXPECT_FALSE(ledger::check_income(*computed, chain.oid(name), {}));
-    EXPECT_TRUE(ledger::check_refund(event, gathered, std::vector<std::int64_t>{10'000}, chain.oid(name),
-                                     income_in("/v1/records/" + refund_, name)));
+    EXPECT_TRUE(ledger::check_refunds(event, gathered, std::vector<std::int64_t>{10'000}, chain.oid(name),
+                                      {{0, income_in("/v1/records/" + refund_, name)}}));
     event.nodes["0"].mutable_lines(0)->set_amount_minor(10'001);
     EXPECT_FALSE(ledger::recompute(event, gathered));
   }

@@ -76,7 +76,8 @@ function Income({ statement, facts, beside }: Props & { statement: IncomeStateme
         )}
       >
         <Moment facts={facts} />
-        <p>{say.complete(count(lines.length))}</p>
+        {!cutoffOf(facts).unreached && <p>{say.complete(count(lines.length))}</p>}
+        {!statement.coversAllEntries && <p>{say.onlyPeriod(money(statement.latestMinor, currency))}</p>}
       </Finding>
       <Figures>
         {totalsOf(lines).map(({ place, amountMinor }) => (
@@ -110,6 +111,9 @@ function Account({ statement, facts, beside }: Props & { statement: AccountState
         claim={sentence(<Named id={owner} names={beside.names} />, money(closingMinor, currency))}
       >
         <Moment facts={facts} />
+        {!statement.coversAllEntries && (
+          <p>{say.onlyPeriodBalance(money(statement.latestMinor, currency))}</p>
+        )}
       </Finding>
       <Events events={facts.events} beside={beside} currency={currency} />
     </>

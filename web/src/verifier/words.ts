@@ -91,6 +91,9 @@ export const words = inBothLanguages(
     had: (who: Part, amount: string): Part => [who, ` had a closing balance of ${amount}.`],
     owed: (who: Part, amount: string): Part => [who, ` owed ${amount}.`],
     complete: (lines: string) => `The statement is complete. Lines: ${lines}.`,
+    onlyPeriod: (total: string) =>
+      `This proof covers only one period. Total income of all periods: ${total}.`,
+    onlyPeriodBalance: (balance: string) => `This proof covers only one period. Latest balance: ${balance}.`,
     unsettled: "The period was still open, so later entries may be missing.",
     block: (height: string) => `block ${height}`,
     pledged: (at: string, of: Part, any: boolean): Part => [
@@ -326,6 +329,8 @@ export const words = inBothLanguages(
     had: (who, amount) => [who, `的期末余额为 ${amount}。`],
     owed: (who, amount) => [who, `欠款 ${amount}。`],
     complete: (lines) => `明细完整，共 ${lines} 笔。`,
+    onlyPeriod: (total) => `本证明只涵盖一个期间。所有期间的收入合计：${total}。`,
+    onlyPeriodBalance: (balance) => `本证明只涵盖一个期间。最新余额：${balance}。`,
     unsettled: "生成证明时该期间尚未结束，此后可能还有入账。",
     block: (height) => `区块 ${height}`,
     pledged: (at, of, any) => [`截至${at}，`, of, any ? "存在质押。" : "无质押。"],

@@ -1,6 +1,7 @@
 // The only way in which the SDK and the web UI get a proof from a node (docs/reference/proofs.md, "Current answers").
 // The caller verifies the file, so that a page can do so in a worker.
 import { LedgerError } from "../values/problem.ts";
+import { completeOutline } from "./bundle_outline.ts";
 import { type ChainMemory, recall } from "./chain_memory.ts";
 import { joinRememberedLog, recoveriesOn } from "./consistency.ts";
 import { askText, confirmed, type LedgerNode, NodeProblem } from "./node.ts";
@@ -67,7 +68,7 @@ async function readFrom<Found>(
   };
   const read = async (at: string) => {
     try {
-      return await check(await askText(node, at, confirmed(node)));
+      return await check(await askWhole(node, at));
     } catch (fault) {
       if (!(fault instanceof NodeProblem && fault.code === "E_UNAVAILABLE")) throw fault;
       const old = await askText(node, anyProof)
@@ -112,6 +113,17 @@ async function hasRestarted(
   // A recovery begins a Raft term.
   if (known && block.term <= known.term) return false;
   return (await recoveriesOn(node, head, prove)).some((index) => index >= (known?.logSize ?? knownHead.size));
+}
+
+/** A statement that is too long for one response is assembled from pages. */
+async function askWhole(node: LedgerNode, path: string): Promise<string> {
+  try {
+    return await askText(node, path, confirmed(node));
+  } catch (fault) {
+    const isTooLong = fault instanceof LedgerError && fault.code === "E_LIMIT";
+    if (!isTooLong || !/^\/v1\/proofs\/(income|account)\/.*\?/.test(path)) throw fault;
+    return completeOutline(node, await askText(node, `${path}&outline=1`, confirmed(node)));
+  }
 }
 
 /** Public, and returned at once or not at all. */

@@ -2,7 +2,7 @@
 //
 // Opening and lines give the closing amount, and each running total is the one before with its lines: rows that no
 // ledger could have written are refused.
-import { IncomeBooked, Posted } from "../generated/messages.ts";
+import { AccountState, IncomeBooked, IncomeState, Posted } from "../generated/messages.ts";
 import type { BundleFacts, HistoryEvent } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -20,6 +20,10 @@ interface Statement<Booked> {
   readonly period?: StatementPeriod;
   readonly openingMinor: bigint;
   readonly closingMinor: bigint;
+  /** False if the history has entries outside the period. */
+  readonly coversAllEntries: boolean;
+  /** The total of all periods, or the balance, at the bundle's block. */
+  readonly latestMinor: bigint;
   /** `entry` is the index in the log of what booked these lines. */
   readonly entries: readonly { readonly entry: bigint; readonly booked: Booked }[];
 }
@@ -41,12 +45,21 @@ export function statementOf(facts: BundleFacts): IncomeStatement | AccountStatem
   if (question.ask !== "period" && question.ask !== "history") return undefined;
   const period = question.ask === "period" && { period: { fromMs: question.fromMs, toMs: question.toMs } };
   const [kind, first = "", second = "", third = ""] = facts.subject.split("/");
+  const { value } = facts;
+  const scope = {
+    coversAllEntries: BigInt(facts.events.length) === (value?.count ?? 0n),
+    latestMinor:
+      (value &&
+        (contentAs(IncomeState, value.content)?.total_minor ??
+          contentAs(AccountState, value.content)?.balance_minor)) ??
+      0n,
+  };
   if (kind === "income") {
     const read = entriesOf(facts, (event) => {
       const booked = contentAs(IncomeBooked, event.content);
       return booked && { booked, amounts: booked.lines, totalMinor: booked.total_minor };
     });
-    return { of: "income", owner: first, currency: second, ...period, ...read };
+    return { of: "income", owner: first, currency: second, ...period, ...scope, ...read };
   }
   if (kind === "account") {
     const read = entriesOf(facts, (event) => {
@@ -54,7 +67,7 @@ export function statementOf(facts: BundleFacts): IncomeStatement | AccountStatem
       return booked && { booked, amounts: booked.lines, totalMinor: booked.balance_minor };
     });
     const [owner = "", exchange = ""] = second.split("@");
-    return { of: "account", account: first, owner, exchange, currency: third, ...period, ...read };
+    return { of: "account", account: first, owner, exchange, currency: third, ...period, ...scope, ...read };
   }
   return undefined;
 }

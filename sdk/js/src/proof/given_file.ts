@@ -27,7 +27,7 @@ const receipt: ProofRow = { kind: "receipt", name: "a receipt", bytesMax: 64 * m
 const proofs: Readonly<Record<string, ProofRow>> = {
   [receiptFormat]: receipt,
   [sm2ReceiptFormat]: receipt,
-  [bundleFormat]: { kind: "bundle", name: "a proof bundle", bytesMax: 64 * mebibyte },
+  [bundleFormat]: { kind: "bundle", name: "a proof bundle", bytesMax: 256 * mebibyte },
   "circula-evidence-2": { kind: "evidence", name: "evidence against a member", bytesMax: 256 * mebibyte },
   "circula-voters-1": { kind: "voters", name: "a list of voters", bytesMax: 64 * mebibyte },
 };

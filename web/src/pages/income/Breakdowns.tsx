@@ -13,6 +13,7 @@ import { facetLabel } from "./Lines.tsx";
 import type { Statement } from "./load.ts";
 import { monthOf, periodText } from "./periods.ts";
 import { distinct, facets, groupLines, linesAddress, select } from "./selection.ts";
+import { Unverified } from "./Unverified.tsx";
 import { words } from "./words.ts";
 
 interface Group {
@@ -48,7 +49,7 @@ export function ByMonth({ of }: { of: Statement }) {
   return (
     <Breakdown
       of={of}
-      caption={words().by.month}
+      caption={<Unverified parts="dates">{words().by.month}</Unverified>}
       rows={rows}
       columns={[month]}
       headings={csvHeadings().incomeByMonth(of.currency)}
@@ -88,7 +89,7 @@ export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) 
   return (
     <Breakdown
       of={of}
-      caption={say.by[by]}
+      caption={<Unverified parts="names">{say.by[by]}</Unverified>}
       rows={rows}
       columns={columns}
       headings={by === "product" ? csvHeadings().incomeByProduct(of.currency) : undefined}

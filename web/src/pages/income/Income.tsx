@@ -23,6 +23,7 @@ import { NoIncome } from "./NoIncome.tsx";
 import { CurrencyPicker, PeriodPicker } from "./PeriodPicker.tsx";
 import { isPeriod, monthsOf, periodText } from "./periods.ts";
 import { distinct, facets, select, selectionIn } from "./selection.ts";
+import { Unverified } from "./Unverified.tsx";
 import { words } from "./words.ts";
 
 /** "#/income/2026-05": a payee's income in a month, quarter or year. */
@@ -83,9 +84,14 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
           {tab === "buyers" && <Ranking of={of} by="buyer" />}
           {tab === "lines" && <Lines of={of} path={path} selection={selection} />}
           {tab === "accounts" && (
-            <Answer of={accounts} isPart>
-              {(found) => found && <Accounts of={found} statement={of} />}
-            </Answer>
+            <section class="stack">
+              <h2>
+                <Unverified parts="accounts">{say.tabs.accounts}</Unverified>
+              </h2>
+              <Answer of={accounts} isPart>
+                {(found) => found && <Accounts of={found} statement={of} />}
+              </Answer>
+            </section>
           )}
         </>
       )}

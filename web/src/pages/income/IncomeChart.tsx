@@ -10,6 +10,7 @@ import { placesOf } from "./IncomeFigures.tsx";
 import { intervalsOf } from "./intervals.ts";
 import type { Statement } from "./load.ts";
 import { select } from "./selection.ts";
+import { Unverified } from "./Unverified.tsx";
 import { words } from "./words.ts";
 
 /** Stacked bars that add up to the total income. */
@@ -33,7 +34,11 @@ export function IncomeChart({ of }: { of: Statement }) {
   return (
     <Section>
       <div class="spread">
-        <h2>{titleWithUnit(isDaily ? say.daily : say.monthly, of.currency)}</h2>
+        <h2>
+          <Unverified parts="dates">
+            {titleWithUnit(isDaily ? say.daily : say.monthly, of.currency)}
+          </Unverified>
+        </h2>
         <div class="row quiet">
           {places.map((place) => (
             <span class={`legend series-${place}`}>{lineWords().places[place]}</span>

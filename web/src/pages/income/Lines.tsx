@@ -8,6 +8,7 @@ import { type KnownNames, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { Statement } from "./load.ts";
 import { type Facet, facetNames, facets, type Selection, select } from "./selection.ts";
+import { Unverified } from "./Unverified.tsx";
 import { words } from "./words.ts";
 
 const any = "*";
@@ -51,7 +52,10 @@ export function Lines({
     );
   };
   return (
-    <>
+    <section class="stack">
+      <h2>
+        <Unverified parts="lines">{say.tabs.lines}</Unverified>
+      </h2>
       <FilterBar>
         {facetNames.map(filter)}
         {isFiltered && <Button href={address({})}>{say.clear}</Button>}
@@ -64,6 +68,6 @@ export function Lines({
         file={`income-${period}`}
         saleAt={(sale) => to("sale", sale, { org: oid })}
       />
-    </>
+    </section>
   );
 }

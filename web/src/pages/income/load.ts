@@ -27,7 +27,7 @@ export const incomeSubject = ({ oid, currency }: Payee) =>
 
 export interface Statement extends Payee {
   readonly period: string;
-  /** The period has not ended. */
+  /** The proof has not reached the period's end. */
   readonly isOpen: boolean;
   readonly file: string;
   readonly proof: ProofState;
@@ -35,6 +35,7 @@ export interface Statement extends Payee {
   readonly proven: Proven | undefined;
   /** The proven lines, with the posting times that the node reports. */
   readonly lines: readonly Line[];
+  /** The time of the proof's block. */
   readonly nowMs: number;
   readonly names: KnownNames;
 }
@@ -47,20 +48,23 @@ export async function loadIncome(
   { withNames = true } = {},
 ): Promise<Statement> {
   const nowMs = await ledgerTime(signal);
-  const statement = await loadPeriod(payee, period ?? monthOf(nowMs), nowMs, signal, withNames);
-  if (period || statement.proven?.income?.lines.length !== 0) return statement;
-  return loadPeriod(payee, monthAfter(statement.period, -1), nowMs, signal, withNames);
+  const load = (wanted: string) => loadPeriod(payee, wanted, nowMs, signal, withNames);
+  const guessed = await load(period ?? monthOf(nowMs));
+  if (period) return guessed;
+  const statement = monthOf(guessed.nowMs) === guessed.period ? guessed : await load(monthOf(guessed.nowMs));
+  return statement.proven?.income?.lines.length === 0 ? load(monthAfter(statement.period, -1)) : statement;
 }
 
 async function loadPeriod(
   payee: Payee,
   period: string,
-  nowMs: number,
+  reportedMs: number,
   signal: AbortSignal,
   withNames: boolean,
 ): Promise<Statement> {
   const subject = incomeSubject(payee);
   const checked = await periodProof(subject, period, signal);
+  const nowMs = Number(checked.proven?.timeMs ?? reportedMs);
   const proven = checked.proven?.income?.lines ?? [];
   const named = withNames ? proven : [];
   const [lines, names] = await Promise.all([

@@ -4,9 +4,15 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     covers:
-      "The proofs cover every amount on this page, and show that no line is missing. Names, posting dates within the period and payout details are reported by the node.",
+      "The proofs cover every amount, and show that no line is missing so far. Names, posting dates within the period and payout details are unverified.",
     homeCovers:
-      "The proof covers the income amounts. Posting dates, the balance and the to-do list are reported by the node.",
+      "The proof covers the income amounts. Posting dates, the balance and the to-do list are unverified.",
+    unverified: {
+      names: "Names unverified",
+      dates: "Posting dates unverified",
+      lines: "Names and posting dates unverified",
+      accounts: "List, names and payout details unverified",
+    },
     hidden: "Amounts are hidden",
     invalidProof: "The node's proof could not be verified. Try another node.",
     never: (currency: string) => `No income in ${currency} yet`,
@@ -49,7 +55,7 @@ export const words = inBothLanguages(
 
     filesHint: "In the CSV file, “Balance” is your cumulative income, not your available balance.",
     statementsHint:
-      "Each statement is one printable HTML file that contains its proof. The totals in this list are reported by the node.",
+      "Each statement is one printable HTML file that contains its proof. The totals in this list are reported by the node, unverified.",
     phoneHint: "Select a month to download it.",
     allStatements: "View all months",
     earlier: "Earlier months",
@@ -60,8 +66,14 @@ export const words = inBothLanguages(
   },
   {
     covers:
-      "证明涵盖本页全部金额，并确认明细没有遗漏。名称、期间内的具体入账日期和出金详情由节点报告，未经验证。",
+      "证明涵盖本页全部金额，并确认迄今的明细没有遗漏。名称、期间内的具体入账日期和出金详情由节点报告，未经验证。",
     homeCovers: "证明涵盖收入金额。入账日期、余额和待办由节点报告，未经验证。",
+    unverified: {
+      names: "名称未经验证",
+      dates: "入账日期未经验证",
+      lines: "名称和入账日期未经验证",
+      accounts: "列表、名称和出金详情未经验证",
+    },
     hidden: "金额已隐藏",
     invalidProof: "节点提供的证明未通过验证，请改用其他节点。",
     never: (currency) => `暂无${currencyName(currency)}收入`,
@@ -99,7 +111,7 @@ export const words = inBothLanguages(
 
     filesHint:
       "对账单文件的标题为“收益结算单”。为便于导入财务软件，CSV 固定使用英文表头；其中 Balance 为累计收入，并非可用余额。",
-    statementsHint: "每份对账单是一个内含证明、可打印的 HTML 文件。列表中的合计由节点报告。",
+    statementsHint: "每份对账单是一个内含证明、可打印的 HTML 文件。列表中的合计由节点报告，未经验证。",
     phoneHint: "选择月份即可下载。",
     allStatements: "查看各月收入",
     earlier: "更早月份",
