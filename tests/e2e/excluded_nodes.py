@@ -60,12 +60,12 @@ class Cluster:
     def rename(self, node, name, expected=0):
         return self.member("provider", node, "submit", "org", "update", "--name", name, expected=expected)
 
-    def remove(self, node, through, officers):
+    def remove(self, node, through, officers, *options):
         draft = self.directory / f"remove-{node}.json"
         self.member(officers[0], through, "voter", "remove", node, "-o", draft)
         for officer in officers[:-1]:
             self.member(officer, through, "sign", draft)
-        return self.member(officers[-1], through, "sign", draft, "--submit")
+        return self.member(officers[-1], through, "sign", draft, "--submit", *options)
 
 
 def ignore_leader(cluster):
@@ -102,7 +102,7 @@ def exclude_learners(cluster):
     cluster.start(1, 3)
     eventually("all are ready", lambda: all(map(is_ready, cluster.ports.values())))
 
-    assert "succeeded and is final" in cluster.remove(2, 2, ["exchange-a", "regulator"])
+    assert "succeeded and is final" in cluster.remove(2, 2, ["exchange-a", "regulator"], "--allow-stale")
     eventually("the running learner has left", lambda: cluster.status(2)["role"] == "left")
     cluster.stop(3)
     cluster.rename(1, "Before")
@@ -111,10 +111,11 @@ def exclude_learners(cluster):
     cluster.rename(1, "After")
     cluster.start(3)
     eventually("the returning learner has left", lambda: cluster.status(3)["role"] == "left")
-    eventually("it has the earlier blocks", lambda: "Before" in cluster.member("provider", 3, "show", "@provider"))
+    show = "show", "@provider", "--allow-stale"
+    eventually("it has the earlier blocks", lambda: "Before" in cluster.member("provider", 3, *show))
     for learner in 2, 3:
         assert not is_ready(cluster.ports[learner])
-        assert "After" not in cluster.member("provider", learner, "show", "@provider")
+        assert "After" not in cluster.member("provider", learner, *show)
     assert "has left the chain" in cluster.rename(3, "Refused", expected=6)
 
 

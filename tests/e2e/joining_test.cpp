@@ -72,6 +72,10 @@ TEST_F(Joining, an_invited_node_follows_and_takes_the_place_of_a_voter) {
 
   ASSERT_TRUE(guest_is("follower") || status(guest_.url, "/role") == "leader") << status(guest_.url, "/role");
   (void)submit_asset("after");
+  const auto is_record = [](const auto& entry) {
+    return entry.path().filename().string().starts_with("node.started-");
+  };
+  EXPECT_TRUE(std::ranges::any_of(std::filesystem::directory_iterator(file("invited-1/keys")), is_record));
   const Ended listed = run({"voter", "list"}, variables());
   EXPECT_NE(listed.out.find("  6  voter"), std::string::npos) << listed.out << listed.err;
   EXPECT_EQ(listed.out.find("  4  voter"), std::string::npos) << listed.out;
