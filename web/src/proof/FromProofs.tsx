@@ -1,6 +1,6 @@
 // Shows a report that the SDK computes from verified proofs, or why it cannot be computed.
 
-import { LedgerError, type LedgerNode } from "circula";
+import { type BlockEntry, LedgerError, type LedgerNode } from "circula";
 import type { ComponentChildren } from "preact";
 import { thisNode } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
@@ -15,17 +15,15 @@ interface Props<Report> {
   /** A private subject. Its proof renews an expired session, and the trust policy if the voters have changed. */
   readonly first: string;
   readonly compute: (node: LedgerNode, policy: string) => Promise<Report>;
-  /** `proof` is the indicator, for a report that consists of proven figures. */
-  readonly children: (report: Report, proof: ComponentChildren) => ComponentChildren;
+  readonly children: (report: Report) => ComponentChildren;
 }
 
 export function FromProofs<Report extends object>({ first, compute, children }: Props<Report>) {
-  const loaded = useLoaded(async (signal) => {
-    const { reason, position } = (await fetchProof(`/v1/proofs/${first}`, signal)).checked;
+  const loaded = useLoaded(async (signal): Promise<Report | "otherSigners" | "differs"> => {
+    const { reason } = (await fetchProof(`/v1/proofs/${first}`, signal)).checked;
     if (reason === "policy") return "otherSigners";
-    if (!position) return "differs";
     try {
-      return { report: await compute(thisNode(signal), await trustedPolicy()), position };
+      return await compute(thisNode(signal), await trustedPolicy());
     } catch (fault) {
       const isInvalid = fault instanceof LedgerError && fault.code === "E_PROOF";
       return isInvalid ? "differs" : failProof(fault, signal);
@@ -42,14 +40,16 @@ export function FromProofs<Report extends object>({ first, compute, children }: 
               {words().differsWhy}
             </Banner>
           );
-        return children(
-          result.report,
-          <div class="proof" title={words().meaning}>
-            <MatchBadge />
-            <Scope of={[result.position]} />
-          </div>,
-        );
+        return children(result);
       }}
     </Answer>
   );
 }
+
+/** The indicator of such a report. */
+export const ReportProof = ({ block }: { block: BlockEntry }) => (
+  <div class="proof" title={words().meaning}>
+    <MatchBadge />
+    <Scope of={[{ block: { height: Number(block.height), timeMs: Number(block.time_ms) } }]} />
+  </div>
+);

@@ -1,7 +1,6 @@
-import type { ProofPosition } from "circula/internal";
 import { Badge } from "../components/Badge.tsx";
 import { allowsStale } from "../page_currency.ts";
-import { checkpointHeading } from "./checkpoint_heading.ts";
+import { checkpointHeading, type ProofTimes } from "./checkpoint_heading.ts";
 import { words } from "./words.ts";
 
 export interface Coverage {
@@ -19,7 +18,7 @@ export function MatchBadge() {
 }
 
 /** The time and the extent of what a page's proofs establish. It stays visible while their details are collapsed. */
-export function Scope({ of, covers }: Coverage & { of: readonly (ProofPosition | undefined)[] }) {
+export function Scope({ of, covers }: Coverage & { of: readonly (ProofTimes | undefined)[] }) {
   const heading = checkpointHeading(of);
   return (
     <p class="proof-scope quiet">

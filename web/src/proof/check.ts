@@ -1,5 +1,5 @@
-// Fetches proofs, and checks them against the pinned trust policy. Served pages pin the first policy that they see. When the voters change,
-// the node must prove from genesis that the pinned voters led to the new ones.
+// Fetches proofs, and checks them against the pinned trust policy. Served pages pin the first policy that they see. When
+// the voters change, the node must prove from genesis that the pinned voters led to the new ones.
 
 import { LedgerError, NotCurrent } from "circula";
 import { chainIdIn } from "circula/internal";
@@ -81,7 +81,7 @@ export function failProof(fault: unknown, signal: AbortSignal | undefined, { hid
   throw new ApiProblem(problemOf(fault));
 }
 
-/** Checks a file without asking whether it is current. `beside` has the files that it takes to compute again what the first one shows. */
+/** Does not check that the file is current. `beside` has the files needed to recompute what the first one shows. */
 export const checkProof = (file: string, ...beside: readonly string[]) =>
   withPolicy(async (policy) => {
     const isSmall = [file, ...beside].reduce((sum, { length }) => sum + length, 0) <= maxLengthInPage;

@@ -14,7 +14,7 @@ export type CheckProof<Found> = (file: string) => Promise<Found & { position?: P
 
 /**
  * Fetches a proof that is current and extends the remembered checkpoint. If only another of the node's `urls` has one,
- * `node` moves there. Otherwise it throws the first node's error, which is NotCurrent for a stale or restarted node.
+ * `node` moves there. Otherwise it throws NotCurrent, or the first node's error if none was stale or restarted.
  */
 export async function readCurrentProof<Found>(
   node: LedgerNode,
@@ -26,25 +26,30 @@ export async function readCurrentProof<Found>(
   try {
     return await readFrom(node, policy, path, check);
   } catch (fault) {
-    if (!(fault instanceof NotCurrent || isUnavailable(fault))) throw fault;
+    if (!isNodeFailure(fault)) throw fault;
+    let failure = fault;
     for (const url of urls.filter((other) => other !== first)) {
+      const other = await reopenedAt(node, url).catch(() => undefined);
+      if (!other) continue;
       try {
-        const other = await reopenedAt(node, url);
         const found = await readFrom(other, policy, path, check);
         Object.assign(node, other);
         return found;
       } catch (next) {
-        if (!(next instanceof LedgerError)) throw next;
+        if (!isNodeFailure(next)) throw next;
+        if (next instanceof NotCurrent && (next.reason === "restarted" || !(failure instanceof NotCurrent)))
+          failure = next;
       }
     }
-    throw fault;
+    throw failure;
   }
 }
 
-const isUnavailable = (fault: unknown) =>
-  fault instanceof NodeProblem
-    ? fault.status >= 500
-    : fault instanceof LedgerError && fault.code === "E_CONNECT";
+/** Another node may succeed. */
+function isNodeFailure(fault: unknown): fault is LedgerError {
+  if (fault instanceof NodeProblem) return fault.status >= 500;
+  return fault instanceof NotCurrent || (fault instanceof LedgerError && fault.code === "E_CONNECT");
+}
 
 /** A token is valid at one node, and no other may see it. */
 async function reopenedAt(node: LedgerNode, url: string): Promise<LedgerNode> {
@@ -70,7 +75,8 @@ async function readFrom<Found>(
     try {
       return await check(await askWhole(node, at));
     } catch (fault) {
-      if (!(fault instanceof NodeProblem && fault.code === "E_UNAVAILABLE")) throw fault;
+      if (!(fault instanceof NodeProblem && ["E_UNAVAILABLE", "E_DISK_FULL"].includes(fault.code)))
+        throw fault;
       const old = await askText(node, anyProof)
         .then(check)
         .catch(() => undefined);

@@ -1,5 +1,5 @@
-import type { AssetQuestion } from "../content/asset_report.ts";
 import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
+import type { BundleQuestion } from "../proof/bundle_file.ts";
 import { LedgerError } from "../values/problem.ts";
 import { timeTextMs } from "../values/time.ts";
 import type { Verification } from "../verify/verification.ts";
@@ -9,9 +9,11 @@ import type { LedgerNode } from "./node.ts";
 import { positionOf } from "./proof_position.ts";
 import { answersPath } from "./requested.ts";
 
-function queryOf(question: AssetQuestion): Record<string, string> {
+function queryOf(question: BundleQuestion): Record<string, string> {
   if (question.ask === "period") return { from: timeTextMs(question.fromMs), to: timeTextMs(question.toMs) };
   if (question.ask === "before") return { before: timeTextMs(question.beforeMs) };
+  if (question.ask === "height") return { height: String(question.height) };
+  if (question.ask === "history-to") return { history_to: String(question.height) };
   return question.ask === "history" ? { history: "1" } : {};
 }
 
@@ -37,7 +39,7 @@ export async function proveSubject(
   node: LedgerNode,
   policy: string,
   subject: string,
-  question: AssetQuestion,
+  question: BundleQuestion,
 ): Promise<{ proof: string; facts: BundleFacts }> {
   const path = `/v1/proofs/${subject}?${new URLSearchParams(queryOf(question))}`;
   const { proof, found } = await fetchProof(node, policy, path);

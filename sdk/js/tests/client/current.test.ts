@@ -7,6 +7,7 @@ import { toBase64 } from "../../src/crypto/bytes.ts";
 import { parseTlogProof } from "../../src/crypto/tlog_proof.ts";
 import {
   acceptRestart,
+  assetReport,
   connect,
   decode,
   encode,
@@ -116,6 +117,15 @@ describe.skipIf(!program)("a proof from a chain on the wall clock (needs CIRCULA
     expect(new Set(withToken.map(({ url }) => url.origin))).toEqual(new Set([first]));
   });
 
+  it("reports the refusal of the node that it fails over to", async () => {
+    const node = { ...newClient(), urls: chain.urls };
+    intercept(cutOff(node.url));
+    const income = `income/${chain.market.oid("provider")}/CNY`;
+    await expect(proveSubject(node, chain.policy, income, { ask: "value" })).rejects.toMatchObject({
+      code: "E_SESSION",
+    });
+  });
+
   it("is refused after outage_after_ms, which is proven once", async () => {
     const node = newClient();
     const { facts } = await prove(newClient());
@@ -214,6 +224,20 @@ describe.skipIf(!program)("a proof from a chain on a scripted clock (needs CIRCU
     const requests = intercept();
     await prove(node);
     expect(pathsOf(requests)).toEqual([path]);
+  });
+
+  it("makes a report that is true at its block, although the ledger changes meanwhile", async () => {
+    const { market } = chain;
+    const session = await openSession(newClient(), (await market.signer("provider", "finance")).seed);
+    let renames = 0;
+    intercept(({ pathname }) => {
+      if (pathname.startsWith("/v1/proofs/org/") && renames++ === 0)
+        market.run("submit", "org", "update", "--name", "Renamed", "-y", "--home", "homes/provider");
+      return undefined;
+    });
+    const { report, block } = await assetReport(session, chain.policy, session.oid, 2023);
+    expect(report.holder_name).toBe("Renamed");
+    expect(block.height).toBe((await prove(session)).facts.block.height);
   });
 
   it("fails after a restart from a backup until that is accepted, however long the new log grows", async () => {

@@ -2,7 +2,6 @@
 
 import { assetReport, LedgerError, type ProvenAssetReport } from "circula";
 import { Download } from "lucide-preact";
-import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -11,7 +10,7 @@ import { downloadText } from "../../download.ts";
 import { language } from "../../language.ts";
 import { AssetTables } from "../../ledger/asset_report/AssetTables.tsx";
 import { words } from "../../ledger/asset_report/words.ts";
-import { FromProofs } from "../../proof/FromProofs.tsx";
+import { FromProofs, ReportProof } from "../../proof/FromProofs.tsx";
 
 export default function ProvenReport({ holder, year }: { holder: string; year: string }) {
   return (
@@ -19,12 +18,12 @@ export default function ProvenReport({ holder, year }: { holder: string; year: s
       first={`income/${encodeURIComponent(holder)}/CNY`}
       compute={(node, policy) => assetReport(node, policy, holder, Number(year))}
     >
-      {(result, proof) => <Report {...result} proof={proof} />}
+      {(result) => <Report {...result} />}
     </FromProofs>
   );
 }
 
-function Report({ report, document, proof }: ProvenAssetReport & { proof: ComponentChildren }) {
+function Report({ report, block, document }: ProvenAssetReport) {
   const say = words();
   const [isTooLarge, setTooLarge] = useState(false);
   const save = () => {
@@ -38,7 +37,7 @@ function Report({ report, document, proof }: ProvenAssetReport & { proof: Compon
   return (
     <>
       <div class="spread">
-        {proof}
+        <ReportProof block={block} />
         <Button kind="primary" icon={Download} onClick={save}>
           {say.download}
         </Button>

@@ -8,7 +8,7 @@ import { downloadText } from "../../download.ts";
 import { language } from "../../language.ts";
 import { ReportTables } from "../../ledger/operation/ReportTables.tsx";
 import { words as commonWords } from "../../ledger/operation/words.ts";
-import { FromProofs } from "../../proof/FromProofs.tsx";
+import { FromProofs, ReportProof } from "../../proof/FromProofs.tsx";
 import type { OperationPage } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -36,10 +36,10 @@ export default function YearReport({
         first={`operation_year/${id}/${year}`}
         compute={(node, policy) => operationReport(node, policy, id, year)}
       >
-        {({ report, document }, proof) => (
+        {({ report, block, document }) => (
           <>
             <div class="spread">
-              {proof}
+              <ReportProof block={block} />
               <div class="actions">
                 <Button
                   kind="primary"
