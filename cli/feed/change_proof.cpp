@@ -132,7 +132,7 @@ Result<bool> verify_entry_changes(FeedPage& page, std::size_t position, EntryCha
   }
   const boost::json::array& effects =
       array_at(object_in(array_at(page.proof(), "entries")[position]), "effects");
-  if (effects.empty()) return changes.empty();
+  if (effects.empty() && changes.empty()) return true;
   const auto has_withheld_text = [](const boost::json::value& effect) {
     return text_at(object_in(effect), "bytes") == node::kWithheldMark;
   };
@@ -164,7 +164,7 @@ bool is_same_id_or_withheld(std::string_view one, std::string_view other) {
 
 Result<bool> verify_changes(FeedPage& page) {
   EntryChanges rest(page.changes().data(), page.changes().size());
-  bool is_proven = page.proof().contains("block");
+  bool is_proven = true;
   for (std::size_t position = 0; position < page.entries.size(); ++position) {
     std::size_t count = 0;
     while (count < rest.size() && number_at(object_in(rest[count]), "index") == page.first + position)

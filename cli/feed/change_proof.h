@@ -8,8 +8,7 @@
 namespace circula::cli {
 
 // E_PROOF if a change contradicts its entry, or a reader of everything lacks one. Returns whether every effect was
-// proven: a 0.3.0 node sends no proofs of effects, and this binary cannot decode those of newer rules. An entry with
-// a withheld text has no proof either, and adds a warning to the page.
+// proven: this binary cannot decode those of newer rules. An entry with a withheld text has no proof either, and adds a warning to the page.
 [[nodiscard]] Result<bool> verify_changes(FeedPage& page);
 
 // Equality, except for the prefix of a title's id: only the node's state tells an asset from a product.

@@ -91,17 +91,14 @@ Result<ledger::BlockEntry> last_block_of_page(const FeedPage& page, const crypto
   return *block;
 }
 
-// An entry's time is that of the next block entry, which can follow the page. A 0.3.0 node does not send that one.
+// An entry's time is that of the next block entry, which can follow the page.
 Result<void> verify_feed_times(const FeedPage& page, const crypto::Checkpoint& checkpoint) {
-  std::optional<std::uint64_t> time_ms;
-  if (page.proof().contains("block")) {
-    CIRCULA_TRY(const auto block, last_block_of_page(page, checkpoint));
-    time_ms = block.time_ms;
-  }
+  CIRCULA_TRY(const auto last_block, last_block_of_page(page, checkpoint));
+  std::uint64_t time_ms = last_block.time_ms;
   for (std::size_t position = page.entries.size(); position-- > 0;) {
     const FeedEntry& entry = page.entries[position];
     if (const auto* block = std::get_if<ledger::BlockEntry>(&entry.entry)) time_ms = block->time_ms;
-    if (time_ms && entry.time_ms != *time_ms)
+    if (entry.time_ms != time_ms)
       return error(Code::E_PROOF,
                    UserMessage("the node sent a false time for entry {}", page.first + position));
   }

@@ -75,6 +75,7 @@ Result<void> check_receipt(NodeClient& client, const std::string& text, boost::j
   CIRCULA_TRY(const auto receipt, proven_receipt(client, text));
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(receipt.record).view()) != text_at(row, "record")) return another;
+  row["index"] = std::to_string(receipt.proof.index);
   if (outcome_in(row) == Code::E_REPLAY) {
     // It was decided before: its outcome is that of then, and this time changed nothing.
     row["outcome"] = receipt.outcome;
@@ -392,12 +393,11 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
     const bool good = number_at(row, "outcome") == 0;
     const std::string outcome = text_at(row, "code") == "E_OK" ? tr("succeeded") : text_at(row, "code");
     const bool proven = text_at(row, "not_verified").empty();
-    text += tr("{} {}  {}  entry {}  block {}\n",
+    text += tr("{} {}  {}  entry {}\n",
                (!good    ? terminal.bad()
                 : proven ? terminal.good()
                          : terminal.attention()),
-               status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), text_at(row, "index"),
-               text_at(answer, "height"));
+               status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), text_at(row, "index"));
     if (const std::string says = text_at(row, "says"); !says.empty())
       text += "  " +
               sentence_rows((good ? "" : tr("Not executed: ")) + says + summary_phrase("stop"),

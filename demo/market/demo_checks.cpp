@@ -196,11 +196,12 @@ void check_pattern(DemoSubject& demo, const boost::json::object& audit, const ch
 }  // namespace
 
 Result<NodeClient> client_of(DemoSubject& demo, const ClusterNode& node, const std::string& member) {
-  CIRCULA_TRY(auto home, open_home(demo.cluster.home(member), {}));
-  auto client = NodeClient::make_for(demo.shell, node.url());
-  if (!client) return client.error();
-  client->use_keys_of(std::move(home));
-  return client;
+  static const Arguments no_options;
+  const auto environment = [home = demo.cluster.home(member)](const std::string& name) {
+    return name == "CIRCULA_HOME" ? std::optional(home) : std::nullopt;
+  };
+  return NodeClient::make_for(demo.member_shells.emplace_back(demo.shell.terminal(), environment, no_options),
+                              node.url());
 }
 
 void check_same_root(DemoSubject& demo) {

@@ -3,6 +3,8 @@
 // generated data, and what the clients were told.
 #pragma once
 
+#include <list>
+
 #include "demo/market/demo_acknowledged.h"
 #include "demo/market/demo_load.h"
 #include "demo/market/demo_portal.h"
@@ -20,9 +22,10 @@ struct DemoSubject {
   const GeneratedWorld& world;
   const std::vector<GeneratedDocument>& documents;
   DemoReport& report;
+  std::list<Shell> member_shells = {};  // of client_of()
 };
 
-// A client of the node that uses the keys of a member's home.
+// A client of the node that runs in a member's home, with its keys, trust policy and remembered checkpoint.
 [[nodiscard]] Result<NodeClient> client_of(DemoSubject& demo, const ClusterNode& node,
                                            const std::string& member);
 

@@ -48,14 +48,9 @@ void check_income(DemoSubject& demo) {
   for (const ClusterMember& member : demo.cluster.members) {
     if (member.name == kVendor) oid = member.oid;
   }
-  auto home = open_home(demo.cluster.home(std::string(kVendor)), {});
-  if (!home) return demo.report.fail(what, home.error());
-  auto client = NodeClient::make_for(demo.shell, demo.cluster.nodes.back().url());
+  auto client = client_of(demo, demo.cluster.nodes.back(), std::string(kVendor));
   if (!client) return demo.report.fail(what, client.error());
-  client->use_keys_of(std::move(*home));
-  auto text = read_text(demo.cluster.directory + "/policy.txt");
-  if (!text) return demo.report.fail(what, text.error());
-  auto policy = ledger::read_policy(*text);
+  auto policy = client->context().trust_policy();
   if (!policy) return demo.report.fail(what, policy.error());
   auto statement = proven_statement(*client, ledger::income_key(oid, "CNY"), {}, &*policy);
   if (!statement) return demo.report.fail(what, statement.error());

@@ -41,7 +41,9 @@ class Chain:
     def register(self, title):
         content = self.directory / f"{title}.csv"
         content.write_text(title)
-        return json.loads(self.run("provider", "submit", "asset", "--title", title, "--content", content, "-y", "--json"))
+        return json.loads(
+            self.run("provider", "submit", "asset", "--title", title, "--content", content, "-y", "--json")
+        )
 
     def prove(self, member, *options, expected=0):
         return self.run(member, "proof", "config/chain", *options, expected=expected)

@@ -118,16 +118,17 @@ def passwords(market, server):
 
 
 def publications(server, release):
-    """Either binary continues the other's database, and reads from a node of the release."""
+    """Either binary continues the other's database, after the node's upgrade."""
     with upgrade.scratch_directory() as scratch:
         released = upgrade.unpack(release, scratch)
         with upgrade.running(scratch / "net", "--voters", 1, "--learners", 0, program=released):
             words = "feed", "--once", "--home", scratch / "net/homes/regulator", "--to"
             old, new = server.database(f"old_{release.name}"), server.database(f"new_{release.name}")
             upgrade.run(*words, old.url, program=released)
+        with upgrade.running(scratch / "net"):
             for database in old, new:
                 database.execute("CREATE PUBLICATION everything FOR ALL TABLES")
-            assert ("amounts are unverified" in run(*words, new.url)) == (release == upgrade.RULES_3_RELEASE)
+            run(*words, new.url)
             run(*words, old.url)
             for database in old, new:
                 upgrade.run(*words, database.url, program=released)

@@ -66,12 +66,9 @@ def backdate_last_entry(page):
 
 
 def without_effect_proofs(*alterations):
-    """As a node of release 0.3.0 responds."""
-
     def alter(page):
         for alteration in alterations:
             alteration(page)
-        page.get("proof", {}).pop("block", None)
         for entry in page.get("proof", {}).get("entries", []):
             entry.pop("effects", None)
 
@@ -112,8 +109,7 @@ LIES = [
     (lambda page: page["changes"].append(page["changes"][-1]), "changes, but the node sent"),
     (forge_salt, "effects root"),
     (backdate_last_entry, "false time for entry"),
-    (without_effect_proofs(omit("income", "income")), "changes, but the node sent"),
-    (without_effect_proofs(HALVED_REFUNDED_SALE), 'false "value.gross_minor"'),
+    (without_effect_proofs(HALVED_REFUNDED_SALE), "do not match the entry's effects root"),
 ]
 
 
@@ -167,21 +163,12 @@ def second_node(market):
 
     for who, alter in (
         ("regulator", FALSE_STATUS),
-        ("regulator", without_effect_proofs(HALVED_SALE)),
         ("buyer", omit("event", "refunded", withhold=True)),
     ):
         with altering(market, alter, who) as url:
             for urls in f"{url},{honest}", f"{honest},{url}":
                 output = feed(market, "--format", "jsonl", "--url", urls, who=who, expected=7)
                 assert "report different changes for entry" in output and '"subject"' not in output, output
-
-    with altering(market, without_effect_proofs(), limit=50) as url:
-        output = feed(market, "--format", "jsonl", "--url", url)
-        assert output.count("warning") == output.count("amounts are unverified") == 1
-        for urls in f"{url},{honest}", f"{honest},{url}":
-            assert [
-                json.loads(line) for line in feed(market, "--format", "jsonl", "--url", urls).splitlines()
-            ] == changes
 
     with altering(market, lambda page: page.update(changes=[], after="0", log_size="1")) as lagging:
         output = feed(market, "--format", "jsonl", "--url", f"{honest},{lagging}")
