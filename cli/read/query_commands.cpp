@@ -169,7 +169,7 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     if (!warning.empty())
       text += sentence_rows(tr("Warning: {}.", warning), {0, 2, shell.terminal().width()}) + "\n";
   }
-  shell.answer("object", *object, text);
+  shell.answer("object", *object, text + tr("Reported by the node, unverified.\n"));
   return 0;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/reconcile/bank_details.h"
 #include "cli/statements/proven_statement.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/document_text.h"
@@ -10,31 +11,6 @@
 #include "crypto/try.h"
 
 namespace circula::cli::bank {
-namespace {
-
-Result<void> add_bank_details(NodeClient& client, const std::string& subject, Day first,
-                              std::vector<Posting>& postings) {
-  auto rows =
-      client.get_all("/v1/movements/" + subject + "?limit=1000&from=" + ledger::format_date(first), "rows");
-  if (!rows && rows.error().code == Code::E_NO_ROUTE)
-    return error(Code::E_NO_ROUTE,
-                 "this node does not report value dates; choose a node of version 0.3.0 or later with --url");
-  if (!rows) return rows.error();
-  std::map<std::uint64_t, const boost::json::object*> by_entry;
-  for (const boost::json::value& row : *rows) by_entry[number_at(object_in(row), "index")] = &object_in(row);
-  for (Posting& posting : postings) {
-    const auto row = by_entry.find(posting.entry);
-    const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
-    if (!day)
-      return error(Code::E_PROOF, UserMessage("the node returned no value date for entry {}", posting.entry));
-    posting.day = *day;
-    posting.reference = text_at(*row->second, "bank_reference");
-    posting.is_correction = text_at(*row->second, "kind") == "correction";
-  }
-  return {};
-}
-
-}  // namespace
 
 Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
   CIRCULA_TRY(auto policy, policy_if_named(books.shell));
@@ -46,8 +22,7 @@ Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
   const std::string owner = books.member.empty() ? "bank/" + books.exchange : "avail/" + books.member;
   const std::string subject = "account/" + owner + "@" + books.exchange + "/" + books.currency;
   CIRCULA_TRY(auto statement, proven_statement(books.client, subject, posted, policy ? &*policy : nullptr));
-  ProvenAccount result{{statement.sheet.opening_minor, {}},
-                       statement.proven.proof ? statement.proven.proof->by : UserMessage()};
+  ProvenAccount result{{statement.sheet.opening_minor, {}}, std::move(statement.proven.proof)};
   std::vector<Posting>& postings = result.account.postings;
   for (const SheetLine& line : statement.sheet.lines) {
     const Day day = ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000));
@@ -57,7 +32,7 @@ Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
                         word_from_english(output_language(), "money", line.what) + detail});
   }
   if (books.member.empty() && !postings.empty()) {
-    CIRCULA_TRY(add_bank_details(books.client, subject, first, postings));
+    CIRCULA_TRY(add_bank_details(books.client, policy, statement.proven.in_period(), postings));
   }
   return result;
 }

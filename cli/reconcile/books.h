@@ -7,6 +7,7 @@
 
 #include "cli/shell/shell.h"
 #include "client/nodes/names.h"
+#include "client/proofs/proven_answer.h"
 #include "readers/statements/comparison.h"
 
 namespace circula::cli::bank {
@@ -22,7 +23,7 @@ struct Books {
 
 struct ProvenAccount {
   LedgerAccount account;
-  UserMessage proven_by;  // covers the postings and their amounts; empty without a trust policy
+  std::optional<ProvenAnswer> proof;  // none without a trust policy
 };
 
 // The account as compare() needs it for this period.

@@ -68,11 +68,7 @@ Result<int> reconcile_statement(const Books& books, const Statement& statement,
   Report report(books);
   report.add_comparison(statement, compare(statement, ledger.account, period.days), period);
   report.add_skipped(statement);
-  report.add_text(proof_text(ledger.proven_by));
-  if (!ledger.proven_by.empty())
-    report.add_text(
-        tr("The proof covers amounts; value dates and references are as reported by the node.\n"));
-  return report.finish();
+  return report.finish(ledger.proof);
 }
 
 Result<int> reconcile_members(const Books& books, const Statement& statement,
@@ -97,7 +93,7 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
     if (!listed.contains(oid)) report.add_member(0, oid, 0, balance);
   }
   report.add_skipped(statement);
-  return report.finish();
+  return report.finish(std::nullopt);
 }
 
 // Replaces an earlier profile, but no other file: the statement's name is an easy mistake here.

@@ -193,7 +193,7 @@ void Report::add_skipped(const Statement& statement) {
   text_ += tables::reading_text(statement.reading, "  ");
 }
 
-Result<int> Report::finish() {
+Result<int> Report::finish(const std::optional<ProvenAnswer>& proof) {
   const std::string summary =
       tr("{}, {}: {} matched, {} with differences\n", books_.names.described(books_.exchange),
          books_.currency, agree_, differences_.size());
@@ -202,7 +202,11 @@ Result<int> Report::finish() {
                            {"agree", agree_},
                            {"differences", std::move(differences_)}};
   for (auto& field : fields_) json[field.key()] = std::move(field.value());
-  books_.shell.answer("reconciliation", json, summary + text_);
+  if (proof) json["checkpoint"] = checkpoint_json(*proof);
+  const std::string text = proof ? checkpoint_heading(*proof) + summary + text_ +
+                                       tr("The ledger's amounts, value dates and references are proven.\n")
+                                 : tr("Reported by the node, unverified:\n") + summary + text_;
+  books_.shell.answer("reconciliation", json, text);
   if (failures_ == 0) return 0;
   return error(Code::E_FINDINGS, UserMessage("unreconciled items: {}", failures_));
 }

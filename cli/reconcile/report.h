@@ -25,7 +25,7 @@ class Report {
   void add_text(const std::string& text) { text_ += text; }
 
   // Prints the report. Returns E_FINDINGS if there is a difference other than "another reference".
-  [[nodiscard]] Result<int> finish();
+  [[nodiscard]] Result<int> finish(const std::optional<ProvenAnswer>& proof);
 
  private:
   void add_period(const ComparedPeriod& period);

@@ -108,7 +108,7 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
     }
     if (last_only && at + 1 < envelope.records().size()) continue;
     const std::string id = text_at(row, "record");
-    auto fetched = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
+    auto fetched = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000", Freshness::kAny);
     if (!fetched && fetched.error().code == Code::E_WITHHELD) {
       row["verified"] = is_settled = false;
       row["not_verified"] = fetched.error().detail.text();
@@ -398,6 +398,7 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
                 : proven ? terminal.good()
                          : terminal.attention()),
                status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), text_at(row, "index"));
+    if (!proven) text.insert(text.size() - 1, "  " + tr("(unverified)"));
     if (const std::string says = text_at(row, "says"); !says.empty())
       text += "  " +
               sentence_rows((good ? "" : tr("Not executed: ")) + says + summary_phrase("stop"),

@@ -23,7 +23,8 @@ Result<SeenCheckpoint> read_checkpoint(const std::string& path) {
   if (!root || number_at(file, "size") == 0)
     return error(Code::E_FILE, UserMessage("{} is damaged; restore it from a backup, or delete it", path));
   SeenCheckpoint seen{number_at(file, "size"), *root, number_at(file, "time_ms"),
-                      number_at(file, "recovery_index"), flag_at(file, "has_outages")};
+                      number_at(file, "recovery_index")};
+  if (file.contains("has_outages")) seen.has_outages = flag_at(file, "has_outages");
   if (file.contains("age_limit_ms")) seen.age_limit_ms = number_at(file, "age_limit_ms");
   return seen;
 }
@@ -32,8 +33,8 @@ Result<void> write_checkpoint(const std::string& path, const SeenCheckpoint& see
   boost::json::object file{{"size", std::to_string(seen.size)},
                            {"root", crypto::to_hex(seen.root.view())},
                            {"time_ms", std::to_string(seen.time_ms)},
-                           {"recovery_index", std::to_string(seen.recovery_index)},
-                           {"has_outages", seen.has_outages}};
+                           {"recovery_index", std::to_string(seen.recovery_index)}};
+  if (seen.has_outages) file["has_outages"] = *seen.has_outages;
   if (seen.age_limit_ms) file["age_limit_ms"] = std::to_string(*seen.age_limit_ms);
   CIRCULA_TRY(write_text(path, pretty(file)));
   // It is public, and a service must still read it after root has run a command in its home.

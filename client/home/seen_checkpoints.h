@@ -20,9 +20,11 @@ namespace circula::cli {
 struct SeenCheckpoint {
   std::uint64_t size = 0;  // 0: none yet
   crypto::Digest root{};
-  std::uint64_t time_ms = 0;         // ledger time
-  std::uint64_t recovery_index = 0;  // of the newest recovery in its log; 0: none
-  bool has_outages = false;          // its rules keep an idle chain producing blocks
+  // These two are from the newest bundle, which a receipt's checkpoint can follow.
+  std::uint64_t time_ms = 0;
+  std::uint64_t recovery_index = 0;  // of the newest recovery; 0: none
+  // Whether its rules keep an idle chain producing blocks. Unknown until its voters have been proven.
+  std::optional<bool> has_outages = {};
   // The age from which it is refused; 0: any age is allowed. Unknown until it is needed.
   std::optional<std::uint64_t> age_limit_ms = {};
 };

@@ -67,10 +67,9 @@ Error other_history(const UserMessage& what) {
   return error(Code::E_TRUST, what, std::string(kHistoryField));
 }
 
-Error forked_from(const SeenCheckpoint& seen) {
+Error forked_from(std::uint64_t seen_size) {
   return other_history(
-      UserMessage("the node's log does not extend the {} entries that were verified as of {}", seen.size,
-                  ledger::format_time_ms(seen.time_ms)));
+      UserMessage("the node's log does not extend the {} entries that were already verified", seen_size));
 }
 
 Result<FetchedBundle> fetch_bundle(NodeClient& client, const ledger::SubjectKey& subject,
@@ -93,7 +92,7 @@ class CheckpointCheck {
     const LogRoot log = root_of(proof_);
     CIRCULA_TRY(auto seen, memory_.newest());
     if (seen.size > log.size) seen = floor;
-    bool is_changed = log.size != seen.size || log.root != seen.root;
+    bool is_changed = log.size != seen.size || log.root != seen.root || !seen.has_outages;
     if (is_changed) {
       CIRCULA_TRY(seen, successor_of(seen));
     }
@@ -127,17 +126,18 @@ class CheckpointCheck {
     }
     if (seen.size == 0) return next;
     if (next.recovery_index > seen.recovery_index)
-      return other_history(UserMessage(
-          "the chain was restarted at entry {}, so records may be lost; {} entries were verified as of {}",
-          next.recovery_index, seen.size, ledger::format_time_ms(seen.time_ms)));
+      return other_history(
+          UserMessage("the chain was restarted at entry {}, so later records may be lost; {} entries were "
+                      "already verified",
+                      next.recovery_index, seen.size));
     if (log.size < seen.size) return next;  // outdated, which the caller decides on
     CIRCULA_TRY(const bool is_consistent, extends(client_, log, {seen.size, seen.root}));
-    if (!is_consistent) return forked_from(seen);
+    if (!is_consistent) return forked_from(seen.size);
     return next;
   }
 
   Result<std::uint64_t> age_limit_ms(const SeenCheckpoint& seen) {
-    if (!seen.has_outages) return 0;
+    if (seen.has_outages != true) return 0;
     CIRCULA_TRY(const auto chain, setting_fields<ledger::proto::ChainState>("chain"));
     if (chain.clock() != ledger::proto::CLOCK_WALL) return 0;
     CIRCULA_TRY(const auto parameters, setting_fields<ledger::proto::Parameters>("parameters"));
@@ -154,8 +154,7 @@ class CheckpointCheck {
     const LogRoot log = root_of(proof_);
     if (state_size(verdict) < log.size) return older_than_seen(verdict, log.size);
     CIRCULA_TRY(const bool is_consistent, extends(client_, root_of(verdict), log));
-    if (!is_consistent || !verdict.facts->value)
-      return forked_from({log.size, log.root, state_time_ms(proof_)});
+    if (!is_consistent || !verdict.facts->value) return forked_from(log.size);
     return *verdict.facts;
   }
 
@@ -208,16 +207,23 @@ Result<void> check_checkpoint(NodeClient& client, std::string_view note) {
   if (!checkpoint) return error(Code::E_PROOF, checkpoint.error().detail);
   CIRCULA_TRY(const auto memory, ChainMemory::of(client.context()));
   CIRCULA_TRY(const auto seen, memory.newest());
-  if (checkpoint->size == seen.size && checkpoint->root == seen.root) return {};
-  CIRCULA_TRY(const auto current, current_checkpoint(client));
-  const crypto::Checkpoint& newest = current.facts.checkpoint.checkpoint;
-  if (newest.size < checkpoint->size)
-    return not_current(UserMessage("the node proves its state after {} entries, but {} were already verified",
-                                   current.log_size, checkpoint->size));
-  CIRCULA_TRY(const bool is_consistent,
-              extends(client, {newest.size, newest.root}, {checkpoint->size, checkpoint->root}));
-  if (is_consistent) return {};
-  return other_history("the proof is from a log that the node's current checkpoint does not extend");
+  if (seen.size == 0) return {};
+  const LogRoot log{checkpoint->size, checkpoint->root}, known{seen.size, seen.root};
+  if (log.size > known.size) {
+    CIRCULA_TRY(const bool is_consistent, extends(client, log, known));
+    if (!is_consistent) return forked_from(known.size);
+    return memory.remember({log.size, log.root, seen.time_ms, seen.recovery_index});
+  }
+  auto is_consistent = extends(client, known, log);
+  // Another command may have seen more through another node.
+  if (!is_consistent && is_consistent.error().code == Code::E_NOT_FOUND) {
+    CIRCULA_TRY(client.choose_current_node());
+    is_consistent = extends(client, known, log);
+  }
+  if (!is_consistent && ledger::outcome_row(is_consistent.error().code).retryable &&
+      is_consistent.error().code != Code::E_NOT_FOUND)
+    return is_consistent.error();
+  return is_consistent && *is_consistent ? Result<void>() : forked_from(known.size);
 }
 
 Result<ledger::Receipt> proven_receipt(NodeClient& client, std::string_view text) {

@@ -1,12 +1,8 @@
 #include "node/api/bank_movements.h"
 
-#include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/clearing/clearing.h"
 #include "ledger/money/account.pb.h"
-#include "ledger/money/funds.pb.h"
-#include "ledger/values/calendar.h"
-#include "ledger/values/object_id.h"
+#include "ledger/proof/bank_movement.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
 
@@ -30,15 +26,17 @@ class MovementReader {
       return damaged_posting(row.log_index);
     auto record = record_at(row.log_index);
     if (!record) return record.error();
+    const std::string posting_date = date_;
+    CIRCULA_TRY(const auto movement, ledger::bank_movement(row.effect, *record, [this](const auto& key) {
+                  return first_record_of(key);
+                }));
     boost::json::object view{
-        {"index", number_text(row.log_index)}, {"posting_date", date_}, {"value_date", date_}};
-    if (record->type() == ledger::kRecordClearing) {
-      CIRCULA_TRY(describe_clearing(view, *record));
-    } else if (posted.cause() == ledger::proto::MONEY_CAUSE_FUNDS_IN) {
-      CIRCULA_TRY(describe_deposit(view, posted, std::move(*record)));
-    } else {
-      CIRCULA_TRY(describe_payout(view, posted, *record));
-    }
+        {"index", number_text(row.log_index)},
+        {"posting_date", posting_date},
+        {"value_date", movement.value_date_s ? ledger::day_key(*movement.value_date_s) : date_},
+        {"kind", movement.kind},
+        {"id", movement.id},
+        {"bank_reference", movement.bank_reference}};
     for (const ledger::proto::PostingLine& line : posted.lines()) {
       view["amount_minor"] = std::to_string(line.amount_minor());
       rows.push_back(view);
@@ -47,51 +45,10 @@ class MovementReader {
   }
 
  private:
-  ledger::Result<void> describe_clearing(boost::json::object& view,
-                                         const ledger::proto::Record& record) const {
-    ledger::proto::Clearing body;
-    if (!body.ParseFromString(record.body())) return damaged_posting(index_);
-    const ledger::proto::ClearingReport& report = body.has_paid() ? body.paid() : body.received();
-    view["kind"] = "clearing";
-    view["id"] = ledger::object_text(ledger::ObjectKind::kCycle, ledger::short_id(report.cycle()));
-    view["bank_reference"] = hex_text(crypto::as_bytes(report.bank_reference().digest()));
-    return {};
-  }
-
-  ledger::Result<void> describe_payout(boost::json::object& view, const ledger::proto::Posted& posted,
-                                       const ledger::proto::Record& record) const {
-    ledger::proto::Payout payout;
-    if (!payout.ParseFromString(record.body())) return damaged_posting(index_);
-    view["kind"] = payout.has_returned() ? "return" : "payout";
-    view["id"] = ledger::object_text(ledger::ObjectKind::kPayout, ledger::short_id(posted.reference()));
-    const auto& reference =
-        payout.has_returned() ? payout.returned().bank_reference() : payout.paid().bank_reference();
-    view["bank_reference"] = hex_text(crypto::as_bytes(reference.digest()));
-    return {};
-  }
-
-  ledger::Result<void> describe_deposit(boost::json::object& view, const ledger::proto::Posted& posted,
-                                        ledger::proto::Record record) {
-    const std::string id = crypto::to_hex(crypto::as_bytes(posted.reference()));
-    const bool is_correction = record.version() == 2;
-    if (is_correction) {  // it has the value date and the reference of its deposit
-      const auto first = backend_.index().history("deposit/" + id, 0, 1);
-      if (!first) return first.error();
-      if (first->empty()) return damaged_posting(index_);
-      auto original = record_at(first->front().log_index);
-      if (!original) return original.error();
-      record = std::move(*original);
-    }
-    ledger::proto::FundsIn deposit;
-    if (!deposit.ParseFromString(record.body())) return damaged_posting(index_);
-    view["kind"] = is_correction ? "correction" : "deposit";
-    // Under rules 1 a deposit is not an object, and is identified by its record.
-    view["id"] = posted.lines(0).counter().starts_with("deposit/")
-                     ? ledger::object_text(ledger::ObjectKind::kDeposit, ledger::short_id(posted.reference()))
-                     : id;
-    view["value_date"] = deposit.value_date_s() > 0 ? ledger::day_key(deposit.value_date_s()) : date_;
-    view["bank_reference"] = hex_text(crypto::as_bytes(deposit.bank_reference().digest()));
-    return {};
+  ledger::Result<ledger::proto::Record> first_record_of(const ledger::SubjectKey& key) {
+    CIRCULA_TRY(const auto first, backend_.index().history(key, 0, 1));
+    if (first.empty()) return damaged_posting(index_);
+    return record_at(first.front().log_index);
   }
 
   ledger::Result<ledger::proto::Record> record_at(std::uint64_t index) {

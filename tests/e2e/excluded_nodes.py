@@ -60,12 +60,12 @@ class Cluster:
     def rename(self, node, name, expected=0):
         return self.member("provider", node, "submit", "org", "update", "--name", name, expected=expected)
 
-    def remove(self, node, through, officers, *options):
+    def remove(self, node, through, officers):
         draft = self.directory / f"remove-{node}.json"
         self.member(officers[0], through, "voter", "remove", node, "-o", draft)
         for officer in officers[:-1]:
             self.member(officer, through, "sign", draft)
-        return self.member(officers[-1], through, "sign", draft, "--submit", *options)
+        return self.member(officers[-1], through, "sign", draft, "--submit")
 
 
 def ignore_leader(cluster):
@@ -102,7 +102,7 @@ def exclude_learners(cluster):
     cluster.start(1, 3)
     eventually("all are ready", lambda: all(map(is_ready, cluster.ports.values())))
 
-    assert "succeeded and is final" in cluster.remove(2, 2, ["exchange-a", "regulator"], "--allow-stale")
+    assert "succeeded and is final" in cluster.remove(2, 2, ["exchange-a", "regulator"])
     eventually("the running learner has left", lambda: cluster.status(2)["role"] == "left")
     cluster.stop(3)
     cluster.rename(1, "Before")
