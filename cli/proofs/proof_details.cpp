@@ -124,7 +124,8 @@ class DetailsFetcher {
 
   // The times of the events, each shown by a period of a millisecond.
   void fetch_times(const ledger::Bundle& bundle) {
-    if (!status_ || !policy_) return;
+    // One moment of a longer history could itself be too long for a bundle.
+    if (!status_ || !policy_ || bundle.leaves.size() > ledger::kBundleLeavesMax) return;
     EntriesQuestion question{{}, ledger::EntryDetail::kTimes};
     for (const ledger::HistoryRow& leaf : bundle.leaves) question.indexes.insert(leaf.log_index);
     std::set<std::uint64_t> moments_ms;

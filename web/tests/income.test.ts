@@ -108,6 +108,8 @@ describePages("income", (pages) => {
     await page.getByRole("row", { name: "Guarantees −90,000.00" }).waitFor();
     await page.getByRole("img", { name: /highest bar is November\s2022: 209,113\.31\sCNY/ }).waitFor();
     expect(await chartTotal(page)).toBe(27_191_806n);
+    await page.getByRole("heading", { name: /Monthly income.*Posting dates unverified/ }).waitFor();
+    await page.getByRole("heading", { name: "By product Names unverified" }).waitFor();
     await page.getByRole("link", { name: "Months" }).click();
     const rows = page.getByRole("table", { name: "By month" }).getByRole("row");
     await rows.first().waitFor();

@@ -65,6 +65,11 @@ describe.skipIf(!chromiumPath)(
       await finding(await open([proof(name), policy]), text);
     });
 
+    test("distinguishes a period's income from the total", async () => {
+      const page = await open([proof("period.bundle.json"), policy]);
+      await page.getByText(/covers only one period\. Total income of all periods: [\d,.]+\sCNY/).waitFor();
+    });
+
     test.each([
       [
         "june.en",

@@ -450,7 +450,8 @@ TEST_F(StatementsOfNodes, have_one_proof_although_the_node_cannot_send_it_at_onc
   ASSERT_EQ(whole.exit, 0) << whole.err;
   bool is_too_much = false;
   ask_instead_ = [&is_too_much](Request& request) {
-    is_too_much = request.path.starts_with("/v1/proofs/account/") && !request.query.contains("outline");
+    is_too_much = request.query_value("from").value_or("").starts_with("2023-03-01") &&
+                  !request.query.contains("outline");
     if (request.path.starts_with("/v1/lines/")) request.query["limit"] = "2";
   };
   int row_to_drop = -1;
@@ -546,10 +547,10 @@ class RecomputedStatements : public LyingNode {
     for (const ledger::ShortId& event : events_)
       chain.must(chain.refund_spec("provider", "buyer", event, 1'000));
   }
-  // Returns the new day.
-  std::string next_day() {
-    chain.advance_ms(86'400'000);
-    return ledger::day_key(static_cast<ledger::Seconds>(chain.time_ms() / 1000));
+  // From 28 March. Returns the new day.
+  std::string enter_april() {
+    chain.advance_ms(std::uint64_t{4} * 86'400'000);
+    return "2023-04-01";
   }
   CommandRun recompute(const std::string& from) {
     backend.finalise();
@@ -562,12 +563,12 @@ class RecomputedStatements : public LyingNode {
 
 TEST_F(RecomputedStatements, need_at_most_one_request_for_100_lines) {
   sell(1'000);
-  const std::string day = next_day();
+  const std::string day = enter_april();
   refund_each();
   refund_each();
   const ledger::Seconds end_s = ledger::parse_period(day)->from;
   for (const auto& [product, agreement] : offers_)
-    chain.must(chain.close_spec("provider", agreement, end_s - ledger::kSecondsPerDay, end_s));
+    chain.must(chain.close_spec("vendor-b", agreement, end_s - 4 * ledger::kSecondsPerDay, end_s));
   for (const auto& [from, lines] : {std::pair(std::string("2020-01-01"), 9'008U), std::pair(day, 6'008U)}) {
     unsigned requests = 0;
     ask_instead_ = [&requests](Request&) { ++requests; };
@@ -581,7 +582,7 @@ TEST_F(RecomputedStatements, need_at_most_one_request_for_100_lines) {
 TEST_F(RecomputedStatements, rest_on_proven_terms_and_on_every_earlier_refund) {
   sell(2);
   refund_each();
-  const std::string day = next_day();
+  const std::string day = enter_april();
   refund_each();
   EXPECT_PRED2(contains, recompute(day).out, "Recomputed 6 lines");
   alter("/v1/history/entries", [](boost::json::object& answer) {
