@@ -52,8 +52,12 @@ std::string unknown_freezes(const Error& failure) {
   return is_absence(failure) ? std::string() : tr("Freezes are unknown ({}).\n", ledger::name(failure.code));
 }
 
-}  // namespace
+struct OtherTitle {
+  std::string id;
+  std::string applicant;
+};
 
+// The titles in force today, except `id`, that cover data with one of these hexadecimal digests.
 Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id,
                                              const std::vector<std::string>& digests) {
   std::set<std::string> listed;
@@ -77,6 +81,8 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
   }
   return others;
 }
+
+}  // namespace
 
 std::string reported_title(Names& names, const std::string& id, std::size_t width) {
   const auto title = names.fields("title/" + id);

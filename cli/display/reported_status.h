@@ -9,14 +9,6 @@
 
 namespace circula::cli {
 
-struct OtherTitle {
-  std::string id;
-  std::string applicant;
-};
-// The titles in force today, except `id`, that cover data with one of these hexadecimal digests.
-[[nodiscard]] Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id,
-                                                           const std::vector<std::string>& digests);
-
 // A title's holders, term, overlapping titles and freezes. Empty for a certificate of rules 1.
 [[nodiscard]] std::string reported_title(Names& names, const std::string& id, std::size_t width);
 // One sentence for each regulatory order that freezes the organisation's funds.

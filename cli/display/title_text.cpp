@@ -1,5 +1,7 @@
 #include "cli/display/title_text.h"
 
+#include <algorithm>
+
 #include "client/text/date_text.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
@@ -52,6 +54,11 @@ std::string holders_text(const ledger::HolderShares& holders, const NameOf& name
     text += "  " + share + "  " + name_of(oid) + "\n";
   }
   return text;
+}
+
+bool is_about_rights(const std::string& path) {
+  return path.starts_with("right/") ||
+         ((path.starts_with("asset/") || path.starts_with("product/")) && std::ranges::count(path, '/') == 1);
 }
 
 std::string_view Certificate::standing() const {

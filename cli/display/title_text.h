@@ -23,6 +23,9 @@ using TimeOfEntry = std::function<std::string(std::uint64_t log_index)>;
 // A row for each holder, "  75%  @merchant".
 [[nodiscard]] std::string holders_text(const ledger::HolderShares& holders, const NameOf& name_of);
 
+// Whether the subject at this path is an asset, a product, or a right to one.
+[[nodiscard]] bool is_about_rights(const std::string& path);
+
 struct Certificate {
   std::string number;
   ledger::proto::CertificateState state;

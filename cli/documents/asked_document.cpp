@@ -3,8 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/documents/document.h"
-#include "cli/shell/time_option.h"
-#include "client/nodes/chain_feature.h"
+#include "cli/proofs/node_histories.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
@@ -20,21 +19,6 @@ Result<int> print_document(Shell& shell, NodeClient& client, std::vector<std::st
   return 0;
 }
 
-// The holders at a date follow from every event before it, so a dated history starts with the first event.
-Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
-  if (!arguments.has("as-of")) return ledger::BundleQuestion(ledger::AskHistory());
-  CIRCULA_TRY(const auto bound, as_of_option(arguments));
-  constexpr std::string_view kHeight = "height:";
-  if (bound.text.starts_with(kHeight))
-    return ledger::BundleQuestion(
-        ledger::AskHistoryTo{crypto::u64_from_decimal(bound.text.substr(kHeight.size())).value()});
-  const auto time = ledger::parse_time(bound.text);
-  if (!time || *time <= 0)
-    return error(Code::E_USAGE,
-                 UserMessage("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
-  return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound.and_at ? 1 : 0)});
-}
-
 // Asks for one proof after the other.
 class Proofs {
  public:
@@ -47,29 +31,27 @@ class Proofs {
     }
     CIRCULA_TRY(auto subject, subject_key(names_, path));
     CIRCULA_TRY(auto answer, proven_answer(client_, subject, question, *policy_));
-    is_there_ = answer.facts.value.has_value();
+    last_ = std::move(answer.facts.value);
     texts_.push_back(std::move(answer.bundle));
     return {};
   }
   // What somebody has asked for by its id. E_NOT_FOUND: a slip in an id would make a page about nothing.
   [[nodiscard]] Result<void> add_existing(const std::string& path, const ledger::BundleQuestion& question) {
     if (auto added = add(path, question); !added) return added;
-    if (is_there_) return {};
+    if (last_) return {};
     return explain_absence(error(Code::E_NOT_FOUND, UserMessage("{} does not exist", path)), path);
   }
-  // Only those that a certificate has given.
-  [[nodiscard]] Result<void> add_rights(const std::string& object, const ledger::BundleQuestion& question) {
+  // The rights and pledges under the certificate that was added last. It also proves that there are no pledges.
+  [[nodiscard]] Result<void> add_certified_rights() {
+    ledger::proto::CertificateState certificate;
+    if (!certificate.ParseFromString(last_.value().fields))
+      return error(Code::E_PROOF, "the node returned a malformed title");
+    const std::string object = crypto::to_hex(crypto::as_bytes(certificate.asset()));
     for (const std::string letter : {"H", "U", "O"}) {
-      if (auto added = add("right/" + object + "/" + letter, question); !added) return added;
-      if (!is_there_) texts_.pop_back();
+      CIRCULA_TRY(add("right/" + object + "/" + letter, ledger::AskState{}));
+      if (!last_) texts_.pop_back();
     }
-    return add_pledges(object, question);
-  }
-  // Also proves that there are none.
-  [[nodiscard]] Result<void> add_pledges(const std::string& object, const ledger::BundleQuestion& question) {
-    CIRCULA_TRY(const bool possible, chain_has(names_.client(), ledger::Feature::kPledges));
-    // An application has no rights to pledge.
-    return possible && !texts_.empty() ? add("pledged/" + object, question) : Result<void>();
+    return add("pledged/" + object, ledger::AskState{});
   }
   [[nodiscard]] std::vector<std::string> take() { return std::move(texts_); }
 
@@ -79,7 +61,7 @@ class Proofs {
   Names& names_;
   std::optional<crypto::Policy> policy_;
   std::vector<std::string> texts_;
-  bool is_there_ = false;  // the subject of the last one
+  std::optional<ledger::StateValue> last_;  // of the latest proof's subject
 };
 
 }  // namespace
@@ -96,15 +78,17 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
                    UserMessage("a document cannot use --{}; use --as-of for the history up to a date", part));
   }
   CIRCULA_TRY(const auto question, history_question(arguments));
+  if (is_about_rights(path)) {
+    CIRCULA_TRY(auto policy, shell.trust_policy());
+    CIRCULA_TRY(const auto subject, subject_key(names, path));
+    NodeHistories source(client, std::move(policy), question);
+    CIRCULA_TRY(story_from_node(source, subject));
+    CIRCULA_TRY(const auto page, title_extract(shell, source.take_proofs()));
+    shell.terminal().print(page);
+    return 0;
+  }
   Proofs proofs(shell, client, names);
-  const bool is_object = path.starts_with("asset/") || path.starts_with("product/");
-  if (is_object) {
-    CIRCULA_TRY(proofs.add_rights(path.substr(path.find('/') + 1), question));
-  }
   CIRCULA_TRY(proofs.add_existing(path, question));
-  if (constexpr std::string_view kRight = "right/"; path.starts_with(kRight)) {
-    CIRCULA_TRY(proofs.add_pledges(path.substr(kRight.size(), path.rfind('/') - kRight.size()), question));
-  }
   return print_document(shell, client, proofs.take());
 }
 
@@ -112,8 +96,7 @@ Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const
   Proofs proofs(shell, client, names);
   CIRCULA_TRY(proofs.add_existing(path, ledger::AskState{}));
   if (path.starts_with("certificate/")) {
-    CIRCULA_TRY(const auto fields, names.fields(path));
-    CIRCULA_TRY(proofs.add_rights(text_at(fields, "asset"), ledger::AskState{}));
+    CIRCULA_TRY(proofs.add_certified_rights());
   }
   return print_document(shell, client, proofs.take());
 }

@@ -8,6 +8,7 @@
 #include "cli/proofs/asset_report_content.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/judged_file.h"
+#include "cli/proofs/story_content.h"
 #include "client/nodes/witness_policy.h"
 #include "client/text/document_text.h"
 #include "crypto/encoding.h"
@@ -22,7 +23,7 @@ namespace json = boost::json;
 constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-";
 constexpr std::string_view kProof = "proof ", kDetails = "details ", kCheckpoint = "checkpoint ",
                            kReport = "report ";
-constexpr std::string_view kDocumentVersions = "1234";
+constexpr std::string_view kDocumentVersions = "12345";
 constexpr std::size_t kProofsMax = 100;
 
 // The words before the line end, which are taken from `text`.
@@ -56,8 +57,7 @@ json::object part_values(Sheet sheet, std::uint64_t time_ms, const crypto::Check
                       {"root", crypto::to_base64(checkpoint.root.view())}};
 }
 
-Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside& beside) {
-  CIRCULA_TRY(auto sheet, sheet_for(verdict, beside));
+json::object dated_part(Sheet sheet, const ledger::BundleVerdict& verdict, const Beside& beside) {
   const ledger::BlockEntry& block = verdict.bundle->block.entry;
   json::object values =
       part_values(std::move(sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
@@ -73,6 +73,11 @@ Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside&
     values["date"] = values.at("as_of");
   }
   return values;
+}
+
+Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside& beside) {
+  CIRCULA_TRY(auto sheet, sheet_for(verdict, beside));
+  return dated_part(std::move(sheet), verdict, beside);
 }
 
 // When it was final, by the clocks of the voters.
@@ -140,6 +145,12 @@ Result<json::array> proof_sheets(const VerifiedParts& verified, const Beside& be
                                  first.facts->checkpoint.checkpoint, beside.language));
     return sheets;
   }
+  if (beside.version == kTitleExtractVersion) {
+    CIRCULA_TRY(const auto story, title_story_in(verified));
+    sheets.push_back(dated_part({"title", story_values(story, beside.language)},
+                                std::get<ledger::BundleVerdict>(verified.proofs.front()), beside));
+    return sheets;
+  }
   const auto render = [&beside](const auto& proof) { return part_of(proof, beside); };
   for (const ProofVerdict& verdict : verified.proofs) {
     CIRCULA_TRY(auto sheet, std::visit(render, verdict));
@@ -167,6 +178,17 @@ Result<AssetReport> asset_report_in(const VerifiedParts& verified) {
 Result<OperationReport> operation_report_in(const VerifiedParts& verified) {
   CIRCULA_TRY(const auto bundles, report_bundles(verified));
   return operation_report_from(bundles);
+}
+
+Result<TitleStory> title_story_in(const VerifiedParts& verified) {
+  CIRCULA_TRY(const auto bundles, report_bundles(verified));
+  if (bundles.empty() || !is_about_rights(bundles.front()->bundle->subject) ||
+      !bundles.front()->bundle->value)
+    return error(Code::E_PROOF, "an extract must begin with the proof of an asset, a product or a right");
+  EmbeddedHistories source;
+  for (const ledger::BundleVerdict* bundle : bundles) source.add(*bundle);
+  for (const ledger::EntryProofs& entries : verified.entries) source.add(entries);
+  return title_story(source, bundles.front()->bundle->subject);
 }
 
 bool has_known_document_version(std::string_view head) {
@@ -211,10 +233,20 @@ VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& polic
   };
   for (const std::string& proof : parts.proofs) {
     ChosenPolicy own = policy;
+    if (parts.version == kTitleExtractVersion && ledger::looks_like_entry_proofs(proof)) {
+      auto verdict = judge(&ledger::verify_entry_proofs, proof, own);
+      if (verdict.good()) {
+        verified.entries.push_back(std::move(*verdict.proofs));
+        continue;
+      }
+      verified.verdict = verdict;
+      return verified;
+    }
     const bool is_good = ledger::looks_like_bundle(proof)
                              ? add(judge(&ledger::verify_bundle, proof, own), own)
                              : add(judge(&ledger::verify_receipt, proof, own), own);
     if (!is_good) return verified;
+    if (parts.version == kTitleExtractVersion) continue;  // its story has its own names
     if (const auto* bundle = std::get_if<ledger::BundleVerdict>(&verified.proofs.back()))
       verified.details.add(*bundle->bundle, *bundle->facts);
   }
@@ -271,6 +303,16 @@ Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<
   CIRCULA_TRY(verified.verdict.result());
   CIRCULA_TRY(details.status);
   return document_page(parts, verified);
+}
+
+Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs) {
+  CIRCULA_TRY(const auto policy, chosen_policy(shell));
+  const DocumentParts parts{shell.language(), std::move(proofs), {}, {}, {}, kTitleExtractVersion};
+  const VerifiedParts verified = verify_parts(parts, policy);
+  CIRCULA_TRY(verified.verdict.result());
+  CIRCULA_TRY(auto page, document_page(parts, verified));
+  if (parts.proofs.size() <= kAssetReportProofsMax && page.size() <= kDocumentBytesMax) return page;
+  return error(Code::E_LIMIT, "the title's history is too long for one document; use --json");
 }
 
 Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report) {

@@ -14,6 +14,7 @@
 #include "cli/proofs/operation_report.h"
 #include "cli/proofs/policy_of_then.h"
 #include "cli/proofs/proof_details.h"
+#include "cli/proofs/title_story.h"
 #include "cli/shell/shell.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
@@ -24,6 +25,7 @@ inline constexpr std::size_t kDocumentBytesMax = std::size_t{128} * 1024 * 1024;
 // A document of these versions renders all its proofs as one report.
 inline constexpr unsigned kAssetReportVersion = 3;
 inline constexpr unsigned kOperationReportVersion = 4;
+inline constexpr unsigned kTitleExtractVersion = 5;
 
 // What is inside a document.
 struct DocumentParts {
@@ -41,6 +43,7 @@ using ProofVerdict = std::variant<ledger::ReceiptVerdict, ledger::BundleVerdict>
 
 struct VerifiedParts {
   std::vector<ProofVerdict> proofs;
+  std::vector<ledger::EntryProofs> entries;  // of a title extract
   ProofDetails details;
   std::optional<crypto::AcceptedCheckpoint> checkpoint;  // of an audit
   ledger::Verdict verdict;  // of the first proof, or of the one that does not hold
@@ -55,10 +58,14 @@ struct VerifiedParts {
 // REQUIRES a good verdict. E_PROOF unless the proofs form such a report.
 [[nodiscard]] Result<AssetReport> asset_report_in(const VerifiedParts& verified);
 [[nodiscard]] Result<OperationReport> operation_report_in(const VerifiedParts& verified);
+[[nodiscard]] Result<TitleStory> title_story_in(const VerifiedParts& verified);
 
 // The page of these proofs, with what the node knows of names and times; each is verified here.
 [[nodiscard]] Result<std::string> make_document(NodeClient& client, Shell& shell,
                                                 std::vector<std::string> proofs);
+
+// E_LIMIT if it would be too large to verify.
+[[nodiscard]] Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs);
 
 // Of an audit that ended at a final checkpoint.
 [[nodiscard]] Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report);

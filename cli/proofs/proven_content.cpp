@@ -261,13 +261,13 @@ void add_rows(const json::value& value, const std::string& name, std::string& cs
   }
 }
 
+}  // namespace
+
 ProvenContent with_rows(ProvenContent content) {
   content.csv = std::string(kCsvBeginning) + csv_row({"Field", "Value"});
   add_rows(content.json, "", content.csv);
   return content;
 }
-
-}  // namespace
 
 bool is_bookkeeping(const ledger::SubjectKey& subject) {
   switch (ledger::find_kind(subject).value_or(SubjectKind::kReplay)) {

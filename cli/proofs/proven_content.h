@@ -22,6 +22,9 @@ struct ProvenContent {
 [[nodiscard]] ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDetails& details,
                                            std::size_t width);
 
+// Sets the CSV to one row for each value of the JSON.
+[[nodiscard]] ProvenContent with_rows(ProvenContent content);
+
 // What the ledger keeps for itself: spent ids, serial numbers, what keeps an organisation from leaving.
 [[nodiscard]] bool is_bookkeeping(const ledger::SubjectKey& subject);
 

@@ -23,12 +23,12 @@ ledger::Result<ledger::proto::PledgedState> parse_pledges(const std::string& fie
   return ledger::error(ledger::Code::E_PROOF, "malformed list of pledges");
 }
 
-}  // namespace
-
 ledger::Result<ledger::proto::PledgedState> pledges_after(const ledger::HistoryRow& event) {
   CIRCULA_TRY(const auto effect, ledger::decode_effect(event.effect));
   return parse_pledges(effect.fields);
 }
+
+}  // namespace
 
 ledger::Result<ledger::proto::PledgedState> proven_pledges(const ledger::BundleFacts& facts) {
   if (facts.value && !facts.after) return parse_pledges(facts.value->fields);

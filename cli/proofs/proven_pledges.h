@@ -10,9 +10,7 @@
 
 namespace circula::cli {
 
-// Both return E_PROOF for a malformed list.
-[[nodiscard]] ledger::Result<ledger::proto::PledgedState> pledges_after(const ledger::HistoryRow& event);
-// As of the bundle's cutoff. A subject that is absent has never existed.
+// As of the bundle's cutoff. A subject that is absent has never existed. E_PROOF for a malformed list.
 [[nodiscard]] ledger::Result<ledger::proto::PledgedState> proven_pledges(const ledger::BundleFacts& facts);
 
 // Returns the list as text, and adds it to `answer`.

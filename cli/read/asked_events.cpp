@@ -11,12 +11,13 @@
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/message_view.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
 namespace {
 
-// "&at=…", "&from=…&to=…" out of --as-of, --from and --to. A plain number is a height.
+// "&from=…&to=…" for --from and --to. A plain number is a height.
 Result<std::string> point_query(const Arguments& arguments) {
   std::string query;
   for (const std::string option : {"from", "to"}) {
@@ -24,20 +25,8 @@ Result<std::string> point_query(const Arguments& arguments) {
     CIRCULA_TRY(auto point, point_option(arguments, option));
     query += "&" + option + "=" + percent_encoded(point);
   }
-  if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
-    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
-  }
-  if (arguments.has("as-of")) {
-    CIRCULA_TRY(auto point, as_of_option(arguments));
-    query += (point.and_at ? "&at=" : "&to=") + percent_encoded(point.text);
-  }
   return query;
 }
-
-struct Proven {
-  std::vector<ledger::HistoryRow> rows;  // those that were asked for
-  UserMessage by;
-};
 
 // What stood before the point, or with `and_at` after it as well; nothing when that is all.
 Result<std::optional<ledger::BundleQuestion>> question_of(const std::string& point, bool and_at,
@@ -75,79 +64,55 @@ Result<std::uint64_t> events_before(NodeClient& client, const ledger::SubjectKey
   return last.empty() ? 0 : std::min(last.back().seq + 1, count);
 }
 
-// E_NOT_FOUND when it is proven that there is no such subject.
-Result<Proven> prove(NodeClient& client, const ledger::SubjectKey& subject, const Arguments& arguments,
-                     const crypto::Policy& policy) {
-  CIRCULA_TRY(auto whole, proven_answer(client, subject, ledger::AskHistory{}, policy));
-  if (!whole.facts.value)
-    return error(Code::E_NOT_FOUND,
-                 UserMessage("the subject does not exist, as proven against the {}", whole.by));
-  std::uint64_t begin = 0, end = whole.facts.value->count;
-  for (const auto& [option, bound] :
-       {std::pair("as-of", &end), std::pair("from", &begin), std::pair("to", &end)}) {
+Result<std::span<const SubjectEvent>> selected_events(NodeHistories& source,
+                                                      const ledger::SubjectKey& subject,
+                                                      std::span<const SubjectEvent> all,
+                                                      const Arguments& arguments) {
+  CIRCULA_TRY(const auto policy, source.client().context().trust_policy());
+  std::uint64_t begin = 0, end = all.size();
+  for (const auto& [option, bound] : {std::pair("from", &begin), std::pair("to", &end)}) {
     if (!arguments.has(option)) continue;
-    CIRCULA_TRY(auto point, option == std::string_view("as-of") ? as_of_option(arguments)
-                                                                : bound_option(arguments, option));
-    CIRCULA_TRY(auto events, events_before(client, subject, whole, point.text, point.and_at, policy));
+    CIRCULA_TRY(const auto point, bound_option(arguments, option));
+    CIRCULA_TRY(const auto events, events_before(source.client(), subject, source.heading().value(),
+                                                 point.text, point.and_at, policy));
     *bound = events;
   }
-  const std::span<const ledger::HistoryRow> all(whole.facts.answer);
-  const auto part = all.first(end).subspan(std::min(begin, end));
-  return Proven{{part.begin(), part.end()}, whole.by};
+  return all.first(end).subspan(std::min(begin, end));
 }
 
-// The rows of a history as the ledger's own reader of titles takes them.
-Result<std::vector<ledger::HistoryRow>> rows_of(const boost::json::array& list) {
-  std::vector<ledger::HistoryRow> rows;
-  for (const boost::json::value& item : list) {
-    const boost::json::object& row = object_in(item);
-    auto effect = crypto::from_base64url(text_at(row, "bytes"));
-    if (!effect) return error(Code::E_FORMAT, "the node sent a malformed effect");
-    rows.push_back({number_at(row, "seq"), number_at(row, "index"), std::move(*effect)});
-  }
-  return rows;
-}
-
-// Fetches the proven events with what the node says of them besides, such as their time. E_PROOF when it
-// shows others.
-Result<boost::json::array> fetch(NodeClient& client, const std::string& path, const Proven& proven) {
-  if (proven.rows.empty()) return boost::json::array{};
-  CIRCULA_TRY(auto list, client.get_all("/v1/history/" + path + "?limit=1000&from=" +
-                                            std::to_string(proven.rows.front().log_index) +
-                                            "&at=" + std::to_string(proven.rows.back().log_index + 1),
-                                        "rows"));
-  CIRCULA_TRY(auto shown, rows_of(list));
-  const auto same = [](const ledger::HistoryRow& one, const ledger::HistoryRow& other) {
-    return one.seq == other.seq && one.leaf() == other.leaf();
-  };
-  if (std::ranges::equal(shown, proven.rows, same)) return list;
-  return error(Code::E_PROOF,
-               UserMessage("the node's history does not match its proof (events returned: {}, proven: {})",
-                           shown.size(), proven.rows.size()));
+boost::json::object proven_row(const ledger::HistoryRow& event, const ledger::ProvenEntry& entry) {
+  boost::json::object row = ledger::effect_view(event.effect);
+  row["bytes"] = crypto::to_base64url(event.effect);
+  row["seq"] = std::to_string(event.seq);
+  row["index"] = std::to_string(event.log_index);
+  row["height"] = std::to_string(entry.height);
+  row["time_ms"] = std::to_string(entry.time_ms);
+  row["time"] = ledger::format_time_ms(entry.time_ms);
+  row["source"] = entry.record_id ? "record" : event.log_index == 0 ? "genesis" : "due";
+  if (!entry.record_id) return row;
+  row["record"] = crypto::to_hex(entry.record_id->view());
+  row["envelope"] = crypto::to_hex(entry.envelope_id.view());
+  return row;
 }
 
 }  // namespace
 
-Result<std::vector<ledger::HistoryRow>> AskedEvents::history() const { return rows_of(rows); }
-
-Result<AskedEvents> asked_events(NodeClient& client, Names& names, const std::string& path,
-                                 const Arguments& arguments, const std::optional<crypto::Policy>& policy) {
-  CIRCULA_TRY(auto query, point_query(arguments));
-  Result<Proven> proven = Proven{};
-  if (policy) {
-    CIRCULA_TRY(auto subject, subject_key(names, path));
-    proven = prove(client, subject, arguments, *policy);
-  }
-  const bool is_shown_all_the_same =
-      !proven && (proven.error().code == Code::E_TRUST || proven.error().code == Code::E_LIMIT ||
-                  proven.error().code == Code::E_WITHHELD);
-  if (!proven && !is_shown_all_the_same) return proven.error();
-  CIRCULA_TRY(auto list, policy&& proven
-                             ? fetch(client, path, *proven)
-                             : client.get_all("/v1/history/" + path + "?limit=1000" + query, "rows"));
-  if (!proven)
-    return AskedEvents{std::move(list), {}, tr("Not proven: {}\n", proven.error().detail), proven.error()};
-  return AskedEvents{std::move(list), proven->by.text(), proof_text(proven->by), {}};
+Result<boost::json::array> asked_events(NodeHistories& source, const ledger::SubjectKey& subject,
+                                        const Arguments& arguments) {
+  CIRCULA_TRY(const auto query, point_query(arguments));
+  CIRCULA_TRY(const auto* history, source.history(subject));
+  if (!source.heading()) return source.client().get_all(source.rows_target(subject) + query, "rows");
+  if (!history->exists)
+    return error(Code::E_NOT_FOUND,
+                 UserMessage("the subject does not exist, as proven against the {}", source.heading()->by));
+  CIRCULA_TRY(const auto events, selected_events(source, subject, history->events, arguments));
+  EntriesQuestion question{{}, ledger::EntryDetail::kTimes};
+  for (const SubjectEvent& event : events) question.indexes.insert(event.row.log_index);
+  CIRCULA_TRY(const auto proofs, source.entries(question));
+  boost::json::array rows;
+  for (const SubjectEvent& event : events)
+    rows.push_back(proven_row(event.row, proofs.entries.at(event.row.log_index)));
+  return rows;
 }
 
 }  // namespace circula::cli

@@ -123,7 +123,7 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     object = reading.client.get("/v1/subjects/" + path);
     if (!object) return explain_absence(object.error(), path);
     if (is_about_rights(path)) {
-      CIRCULA_TRY(auto found, certificate_of(reading.client, names, path, arguments, std::nullopt));
+      CIRCULA_TRY(auto found, certificate_of(reading.client, names, path, std::nullopt));
       certificate = std::move(found);
     }
   }

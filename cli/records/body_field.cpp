@@ -48,7 +48,8 @@ std::vector<std::string> names_of(const EnumDescriptor& type) {
   return names;
 }
 
-Result<std::string> enum_name(const EnumDescriptor& type, std::string_view option, const std::string& text) {
+Result<std::string> typed_enum_name(const EnumDescriptor& type, std::string_view option,
+                                    const std::string& text) {
   const std::vector<std::string> known = names_of(type);
   if (std::ranges::find(known, text) != known.end()) return text;
   UserMessage hint = ledger::nearest_name_hint(text, known);
@@ -115,7 +116,7 @@ Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Ar
     case Form::kSeconds:
       return time_option(arguments, option);
     case Form::kEnums:
-      return text_value(enum_name(*type, option, text));
+      return text_value(typed_enum_name(*type, option, text));
     case Form::kRight:
     case Form::kRights:
       return text_value(right_name(text));

@@ -9,6 +9,7 @@
 #include "cli/proofs/judged_file.h"
 #include "cli/proofs/known_genesis.h"
 #include "cli/proofs/proven_content.h"
+#include "cli/proofs/story_content.h"
 #include "cli/verify/given_file.h"
 #include "cli/verify/signer_certificate.h"
 #include "client/files/local_file.h"
@@ -387,6 +388,18 @@ Result<void> add_document_content(Shell& shell, const DocumentParts& parts, cons
     finding.content = proven_content(report, language);
     finding.shows = UserMessage(word(language, "operation_report", "proven"));
     finding.does_not_show = word(language, "operation_report", "unproven");
+    return {};
+  }
+  if (parts.version == kTitleExtractVersion) {
+    CIRCULA_TRY(const auto story, title_story_in(verified));
+    finding.content = proven_content(story, {});
+    boost::json::object& proven = finding.content.json;
+    proven["subject"] = std::get<ledger::BundleVerdict>(verified.proofs.front()).bundle->subject;
+    // As for a bundle of the first right.
+    if (const boost::json::array rights = array_at(proven, "rights"); !rights.empty())
+      proven.insert(object_in(rights.front()).begin(), object_in(rights.front()).end());
+    finding.shows = UserMessage(word(language, "story_notes", "proven"));
+    finding.does_not_show = word(language, "story_notes", "unproven");
     return {};
   }
   if (parts.version == kAssetReportVersion) {

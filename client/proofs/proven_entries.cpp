@@ -29,7 +29,12 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
     std::size_t count = 0;
     for (auto index = next; index != end && count < ledger::kEntryProofsMax; ++index, ++count)
       target += (count == 0 ? "&entries=" : ",") + std::to_string(*index);
-    CIRCULA_TRY(auto text, client.get_text(target));
+    auto response = client.get_text(target);
+    if (!response && response.error().code == Code::E_NO_ROUTE)
+      return error(
+          Code::E_NO_ROUTE,
+          "this node cannot prove log entries; upgrade it to version 0.6.0, or choose another with --url");
+    CIRCULA_TRY(auto text, std::move(response));
     CIRCULA_TRY(auto proofs, checked_entries(client, text, policy));
     if (proofs.detail != question.detail || (height && !proofs.blocks.contains(*height)) ||
         (count > 0 && proofs.entries.empty()))

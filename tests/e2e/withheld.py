@@ -102,8 +102,10 @@ def the_deal_settles(market, sale):
 
 
 def commands_explain(market, sale):
+    assert MARK in market.output("buyer", "show", sale["product"])
+    assert MARK in market.output("buyer", "title", sale["asset"], expected=DENIED)
     for words in ["show", sale["product"]], ["title", sale["asset"]]:
-        assert MARK in market.output("buyer", *words) and "违禁词" in market.output("regulator", *words), words
+        assert "违禁词" in market.output("regulator", *words), words
     assert MARK in market.output("buyer", "history", sale["asset"], expected=DENIED)
     assert "Complete and unaltered" in market.output("auditor", "history", sale["asset"])
     assert "E_WITHHELD" in market.output("exchange-a", "approval", "give", sale["approval"], "--yes", expected=DENIED)

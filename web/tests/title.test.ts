@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { parseObjectId, toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { dayAfter, endOfDay, startOf } from "../src/pages/title/day.ts";
@@ -11,6 +12,7 @@ const ms = (day: string) => String(Date.parse(`${day}T09:00:00+08:00`));
 const seconds = (day: string) => String(Number(ms(day)) / 1000);
 
 const id = "as-h16405yyhrjt4qd0yawbxnk48r";
+const [twin, source] = ["as-116405yyhrjt4qd0yawbxnk48r", "as-216405yyhrjt4qd0yawbxnk48r"];
 const certificate = "R1-2026-000007-M";
 const harbour = "91990000000000008X";
 const river = "919900000000000091";
@@ -26,7 +28,8 @@ function history(key: string, events: readonly Event[]) {
     record: "ab".repeat(32),
     fields,
   }));
-  return { [`/v1/history/${key}`]: { subject: key, rows } };
+  const inHex = key.replace(/[a-z]{2}-\w{26}/, (object) => toHex(parseObjectId(object).id));
+  return { [`/v1/history/${key}`]: { subject: key, rows }, [`/v1/history/${inHex}`]: { subject: key, rows } };
 }
 
 const issued: Event = ["2026-01-05", 806, { registrar: harbour, valid_to_s: seconds("2029-01-04") }];
@@ -36,14 +39,22 @@ const sold: Event = ["2026-05-01", 1101, { from: harbour, to: [{ oid: river, ppm
 interface Told {
   readonly certificate?: readonly Event[];
   readonly title?: object;
+  readonly sources?: readonly object[];
   readonly others?: readonly string[];
 }
 
-/** A title of "Harbour Data", who has sold 30% of each right on 1 May. */
-function answers({ certificate: events = [issued], title = {}, others = [] }: Told = {}) {
+/** The mock has no proofs, so the page shows its histories as unverified. A title of "Harbour Data", who has sold 30% of each right on 1 May. */
+function answers({ certificate: events = [issued], title = {}, others = [], sources = [] }: Told = {}) {
+  const description = {
+    title: "Tide tables",
+    summary: "",
+    sources,
+    content: { digest: "d1", salted: false },
+  };
   const other = { applicant: river, certificate, valid_to_s: seconds("2028-01-01"), status: "certified" };
   const organisation = (oid: string, name: string) => ({
     [`/v1/subjects/org/${oid}`]: subject(`org/${oid}`, { profile: { name } }),
+    ...history(`org/${oid}`, [["2026-01-01", 101, { profile: { name } }]]),
   });
   return {
     "/v1/status": status,
@@ -53,19 +64,15 @@ function answers({ certificate: events = [issued], title = {}, others = [] }: To
     "/v1/subjects": { subjects: [] },
     [`/v1/subjects/asset/${id}`]: subject(`asset/${id}`, {
       applicant: harbour,
-      description: {
-        title: "Tide tables",
-        summary: "",
-        sources: [],
-        content: { digest: "d1", salted: false },
-      },
+      description,
       certificate,
     }),
     ...organisation(harbour, "Harbour Data"),
     ...organisation(river, "River Data"),
     ...history(`asset/${id}`, [
-      ["2026-01-01", 601, {}],
+      ["2026-01-01", 601, { applicant: harbour, description }],
       ["2026-01-02", 801, { notice_ends_s: seconds("2026-01-05") }],
+      ["2026-01-05", 803, { certificate }],
     ]),
     ...history(`certificate/${certificate}`, events),
     ...history(`title/${id}`, [["2026-01-05", 812, { data: "d1", ...title }]]),
@@ -75,6 +82,7 @@ function answers({ certificate: events = [issued], title = {}, others = [] }: To
     ),
     ...history("data/d1", [["2026-01-05", 603, { assets: [id, ...others] }]]),
     ...Object.fromEntries(others.map((one) => [`/v1/subjects/asset/${one}`, subject(`asset/${one}`, other)])),
+    ...Object.assign({}, ...others.map((one) => history(`asset/${one}`, [["2026-01-05", 803, other]]))),
   };
 }
 
@@ -97,13 +105,15 @@ describePages("a title", (pages) => {
     ["en", "B. Holders", "Other current titles to the same data"],
     ["zh", "二、权利人", "相同数据的其他现行登记"],
   ] as const)("lists its holders and other titles to the same data: %s", async (language, own, others) => {
-    const page = await open({ others: ["as-1", "as-2"] }, "", { language });
+    const page = await open({ others: [twin, source] }, "", { language });
     await expectRows(page, own, holders);
-    await expectRows(page, others, [/^as-1 River Data/, /^as-2 River Data/]);
+    await expectRows(page, others, [/^as-1.* River Data/, /^as-2.* River Data/]);
   });
 
   test("works under rules 1", async () => {
-    const { [`/v1/history/title/${id}`]: _, "/v1/history/data/d1": __, ...older } = answers();
+    const older = Object.fromEntries(
+      Object.entries(answers()).filter(([path]) => !/history\/(title|data)/.test(path)),
+    );
     const page = await pages.open(`#/title/${id}`, older);
     await expectRows(page, "B. Holders", holders);
     await page.getByText("No charges or restrictions").waitFor();
@@ -112,7 +122,7 @@ describePages("a title", (pages) => {
   test("shows the holders on a chosen date, and refuses an extract for a future one", async () => {
     const page = await open({}, "?at=2026-04-30");
     await expectRows(page, "B. Holders", ["Harbour Data 100% 100% 100%"]);
-    await page.getByText("proves the holders and pledges, and omits freezes").waitFor();
+    await page.getByText("proves the holders, charges and history").waitFor();
     await page.getByLabel("As of date").fill("2026-05-01");
     await expectRows(page, "B. Holders", holders);
     await page.getByLabel("As of date").fill("2027-01-01");
@@ -124,8 +134,10 @@ describePages("a title", (pages) => {
     const page = await open({}, "?at=2026-04-30");
     await page.getByRole("link", { name: "History" }).click();
     await expectRows(page, "Chain of title", [
-      `5 Jan 2026 all — Harbour Data 100% ${certificate}`,
-      "1 May 2026 all Harbour Data River Data 30% Transfer",
+      /Application filed/,
+      /Public notice opened/,
+      /Certificate issued/,
+      /Holders registered.*Harbour Data 100%/,
     ]);
     expect(await barriers(page)).toEqual([]);
     await page.getByRole("link", { name: "Lineage" }).click();
@@ -150,48 +162,66 @@ describePages("a title", (pages) => {
     ],
   ])("shows %s", async (_, events, badge, date) => {
     const page = await open({ certificate: events });
+    await expectRows(page, "B. Last holders", holders);
     expect(await badges(page)).toEqual([badge]);
     expect(await page.locator(".side").innerText()).toMatch(date);
-    await expectRows(page, "B. Last holders", holders);
   });
 
-  test("shows a freeze or an objection beside its name", async () => {
-    expect(await badges(await open({ title: { reg_orders: ["ro-1"] } }))).toEqual(["Frozen"]);
-    expect(await badges(await open({ title: { objections: ["ob-1"] } }))).toEqual([
-      "Certified",
-      "Objection pending",
+  const order = (name: string, with_products: boolean) =>
+    history(`reg_order/${name}`, [
+      ["2026-06-01", 3301, { regulator: river, freeze: { with_products, reason: name } }],
     ]);
+
+  test("shows a pending objection beside its name, and a decided one with its decider and reason", async () => {
+    const filed: Event = ["2026-06-01", 901, { status: "open", objector: river, ground: "ownership" }];
+    const given = (...events: Event[]) => ({
+      ...answers({ title: { objections: ["ob-1"] } }),
+      ...history("objection/ob-1", events),
+    });
+    const pending = await pages.open(`#/title/${id}`, given(filed));
+    await expectRows(pending, "C. Charges", [/^Objection Filed by River Data/]);
+    expect(await badges(pending)).toEqual(["Certified", "Objection pending"]);
+    const rejected: Event = [
+      "2026-06-02",
+      901,
+      { status: "rejected", decided_by: harbour, reason: "No evidence" },
+    ];
+    const decided = await pages.open(`#/title/${id}?tab=history`, given(filed, rejected));
+    await decided
+      .getByRole("row", { name: /2 Jun 2026 Objection rejected.*Harbour Data.*No evidence/ })
+      .waitFor();
   });
 
-  test("shows the freeze that a derived asset inherits", async () => {
-    const given = answers();
-    given[`/v1/subjects/asset/${id}`].fields.description.sources = [{ how: "derived", asset: "as-7k2m" }];
-    const freeze = { reg_order: "ro-1", regulator: river, target: "as-7k2m", inherited: true };
-    given["/v1/restrictions"] = { restrictions: [{ kind: "asset", id, code: "E_FROZEN", freeze }] };
-    const page = await pages.open(`#/title/${id}`, given);
+  test("shows its own freeze and an inherited one, and that lifting one leaves the other", async () => {
+    const page = await pages.open(`#/title/${id}`, {
+      ...answers({ title: { reg_orders: ["ro-1"] }, sources: [{ how: "derived", asset: source }] }),
+      "/v1/status": { ...status, rules: { in_force: 5 } },
+      "/v1/restrictions": { restrictions: [] },
+      ...history(`asset/${source}`, [["2026-01-01", 601, { description: { title: "Soundings" } }]]),
+      ...history(`title/${source}`, [["2026-06-01", 3303, { reg_orders: ["ro-2", "ro-3"] }]]),
+      ...order("ro-1", false),
+      ...order("ro-2", true),
+      ...order("ro-3", false),
+    });
+    await expectRows(page, "C. Charges", [
+      /^Freeze Frozen by River Data .* ro-1 If this order is lifted/,
+      /^Freeze .* Inherited from Soundings.* ro-2 If this order is lifted/,
+    ]);
     expect(await badges(page)).toEqual(["Frozen"]);
-    await expectRows(page, "C. Charges", [/^Inherited restriction .* River Data has frozen the source/]);
   });
 
-  test("shows a history that the node has altered as one that does not match its proof", async () => {
-    const told = JSON.parse(recorded("right.history.json"));
-    const given = {
+  test("refuses a valid proof of another subject", async () => {
+    const page = await pages.open(`#/title/${id}`, {
       ...answers(),
-      [`/v1/history/right/${id}/H`]: told,
-      [`/v1/proofs/${told.subject}`]: recorded("right.bundle.json"),
+      [`/v1/proofs/asset/${toHex(parseObjectId(id).id)}`]: recorded("right.bundle.json"),
       "/v1/policy": recorded("right.policy.txt"),
-    };
-    const honest = await pages.open(`#/title/${id}`, given);
-    // Only the right to hold has a recorded proof.
-    await honest.getByText("6 of 7 proofs not checked").waitFor();
-
-    told.rows[1].fields.to[0].oid = harbour;
-    const altered = await pages.open(`#/title/${id}`, given);
-    await altered.getByRole("alert").getByText("Does not match its proof").waitFor();
+    });
+    await page.getByRole("alert").waitFor();
+    expect(await page.getByText("Harbour Data").count()).toBe(0);
   });
 
   test("has no barriers, and fits a phone", async () => {
-    const page = await pages.open(`#/title/${id}`, answers({ others: ["as-1"] }), { width: 390 });
+    const page = await pages.open(`#/title/${id}`, answers({ others: [twin] }), { width: 390 });
     await page.getByText("River Data").first().waitFor();
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);

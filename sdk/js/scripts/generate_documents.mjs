@@ -15,6 +15,7 @@ const kinds = [
   "audit",
   "assets",
   "operation",
+  "title",
 ];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`definitions/documents/${kind}.html`)]));
 
@@ -26,11 +27,14 @@ const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", 
 const lists = (isWanted) =>
   [en, zh].map((all) => Object.fromEntries(Object.entries(all).filter(([list]) => isWanted(list))));
 const [enTerms, zhTerms] = lists((list) => shared.includes(list));
-const [enWords, zhWords] = lists((list) => !shared.includes(list) && list !== "standards");
+const isStory = (/** @type {string} */ list) => list.startsWith("story_");
+const [enStory, zhStory] = lists(isStory);
+const [enWords, zhWords] = lists((list) => !shared.includes(list) && !isStory(list) && list !== "standards");
 /** @param {unknown} value */
 const written = (value) => JSON.stringify(value, undefined, 2);
 
 writeModule("terms", `export const ledgerTerms = ${written({ en: enTerms, zh: zhTerms })} as const;`);
+writeModule("story_words", `export const storyWords = ${written({ en: enStory, zh: zhStory })} as const;`);
 writeModule(
   "standards",
   `/** Short titles of some national standards, by code. Neither the selection nor the wording is official. */

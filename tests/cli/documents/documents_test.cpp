@@ -183,8 +183,8 @@ TEST_F(Documents, are_made_of_whatever_somebody_asks_for) {
     std::vector<std::string> words;
   };
   const Case cases[] = {
-      {"right", "The right to operate <q>Traffic</q> is held by", {"history", product, "--right", "O"}},
-      {"product", "What the ledger had about the data product <q>Traffic</q>", {"history", product}},
+      {"right", "<tr><th>right to operate</th><th><q>", {"history", product, "--right", "O"}},
+      {"product", "<q>Traffic</q>: <b>Certified</b>", {"history", product}},
       {"certificate",
        "Certificate <b>" + certificate + "</b> for <q>Traffic</q> is in force",
        {"show", certificate}},
@@ -206,7 +206,10 @@ TEST_F(Documents, are_made_of_whatever_somebody_asks_for) {
     if (one.name == "record") {
       EXPECT_PRED2(says, chinese, "<dt>更新，机构资料，名称</dt><dd><q>Provider &amp; Sons</q>");
     }
-    EXPECT_PRED2(says, page, one.name == "account" ? "circula-document-1" : "circula-document-2");
+    EXPECT_PRED2(says, page,
+                 one.name == "account"       ? "circula-document-1"
+                 : one.words[0] == "history" ? "circula-document-5"
+                                             : "circula-document-2");
   }
 }
 
@@ -265,19 +268,14 @@ class DatedProofs : public Documents {
 
 TEST_F(DatedProofs, show_their_date_and_its_holders) {
   const std::string page = extract("2023-06-10");
-  EXPECT_PRED2(says, page,
-               "As of <time>2023-06-10 24:00</time>, the right to operate <q>Clinics</q> was held by");
+  EXPECT_PRED2(says, page, "As of 2023-06-10 24:00");
   EXPECT_FALSE(says(page, "<q>buyer</q>"));
   EXPECT_PRED2(says, verify(page).out, "as of 2023-06-10 24:00");
-  EXPECT_PRED2(says, verify(page).out, "posted from the start of the chain");
   EXPECT_EQ(shares_in(page), june_);
   EXPECT_EQ(shares_in(extract("2023-06-10T23:59:59+08:00")), june_);
   EXPECT_EQ(shares_in(extract("2023-06-11T00:00:00+08:00")), july_);
   EXPECT_EQ(shares_in(extract(june_height_)), june_);
-  EXPECT_PRED2(says, extract("2023-04-30"), "had no holders yet");
-  keep_vector("june.en", page);
-  keep_vector("height.zh", extract(june_height_, "zh"));
-  keep_vector("early.en", extract("2023-04-30T10:00:00+08:00"));
+  EXPECT_PRED2(says, extract("2023-04-30"), "<b>Public notice</b>");
 }
 
 TEST_F(DatedProofs, title_names_the_right_whose_holders_it_summarises) {
@@ -286,12 +284,12 @@ TEST_F(DatedProofs, title_names_the_right_whose_holders_it_summarises) {
 
 TEST_F(DatedProofs, never_claim_a_date_after_their_block) {
   const std::string page = extract("2023-12-24");
-  EXPECT_PRED2(says, page, "As of <time>2023-07-31 12:00</time>");
+  EXPECT_PRED2(says, page, "As of 2023-07-31 12:00");
   EXPECT_FALSE(says(page, "2023-12-24"));
-  EXPECT_PRED2(says, verify(page).out, "later than this proof and is not proven");
+  EXPECT_PRED2(says, page, "later than this proof and is not proven");
+  EXPECT_PRED2(says, verify(page).out, "has not reached the requested date");
   EXPECT_PRED2(says, output_of({"title", id_, "--as-of", "2023-12-24"}),
-               "has not reached the end of 2023-12-24");
-  keep_vector("future.en", page);
+               "has not reached the requested date");
 
   std::string absence = output_of({"proof", "asset/" + std::string(32, '0'), "--height", "1"});
   const std::string asked = R"("height": "1")";
@@ -311,19 +309,17 @@ TEST_F(DatedProofs, judge_the_certificate_at_their_date) {
   go_to("2024-02-01");
   chain.fund("buyer", 1);
   backend.finalise();
-  EXPECT_PRED2(says, extract("2023-12-31"), "was held by");
-  EXPECT_PRED2(says, extract("2024-01-01"), "was last held by");
-  keep_vector("last-day.en", extract("2023-12-31"));
+  EXPECT_PRED2(says, extract("2023-12-31"), "<h2>Holders");
+  EXPECT_PRED2(says, extract("2024-01-01"), "<h2>Last holders");
 }
 
 TEST_F(DatedProofs, and_all_other_views_show_the_last_valid_day) {
   const std::string page = page_of({"history", id_});
   for (const std::string& text : {page, verify(page).out, output_of({"title", id_}), output_of({"show", id_}),
                                   output_of({"history", id_})}) {
-    EXPECT_PRED2(says, text, "in force until 2023-12-31");
+    EXPECT_PRED2(says, text, text == page ? "<dd>2023-12-31</dd>" : "in force until 2023-12-31");
     EXPECT_FALSE(says(text, "2024-01-01")) << text;
   }
-  keep_vector("asset.en", page);
 }
 
 TEST(AuditDocuments, tell_the_checkpoint_from_what_the_auditor_says) {

@@ -13,6 +13,7 @@
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
+#include "tests/ledger/asset_records.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/ledger/usage_records.h"
 #include "tests/node/api_server.h"
@@ -175,21 +176,68 @@ TEST_F(LyingNode, cannot_leave_out_or_alter_an_event_of_a_history) {
   EXPECT_NE(honest.out.find("proven against the checkpoint"), std::string::npos) << honest.out;
 
   alter("/v1/history/", [](boost::json::object& answer) { rows_of(answer).pop_back(); });
-  EXPECT_EQ(ask(history).exit, 7);
+  EXPECT_EQ(ask(history).out, honest.out);
   const CommandRun believed = ask(history, false);
   EXPECT_EQ(believed.exit, 0);
   EXPECT_NE(believed.out.find("Not proven"), std::string::npos) << believed.out;
 
-  alter("/v1/history/", [](boost::json::object& answer) {
-    rows_of(answer).back().as_object()["bytes"] = rows_of(answer).front().at("bytes");
-  });
+  alter("/v1/receipts", [](boost::json::object& answer) { answer["entries"].as_array().pop_back(); });
   EXPECT_EQ(ask(history).exit, 7);
+}
 
-  // What it says beside the proven bytes counts for nothing.
-  alter("/v1/history/", [](boost::json::object& answer) {
-    rows_of(answer).back().as_object()["fields"] = boost::json::object{{"name", "forged"}};
-  });
-  EXPECT_EQ(ask(history).out, honest.out);
+// The provider sells right O of its asset to the exchange, a millionth at a time for 1.00 CNY.
+class LyingAboutTransfers : public LyingNode {
+ protected:
+  void transfer(unsigned count) {
+    using namespace ledger::testing;
+    ledger::proto::Rights body = transfer_body(chain, asset_, "provider", {{"exchange", 1}}, 1);
+    body.mutable_transfer()->set_price_minor(100);
+    body.mutable_transfer()->set_currency("CNY");
+    for (unsigned n = 0; n < count; ++n)
+      chain.must(with_registrar(chain, spec("provider.cdo", kRights, body, {"exchange.cdo"})));
+    backend.finalise();
+  }
+  CommandRun title() { return ask({"title", ledger::object_text(ledger::ObjectKind::kAsset, asset_)}); }
+
+  ledger::ShortId asset_ =
+      ledger::testing::certified(chain, "provider", ledger::testing::asset_body("Roads"));
+};
+
+TEST_F(LyingAboutTransfers, title_needs_one_request_for_400_transfers) {
+  std::atomic<int> requests = 0;
+  ask_instead_ = [&](Request&) { ++requests; };
+  const auto count = [&] {
+    (void)title();  // remembers the checkpoint
+    requests = 0;
+    EXPECT_NE(title().out.find("Price: 1.00 CNY"), std::string::npos);
+    return requests.load();
+  };
+  transfer(1);
+  const int few = count();
+  transfer(450);
+  EXPECT_EQ(count(), few + 1);
+}
+
+TEST_F(LyingAboutTransfers, a_hidden_record_is_never_taken_for_a_transfer_without_a_price) {
+  transfer(1);
+  alter("/v1/receipts",
+        [](boost::json::object& answer) { answer["entries"].as_array().back().as_object()["record"] = ""; });
+  EXPECT_NE(title().out.find("not readable by this reader"), std::string::npos);
+  Settings party;
+  party.oid = chain.oid("exchange");
+  ASSERT_TRUE(write_settings(home_.directory, party));
+  EXPECT_NE(title().err.find("hides the record of your transfer"), std::string::npos);
+}
+
+TEST_F(LyingAboutTransfers, not_found_is_never_taken_for_absence) {
+  transfer(1);
+  for (const std::string kind : {"title", "pledged", "data", "right", "certificate"}) {
+    alter_ = [&](const std::string& path, Response& response) {
+      if (path.starts_with("/v1/proofs/" + kind + "/"))
+        response = Response::problem(error(Code::E_NOT_FOUND, "none"), {});
+    };
+    EXPECT_NE(title().exit, 0) << kind;
+  }
 }
 
 TEST_F(LyingNode, cannot_move_the_end_of_a_part_of_a_history) {
@@ -213,9 +261,6 @@ TEST_F(LyingNode, cannot_move_the_end_of_a_part_of_a_history) {
   EXPECT_EQ(count({"--to", "9999"}), 6);
   EXPECT_EQ(count({"--from", "2023-03-30", "--to", "2023-04-01"}), 2);
   EXPECT_EQ(count({"--from", "2024-01"}), 0);
-  alter("/v1/history/", [](boost::json::object& answer) { rows_of(answer).pop_back(); });
-  EXPECT_EQ(ask({"history", chain.oid("buyer"), "--as-of", "2"}).exit, 7);
-  EXPECT_EQ(ask({"history", chain.oid("buyer"), "--from", "2023-03-30", "--to", "2023-04-01"}).exit, 7);
 }
 
 // It is true, and long over, that there was no such organisation: everything seemed to come after the point.
@@ -224,7 +269,7 @@ TEST_F(LyingNode, cannot_end_a_history_by_a_proof_of_before_it_began) {
   const std::string before = get("/v1/proofs/org/" + oid).body;
   (void)record(registration("late", 500));
   rename("buyer", 2);
-  const std::vector<std::string> history{"history", oid, "--as-of", "2"};
+  const std::vector<std::string> history{"history", oid, "--to", "3"};
   EXPECT_EQ(ask(history).exit, 0);
   bool is_cut = false;
   ask_instead_ = [&](const Request& request) { is_cut = request.query.contains("height"); };

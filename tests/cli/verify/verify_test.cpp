@@ -322,7 +322,7 @@ TEST_F(VerifiedFiles, history_and_show_tell_rights_as_they_are) {
   }
   // A day that is named counts whole, and the answer says when it ends.
   const CommandRun before = ask({"history", id, "--right", "O", "--as-of", day_before});
-  EXPECT_PRED2(has, before.out, "as of the end of " + day_before);
+  EXPECT_PRED2(has, before.out, "as of " + day_before + " 24:00");
   EXPECT_PRED2(has, before.out, " is in force until ");
 }
 

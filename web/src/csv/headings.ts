@@ -40,7 +40,6 @@ export const csvHeadings = inBothLanguages(
     decisions: () => ["Decision", "Signed", "State"],
     sale: (currency: string) => ["What for", "To", `Amount, ${currency}`, "Left"],
     tasks: () => ["Task", "About", "With", "Amount", "By"],
-    changes: () => ["Day", "Right", "From", "To", "Deal"],
     sameData: () => ["Name", "Applicant", "Certificate", "Valid until"],
     provenChanges: () => ["Change", "Who held it then", "Entry"],
     marketLines: {
@@ -92,7 +91,6 @@ export const csvHeadings = inBothLanguages(
     decisions: () => ["决议", "签署日期", "状态"],
     sale: (currency) => ["项目", "收款方", `金额（${currency}）`, "剩余"],
     tasks: () => ["待办事项", "相关产权", "对方", "金额", "期限"],
-    changes: () => ["日期", "权利", "转出方", "转入方", "交易"],
     sameData: () => ["名称", "申请人", "凭证编号", "有效期至"],
     provenChanges: () => ["变更", "变更后的持有者", "条目"],
     marketLines: {

@@ -4,6 +4,8 @@ import type { Shape } from "circula";
 import { titleSubject } from "./names.ts";
 import { readSubject } from "./queries.ts";
 
+export const rightKinds = { H: "holding", U: "use", O: "operation" } as const;
+
 type Registered = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
 
 export interface KnownTitle {

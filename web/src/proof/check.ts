@@ -96,7 +96,7 @@ export const fetchInclusion = (index: string, entry: string, signal: AbortSignal
     withPolicy((policy) => inWorker("entry", file, policy, entry)),
   );
 
-async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
+export async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
   const policy = await trustedPolicy();
   const checked = await check(policy);
   if (checked.reason !== "policy") return checked;
@@ -154,7 +154,7 @@ export async function provenPolicy(
 let worker: Worker | undefined;
 let lastNumber = 0;
 
-function inWorker<Name extends keyof Jobs>(
+export function inWorker<Name extends keyof Jobs>(
   name: Name,
   ...given: Parameters<Jobs[Name]>
 ): Promise<ReturnType<Jobs[Name]>> {

@@ -14,7 +14,13 @@ import {
   type Verification,
   verify,
 } from "circula";
-import { type ProofPosition, positionOf } from "circula/internal";
+import {
+  type ProofPosition,
+  positionOf,
+  type StoryEntry,
+  storyEntries,
+  verifyEntries,
+} from "circula/internal";
 import { type Line, linesOf } from "../ledger/income/lines.ts";
 import { accountIn, type ProvenAccount } from "./account.ts";
 import { type ProvenSale, saleIn } from "./sale.ts";
@@ -57,6 +63,7 @@ export type Checked = Pick<
 > & {
   readonly position?: ProofPosition | undefined;
   readonly proven?: Proven | undefined;
+  readonly entries?: readonly StoryEntry[] | undefined;
   /** Of the receipt of a sale. */
   readonly sale?: ProvenSale | undefined;
 };
@@ -80,6 +87,11 @@ export function checkEntry(file: string, policy: string, entry: string): Checked
     position: positionOf(facts),
     contradicts: found.contradicts || found.steps.some(({ name, ok }) => name === "entry" && !ok),
   };
+}
+
+export function checkEntryProofs(file: string, policy: string): Checked {
+  const { facts, ...found } = verifyEntries(file, policy);
+  return { ...found, kind: "receipt", entries: facts && storyEntries(facts), position: positionOf(facts) };
 }
 
 function subjectsIn(files: readonly string[], policy: string): Map<string, BundleFacts> {

@@ -1,7 +1,8 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
 import { makeDocument } from "circula";
-import { type Checked, checkEntry, checkFile, renewedPolicy } from "./checked.ts";
+import { makeExtract } from "circula/internal";
+import { type Checked, checkEntry, checkEntryProofs, checkFile, renewedPolicy } from "./checked.ts";
 
 export interface Jobs {
   /** What a proof file shows by a trust policy, and with the files beside it. */
@@ -12,6 +13,10 @@ export interface Jobs {
   renew(genesis: string, voters: string, before: string): string;
   /** A printable document that contains these bundles. */
   document(policy: string, language: "en" | "zh", details: string, ...proofs: readonly string[]): string;
+  /** Checks the proofs of many log entries. */
+  entries(file: string, policy: string): Checked;
+  /** A title's extract, which contains these proofs. */
+  extract(policy: string, language: "en" | "zh", ...proofs: readonly string[]): string;
 }
 
 const jobs: Jobs = {
@@ -19,6 +24,8 @@ const jobs: Jobs = {
   entry: checkEntry,
   renew: renewedPolicy,
   document: (policy, language, details, ...proofs) => makeDocument(proofs, details, policy, language),
+  entries: checkEntryProofs,
+  extract: (policy, language, ...proofs) => makeExtract(proofs, policy, language),
 };
 
 export interface Job {

@@ -11,11 +11,13 @@ import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { Finding } from "./Finding.tsx";
 import { ReceiptContent } from "./ReceiptContent.tsx";
+import { StoryContent } from "./StoryContent.tsx";
 import { words } from "./words.ts";
 
 /** The proofs inside a document. */
 export function DocumentContent({ facts, beside }: { facts: DocumentFacts; beside: Beside }) {
   const say = words();
+  if (facts.story) return <StoryContent story={facts.story} />;
   if (facts.assets) {
     const { holder, holder_name } = facts.assets;
     return (

@@ -1,4 +1,5 @@
 // Pledges in the web UI, and in the documents of both renderers.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { verify } from "circula";
@@ -6,6 +7,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { expectRows } from "../rows.ts";
 import { measureFromNow } from "./effort.ts";
 import { newPerson } from "./people.ts";
 import { confirm } from "./signing.ts";
@@ -138,7 +140,7 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     expect(json("buyer", `title ${asset}`).pledges).toEqual([]);
 
     await go(`#/title/${asset}?tab=history`);
-    await page.getByRole("link", { name: "Pledge enforced" }).waitFor();
+    await page.getByText("Pledge enforced").first().waitFor();
     await go(`#/title/${asset}?at=2026-06-03`);
     await page.getByText("has pledged 10% of the right to use").waitFor();
     await page.locator(".proof-matches").waitFor();
@@ -150,15 +152,18 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
       "input[type=file]",
       ["extract.html", "policy.txt"].map((name) => join(market.directory, name)),
     );
-    await page.getByText("pledged 10% of the right to use").waitFor();
+    await expectRows(page, "Charges in force", [
+      /Share pledged .* 40%/,
+      /Share pledged .* right to use .* 10%/,
+    ]);
     await page.context().close();
   });
 
   test("extracts show the pledges of their date", () => {
     const history = `history ${asset} --right O`;
-    expect(documentText(`${history} --as-of 2026-06-01`)).toContain("no shares of");
+    expect(documentText(`${history} --as-of 2026-06-01`)).not.toContain("Share pledged");
     expect(documentText(`${history} --as-of 2026-06-03`)).toContain(pledge);
-    expect(documentText(history)).toMatch(/sold under a pledge.*no shares of/s);
+    expect(documentText(history)).toMatch(/in force\s+None.*Pledged share sold/s);
     expect(json("buyer", `title ${asset} --as-of 2026-06-03`).pledges).toHaveLength(2);
   });
 

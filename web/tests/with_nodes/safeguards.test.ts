@@ -163,7 +163,10 @@ describe.skipIf(!program || !chromiumPath)("rules 4 (needs CIRCULA_BIN)", { time
     await sees(owner, "Contest the announced seizure");
     run("exchange-a", "clock advance --by 3d");
     await openPage(owner, `#/title/${asset}?tab=history`);
-    await follow(owner, "Seizure");
+    await owner
+      .getByRole("row", { name: /Share seized/ })
+      .locator("a[href^='#/regulatory-orders/']")
+      .click();
     await expectRows(owner, "Seizures", [/40% .* Carried out$/]);
     await openPage(owner, `#/account/avail/${ownerOid}/${market.oid("exchange-a")}/CNY`);
     await owner.locator(".proof-matches").waitFor();

@@ -5,6 +5,7 @@ import { votingCosigners } from "../crypto/witness_policy.ts";
 import { Parameters, VotersSet } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import type { BundleQuestion } from "../proof/bundle_file.ts";
+import type { EntryProofsFacts } from "../proof/entry_proofs.ts";
 import { contentAs } from "../proof/subject.ts";
 import type { Verification } from "../verify/verification.ts";
 
@@ -43,7 +44,7 @@ export interface ProvenBlock {
 const outageAfterDefaultMs = 30n * 60_000n;
 
 /** Undefined unless the facts are those of a verified proof with one checkpoint. */
-export function positionOf(facts: Verification["facts"]): ProofPosition | undefined {
+export function positionOf(facts: Verification["facts"] | EntryProofsFacts): ProofPosition | undefined {
   if (!facts || !("checkpoint" in facts)) return undefined;
   const { size, root } = facts.checkpoint.checkpoint;
   const signedMs = Math.max(0, ...votingCosigners(facts.checkpoint).map(({ timeS }) => Number(timeS) * 1000));

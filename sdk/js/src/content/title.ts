@@ -10,6 +10,10 @@ import {
 import type { HistoryEvent } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { LedgerError } from "../values/problem.ts";
+import type { Json } from "../wire/json_text.ts";
+import type { MessageType } from "../wire/message.ts";
+import { fromView } from "../wire/view.ts";
+import type { Happened } from "./story_source.ts";
 
 const wholePpm = 1_000_000;
 
@@ -86,4 +90,20 @@ function take(table: Map<string, number>, oid: string, ppm: number, event: Histo
 
 function contradiction(event: HistoryEvent, detail: string): LedgerError {
   return new LedgerError("E_PROOF", `event ${event.seq} ${detail}`);
+}
+
+const rightEffects: Readonly<Record<number, MessageType<object>>> = {
+  808: RightOpened,
+  1101: RightTransferred,
+  1102: RightSurrendered,
+  1303: RightEnforced,
+  3307: RightSeized,
+};
+
+/** An event of a right in the form that chainOfTitle() takes. */
+export function typedEvent({ seq, entry, type, fields }: Happened): HistoryEvent {
+  const message = rightEffects[type];
+  const bytes = new Uint8Array();
+  const content = message ? { type: message, fields: fromView(message, fields as Json), bytes } : { bytes };
+  return { seq: BigInt(seq), entry: BigInt(entry), type, content };
 }

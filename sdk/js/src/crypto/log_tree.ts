@@ -19,7 +19,7 @@ export function leafHash(data: Uint8Array): Uint8Array {
   return leafHashWith(sha256, data);
 }
 
-function nodeHash(left: Uint8Array, right: Uint8Array, hash: Hash = sha256): Uint8Array {
+export function nodeHash(left: Uint8Array, right: Uint8Array, hash: Hash = sha256): Uint8Array {
   return hash(concatBytes(nodeMark, left, right));
 }
 

@@ -4,6 +4,7 @@ import { type AssetReport, assetReportFrom } from "../content/asset_report.ts";
 import { cutoffOf } from "../content/dated.ts";
 import { type OperationReport, operationReportFrom } from "../content/operation_report.ts";
 import { statementOf } from "../content/statement.ts";
+import type { TitleStory } from "../content/title_story.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";
 import type { AcceptedCheckpoint } from "../crypto/policy.ts";
 import { votingCosigners } from "../crypto/witness_policy.ts";
@@ -25,6 +26,7 @@ import {
   operationReportVersion,
 } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
+import { storyValues } from "./story_values.ts";
 import { subjectValues } from "./subject_sheet.ts";
 import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
 import { certificateValues, pledgesValues, rightValues } from "./title_sheets.ts";
@@ -32,11 +34,12 @@ import { certificateValues, pledgesValues, rightValues } from "./title_sheets.ts
 /** What one of its proofs shows; that of an audit shows the checkpoint alone. */
 export type DocumentProof = BundleFacts | ReceiptFacts | CheckpointFacts;
 
-/** `proven` is what the proofs of the parts show, in their order. E_PROOF when no ledger can have written that. */
+/** `proven` is what the proofs of the parts show, in their order. An extract requires `story`. E_PROOF when no ledger can have written that. */
 export function documentPage(
   { version, language, proofs, report, details }: DocumentParts,
   proven: readonly DocumentProof[],
   beside: Beside,
+  story?: TitleStory,
 ): string {
   const sheets = (version >= assetReportVersion ? proven.slice(0, 1) : proven).map((facts) => {
     if (version === assetReportVersion) return assetSheet(assetReportIn(proven), facts.checkpoint, language);
@@ -50,7 +53,7 @@ export function documentPage(
         language,
       );
     }
-    if ("subject" in facts) return bundleSheet(facts, beside, language);
+    if ("subject" in facts) return bundleSheet(facts, beside, language, story);
     const [kind, values]: Filled =
       "effects" in facts
         ? ["record", recordValues(facts, beside, language)]
@@ -121,9 +124,11 @@ function assetSheet(report: AssetReport, checkpoint: AcceptedCheckpoint, languag
   };
 }
 
-function bundleSheet(facts: BundleFacts, beside: Beside, language: DocumentLanguage) {
+function bundleSheet(facts: BundleFacts, beside: Beside, language: DocumentLanguage, story?: TitleStory) {
   const { block, checkpoint } = facts;
-  const [kind, values] = templateOf(facts, beside, language);
+  const [kind, values]: Filled = story
+    ? ["title", storyValues(story, language)]
+    : templateOf(facts, beside, language);
   const { beforeMs, height, unreached } = beside.version === 1 ? {} : cutoffOf(facts);
   const filledIn = sheet(
     kind,

@@ -2,11 +2,12 @@
 import { fromBase64, textOf } from "../crypto/bytes.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 
-export type DocumentVersion = 1 | 2 | 3 | 4;
+export type DocumentVersion = 1 | 2 | 3 | 4 | 5;
 /** A document of this version renders all its proofs as one asset report. */
 export const assetReportVersion = 3;
 /** The same for an operation's yearly report. */
 export const operationReportVersion = 4;
+export const titleExtractVersion = 5;
 
 export interface DocumentParts {
   readonly version: DocumentVersion;
@@ -28,7 +29,7 @@ export function readDocument(page: string): DocumentParts | undefined {
   const begin = page.lastIndexOf(partsBegin);
   if (begin < 0) return undefined;
   const [head = "", ...lines] = page.slice(begin + partsBegin.length).split("\n");
-  if (!/^[1-4] /.test(head)) return undefined;
+  if (!/^[1-5] /.test(head)) return undefined;
   const version = Number(head[0]) as DocumentVersion;
   const limit = version >= assetReportVersion ? assetProofsMax : proofsMax;
   const last = lines.findIndex((line) => line.startsWith("details "));

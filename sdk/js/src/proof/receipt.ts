@@ -121,7 +121,7 @@ function recordOf({ entry: bytes, record, outcome, outcomeName }: Receipt) {
       "this entry did not decide the record's outcome; another entry may have",
     );
   }
-  const fields = fieldsOf(record);
+  const fields = recordFields(record);
   const id = leafHash(record);
   if (!equalBytes(id, entry.record_id)) {
     throw contradiction(`the record's id is ${toHex(id)}, but the entry refers to ${toHex(entry.record_id)}`);
@@ -148,7 +148,7 @@ function recordEntryOf(bytes: Uint8Array): RecordEntry {
   throw contradiction("the entry is not a record entry");
 }
 
-function fieldsOf(record: Uint8Array): RecordMessage {
+export function recordFields(record: Uint8Array): RecordMessage {
   try {
     return decode(RecordMessage, record);
   } catch (fault) {
@@ -156,8 +156,10 @@ function fieldsOf(record: Uint8Array): RecordMessage {
   }
 }
 
+type Signed = Pick<Receipt, "record" | "envelope">;
+
 /** The signatures stand for the envelope; the path shows that the record is part of it. */
-function checkSignatures(receipt: Receipt, entry: RecordEntry, record: RecordMessage): void {
+export function checkSignatures(receipt: Signed, entry: RecordEntry, record: RecordMessage): void {
   const { chainId, records, root, path, signatures } = receipt.envelope;
   const message = rootStatement("ed25519", chainId, records, root);
   if (!equalBytes(sha256(message), entry.envelope_id)) {
@@ -180,7 +182,7 @@ function checkSignatures(receipt: Receipt, entry: RecordEntry, record: RecordMes
   }
 }
 
-function sm2StatementOf({ envelope, record }: Receipt, entry: RecordEntry): Uint8Array | undefined {
+function sm2StatementOf({ envelope, record }: Signed, entry: RecordEntry): Uint8Array | undefined {
   const { chainId, records, sm3Tree } = envelope;
   if (!sm3Tree) return undefined;
   if (!isIncluded(leafHashWith(sm3, record), entry.position, records, sm3Tree.path, sm3Tree.root, sm3)) {

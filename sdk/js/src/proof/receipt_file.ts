@@ -70,13 +70,16 @@ function readEffect(members: Members): ReceiptEffect {
   return effect;
 }
 
-function readEnvelope(members: Members, hasSm2: boolean): Receipt["envelope"] {
+/** A receipt's format specifies whether there is an SM3 tree. */
+export function readEnvelope(members: Members, isSm2Format?: boolean): Receipt["envelope"] {
   const envelope = {
     chainId: members.hex("chain_id"),
     records: Number(members.number("records", 32)),
     root: members.hex("root"),
     path: members.path("path"),
-    ...(hasSm2 && { sm3Tree: { root: members.hex("sm3_root"), path: members.path("sm3_path") } }),
+    ...((isSm2Format ?? members.has("sm3_root")) && {
+      sm3Tree: { root: members.hex("sm3_root"), path: members.path("sm3_path") },
+    }),
     signatures: members.objects("signatures").map((one) => {
       const signed = { key: one.hex("key"), signature: one.base64("signature") };
       if (!hasSignatureLength(signed.signature))
@@ -85,7 +88,7 @@ function readEnvelope(members: Members, hasSm2: boolean): Receipt["envelope"] {
       return signed;
     }),
   };
-  if (includesSm2(envelope.signatures) !== hasSm2)
+  if (includesSm2(envelope.signatures) !== (envelope.sm3Tree !== undefined))
     throw members.fault(
       "signatures",
       `the format must be ${sm2ReceiptFormat} exactly when a signature is SM2`,

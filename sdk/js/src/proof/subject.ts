@@ -81,6 +81,10 @@ export function effectLeaf(
   effect: Uint8Array,
 ): Uint8Array {
   const salt = sha256(concatBytes(effectSalt, seed, bigEndian(number, 2))).subarray(0, 16);
+  return saltedEffectLeaf(salt, subject, effect);
+}
+
+export function saltedEffectLeaf(salt: Uint8Array, subject: string, effect: Uint8Array): Uint8Array {
   const key = bytesOf(subject);
   return leafHash(concatBytes(salt, bigEndian(key.length & 0xffff, 2), key, effect));
 }

@@ -3,11 +3,19 @@
 import { orUndefined } from "../crypto/fault.ts";
 import { Beside } from "../documents/beside.ts";
 import { type ChangedPassage, changesIn } from "../documents/changes.ts";
+import { embeddedStory } from "../documents/embedded_story.ts";
 import { assetReportIn, type DocumentProof, documentPage, operationReportIn } from "../documents/page.ts";
-import { assetReportVersion, operationReportVersion, readDocument } from "../documents/parts.ts";
+import {
+  assetReportVersion,
+  operationReportVersion,
+  readDocument,
+  titleExtractVersion,
+} from "../documents/parts.ts";
 import { words } from "../generated/documents.ts";
+import { storyWords } from "../generated/story_words.ts";
 import { advices } from "../proof/advice.ts";
 import { bundlesIn } from "../proof/bundle_file.ts";
+import { type EntryProofsFacts, isEntryProofs } from "../proof/entry_proofs.ts";
 import type { VerifyStep } from "../proof/verdict.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { DocumentFacts, Finding, Verification } from "./verification.ts";
@@ -16,14 +24,20 @@ import type { DocumentFacts, Finding, Verification } from "./verification.ts";
 export function verifyDocument(
   page: string,
   verifyProof: (proof: string) => Verification,
+  verifyEntries: (proof: string) => Finding<EntryProofsFacts>,
 ): Finding<DocumentFacts> & { readonly changes?: readonly ChangedPassage[] } {
   // Mail programs change the ends of lines, which says nothing else.
   const text = page.replaceAll("\r\n", "\n");
   const parts = readDocument(text);
   if (!parts) return refused([], "form", "there is no proof inside it that can be read", "damaged");
   const beside = new Beside(parts.version);
-  const found = parts.proofs.map(verifyProof);
-  const bad = found.find(({ facts }) => !facts);
+  const isExtract = parts.version === titleExtractVersion;
+  const isEntries = (proof: string) => isExtract && isEntryProofs(proof);
+  const found = parts.proofs.filter((proof) => !isEntries(proof)).map(verifyProof);
+  const entries = parts.proofs
+    .filter(isEntries)
+    .map((proof) => ({ kind: "entries", ...verifyEntries(proof) }));
+  const bad = [...found, ...entries].find(({ facts }) => !facts);
   if (bad) {
     const { kind: _, facts: none, ...finding } = bad;
     return finding;
@@ -40,7 +54,22 @@ export function verifyDocument(
     beside.add(facts);
   }
   // Undefined for what no ledger can have written.
-  const made = orUndefined(() => documentPage(parts, proven, beside), LedgerError);
+  const bundles = proven.filter((facts) => "subject" in facts);
+  const story =
+    isExtract && bundles.length === proven.length
+      ? orUndefined(
+          () =>
+            embeddedStory(
+              bundles,
+              entries.flatMap(({ facts }) => facts ?? []),
+            ),
+          LedgerError,
+        )
+      : undefined;
+  const made =
+    isExtract && !story
+      ? undefined
+      : orUndefined(() => documentPage(parts, proven, beside, story), LedgerError);
   if (made === undefined)
     return refused(steps, "document", "nobody can read what its proofs show", "undecided");
   if (made !== text) {
@@ -52,7 +81,11 @@ export function verifyDocument(
   if (text !== page) return refused(steps, "document", "its line ends differ", "line_ends");
   const assets = parts.version === assetReportVersion ? assetReportIn(proven) : undefined;
   const operation = parts.version === operationReportVersion ? operationReportIn(proven) : undefined;
-  const notes = assets ? words.en.asset_notes : operation && words.en.operation_report;
+  const notes = assets
+    ? words.en.asset_notes
+    : story
+      ? storyWords.en.story_notes
+      : operation && words.en.operation_report;
   const shows = notes?.proven ?? proven[0]?.shows ?? "";
   const doesNotShow = notes?.unproven ?? proven[0]?.doesNotShow ?? "";
   const isSame = "the page says what its proof shows, to the last character";
@@ -68,6 +101,7 @@ export function verifyDocument(
       proven,
       details: parts.details,
       ...(assets && { assets }),
+      ...(story && { story }),
       ...(operation && { operation }),
       ...(parts.report !== undefined && { report: parts.report }),
     },

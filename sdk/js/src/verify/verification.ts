@@ -1,6 +1,7 @@
 // The result of verify(), for each kind of file.
 import type { AssetReport } from "../content/asset_report.ts";
 import type { OperationReport } from "../content/operation_report.ts";
+import type { TitleStory } from "../content/title_story.ts";
 import type { ChangedPassage } from "../documents/changes.ts";
 import type { DocumentProof } from "../documents/page.ts";
 import type { EvidenceFacts } from "../finality/evidence.ts";
@@ -48,6 +49,8 @@ export interface DocumentFacts {
   readonly assets?: AssetReport;
   /** Present if the document is an operation's yearly report. */
   readonly operation?: OperationReport;
+  /** Present if the document is a title's extract. */
+  readonly story?: TitleStory;
   /** What an auditor says, in JSON: only the checkpoint of an audit is proven. */
   readonly report?: string;
   /** Names and times, as FILE.details has them. */

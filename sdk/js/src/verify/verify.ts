@@ -9,6 +9,7 @@ import { advices, type Reason } from "../proof/advice.ts";
 import { verifyBundle } from "../proof/bundle.ts";
 import { readBundle } from "../proof/bundle_file.ts";
 import { verifyCheckpoint, verifyTlogProof } from "../proof/checkpoint_file.ts";
+import { type EntryProofsFacts, entryProofsNote, verifyEntryProofs } from "../proof/entry_proofs.ts";
 import { recogniseFile } from "../proof/given_file.ts";
 import { type EarlierPolicy, policyOfThen } from "../proof/policies.ts";
 import { type Rewriting, restoreProofText } from "../proof/proof_text.ts";
@@ -45,7 +46,14 @@ export function verify(file: Uint8Array | string, policy: string, options: Verif
   if (kind === "evidence") return { kind, ...evidenceIn(text, options) };
   if (kind === "voters") return { kind, ...votersIn(text, options) };
   if (kind === "document")
-    return { kind, ...verifyDocument(text, (proof) => verify(proof, policy, options)) };
+    return {
+      kind,
+      ...verifyDocument(
+        text,
+        (proof) => verify(proof, policy, options),
+        (proof) => verifyEntries(proof, policy, options),
+      ),
+    };
   const newest = parsePolicy(policy);
   const judged = <Facts extends Words>(proof: Proof<Facts>) =>
     findingOf(restoring(text, (content) => byAge(content, proof, newest, options.earlier ?? [])));
@@ -65,6 +73,17 @@ export function verify(file: Uint8Array | string, policy: string, options: Verif
         }),
       };
   }
+}
+
+/** Verifies a response of GET /v1/receipts?with=records. */
+export function verifyEntries(
+  text: string,
+  policy: string,
+  { earlier = [] }: VerifyOptions = {},
+): Finding<EntryProofsFacts> {
+  return findingOf(
+    byAge(text, { verify: verifyEntryProofs, note: entryProofsNote }, parsePolicy(policy), earlier),
+  );
 }
 
 const isDetails = "These are names and times for another proof file: give it beside that one.";

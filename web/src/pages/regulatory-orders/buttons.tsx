@@ -26,16 +26,28 @@ export function titleOrderActions(
 
 export function OrderButtons({ order, who }: { order: Order; who: Who | undefined }) {
   if (!isRegulator(who) || !isActive(order)) return null;
-  const say = words();
   const { id, recall, fields } = order;
+  return (
+    <ActiveOrderButtons id={id} isRecall={recall !== undefined} canSeize={!fields.freeze.data} who={who} />
+  );
+}
+
+interface ActiveOrder {
+  readonly id: string;
+  readonly isRecall: boolean;
+  readonly canSeize: boolean;
+}
+
+export function ActiveOrderButtons({ id, isRecall, canSeize, who }: ActiveOrder & { who: Who | undefined }) {
+  const say = words();
   return (
     <div class="actions">
       <ObjectActions
         id={id}
         by={who?.oid}
         main={[
-          { kind: "unfreeze", label: recall ? say.liftRecall : say.lift, href: to("freeze", id) },
-          !fields.freeze.data && { kind: "seize", label: say.seize, href: to("freeze", id, "seize") },
+          { kind: "unfreeze", label: isRecall ? say.liftRecall : say.lift, href: to("freeze", id) },
+          canSeize && { kind: "seize", label: say.seize, href: to("freeze", id, "seize") },
         ]}
       />
     </div>

@@ -1,80 +1,57 @@
-import type { Shape } from "circula";
+import { isFreeze, type StoryEvent, type TitleStory } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { share } from "../../amount.ts";
-import type { Subject, Who } from "../../api_types.ts";
+import type { Who } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
-import type { Column } from "../../components/Table.tsx";
-import { LoadedTable } from "../../components/Table.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { isSupervisor } from "../../ledger/access.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
-import type { PledgedShare } from "../../ledger/pledged.ts";
-import { ifReadable, readSubject } from "../../ledger/queries.ts";
-import type { Restriction } from "../../ledger/restriction/load.ts";
-import { RestrictionCause } from "../../ledger/restriction/Restriction.tsx";
-import type { Recalls } from "../../ledger/security/recalls.ts";
+import { isRegulator, isSupervisor } from "../../ledger/access.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
-import { choiceWord } from "../../ledger/words.ts";
-import { useLoaded } from "../../loaded.ts";
+import { rightKinds } from "../../ledger/titles.ts";
+import { choiceWord, words as ledgerWords } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
-import { OrderButtons } from "../regulatory-orders/buttons.tsx";
+import { ActiveOrderButtons } from "../regulatory-orders/buttons.tsx";
 import { words as orderWords } from "../regulatory-orders/words.ts";
-import type { TitleEntries } from "./events.ts";
-import { PledgeLine } from "./PledgeLine.tsx";
+import { Party } from "./Party.tsx";
 import { words } from "./words.ts";
 
 interface Charge {
   readonly kind: keyof ReturnType<typeof words>["chargeKinds"];
-  readonly id?: string;
-  readonly text: ComponentChildren;
+  readonly label?: string | false;
+  /** Absent if the reader cannot open it. */
+  readonly id?: string | false;
+  readonly lines: readonly ComponentChildren[];
 }
 
 interface Props {
-  readonly entries: TitleEntries;
-  readonly recalls: Recalls;
-  readonly pledges: readonly PledgedShare[];
-  readonly inherited: Restriction | undefined;
+  readonly story: TitleStory;
   /** Undefined on a past date, for which no action is offered. */
   readonly reader: Who | undefined;
 }
 
 /** The entries that restrict a title or bind its next holder. */
-export function Charges({ entries, recalls, pledges, inherited, reader }: Props) {
-  const loaded = useLoaded(
-    (signal) => loadCharges(entries, recalls, reader, signal),
-    [JSON.stringify(entries), reader?.oid],
-  );
+export function Charges({ story, reader }: Props) {
   const say = words();
-  const fromSource: Charge[] = inherited
-    ? [{ kind: "inherited", text: <RestrictionCause of={inherited} /> }]
-    : [];
-  const pledged = pledges.map((one): Charge => {
-    const isReadable = reader?.oid === one.holder || reader?.oid === one.lender || isSupervisor(reader);
-    return { kind: "pledge", ...(isReadable && { id: one.pledge }), text: <PledgeLine of={one} /> };
-  });
-  const value = loaded.value && [...fromSource, ...pledged, ...loaded.value, ...notesOf(entries)];
+  const rows = [
+    ...story.events.filter(({ isOpen }) => isOpen).map((event) => chargeOf(event, story, reader)),
+    ...notesOf(story),
+  ];
   const columns: Column<Charge>[] = [
     {
       title: say.type,
-      show: ({ kind, id }) =>
-        id ? (
-          <a href={subjectAddress(`${kind}/${id}`)}>
-            {recalls.has(id) ? orderWords().kinds.recall : say.chargeKinds[kind]}
-          </a>
-        ) : (
-          say.chargeKinds[kind]
-        ),
+      show: ({ kind, id, label }) => {
+        const text = label || say.chargeKinds[kind];
+        return id ? <a href={subjectAddress(`${kind}/${id}`)}>{text}</a> : text;
+      },
     },
-    { title: say.particulars, show: ({ text }) => text },
+    { title: say.particulars, show: ({ lines }) => lines.filter(Boolean).map((line) => <div>{line}</div>) },
   ];
-  return (
-    <LoadedTable of={{ ...loaded, value }} caption={say.charges} columns={columns} empty={say.noCharges} />
-  );
+  return <Table rows={rows} caption={say.charges} columns={columns} empty={say.noCharges} />;
 }
 
-function notesOf({ restrictions, beside_because, remarks }: TitleEntries): Charge[] {
-  const notes = (kind: Charge["kind"], ...texts: string[]) =>
-    texts.filter(Boolean).map((text) => ({ kind, text: <UserText text={text} /> }));
+function notesOf({ registerEntry: { restrictions, beside_because, remarks = [] } }: TitleStory): Charge[] {
+  const notes = (kind: Charge["kind"], ...texts: (string | undefined)[]) =>
+    texts.flatMap((text) => (text ? { kind, lines: [<UserText text={text} />] } : []));
   return [
     ...notes("restriction", restrictions),
     ...notes("coexisting", beside_because),
@@ -82,53 +59,64 @@ function notesOf({ restrictions, beside_because, remarks }: TitleEntries): Charg
   ];
 }
 
-function loadCharges(
-  entries: TitleEntries,
-  recalls: Recalls,
+function freezeCharge(
+  { id, kind, facts, timeMs }: StoryEvent,
+  story: TitleStory,
   reader: Who | undefined,
-  signal: AbortSignal,
-): Promise<Charge[]> {
+): Charge {
   const say = words();
-  const each = <Fields,>(
-    kind: Charge["kind"],
-    ids: readonly string[],
-    lines: (subject: Subject<Required<Fields>>) => ComponentChildren[],
-  ) =>
-    ids.map(async (id): Promise<Charge> => {
-      const subject = await ifReadable(readSubject<Required<Fields>>(`${kind}/${id}`, signal));
-      return subject
-        ? { kind, id, text: lines(subject).map((line) => <div>{line}</div>) }
-        : { kind, text: say.private };
-    });
-  return Promise.all([
-    ...each<Shape<"RegOrderState">>("reg_order", entries.reg_orders, ({ id, fields }) => [
-      (recalls.has(id) ? say.recalledBy : say.frozenBy)(
-        <Organisation oid={fields.regulator} />,
-        day(Number(fields.from_s) * 1000),
-      ),
-      fields.freeze.with_products && (recalls.has(id) ? orderWords().withProducts : say.withProducts),
-      <UserText text={fields.freeze.reason ?? ""} />,
-      <OrderButtons order={{ id, fields, recall: recalls.get(id) }} who={reader} />,
-    ]),
-    ...each<Shape<"ObjectionState">>("objection", entries.objections, ({ fields }) => [
-      say.objectedBy(
-        <Organisation oid={fields.objector} />,
-        choiceWord(fields.ground),
-        lastValid(fields.decide_by_s),
-      ),
-      <UserText text={fields.note} />,
-    ]),
-    ...each<Shape<"TitleRequestState">>("title_request", entries.title_requests, ({ fields }) => [
-      say.awaiting(<Organisation oid={fields.registrar} />, lastValid(fields.answer_by_s)),
-    ]),
-    ...each<Shape<"GrantState">>(
-      "grant",
-      entries.lent.map(({ grant }) => grant),
-      ({ fields: { licensee, royalty_ppm, terms } }) => [
-        say.licensedTo(<Organisation oid={licensee} />, lastValid(terms.to_s ?? "0")),
-        royalty_ppm > 0 && say.royalty(share(royalty_ppm)),
-        terms.exclusivity !== "none" && <Badge>{choiceWord(terms.exclusivity)}</Badge>,
-      ],
-    ),
-  ]);
+  const isRecall = kind === "recalled";
+  const hasOthers = story.events.some((other) => other.isOpen && isFreeze(other) && other.id !== id);
+  const lines = [
+    (isRecall ? say.recalledBy : say.frozenBy)(<Party id={facts.by} story={story} />, day(timeMs)),
+    facts.source && say.inheritedFrom(<Party id={facts.source} story={story} />),
+    facts.with_products && (isRecall ? orderWords().withProducts : say.withProducts),
+    <UserText text={facts.reason ?? ""} />,
+    hasOthers && say.othersRemain,
+    isRegulator(reader) && <ActiveOrderButtons {...{ id, isRecall }} canSeize={!facts.data} who={reader} />,
+  ];
+  return { kind: "reg_order", label: isRecall && orderWords().kinds.recall, id, lines };
+}
+
+function chargeOf(event: StoryEvent, story: TitleStory, reader: Who | undefined): Charge {
+  const say = words();
+  const { id, facts } = event;
+  const party = (oid: string | undefined) => <Party id={oid} story={story} />;
+  switch (event.kind) {
+    case "objected": {
+      const filed = say.objectedBy(
+        party(facts.by),
+        choiceWord(facts.ground ?? ""),
+        lastValid(facts.decide_by_s ?? "0"),
+      );
+      return { kind: "objection", id, lines: [filed, <UserText text={facts.reason ?? ""} />] };
+    }
+    case "pledged": {
+      const right = ledgerWords().rights[rightKinds[facts.rights as keyof typeof rightKinds]];
+      const isReadable = reader?.oid === facts.holder || reader?.oid === facts.lender || isSupervisor(reader);
+      return {
+        kind: "pledge",
+        id: isReadable && id,
+        lines: [say.pledgedTo(party(facts.holder), share(facts.ppm ?? 0), right, party(facts.lender))],
+      };
+    }
+    case "requested":
+      if (facts.undisclosed) return { kind: "title_request", lines: [say.private] };
+      return {
+        kind: "title_request",
+        id,
+        lines: [say.awaiting(party(facts.registrar), lastValid(facts.answer_by_s ?? "0"))],
+      };
+    case "licensed": {
+      const { licensee, until_s = "0", royalty_ppm, exclusivity = "none" } = facts;
+      const lines = [
+        say.licensedTo(party(licensee), lastValid(until_s)),
+        royalty_ppm && say.royalty(share(royalty_ppm)),
+        exclusivity !== "none" && <Badge>{choiceWord(exclusivity)}</Badge>,
+      ];
+      return { kind: "grant", id, lines };
+    }
+    default:
+      return freezeCharge(event, story, reader);
+  }
 }

@@ -1,15 +1,11 @@
 import type { Holder } from "circula";
+import type { TitleStory } from "circula/internal";
 import { alignedShares, share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import type { HeldRight, Standing } from "./standing.ts";
+import { Party } from "./Party.tsx";
+import { type HeldRight, standingOf } from "./standing.ts";
 import { rightName, words } from "./words.ts";
-
-interface Props {
-  readonly id: string;
-  readonly standing: Standing;
-  readonly names: ReadonlyMap<string, string>;
-}
 
 interface Row {
   readonly oid: string;
@@ -17,14 +13,16 @@ interface Row {
   readonly ppm: readonly number[];
 }
 
-export function Holders({ id, standing: { state, rights }, names }: Props) {
+export function Holders({ story }: { story: TitleStory }) {
+  const { id, names } = story;
+  const { state, rights } = standingOf(story);
   const say = words();
   const rows = rowsOf(rights);
   const columns: Column<Row>[] = [
     {
       title: say.holder,
-      show: ({ oid }) => <Organisation oid={oid} />,
-      csv: ({ oid }) => names.get(oid) ?? oid,
+      show: ({ oid }) => <Party id={oid} story={story} />,
+      csv: ({ oid }) => names.get(oid) || oid,
     },
     ...rights.map(({ kind }, at): Column<Row> => {
       const aligned = alignedShares(rows.map(({ ppm }) => ppm[at]));

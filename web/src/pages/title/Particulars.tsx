@@ -1,30 +1,32 @@
+import type { TitleStory } from "circula/internal";
 import { to } from "../../address.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { provinceName, sectorName } from "../../ledger/places.ts";
 import { wordFor } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
 import { CertificateLink } from "./CertificateLink.tsx";
-import type { Register } from "./register.ts";
-import { applicantsOf } from "./register.ts";
-import type { Standing } from "./standing.ts";
+import { Party } from "./Party.tsx";
+import { standingOf } from "./standing.ts";
 import { words } from "./words.ts";
 
-export function Property({ register }: { register: Register }) {
+export function Property({ story }: { story: TitleStory }) {
   const say = words();
-  const { kind, fields } = register.registered;
-  const { summary, region, industry, content } = fields.description ?? {};
+  const { id, description, registerEntry, events } = story;
+  const kind = id.startsWith("pd-") ? "product" : "asset";
+  const { summary, region, industry, content } = description ?? {};
+  const applicants = registerEntry.applicants ?? events.slice(0, 1).map(({ facts }) => facts.by);
   return (
     <Section title={say.property}>
       <Facts
         rows={[
           [say.type, wordFor(say.types, kind)],
           [say.description, summary && <UserText text={summary} />],
-          [say.applicant, <Organisations of={applicantsOf(register)} />],
+          [say.applicant, listed(applicants.map((oid) => <Party id={oid} story={story} />))],
           [say.region, region && provinceName(region)],
           [say.industry, industry && sectorName(industry)],
         ]}
@@ -32,10 +34,10 @@ export function Property({ register }: { register: Register }) {
       <Disclosure title={say.details}>
         <Facts
           rows={[
-            [say.id, <Id value={register.id} href={to("object", kind, register.id)} />],
+            [say.id, <Id value={id} href={to("object", kind, id)} />],
             [say.region, region],
             [say.industry, industry],
-            [say.digest, content && <Id value={content.digest} />],
+            [say.digest, content?.digest && <Id value={content.digest} />],
           ]}
         />
       </Disclosure>
@@ -43,11 +45,10 @@ export function Property({ register }: { register: Register }) {
   );
 }
 
-export function CertificateCard({ register, standing }: { register: Register; standing: Standing }) {
+export function CertificateCard({ story }: { story: TitleStory }) {
   const say = words();
-  const { state, ms, issuedMs, endsMs, note, entries } = standing;
-  const registrar = register.certificate?.rows[0]?.fields.registrar;
-  const number = issuedMs > 0 ? register.registered.fields.certificate : "";
+  const { state, ms, issuedMs, endsMs, note, entries } = standingOf(story);
+  const { number, registrar } = story.certificate ?? {};
   return (
     <Section title={say.certificate}>
       {!number && <p class="quiet">{say.notIssued}</p>}
@@ -55,7 +56,7 @@ export function CertificateCard({ register, standing }: { register: Register; st
         rows={[
           [say.number, number && <CertificateLink number={number} />],
           [say.nationalNumber, entries.national_no && <UserText text={entries.national_no} />],
-          [say.registrar, number && registrar && <Organisation oid={registrar} />],
+          [say.registrar, registrar && <Party id={registrar} story={story} />],
           [say.issued, number && day(issuedMs)],
           [say.validUntil, number && lastMoment(endsMs)],
           [wordFor(say.dates, state), state in say.dates && (state === "notice" ? lastMoment(ms) : day(ms))],

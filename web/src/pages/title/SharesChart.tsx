@@ -2,14 +2,14 @@ import type { TitleChange } from "circula";
 import { share } from "../../amount.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { shortDay } from "../../time.ts";
-import type { Right } from "./register.ts";
+import type { Right as RegisteredRight } from "./register.ts";
 import { rightName, words } from "./words.ts";
 import "./shares_chart.css";
 
+type Right = Pick<RegisteredRight, "kind" | "changes">;
+
 interface Props {
   readonly rights: readonly Right[];
-  /** The day that the page shows, or now. */
-  readonly ms: number;
   readonly nowMs: number;
   /** When the title ended, or now. */
   readonly endedMs: number;
@@ -25,7 +25,7 @@ const axisHeight = 20;
 const shadesOfHolders = 4;
 
 /** Each right as a band through time, divided among its holders. */
-export function SharesChart({ rights, ms, nowMs, endedMs }: Props) {
+export function SharesChart({ rights, nowMs, endedMs }: Props) {
   const say = words();
   const order = holdersOf(rights);
   const fromMs = Math.min(...rights.map(({ changes }) => Number(changes[0]?.timeMs)));
@@ -44,15 +44,6 @@ export function SharesChart({ rights, ms, nowMs, endedMs }: Props) {
             })}
           </g>
         ))}
-        {ms < nowMs && (
-          <rect
-            class="chosen-day"
-            x={`${place(ms)}%`}
-            width="4"
-            y={labelHeight - 5}
-            height={height - labelHeight}
-          />
-        )}
         <text y={height + 12}>{shortDay(fromMs)}</text>
         <text y={height + 12} x="100%" text-anchor="end">
           {shortDay(nowMs)}

@@ -1,25 +1,26 @@
+import type { ComponentChildren } from "preact";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
+import { ApiProblem, invalidProof } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button, PrintButton } from "../../components/Button.tsx";
 import { FilterBar } from "../../components/FilterBar.tsx";
 import { Columns } from "../../components/Layout.tsx";
-import { lazy } from "../../components/lazy.tsx";
+import { imported, lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
-import { pledgesAt } from "../../ledger/pledged.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { titleDocuments } from "../../ledger/title_documents.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
-import { AllProofs } from "../../proof/AllProofs.tsx";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
+import { useProofs } from "../../proof/use_proofs.ts";
 import { isoDay } from "../../time.ts";
 import { Actions } from "./Actions.tsx";
-import { Changes } from "./Changes.tsx";
 import { Charges } from "./Charges.tsx";
 import { DateField } from "./DateField.tsx";
 import { endOfDay } from "./day.ts";
@@ -28,15 +29,18 @@ import { Holders } from "./Holders.tsx";
 import { Lineage } from "./Lineage.tsx";
 import { Listings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
-import { titleProofs } from "./proofs.ts";
+import { protectionProofs } from "./proofs.ts";
 import type { Register } from "./register.ts";
-import { isDerived, readRegister, titleName } from "./register.ts";
+import { readRegister } from "./register.ts";
 import { SameData } from "./SameData.tsx";
-import { standingAt } from "./standing.ts";
+import { standingAt, standingOf } from "./standing.ts";
+import type { LoadedStory } from "./story.ts";
 import { TitleBadges } from "./TitleBadges.tsx";
 import { words } from "./words.ts";
+import "./title.css";
 
 const Assessments = lazy(() => import("./Assessments.tsx"));
+const Changes = lazy(() => import("./Changes.tsx"));
 const tabs = ["entry", "assessments", "history", "lineage"] as const;
 const PersonalData = lazy(() => import("./PersonalData.tsx"));
 
@@ -47,23 +51,49 @@ export default function Title({ path: [id = ""], query, who }: PageProps) {
   if (["E_NOT_FOUND", "E_REQUEST"].includes(register.problem?.code ?? "")) {
     return (
       <PageHeader title={say.unknown} actions={<Button href={to("titles")}>{say.browse}</Button>}>
-        <UserText text={id} />
+        <UserText text={id} /> · {say.reported}
       </PageHeader>
     );
   }
-  return <Answer of={register}>{(value) => <Entry register={value} query={query} who={who} />}</Answer>;
+  return (
+    <Answer of={register}>{(value) => <Dated typed={id} register={value} query={query} who={who} />}</Answer>
+  );
 }
 
-function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { register: Register }) {
+/** `register` is unverified. It completes a short id, and supplies the actions and the sections marked as unverified. */
+type Props = Pick<PageProps, "query" | "who"> & { register: Register };
+
+function Dated({ typed, ...props }: Props & { typed: string }) {
+  const { register, query } = props;
+  const date = query.get("at") ?? isoDay(register.nowMs);
+  const pastDay = (endOfDay(date, register.nowMs) ?? register.nowMs) < register.nowMs ? date : undefined;
+  const loaded = useLoaded(
+    async (signal) => {
+      if (/^(as|pd)-/.test(typed) && !register.id.startsWith(typed.slice(3).toLowerCase(), 3))
+        throw new ApiProblem(invalidProof);
+      return (await imported(import("./story.ts"))).loadStory(register.id, pastDay, signal);
+    },
+    [register.id, pastDay],
+  );
+  return <Answer of={loaded}>{(value) => <Entry {...props} {...value} {...{ date, pastDay }} />}</Answer>;
+}
+
+function Entry({
+  register,
+  query,
+  who,
+  story,
+  proofs,
+  date,
+  pastDay,
+}: Props & LoadedStory & { date: string; pastDay: string | undefined }) {
   const say = words();
   const { id, registered, inherited, nowMs } = register;
   const { registrar } = registered.fields;
-  const date = query.get("at") ?? isoDay(nowMs);
   const dateMs = endOfDay(date, nowMs);
-  const ms = dateMs ?? nowMs;
-  const isToday = ms === nowMs;
-  const standing = standingAt(register, ms);
-  const pledges = pledgesAt(register.pledges, isToday ? undefined : ms);
+  const isToday = !pastDay;
+  const standing = standingOf(story);
+  const blocked = isToday && !inherited?.freeze ? inherited : undefined;
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
   const address = (at: string) => to("title", id, { ...Object.fromEntries(query), at });
   const assessed = useLoaded(
@@ -71,16 +101,18 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       tab === "assessments" ? loadAttestations(`${registered.kind}/${id}`, signal) : undefined,
     [id, tab],
   );
+  const { of: further, covers } = withAttestations(protectionProofs(register), say.covers, assessed.value);
+  const found = [...proofs, ...useProofs(further)];
 
   const actions = (
     <>
       <PrintButton />
-      {register.rights.length > 0 && (
+      {story.events.length > 0 && (
         <>
           <ExtractButton
             kind="primary"
             id={id}
-            certificate={registered.fields.certificate}
+            certificate={story.certificate?.number}
             date={date}
             disabled={dateMs === undefined}
           />
@@ -91,35 +123,31 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   );
   const side = (
     <>
-      <CertificateCard register={register} standing={standing} />
-      {isToday && registered.kind === "product" && <Listings id={id} />}
+      <CertificateCard story={story} />
+      {isToday && registered.kind === "product" && (
+        <Reported>
+          <Listings id={id} />
+        </Reported>
+      )}
     </>
   );
   return (
     <>
       <PageHeader
         context={<a href={to("titles")}>{say.register}</a>}
-        title={<UserText text={titleName(register)} />}
+        title={<UserText text={story.names.get(story.id) || story.id} />}
         status={
           <TitleBadges
-            isPledged={pledges.length > 0}
+            isPledged={story.events.some(({ kind, isOpen }) => isOpen && kind === "pledged")}
             standing={standing}
-            inherited={isToday ? inherited : undefined}
+            inherited={blocked}
           />
         }
         actions={actions}
-        proof={
-          <AllProofs
-            {...withAttestations(
-              titleProofs(register, isToday ? undefined : date),
-              say.covers,
-              assessed.value,
-            )}
-          />
-        }
-        at={String(ms)}
+        proof={<ProofsNote found={found} wanted={proofs.length + further.length} covers={covers} />}
+        at={String(story.timeMs)}
       />
-      {inherited && <RestrictionNotice of={inherited} />}
+      {blocked && <RestrictionNotice of={blocked} />}
       <div class="spread">
         <FilterBar>
           <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address(at))} />
@@ -130,27 +158,22 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
       {tab === "entry" && (
         <Columns side={side}>
-          <Property register={register} />
-          <Holders id={id} standing={standing} names={register.names} />
-          <Charges
-            entries={standing.entries}
-            recalls={register.recalls}
-            pledges={pledges}
-            inherited={isToday ? inherited : undefined}
-            reader={isToday ? who : undefined}
-          />
-          {isDerived(registered) && !isToday && <p class="quiet">{say.inheritedUnknown}</p>}
+          <Property story={story} />
+          <Holders story={story} />
+          <Charges story={story} reader={isToday ? who : undefined} />
+          <SameData story={story} />
           {isToday && register.protection && (
             <PersonalData register={register} standing={standing} who={who} />
           )}
-          <Documents
-            of={[
-              ...titleDocuments(id, registered.fields.versions),
-              ...(register.certificate ? [register.certificate.subject] : []),
-            ]}
-          />
-          {who && registrar && <ThreadPanel id={`${id}.${registrar}`} title={say.registrarMessages} />}
-          <SameData register={register} />
+          <Reported>
+            <Documents
+              of={[
+                ...titleDocuments(id, registered.fields.versions),
+                ...(register.certificate ? [register.certificate.subject] : []),
+              ]}
+            />
+            {who && registrar && <ThreadPanel id={`${id}.${registrar}`} title={say.registrarMessages} />}
+          </Reported>
         </Columns>
       )}
       {tab === "assessments" && (
@@ -158,8 +181,22 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           {(attestations = []) => <Assessments {...{ register, attestations, isToday }} reader={who?.oid} />}
         </Answer>
       )}
-      {tab === "history" && <Changes register={register} ms={ms} isSignedIn={who !== undefined} />}
-      {tab === "lineage" && <Lineage register={register} />}
+      {tab === "history" && <Changes story={story} />}
+      {tab === "lineage" && (
+        <Reported>
+          <Lineage register={register} />
+        </Reported>
+      )}
     </>
+  );
+}
+
+/** Content that no proof covers. The label is hidden while there is none. */
+function Reported({ children }: { children: ComponentChildren }) {
+  return (
+    <section class="stack reported">
+      <h2 class="quiet">{words().reported}</h2>
+      {children}
+    </section>
   );
 }

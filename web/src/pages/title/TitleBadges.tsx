@@ -1,11 +1,12 @@
+import type { TitleState } from "circula/internal";
 import { Badge } from "../../components/Badge.tsx";
 import type { Tone } from "../../components/tone.ts";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionBadge } from "../../ledger/restriction/Restriction.tsx";
-import type { Standing, State } from "./standing.ts";
+import type { Standing } from "./standing.ts";
 import { words } from "./words.ts";
 
-const tones: Readonly<Record<State, Tone>> = {
+const tones: Readonly<Record<TitleState, Tone>> = {
   none: "inactive",
   applied: "pending",
   notice: "pending",

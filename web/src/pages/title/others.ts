@@ -1,15 +1,9 @@
 // Several may have titles to the same data, and none excludes another.
 
+import type { OtherTitle } from "circula/internal";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { readSubject } from "../../ledger/queries.ts";
 import type { DataEvent, TitleEvent } from "./events.ts";
-
-export interface OtherTitle {
-  readonly id: string;
-  readonly applicant: string;
-  readonly certificate: string;
-  readonly valid_to_s: string;
-}
 
 /** The lists of `data/` with all titles to some data: by its digest, and where the registrar has put it as well. */
 export async function listsOf(

@@ -1,18 +1,7 @@
 // All that the ledger says of a title, from the first application on.
 
-import {
-  chainOfTitle,
-  fromView,
-  type HistoryEvent,
-  type JsonObject,
-  LedgerError,
-  RightEnforced,
-  RightOpened,
-  RightSeized,
-  RightSurrendered,
-  RightTransferred,
-  type TitleChange,
-} from "circula";
+import { chainOfTitle, type HistoryEvent, LedgerError, type TitleChange } from "circula";
+import { type OtherTitle, typedEvent } from "circula/internal";
 import { ApiProblem } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { reportOf } from "../../components/errors/explain.ts";
@@ -24,10 +13,10 @@ import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { loadProtection, type Protection } from "../../ledger/security/protection.ts";
 import { type Recalls, recallsAmong } from "../../ledger/security/recalls.ts";
+import { rightKinds } from "../../ledger/titles.ts";
 import type { CertificateEvent, DataEvent, RegistrationEvent, TitleEvent } from "./events.ts";
-import { listsOf, type OtherTitle, othersOn } from "./others.ts";
+import { listsOf, othersOn } from "./others.ts";
 
-export const rightKinds = { H: "holding", U: "use", O: "operation" } as const;
 export type RightKind = (typeof rightKinds)[keyof typeof rightKinds];
 
 export interface Right {
@@ -78,7 +67,7 @@ export interface Register {
 }
 
 /** Whether the title has sources on the ledger, from which it can inherit a restriction. */
-export function isDerived({ kind, fields }: Subject<RegisteredFields>): boolean {
+function isDerived({ kind, fields }: Subject<RegisteredFields>): boolean {
   return kind === "product" || (fields.description?.sources ?? []).some(({ asset }) => asset);
 }
 
@@ -149,26 +138,8 @@ function changesIn(history: History): TitleChange[] {
   }
 }
 
-const effects = {
-  808: RightOpened,
-  1101: RightTransferred,
-  1102: RightSurrendered,
-  1303: RightEnforced,
-  3307: RightSeized,
-} as const;
-
 function eventOf({ seq, index, type, time_ms, fields }: HistoryRow): HistoryEvent {
-  const message = effects[type as keyof typeof effects];
-  const bytes = new Uint8Array();
-  return {
-    seq: BigInt(seq),
-    entry: BigInt(index),
-    timeMs: BigInt(time_ms),
-    type,
-    content: message
-      ? { type: message, fields: fromView<object>(message, fields as JsonObject), bytes }
-      : { bytes },
-  };
+  return { ...typedEvent({ seq: Number(seq), entry: Number(index), type, fields }), timeMs: BigInt(time_ms) };
 }
 
 async function namesOf(rights: readonly Right[]): Promise<Map<string, string>> {

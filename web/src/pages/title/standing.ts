@@ -1,12 +1,11 @@
 // What a title was at a moment: applied for, in force or over, and whose.
 
 import type { Holder } from "circula";
+import { isFreeze, type TitleState, type TitleStory } from "circula/internal";
 import { type HistoryRow, until } from "../../ledger/history.ts";
+import { rightKinds } from "../../ledger/titles.ts";
 import { type CertificateEvent, effectTypes, type RegistrationEvent, type TitleEntries } from "./events.ts";
 import type { Register, RightKind } from "./register.ts";
-
-export type State =
-  "none" | "applied" | "notice" | "refused" | "in_force" | "lapsed" | "revoked" | "deregistered";
 
 export interface HeldRight {
   readonly kind: RightKind;
@@ -14,7 +13,7 @@ export interface HeldRight {
 }
 
 interface Stage {
-  readonly state: State;
+  readonly state: TitleState;
   /** Since when; of a notice, until when. */
   readonly ms: number;
   /** Why it was refused or revoked, where somebody wrote a note. */
@@ -30,6 +29,35 @@ export interface Standing extends Stage {
   readonly isRecalled: boolean;
 }
 
+/** A story's state, in the form that the title's components take. Its freezes include inherited ones. */
+export function standingOf({ state, events, certificate, rights, registerEntry }: TitleStory): Standing {
+  const open = events.filter(({ isOpen }) => isOpen);
+  const issuedMs = events.find(({ kind }) => kind === "certified")?.timeMs ?? 0;
+  const endsMs = Number(certificate?.valid_to_s ?? 0) * 1000;
+  const cause =
+    events.findLast(({ kind }) => kind === state) ?? events.find(({ kind }) => kind === "retired");
+  const dates: Partial<Record<TitleState, number>> = {
+    in_force: issuedMs,
+    lapsed: endsMs,
+    notice: Number(cause?.facts.until_s) * 1000,
+  };
+  const { national_no = "", objections = [] } = registerEntry;
+  return {
+    state,
+    ms: dates[state] ?? cause?.timeMs ?? 0,
+    note: cause?.facts.reason ?? "",
+    issuedMs,
+    endsMs,
+    rights: rights.map(({ letter, changes }) => ({
+      kind: rightKinds[letter],
+      holders: changes.at(-1)?.after ?? [],
+    })),
+    entries: { ...noEntries, national_no, objections, reg_orders: open.filter(isFreeze).map(({ id }) => id) },
+    isRecalled: open.some(({ kind }) => kind === "recalled"),
+  };
+}
+
+/** From the node's unverified histories. */
 export function standingAt(register: Register, ms: number): Standing {
   const { certificate, registration, rights } = register;
   const issued = until(certificate, ms);

@@ -1,0 +1,217 @@
+#include "cli/proofs/story_content.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/proofs/proven_pledges.h"
+#include "client/text/date_text.h"
+#include "client/text/document_text.h"
+#include "client/text/end_text.h"
+#include "client/text/json_fields.h"
+#include "client/text/quoted_text.h"
+#include "client/text/terms.h"
+#include "crypto/encoding.h"
+
+namespace circula::cli {
+namespace {
+
+namespace json = boost::json;
+
+std::string holders_words(const ledger::HolderShares& holders, const NameOf& name_of) {
+  std::vector<std::string> items;
+  for (const auto& [oid, ppm] : holders)
+    items.push_back(holders.size() == 1 ? name_of(oid) : name_of(oid) + " " + share_text(ppm));
+  return enumerated(items);
+}
+
+// "This title is held by @a 70%, @b 30% until 2031-06-30."
+std::string headline(const TitleStory& story, const NameOf& name_of) {
+  if (!story.certificate) return tr("This title has no holder: no certificate has been issued.");
+  if (story.rights.empty()) return tr("This title includes no rights.");
+  const StoryRight& first = story.rights.front();
+  const std::string holders = holders_words(first.holders(), name_of);
+  const std::string until = date_text(last_valid_text(story.certificate->state.valid_to_s()));
+  if (story.state == "lapsed")
+    return tr("This title LAPSED after {}. It was last held by {}.", until, holders);
+  if (story.state != "in_force")
+    return tr("This title is no longer in force. It was last held by {}.", holders);
+  const bool differ = std::ranges::any_of(
+      story.rights, [&](const StoryRight& one) { return one.holders() != first.holders(); });
+  if (!differ && story.right == 0) return tr("This title is held by {} until {}.", holders, until);
+  return tr("{}: held by {} until {}.", right_heading(first.letter), holders, until) +
+         (differ ? tr("\nThe holders or shares differ between its rights; see below.") : "");
+}
+
+std::string freezes_text(const TitleStory& story, const NameOf& name_of) {
+  std::string text;
+  for (const StoryEvent& event : story.events) {
+    if (!event.is_open || (event.kind != "frozen" && event.kind != "recalled")) continue;
+    const std::string regulator = name_of(text_at(event.facts, "by")),
+                      source = text_at(event.facts, "source");
+    text += source.empty() ? tr("This title is FROZEN by regulatory order {} of {}.\n", event.id, regulator)
+                           : tr("This title is FROZEN through its source {} by regulatory order {} of {}.\n",
+                                name_of(source), event.id, regulator);
+    if (event.kind == "recalled") text += tr("The order is a recall: licensees must erase the data.\n");
+  }
+  return text;
+}
+
+std::string others_text(const TitleStory& story, const NameOf& name_of) {
+  if (!story.has_data) return {};
+  std::string text = story.others.empty() ? tr("No other title currently covers the same data.\n")
+                     : story.others.size() == 1
+                         ? tr("1 other title currently covers the same data:\n")
+                         : tr("{} other titles currently cover the same data:\n", story.others.size());
+  for (const auto& [id, applicant] : story.others)
+    text += tr("  {}, applicant {}\n", name_of(id), name_of(applicant));
+  if (story.is_salted)
+    text += tr("The data's digest is salted and cannot be compared, so other titles may exist.\n");
+  return text;
+}
+
+// Digests and record ids would double the length. The JSON and the extract have them.
+std::string rows_text(const json::array& rows, std::size_t margin, const NameOf& name_of) {
+  std::string text;
+  for (const json::value& item : rows) {
+    const json::object& row = object_in(item);
+    const std::string fact = text_at(row, "fact");
+    if (fact.ends_with("record") || fact == "document") continue;
+    std::vector<std::string> parts;
+    for (const json::value& one : array_at(row, "parts")) {
+      const json::object& part = object_in(one);
+      std::string shown = part.contains("code") ? code_text(text_at(part, "code")) : text_at(part, "text");
+      if (part.contains("party")) shown = name_of(text_at(object_at(part, "party"), "id"));
+      if (part.contains("quoted")) shown = quoted_text(text_at(part, "quoted"));
+      parts.push_back(part.contains("share") ? shown + " " + text_at(part, "share") : shown);
+    }
+    text += std::string(margin, ' ') + with_label(text_at(row, "label"), enumerated(parts)) + "\n";
+  }
+  return text;
+}
+
+std::string events_text(const json::array& events, const NameOf& name_of) {
+  std::string text;
+  for (const json::value& item : events) {
+    const json::object& event = object_in(item);
+    const std::string reference =
+        event.contains("reference") ? " " + code_text(text_at(event, "reference")) : "";
+    text += "  " + text_at(event, "minute") + "  " +
+            with_remark(text_at(event, "event") + reference, tr("entry {}", text_at(event, "entry"))) + "\n" +
+            rows_text(array_at(event, "rows"), 4, name_of);
+  }
+  return events.empty() ? "  " + term_text("none") + "\n" : text;
+}
+
+std::string story_text(const TitleStory& story, const NameOf& name_of, const std::string& pledges) {
+  const json::object values = story_values(story, output_language());
+  std::string text = freezes_text(story, name_of) + headline(story, name_of) + "\n";
+  if (story.certificate) text += story.certificate->text(name_of) + "\n";
+  json::array notes = array_at(values, "particulars");
+  const auto is_in_sentence = [](const json::value& row) {
+    return !object_in(array_at(object_in(row), "parts").front()).contains("quoted");
+  };
+  notes.erase(std::remove_if(notes.begin(), notes.end(), is_in_sentence), notes.end());
+  text += rows_text(notes, 0, name_of) + others_text(story, name_of) + pledges;
+  for (const StoryRight& right : story.rights)
+    text += right_heading(right.letter) + "\n" +
+            (story.state == "in_force" ? tr("  Holders\n") : tr("  Last holders\n")) +
+            holders_text(right.holders(), name_of);
+  return text + tr("Freezes, objections, pledges, licences and requests in force\n") +
+         events_text(array_at(values, "charges"), name_of) + tr("Title history\n") +
+         events_text(array_at(values, "history"), name_of);
+}
+
+json::array holders_json(const ledger::HolderShares& shares, const Aliases& aliases) {
+  json::array list;
+  for (const auto& [oid, ppm] : shares) {
+    const auto alias = std::ranges::find(aliases, oid, &Aliases::value_type::second);
+    list.push_back(json::object{
+        {"oid", oid}, {"name", alias == aliases.end() ? oid : "@" + alias->first}, {"ppm", ppm}});
+  }
+  return list;
+}
+
+json::object right_json(const TitleStory& story, const StoryRight& right, const Aliases& aliases) {
+  json::array lines;
+  for (const ledger::TitleLine& line : right.lines) {
+    const ledger::ProvenEntry& entry = story.entries.at(line.log_index);
+    json::object change{{"seq", std::to_string(line.seq)},
+                        {"entry", std::to_string(line.log_index)},
+                        {"time", ledger::format_time_ms(entry.time_ms)},
+                        {"record", entry.record_id ? crypto::to_hex(entry.record_id->view()) : ""},
+                        {"step", ledger::to_string(line.step)},
+                        {"ppm", line.ppm},
+                        {"to", holders_json(line.to, aliases)},
+                        {"after", holders_json(line.after, aliases)}};
+    if (!line.from.empty()) change["from"] = line.from;
+    if (!line.certificate.empty()) change["certificate"] = line.certificate;
+    lines.push_back(std::move(change));
+  }
+  return {{"holders", holders_json(right.holders(), aliases)},
+          {"lines", std::move(lines)},
+          {"right", std::string(1, right.letter)}};
+}
+
+json::object story_json(const TitleStory& story, const Aliases& aliases) {
+  json::object answer{
+      {"title", story.id},
+      {"as_of", story.cutoff.height ? "height:" + std::to_string(*story.cutoff.height)
+                                    : ledger::format_time_ms(story.cutoff.before_ms.value_or(story.time_ms))},
+      {"status", story.state},
+      {"state", story.register_entry}};
+  if (story.certificate) answer["certificate"] = story.certificate->json();
+  json::array rights, others, history, unverified;
+  for (const StoryRight& right : story.rights) rights.push_back(right_json(story, right, aliases));
+  if (story.right != 0) {
+    const json::object only =
+        right_json(story, story.rights.empty() ? StoryRight{story.right, {}} : story.rights.front(), aliases);
+    answer.insert(only.begin(), only.end());
+  }
+  for (const auto& [id, applicant] : story.others) others.emplace_back(id);
+  for (const StoryEvent& event : story.events) {
+    json::object one{{"entry", std::to_string(event.entry)},
+                     {"time", ledger::format_time_ms(event.time_ms)},
+                     {"event", event.kind}};
+    if (!event.id.empty()) one["id"] = event.id;
+    if (event.is_open) one["in_force"] = true;
+    one.insert(event.facts.begin(), event.facts.end());
+    if (one.contains("undisclosed")) unverified.emplace_back("history." + std::to_string(history.size()));
+    history.push_back(std::move(one));
+  }
+  answer["rights"] = std::move(rights);
+  answer["other_titles"] = std::move(others);
+  answer["history"] = std::move(history);
+  answer["names"] = json::value_from(story.names);
+  answer["unverified"] = std::move(unverified);
+  return answer;
+}
+
+}  // namespace
+
+std::string described(const std::string& id, const std::string& name, const Aliases& aliases) {
+  const auto alias = std::ranges::find(aliases, id, &Aliases::value_type::second);
+  if (alias != aliases.end()) return "@" + shown_sentence(alias->first);
+  return name.empty() ? code_text(short_id(id)) : quoted_text(name) + " (" + code_text(short_id(id)) + ")";
+}
+
+std::string as_of_text(const Cutoff& cutoff) {
+  if (cutoff.unreached) return tr("  as of this checkpoint (the ledger has not reached the requested date)");
+  if (!cutoff.is_dated()) return {};
+  return tr("  as of {}", date_text(cutoff.height ? "height:" + std::to_string(*cutoff.height)
+                                                  : cutoff_text(*cutoff.before_ms)));
+}
+
+ProvenContent proven_content(const TitleStory& story, const Aliases& aliases) {
+  const NameOf name_of = [&](const std::string& id) {
+    const auto name = story.names.find(id);
+    return described(id, name == story.names.end() ? "" : name->second, aliases);
+  };
+  const std::string about =
+      story.right == 0 ? name_of(story.id) : as_sentence(right_text(story.right, name_of(story.id)));
+  json::object answer = story_json(story, aliases);
+  const std::string pledges = add_pledges(story.pledges, name_of, answer);
+  return with_rows(
+      {std::move(answer), about + as_of_text(story.cutoff) + "\n" + story_text(story, name_of, pledges), {}});
+}
+
+}  // namespace circula::cli
