@@ -31,15 +31,30 @@ export function checkRefund(
   organisation: string,
   booked: IncomeBooked,
 ): void {
+  if (amounts.length === 0) compare([], booked);
+  const refunds = amounts.map((amount, at) => ({
+    amount,
+    booked: at === amounts.length - 1 ? booked : undefined,
+  }));
+  checkRefunds(event, subjects, refunds, organisation);
+}
+
+/** Of all refunds of the sale in one pass. Those without `booked` only change the counters. */
+export function checkRefunds(
+  event: RecordedEvent,
+  subjects: ProvenSubjects,
+  refunds: readonly { readonly amount: bigint; readonly booked: IncomeBooked | undefined }[],
+  organisation: string,
+): void {
   const { nodes, counters } = recompute(event, subjects);
   const [sale] = nodes;
   if (!sale) throw differs("event", "the sale is missing");
-  const reversed =
-    amounts.map((amount) => asProof(() => refund(sale, amount, counters), "refund")).at(-1) ?? [];
-  const expected = reversed.flatMap(({ node, lines }) =>
-    lines.flatMap(({ number, amount }) => expectedLine(node, number, -amount, organisation)),
-  );
-  compare(expected, booked);
+  for (const { amount: refunded, booked } of refunds) {
+    const expected = asProof(() => refund(sale, refunded, counters), "refund").flatMap(({ node, lines }) =>
+      lines.flatMap(({ number, amount }) => expectedLine(node, number, -amount, organisation)),
+    );
+    if (booked) compare(expected, booked);
+  }
 }
 
 /** Nothing when the line is somebody else's. */

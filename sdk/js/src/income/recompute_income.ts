@@ -1,117 +1,80 @@
 // An income statement computed again: each sale is shared by the agreements in force, each refund taken back from its
-// lines, each guarantee applied, and every line compared. Sales, agreements and what parties had earned are taken as the
-// node shows them; that the lines are complete and unaltered is what the statement's proof says.
-import { ask, type LedgerNode } from "../client/node.ts";
-import { fromBase64Url, toHex } from "../crypto/bytes.ts";
+// lines, each guarantee applied, and every line compared. Sales, refunds and agreements are proven.
+import type { LedgerNode } from "../client/node.ts";
+import { provenSales, type SaleEntry } from "../client/proven_sales.ts";
+import { proveSubject } from "../client/proven_subject.ts";
+import { toHex } from "../crypto/bytes.ts";
 import { EventRefunded, IncomeBooked } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
-import type { RecordEffect } from "../proof/receipt.ts";
-import { contentAs, decodeEffect, decodeStateValue, type Effect, type StateValue } from "../proof/subject.ts";
-import { checkIncome, checkRefund, checkTopUps } from "./booked_income.ts";
-import { type Shared, subjectsNeeded } from "./proven_agreements.ts";
+import { contentAs } from "../proof/subject.ts";
+import { LedgerError } from "../values/problem.ts";
+import { checkIncome, checkRefunds, checkTopUps } from "./booked_income.ts";
+import { type ProvenSubjects, type Shared, subjectsNeeded } from "./proven_agreements.ts";
 import { recompute } from "./recompute.ts";
 import { differs, type RecordedEvent, readEvent } from "./recorded_event.ts";
 
-interface HistoryRow {
-  index: string;
-  record: string;
-  bytes: string;
-}
-interface ShownEffect {
-  subject?: string;
-  bytes?: string;
-}
+/** An organisation's income from one sale, by log index. */
+type SaleIncome = Map<bigint, IncomeBooked>;
 
-/** How many lines: all came out as they were booked. Throws E_PROOF with the place of the first that did not. */
+/**
+ * Returns the number of lines, all of which came out as they were booked. Throws E_PROOF with the place of the first that
+ * did not. `progress` receives the number of lines so far.
+ */
 export async function recomputeIncome(
   node: LedgerNode,
   statement: Pick<BundleFacts, "subject" | "events">,
+  policy: string,
+  progress?: (lines: number) => void,
 ): Promise<number> {
+  if (!policy) throw new LedgerError("E_USAGE", "pass the trust policy as the third argument", "policy");
   const organisation = statement.subject.split("/")[1] ?? "";
-  const subjects = new Map<string, { value?: StateValue }>();
+  const subjects = new Map<string, BundleFacts>();
+  const gather = async (versions: readonly Shared[]) => {
+    const missing = () => subjectsNeeded(versions, subjects).find((key) => !subjects.has(key));
+    for (let key = missing(); key; key = missing())
+      subjects.set(key, (await proveSubject(node, policy, key, { ask: "value" })).facts);
+  };
+  const incomes = new Map<string, SaleIncome>();
+  const entries = new Map<bigint, string>();
   let lines = 0;
   for (const { entry, content } of statement.events) {
     const booked = contentAs(IncomeBooked, content);
     if (!booked) throw differs(statement.subject, `entry ${entry} is no income`);
     if (booked.cause === "period_close") {
-      await gather(node, booked.lines, subjects);
+      await gather(booked.lines);
       checkTopUps(subjects, organisation, booked);
+      lines += booked.lines.length;
     } else {
-      const { sale, refunds } = await eventUntil(node, toHex(booked.event), entry);
-      await gather(node, sale.nodes.values(), subjects);
-      if (refunds.length === 0) checkIncome(recompute(sale, subjects), organisation, booked);
-      else checkRefund(sale, subjects, refunds, organisation, booked);
+      const event = toHex(booked.event);
+      entries.set(entry, event);
+      incomes.set(event, (incomes.get(event) ?? new Map()).set(entry, booked));
     }
-    lines += booked.lines.length;
+  }
+  for await (const { event, history } of provenSales(node, policy, entries)) {
+    const income: SaleIncome = incomes.get(event) ?? new Map();
+    const sale = readEvent(history[0]?.effects ?? []);
+    if (sale.event !== event) throw differs(event, "the sale of this event is another");
+    await gather([...sale.nodes.values()]);
+    checkSale(sale, history, subjects, organisation, income);
+    for (const booked of income.values()) lines += booked.lines.length;
+    progress?.(lines);
   }
   return lines;
 }
 
-async function gather(
-  node: LedgerNode,
-  shared: Iterable<Shared>,
-  subjects: Map<string, { value?: StateValue }>,
-): Promise<void> {
-  const versions = [...shared];
-  await fetchMissing(node, subjectsNeeded(versions), subjects);
-  await fetchMissing(node, subjectsNeeded(versions, subjects), subjects);
-}
-
-async function fetchMissing(
-  node: LedgerNode,
-  keys: readonly string[],
-  subjects: Map<string, { value?: StateValue }>,
-): Promise<void> {
-  for (const key of keys) {
-    if (subjects.has(key)) continue;
-    const { value } = await ask<{ value: string }>(node, `/v1/subjects/${key}`);
-    const read = decodeStateValue(key, bytesIn(value, key));
-    if (read) subjects.set(key, { value: read });
-  }
-}
-
-/** A sale, and the amounts of its refunds up to the one of this entry of the log. */
-async function eventUntil(
-  node: LedgerNode,
-  event: string,
-  entry: bigint,
-): Promise<{ sale: RecordedEvent; refunds: bigint[] }> {
-  const [settled, ...later] = await historyUntil(node, event, entry);
-  if (!settled) throw differs(event, `the event does not know of entry ${entry}`);
-  const { effects } = await ask<{ effects: ShownEffect[] }>(node, `/v1/records/${settled.record}`);
-  const sale = readEvent(effects.map(shownEffect));
-  if (sale.event !== event) throw differs(event, "the sale of this event is another");
-  const refunds = later.map(({ bytes }) => {
-    const refunded = contentAs(EventRefunded, effectIn(bytes, event).content);
-    if (!refunded) throw differs(event, "the event has an effect that is no refund");
-    return refunded.amount_minor;
+function checkSale(
+  sale: RecordedEvent,
+  history: readonly SaleEntry[],
+  subjects: ProvenSubjects,
+  organisation: string,
+  income: SaleIncome,
+): void {
+  const [settled, ...refunded] = history.map(({ index }) => income.get(index));
+  if (settled) checkIncome(recompute(sale, subjects), organisation, settled);
+  const refunds = history.slice(1).map(({ onSale }, at) => {
+    const refund = contentAs(EventRefunded, onSale.content);
+    if (!refund) throw differs(sale.event, "the event has an effect that is no refund");
+    return { amount: refund.amount_minor, booked: refunded[at] };
   });
-  return { sale, refunds };
-}
-
-async function historyUntil(node: LedgerNode, event: string, entry: bigint): Promise<HistoryRow[]> {
-  const rows: HistoryRow[] = [];
-  let path: string | undefined = `/v1/history/event/${event}?limit=1000&at=${entry + 1n}`;
-  while (path !== undefined) {
-    const page: { rows: HistoryRow[]; next?: string } = await ask(node, path);
-    rows.push(...page.rows);
-    path = page.next;
-  }
-  return rows.at(-1)?.index === `${entry}` ? rows : [];
-}
-
-function shownEffect({ subject, bytes }: ShownEffect): RecordEffect {
-  return subject === undefined || bytes === undefined ? {} : { subject, effect: effectIn(bytes, subject) };
-}
-
-function effectIn(text: string, place: string): Effect {
-  const effect = decodeEffect(bytesIn(text, place));
-  if (!effect) throw differs(place, "the node shows no effect");
-  return effect;
-}
-
-function bytesIn(text: string, place: string): Uint8Array {
-  const bytes = fromBase64Url(text);
-  if (!bytes) throw differs(place, "the node shows no base64url");
-  return bytes;
+  if (refunds.length > 0) checkRefunds(sale, subjects, refunds, organisation);
 }

@@ -18,6 +18,8 @@ const format = "circula-entries-1";
 /** In one request. */
 export const entryProofsMax = 400;
 
+type Level = "effects" | "records";
+
 export interface ProvenEntry {
   readonly index: bigint;
   readonly timeMs: bigint;
@@ -39,12 +41,16 @@ export interface EntryProofsFacts {
 export const isEntryProofs = (text: string) => text.slice(0, 64).includes(format);
 export const entryProofsNote = (text: string) => readEntryProofs(text).note;
 
-/** Accepts the level `with=records`. Steps: entries, checkpoint, quorum. */
-export function verifyEntryProofs(text: string, policy: Policy): Verdict<EntryProofsFacts> {
+/** `level` is the value of `with` in the request. Steps: entries, checkpoint, quorum. */
+export function verifyEntryProofs(
+  text: string,
+  policy: Policy,
+  level: Level = "records",
+): Verdict<EntryProofsFacts> {
   return judge((step) => {
     const { note, ...found } = step(
       "entries",
-      () => readEntryProofs(text),
+      () => readEntryProofs(text, level),
       ({ entries }) => `${entries.length} entries, with their blocks`,
     );
     return {
@@ -59,9 +65,9 @@ export function verifyEntryProofs(text: string, policy: Policy): Verdict<EntryPr
 const mismatch = () => contradiction("the entries do not match the checkpoint's root hash");
 const indexOf = ({ first, entries }: BlockEntry) => first + BigInt(entries);
 
-function readEntryProofs(text: string) {
+function readEntryProofs(text: string, level: Level = "records") {
   const members = new Members(parseProofText(text));
-  if (members.text("format") !== format || members.text("with") !== "records") throw mismatch();
+  if (members.text("format") !== format || members.text("with") !== level) throw mismatch();
   const leaves: Leaf[] = [];
   const listed = members.objects("entries");
   const blocks = members.objects("blocks").map((one) => {
@@ -79,7 +85,12 @@ function readEntryProofs(text: string) {
     if (!block || entry.kind === "block") throw mismatch();
     leaves.push([Number(index), leafHash(bytes)]);
     const effects = readEffects(one, entry.effects_root);
-    return { index, timeMs: block.time_ms, effects, ...(entry.kind === "record" && readRecord(one, entry)) };
+    return {
+      index,
+      timeMs: block.time_ms,
+      effects,
+      ...(entry.kind === "record" && level === "records" && readRecord(one, entry)),
+    };
   });
   const path = members.path("path");
   const note = members.text("checkpoint");
