@@ -22,7 +22,7 @@ type Event = readonly [day: string, type: number, fields: object];
 function history(key: string, events: readonly Event[]) {
   const rows = events.map(([day, type, fields], seq) => ({
     seq: String(seq),
-    index: String(40 + seq),
+    index: String(Number(seconds(day)) + seq),
     type,
     time_ms: ms(day),
     record: "ab".repeat(32),
