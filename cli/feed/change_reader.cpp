@@ -138,7 +138,9 @@ Result<void> check_change_order(const FeedPage& page) {
   std::uint64_t previous = page.first;
   for (const boost::json::value& change : page.changes()) {
     const std::uint64_t index = number_at(object_in(change), "index");
-    if (index < previous || index >= page.cursor.log_size) return malformed_feed_page();
+    if (text_at(object_in(change), "index") != std::to_string(index) || index < previous ||
+        index >= page.cursor.log_size)
+      return malformed_feed_page();
     previous = index;
   }
   return {};
