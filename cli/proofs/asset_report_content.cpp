@@ -71,7 +71,7 @@ std::string asset_report_text(const AssetReport& report) {
   std::string text = tr("Data assets of {}, as of {}\n", report.names.described(report.holder),
                         date_text(asset_report_date(report)));
   if (report.is_provisional()) text += note("provisional");
-  if (report.titles.empty()) text += "\n" + note("empty");
+  if (report.titles.empty()) text += "\n" + tr("The node reported no titles (unverified).\n");
   for (const ReportedTitle& title : report.titles)
     text += "\n" + report.names.described(title.id) + "\n" +
             tr("  Certificate {}, valid through {}\n", title.certificate, date_text(title.last_day)) +
