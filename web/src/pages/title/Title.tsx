@@ -26,6 +26,7 @@ import { DateField } from "./DateField.tsx";
 import { endOfDay } from "./day.ts";
 import { ExtractButton } from "./ExtractButton.tsx";
 import { Holders } from "./Holders.tsx";
+import { InheritedFreezes } from "./InheritedFreezes.tsx";
 import { Lineage } from "./Lineage.tsx";
 import { Listings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
@@ -147,6 +148,7 @@ function Entry({
         proof={<ProofsNote found={found} wanted={proofs.length + further.length} covers={covers} />}
         at={String(story.timeMs)}
       />
+      {isToday && <InheritedFreezes story={story} />}
       {blocked && <RestrictionNotice of={blocked} />}
       <div class="spread">
         <FilterBar>
