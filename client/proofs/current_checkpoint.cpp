@@ -206,7 +206,11 @@ Result<void> check_checkpoint(NodeClient& client, std::string_view note) {
   const auto checkpoint = crypto::Checkpoint::parse(signed_note ? signed_note->text : "");
   if (!checkpoint) return error(Code::E_PROOF, checkpoint.error().detail);
   CIRCULA_TRY(const auto memory, ChainMemory::of(client.context()));
-  CIRCULA_TRY(const auto seen, memory.newest());
+  CIRCULA_TRY(auto seen, memory.newest());
+  // Only a bundle can start the memory, because it dates the recoveries.
+  if (seen.size == 0 && current_checkpoint(client)) {
+    CIRCULA_TRY(seen, memory.newest());
+  }
   if (seen.size == 0) return {};
   const LogRoot log{checkpoint->size, checkpoint->root}, known{seen.size, seen.root};
   if (log.size > known.size) {
