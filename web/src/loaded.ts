@@ -11,6 +11,14 @@ const cutShort = new WeakSet<AbortSignal>();
 export const noteCutShort = (signal: AbortSignal) => void cutShort.add(signal);
 export const wasCutShort = (signal: AbortSignal) => cutShort.has(signal);
 
+/** Usually a malformed response. Unless the SDK has identified it as one, the console gets the stack. */
+export function unexpectedProblem(fault: unknown): ProblemDetails {
+  // biome-ignore lint/suspicious/noConsole: it may also be a bug, which tests and reports must see
+  if (!(fault instanceof LedgerError && fault.code === "E_FORMAT")) console.error(fault);
+  const detail = fault instanceof Error ? fault.message : String(fault);
+  return { code: "E_FORMAT", status: 0, title: "Invalid format", detail };
+}
+
 export interface Loaded<Value> {
   /** Stays while it is asked for again, and when that fails. */
   readonly value?: Value | undefined;
@@ -50,11 +58,7 @@ export function useLoaded<Value>(
           if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal), isIncomplete });
         } catch (fault) {
           if (stop.signal.aborted) return;
-          let problem: ProblemDetails;
-          if (fault instanceof ApiProblem) problem = fault.problem;
-          else if (fault instanceof LedgerError && fault.code === "E_FORMAT")
-            problem = { code: fault.code, status: 0, title: "Invalid format", detail: fault.message };
-          else throw fault;
+          const problem = fault instanceof ApiProblem ? fault.problem : unexpectedProblem(fault);
           setState((before) => ({ ...before, problem }));
         }
       }

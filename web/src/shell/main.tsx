@@ -5,6 +5,7 @@ import { acceptSignInLinks } from "../identity/sign_in_link.ts";
 import { Resumed } from "../identity/site/Resumed.tsx";
 import { followOtherTabs } from "../session.ts";
 import { App } from "./App.tsx";
+import { ErrorBoundary } from "./ErrorBoundary.tsx";
 import "../style.css";
 
 supportOlderBrowsers();
@@ -14,12 +15,14 @@ followOtherTabs();
 const place = document.getElementById("pages");
 if (place)
   render(
-    isSite ? (
-      <Resumed>
+    <ErrorBoundary>
+      {isSite ? (
+        <Resumed>
+          <App />
+        </Resumed>
+      ) : (
         <App />
-      </Resumed>
-    ) : (
-      <App />
-    ),
+      )}
+    </ErrorBoundary>,
     place,
   );
