@@ -48,13 +48,18 @@ export default defineConfig({
         extends: true,
         test: {
           name: "web",
-          include: ["web/tests/*.test.ts", "web/tests/!(with_nodes)/**/*.test.ts", ...nodeTestsInCi],
+          include: [
+            "web/tests/*.test.ts",
+            "web/tests/!(with_nodes|dishonest)/**/*.test.ts",
+            ...nodeTestsInCi,
+          ],
           exclude: [...pageTests, ...searches],
           globalSetup,
         },
       },
       { extends: true, test: { name: "pages", include: pageTests, globalSetup } },
       { extends: true, test: { name: "searches", include: searches } },
+      { extends: true, test: { name: "dishonest", include: ["web/tests/dishonest/*.test.ts"] } },
       {
         extends: true,
         test: {
