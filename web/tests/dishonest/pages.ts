@@ -32,9 +32,11 @@ function readPage(markSource: string): Result | undefined {
   ];
   const lines = ({ innerText }: HTMLElement) => innerText.match(/.*\S.*/g) ?? [];
   const unverified = marked.flatMap(lines);
-  for (const element of marked) element.style.display = "none";
+  // An offered action states nothing about the ledger.
+  const ignored = [...marked, ...main.querySelectorAll<HTMLElement>(".actions, .button")];
+  for (const element of ignored) element.style.display = "none";
   const verified = lines(main);
-  for (const element of marked) element.style.display = "";
+  for (const element of ignored) element.style.display = "";
   return { verified, unverified };
 }
 
