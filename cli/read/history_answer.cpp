@@ -55,7 +55,7 @@ Result<int> answer_from_histories(Shell& shell, NodeClient& client, const Argume
   }
   const std::optional<ProvenAnswer>& proof = source.heading();
   if (!proof) {
-    print_unverified(shell, std::move(*answer), proof_text({}));
+    print_unverified(shell, std::move(*answer), no_policy_text());
     return 0;
   }
   answer->json.emplace("unverified", boost::json::array());

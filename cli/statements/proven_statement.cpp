@@ -42,7 +42,7 @@ std::string ProvenStatement::heading() const {
 }
 
 std::string ProvenStatement::footing() const {
-  if (!proven.proof) return proof_text({});
+  if (!proven.proof) return no_policy_text();
   const std::string by = translated_with_times(proven.proof->by);
   return is_over() ? tr("Complete and unaltered: proven against the {}.\n", by)
                    : tr("The lines so far are proven against the {}.\n", by);

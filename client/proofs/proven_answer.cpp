@@ -64,10 +64,6 @@ boost::json::object checkpoint_json(const ProvenAnswer& answer) {
           {"log_size", std::to_string(answer.log_size)}};
 }
 
-std::string proof_text(const UserMessage& by) {
-  if (by.empty()) return tr("Not proven: no trust policy is configured (--policy).\n");
-  return tr("Complete and unaltered: proven against the {}.\n", translated_with_times(by)) +
-         tr("The time of each line is reported by the node, unverified.\n");
-}
+std::string no_policy_text() { return tr("Not proven: no trust policy is configured (--policy).\n"); }
 
 }  // namespace circula::cli

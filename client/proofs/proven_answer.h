@@ -42,7 +42,7 @@ struct ProvenAnswer {
 [[nodiscard]] std::string checkpoint_heading(const ProvenAnswer& answer);
 [[nodiscard]] boost::json::object checkpoint_json(const ProvenAnswer& answer);
 
-// Lines about what was shown, for people. `by` is empty when nothing was proven.
-[[nodiscard]] std::string proof_text(const UserMessage& by);
+// The last line of an answer that could not be proven.
+[[nodiscard]] std::string no_policy_text();
 
 }  // namespace circula::cli

@@ -206,7 +206,7 @@ TEST_F(ApiNode, the_page_for_people_names_every_route) {
     std::string pattern = route.pattern;
     // The page describes the kinds of subjects in one place, and the parameters of tiles by name.
     for (const std::string family : {"/v1/subjects/", "/v1/history/", "/v1/lines/", "/v1/proofs/"}) {
-      if (pattern.starts_with(family)) pattern = family + "{kind}/{id…}";
+      if (pattern.starts_with(family) && pattern.ends_with("*}")) pattern = family + "{kind}/{id…}";
     }
     if (pattern.starts_with("/v1/movements/")) pattern = "/v1/movements/account/{id…}";
     if (pattern == "/tile/{tile*}") pattern = "/tile/{L}/{N}";
