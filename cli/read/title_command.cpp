@@ -6,6 +6,7 @@
 #include "cli/read/history_answer.h"
 #include "cli/read/tasks_command.h"
 #include "cli/read/title_attestations.h"
+#include "cli/read/title_seizures.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 
@@ -35,6 +36,7 @@ Result<std::string> whole_id(Shell& shell, Names& names, const std::string& type
 
 Result<void> add_reports(Shell& shell, Names& names, const std::string& path, const TitleStory& story,
                          HistoryAnswer& answer) {
+  add_reported_seizures(names, story, answer);
   CIRCULA_TRY(const auto fields, names.fields(path));
   const std::string attestations =
       add_attestations(names, path, fields, static_cast<ledger::Seconds>(story.time_ms / 1000), answer.json);

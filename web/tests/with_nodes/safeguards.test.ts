@@ -161,6 +161,11 @@ describe.skipIf(!program || !chromiumPath)("rules 4 (needs CIRCULA_BIN)", { time
     announce(asset, "--right H --ppm 400000");
     const owner = await signIn("owner");
     await sees(owner, "Contest the announced seizure");
+    await openPage(owner, `#/title/${asset}`);
+    await expectRows(owner, "Seizures", [/40% .* Announced/]);
+    expect(run("owner", `title ${asset}`)).toMatch(
+      /unverified:[\s\S]*Seizure \S+ of 40% .*: announced, with a notice/,
+    );
     run("exchange-a", "clock advance --by 3d");
     await openPage(owner, `#/title/${asset}?tab=history`);
     await owner
@@ -184,7 +189,11 @@ describe.skipIf(!program || !chromiumPath)("rules 4 (needs CIRCULA_BIN)", { time
     await send(superior);
     await openPage(superior, `#/regulatory-orders/${order}`);
     await sees(superior, "Will not be carried out");
+    expect(run("owner", `title ${asset}`)).toContain("will not be carried out");
     run("exchange-a", "clock advance --by 5d");
+    expect(json("owner", `title ${asset}`).unexecuted_seizures).toMatchObject([
+      { id: seizure, fields: { stopped_with: expect.any(String) } },
+    ]);
     await openPage(superior, `#/case/${asset}?tab=timeline`);
     await sees(superior, /Seizure announced.*Rights seized.*Seizure stopped/);
 

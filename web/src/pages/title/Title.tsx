@@ -1,3 +1,4 @@
+import { isFreeze } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
@@ -44,6 +45,7 @@ const Assessments = lazy(() => import("./Assessments.tsx"));
 const Changes = lazy(() => import("./Changes.tsx"));
 const tabs = ["entry", "assessments", "history", "lineage"] as const;
 const PersonalData = lazy(() => import("./PersonalData.tsx"));
+const UnexecutedSeizures = lazy(() => import("./UnexecutedSeizures.tsx"));
 
 /** The register's entry for an asset or product, today or at the end of the day in `?at=`. */
 export default function Title({ path: [id = ""], query, who }: PageProps) {
@@ -95,6 +97,7 @@ function Entry({
   const isToday = !pastDay;
   const standing = standingOf(story);
   const blocked = isToday && !inherited?.freeze ? inherited : undefined;
+  const freezes = story.events.flatMap((event) => (isFreeze(event) && !event.facts.source ? event.id : []));
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
   const address = (at: string) => to("title", id, { ...Object.fromEntries(query), at });
   const assessed = useLoaded(
@@ -168,6 +171,7 @@ function Entry({
             <PersonalData register={register} standing={standing} who={who} />
           )}
           <Reported>
+            {isToday && who && freezes.length > 0 && <UnexecutedSeizures freezes={freezes} />}
             <Documents
               of={[
                 ...titleDocuments(id, registered.fields.versions),
