@@ -277,6 +277,11 @@ Oids parties_of_record(const Backend& backend, const ledger::proto::Record& reco
   if (!record.on_behalf().empty()) found.insert(record.on_behalf());
   add_income_of(entry, found);
   add_title_parties(entry, found);
+  // An exchange and its bank reconcile their account by the value dates and references in its records.
+  for (const ledger::proto::IndexedEffect& effect : entry.effects()) {
+    if (effect.subject().starts_with("account/bank/"))
+      add_account_parties(backend, effect.subject(), 2, found);
+  }
   return found;
 }
 
