@@ -86,7 +86,13 @@ Result<ledger::EntryProofs> NodeHistories::entries(const EntriesQuestion& questi
 
 Result<TitleStory> story_from_node(NodeHistories& source, const ledger::SubjectKey& subject) {
   CIRCULA_TRY(const auto home, source.client().context().home());
-  const std::string reader = source.client().open_session() ? home.settings.oid : "";
+  const auto session = source.client().open_session();
+  // Only a reader without a usable key continues as a visitor, who sees no prices.
+  if (!session &&
+      keys_for(home, std::vector<std::string>(std::begin(kRecordUsages), std::end(kRecordUsages))) &&
+      session.error().code != Code::E_KEY_FILE && session.error().code != Code::E_KEY_UNKNOWN)
+    return session.error();
+  const std::string reader = session ? home.settings.oid : "";
   CIRCULA_TRY(auto story, title_story(source, subject));
   const auto is_reader = [&](const boost::json::value& holder) {
     return text_at(object_in(holder), "oid") == reader;
