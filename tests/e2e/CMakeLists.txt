@@ -56,6 +56,7 @@ circula_story(setup ci bash setup.sh 300)
 circula_story(test_report ci python3 test_report.py 120)
 circula_story(parts ci python3 parts.py 120)
 circula_part(ci cli_test)  # parts.py checks the names of its tests
+circula_part(ci shifted_clock)  # for web/tests/dishonest
 circula_story(lint_changes ci python3 lint_changes.py 120)
 circula_story(system_update ci python3 system_update.py 300)
 circula_story(sanitizer_reports ci python3 sanitizer_reports.py 300)
