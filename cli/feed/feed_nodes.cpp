@@ -63,7 +63,8 @@ Result<void> check_agreement(const FeedPage& page, const SecondOpinion& opinion,
 
 UserMessage single_node_warning(const FeedPage& page, bool is_proven) {
   if (!is_proven)
-    return "only one node is available, and its changes follow newer rules, so amounts are unverified. Upgrade "
+    return "only one node is available, and its changes follow newer rules, so amounts are unverified. "
+           "Upgrade "
            "this binary, or compare two nodes with --url URL,URL";
   if (page.reads_everything())
     return "only one node is available, so values without a proof, such as statuses, are unverified. Compare "

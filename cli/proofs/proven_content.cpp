@@ -186,12 +186,14 @@ void add_sheet(StatementSheet sheet, bool is_over, const ProofDetails& details, 
 void add_scope(const ledger::BundleVerdict& verdict, const StatementSheet& sheet, ProvenContent& content) {
   const ledger::StateValue& value = *verdict.facts->value;
   const bool is_whole = verdict.facts->answer.size() == value.count;
-  const json::object state = ledger::state_view(verdict.bundle->subject, crypto::as_bytes(value.fields));
-  const std::int64_t latest_minor = signed_at(state, sheet.account.empty() ? "total_minor" : "balance_minor");
+  const json::object state =
+      ledger::state_view(verdict.bundle->subject, crypto::as_bytes(value.fields), {.with_defaults = true});
+  const auto latest_minor = amount_at(state, sheet.account.empty() ? "total_minor" : "balance_minor");
+  if (!latest_minor) return;
   content.json["covers_all_entries"] = is_whole;
-  content.json["latest_minor"] = std::to_string(latest_minor);
+  content.json["latest_minor"] = std::to_string(*latest_minor);
   if (is_whole) return;
-  const std::string latest = amount_text(latest_minor, sheet.currency);
+  const std::string latest = amount_text(*latest_minor, sheet.currency);
   content.text = tr("This proof covers only one period: {} of {} entries.\n", verdict.facts->answer.size(),
                     value.count) +
                  (sheet.account.empty() ? tr("Total income of all periods: {}\n", latest)

@@ -55,7 +55,8 @@ Result<std::string> add_signers(HistorySource& source, const ledger::proto::Reco
 
 void add_terms(const json::object& body, StoryEvent& event) {
   if (const json::object& transfer = object_at(body, "transfer"); event.kind == "transferred") {
-    event.facts["price_minor"] = std::to_string(signed_at(transfer, "price_minor"));
+    event.facts["price_minor"] = "0";  // a record omits it
+    copy_fact(event.facts, "price_minor", transfer, "price_minor");
     copy_fact(event.facts, "currency", transfer, "currency");
     copy_fact(event.facts, "contract", transfer, "contract");
   } else if (const json::object& open = object_at(body, "open"); event.kind == "pledged") {

@@ -355,6 +355,7 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
     return error(Code::E_UNAVAILABLE, error_of_problem(opened.status, opened.body).detail, "key");
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
   CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));
+  if (text_at(session, "token").empty()) return malformed_field("token");
   sessions_[current_] = {text_at(session, "token"), node::wall_ms()};
   return {};
 }

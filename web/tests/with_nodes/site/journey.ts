@@ -92,16 +92,15 @@ export default function tests(scheme: string, locale: string): void {
     await mailed(customer.mail, /A new device|有新设备/);
   });
 
-  test("the search for secrets knows all four keys, and reads requests, stores and profiles", () => {
+  test("the search for secrets knows all four keys, and reads requests, stores and profiles", async () => {
     expect(seeds.size).toBe(4);
-    const places = placesWith([Buffer.from(customer.oid), Buffer.from("circula-device")]).join("\n");
-    for (const place of [
-      /^requests/,
-      /^portal\//m,
-      /^homes\/host\//m,
-      /^log\//m,
-      /^profiles\/phone\/.*Local Storage/m,
-    ])
-      expect(places).toMatch(place);
+    const places = () => placesWith([Buffer.from(customer.oid), Buffer.from("circula-device")]).join("\n");
+    // Chromium limits how often it writes local storage to disk.
+    await expect
+      .poll(places, { timeout: 110_000, interval: 5000 })
+      .toMatch(/^profiles\/phone\/.*Local Storage/m);
+    const found = places();
+    for (const place of [/^requests/, /^portal\//m, /^homes\/host\//m, /^log\//m])
+      expect(found).toMatch(place);
   });
 }
