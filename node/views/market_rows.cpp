@@ -98,14 +98,6 @@ void use_since(WriteBehind& rows, std::string_view asset, std::string_view month
   rows.publish(row_key('u', asset), crypto::as_bytes(month));
 }
 
-Result<std::string> lapsed_in(const WriteBehind& rows, std::string_view asset) {
-  return text_row(rows, row_key('l', asset));
-}
-
-void lapse_in(WriteBehind& rows, std::string_view asset, std::string_view month) {
-  rows.publish(row_key('l', asset), crypto::as_bytes(month));
-}
-
 Result<void> count_sale(WriteBehind& rows, std::string_view subject, std::string_view currency,
                         std::string_view month, const proto::MarketSale& sale, std::uint64_t pair) {
   const Bytes month_key = row_key('s', sales_key(currency, month));

@@ -2,7 +2,6 @@
 //   'c' || month || figure               by how much the figure has changed in that month
 //   'p' || subject key                   MarketSpans: what the subject is counted as
 //   'u' || asset id                      the month since which somebody uses the asset
-//   'l' || asset id                      the month in which its title lapsed
 //   'e' || subject key                   nothing: the sale has been counted
 //   'd' || currency || '/' || month || '/' || subject key    MarketSale, by the month that counts it
 //   's' || currency || '/' || month      MarketMonth
@@ -34,9 +33,6 @@ inline constexpr std::string_view kUsed = "used/";                  // a provinc
 // Empty: nobody uses it.
 [[nodiscard]] ledger::Result<std::string> used_since(const ledger::WriteBehind& rows, std::string_view asset);
 void use_since(ledger::WriteBehind& rows, std::string_view asset, std::string_view month);
-// Empty: it has not lapsed.
-[[nodiscard]] ledger::Result<std::string> lapsed_in(const ledger::WriteBehind& rows, std::string_view asset);
-void lapse_in(ledger::WriteBehind& rows, std::string_view asset, std::string_view month);
 
 // Stores a sale, and adds it to its month and to the totals of its trading pair, in one batch.
 [[nodiscard]] ledger::Result<void> count_sale(ledger::WriteBehind& rows, std::string_view subject,

@@ -11,7 +11,6 @@
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/product.pb.h"
-#include "ledger/assets/title.pb.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/calendar.h"
@@ -87,31 +86,12 @@ Result<void> count_listing(const Change& change, WriteBehind& rows) {
 
 // An asset that is certified, and used or not.
 Result<void> count_asset(WriteBehind& rows, const std::string& id, const std::string& province,
-                         const std::string& from, std::string to) {
+                         const std::string& from, const std::string& to) {
   CIRCULA_TRY(const auto used, used_since(rows, id));
-  CIRCULA_TRY(const auto lapsed, lapsed_in(rows, id));
-  if (!lapsed.empty() && (to.empty() || lapsed < to)) to = lapsed;
   proto::MarketSpans spans;
   add_span(spans, named(kCertified, province), from, to);
   if (!used.empty()) add_span(spans, named(kUsed, province), std::max(from, used), to);
   return count_as(rows, "asset/" + id, spans);
-}
-
-Result<void> recount_asset(WriteBehind& rows, const std::string& id) {
-  CIRCULA_TRY(const auto counted, counted_as(rows, "asset/" + id));
-  if (counted.spans().empty()) return {};
-  const proto::MarketSpan& certified = counted.spans(0);
-  return count_asset(rows, id, certified.figure().substr(kCertified.size()), certified.from(),
-                     certified.to());
-}
-
-// An asset's own status remains "certified" when its title lapses.
-Result<void> note_title(const Change& change, WriteBehind& rows) {
-  const auto& title = change.fields<ledger::proto::TitleState>();
-  if (!title.lapsed()) return {};
-  const std::string id = change.key.substr(change.key.find('/') + 1);
-  lapse_in(rows, id, ledger::month_key(title.ends_s()));
-  return recount_asset(rows, id);
 }
 
 // It is used from this month on, or has been before.
@@ -120,7 +100,11 @@ Result<void> note_use(WriteBehind& rows, const std::string& asset, const std::st
   CIRCULA_TRY(const auto used, used_since(rows, id));
   if (!used.empty() && used <= month) return {};
   use_since(rows, id, month);
-  return recount_asset(rows, id);
+  CIRCULA_TRY(const auto counted, counted_as(rows, "asset/" + id));
+  if (counted.spans().empty()) return {};
+  const proto::MarketSpan& certified = counted.spans(0);
+  return count_asset(rows, id, certified.figure().substr(kCertified.size()), certified.from(),
+                     certified.to());
 }
 
 Result<void> note_sources(const Change& change, const ledger::proto::AssetState& state, WriteBehind& rows) {
@@ -228,7 +212,7 @@ Result<void> note_sale(const Change& change, MarketView::Roles& roles, WriteBehi
 
 bool MarketView::counts(SubjectKind kind) {
   return kind == SubjectKind::kOrg || kind == SubjectKind::kAsset || kind == SubjectKind::kAgreement ||
-         kind == SubjectKind::kProduct || kind == SubjectKind::kListing || kind == SubjectKind::kTitle;
+         kind == SubjectKind::kProduct || kind == SubjectKind::kListing;
 }
 
 bool MarketView::follows(SubjectKind kind) const { return counts(kind) || kind == SubjectKind::kEvent; }
@@ -239,8 +223,6 @@ Result<void> MarketView::note(const Change& change, WriteBehind& rows) {
       return count_organisation(change, rows);
     case SubjectKind::kAsset:
       return note_asset(change, rows);
-    case SubjectKind::kTitle:
-      return note_title(change, rows);
     case SubjectKind::kAgreement:
       return note_agreement(change, rows);
     case SubjectKind::kEvent:

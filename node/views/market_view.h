@@ -15,7 +15,7 @@ class MarketView final : public View {
   // Whether subjects of this kind affect the public counts.
   [[nodiscard]] static bool counts(ledger::SubjectKind kind);
 
-  [[nodiscard]] std::string_view version() const override { return "market 5"; }
+  [[nodiscard]] std::string_view version() const override { return "market 4"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 

@@ -37,16 +37,13 @@ TEST_F(UnusedApi, lists_certified_assets_without_a_product_agreement_or_licence)
   EXPECT_EQ(groups(), "provider asset 35 0 3;");
 }
 
-TEST_F(UnusedApi, and_the_market_stop_counting_an_asset_when_it_lapses) {
+TEST_F(UnusedApi, stops_counting_an_asset_when_it_lapses) {
   const auto asset = chain.product("provider", "Idle");
   const ledger::Seconds ends_s = chain.read<ledger::proto::TitleState>(ledger::title_key(asset))->ends_s();
   EXPECT_EQ(groups(), "provider asset 35 1 1;");
   chain.set_time_ms(ledger::ledger_ms(ends_s));
   chain.must(chain.asset_spec("provider", "Only applied for"));
   EXPECT_EQ(groups(), "");
-  const auto months = get("/v1/market").json().at("months").as_array();
-  EXPECT_EQ(months.at(months.size() - 2).at_pointer("/provinces/0/certified"), 1);
-  EXPECT_TRUE(months.back().at("provinces").as_array().empty());
 }
 
 TEST_F(UnusedApi, follows_the_largest_holder) {

@@ -61,7 +61,7 @@ export const words = inBothLanguages(
     partsTogether: "Entries that share a row are merged because separate totals could reveal prices.",
     provinces: "Dormant data by province",
     dormantMeans:
-      "Certified assets exclude products. A dormant asset has no revenue agreement and no derived product.",
+      "Certified assets include lapsed ones, and exclude products. A dormant asset has no revenue agreement and no derived product.",
     certified: "Certified",
     dormant: "Dormant",
     noData: "No certified assets",
@@ -129,7 +129,8 @@ export const words = inBothLanguages(
     untilQuarter: (period) => `统计期为${period}，按季度更新。`,
     partsTogether: "为保护价格，同一行内的数据合并公布。",
     provinces: "各省沉睡数据",
-    dormantMeans: "已登记数据资产不含数据产品。沉睡数据指既无收益分配协议、也无衍生产品的已登记数据。",
+    dormantMeans:
+      "已登记数据资产包括已到期的资产，不含数据产品。沉睡数据指既无收益分配协议、也无衍生产品的已登记数据。",
     certified: "有效登记",
     dormant: "沉睡",
     noData: "暂无已登记数据资产",
