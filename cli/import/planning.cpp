@@ -50,7 +50,7 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
   if (options.has_exact_numbers) body["exact_numbers"] = true;
   body["rows"] = request_rows(rows);
   // The ledger accepts a title twice, so a lagging node must not report it as absent.
-  const Freshness freshness = kind.find("title") != nullptr ? Freshness::kLatest : Freshness::kAny;
+  const Freshness freshness = kind.find("title") != nullptr ? Freshness::kLatest : Freshness::kCurrent;
   CIRCULA_TRY(const auto answer,
               importer.client.post_bytes("/v1/imports/plan", crypto::as_bytes(boost::json::serialize(body)),
                                          freshness));

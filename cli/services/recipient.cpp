@@ -58,7 +58,7 @@ Result<ledger::KeyHandle> active_key(NodeClient& client, const Home& home, const
   for (const StoredKey& key : own) {
     if (keys.size() < ledger::kEntitlementQuestionsMax) keys.push_back(key.key);
   }
-  CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, keys, Freshness::kAny));
+  CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, keys, Freshness::kCurrent));
   for (std::size_t at = 0; at < keys.size(); ++at) {
     if (check_allowed(object_in(array_at(answer, "keys")[at])))
       return open_key(client.context(), own[at].path);
@@ -78,7 +78,7 @@ Result<std::string> named_deal(Names& names, const Arguments& arguments) {
 Result<void> await_files(NodeClient& client, const std::string& id, std::chrono::seconds patience) {
   const auto deadline = std::chrono::steady_clock::now() + patience;
   for (bool is_first = true;; is_first = false) {
-    CIRCULA_TRY(const auto answer, ask_entitlements(client, {&id, 1}, {}, Freshness::kAny));
+    CIRCULA_TRY(const auto answer, ask_entitlements(client, {&id, 1}, {}, Freshness::kCurrent));
     const boost::json::object& entitlement = object_in(array_at(answer, "entitlements").front());
     auto allowed = check_allowed(object_at(entitlement, "files"));
     if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS &&

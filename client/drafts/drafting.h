@@ -50,7 +50,7 @@ struct Drafted {
 // What the node says would happen to the draft now, whoever has signed; of several records the first that
 // would fail. Empty when the node says nothing of it.
 [[nodiscard]] Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft,
-                                                  Freshness freshness = Freshness::kAny);
+                                                  Freshness freshness = Freshness::kCurrent);
 // Adds keys for the unmet requirements of a record's dry run, and returns whether it added any.
 [[nodiscard]] Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home,
                                                KeyDirectory& directory, const PublicKey& author,

@@ -10,6 +10,6 @@ namespace circula::cli {
 
 // The result for each record, of which there can be at most 64.
 [[nodiscard]] Result<boost::json::array> dry_run_each(NodeClient& client, const DraftFile& draft,
-                                                      Freshness freshness = Freshness::kAny);
+                                                      Freshness freshness = Freshness::kCurrent);
 
 }  // namespace circula::cli
