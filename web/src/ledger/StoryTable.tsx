@@ -17,7 +17,7 @@ import { isoDay, shortDay } from "../time.ts";
 
 const words = inBothLanguages(
   { date: "Date", event: "Event", particulars: "Particulars" },
-  { date: "日期", event: "事项", particulars: "详情" },
+  { date: "日期", event: "事件", particulars: "摘要" },
 );
 
 interface Props {

@@ -18,7 +18,7 @@ const words = inBothLanguages(
     charges: "Charges in force",
     history: "History",
   },
-  { extract: "数据产权登记摘录", asOf: "截至", state: "状态", charges: "现行权利负担", history: "历史" },
+  { extract: "数据产权登记摘录", asOf: "截至", state: "状态", charges: "现行权利负担", history: "历史记录" },
 );
 
 /** The content of a title's extract. */
