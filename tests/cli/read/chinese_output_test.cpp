@@ -83,7 +83,7 @@ class ChineseOutput : public node::testing::ApiServer {
 
 TEST_F(ChineseOutput, titles_and_histories_are_translated) {
   expect_chinese({"title", product_}, {name_, "数据经营权（O）", "\"provider\""});
-  expect_chinese({"history", product_}, {name_, "准予登记"});
+  expect_chinese({"history", product_}, {name_, "核发凭证"});
   expect_chinese({"history", product_, "--right", "U"}, {name_, "的数据使用权"});
   expect_chinese({"show", product_}, {"状态项：", "状态：已登记"});
 }
