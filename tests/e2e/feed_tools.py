@@ -48,6 +48,8 @@ def altering(market, alter, who="regulator", limit=10000):
 
     class Proxy(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
+            if self.path.startswith(("/v1/proofs/", "/tile/")):  # public, and verified byte for byte
+                return self.respond(200, node.ask("GET", self.path).body)
             page = node.json(self.path.replace("limit=10000", f"limit={limit}"))
             if self.path == "/v1/session/challenge":
                 page["origin"] = "http://" + self.headers["Host"]
@@ -60,7 +62,7 @@ def altering(market, alter, who="regulator", limit=10000):
             self.respond(201, {"token": "any"})
 
         def respond(self, status, page):
-            body = json.dumps(page).encode()
+            body = page if isinstance(page, bytes) else json.dumps(page).encode()
             self.send_response_only(status)
             self.send_header("Content-Length", len(body))
             self.end_headers()
