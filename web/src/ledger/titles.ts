@@ -5,6 +5,7 @@ import { titleSubject } from "./names.ts";
 import { readSubject } from "./queries.ts";
 
 export const rightKinds = { H: "holding", U: "use", O: "operation" } as const;
+export type RightKind = (typeof rightKinds)[keyof typeof rightKinds];
 
 type Registered = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
 

@@ -2,7 +2,7 @@
 // each of them (docs/reference/proofs.md).
 
 import { isOrganisationCode, type Json } from "circula";
-import type { History } from "../ledger/history.ts";
+import type { HistoryRow } from "../ledger/history.ts";
 import { proofFile } from "./check.ts";
 import type { Proven } from "./checked.ts";
 
@@ -38,8 +38,13 @@ export function namedIn(value: Json): string[] {
   return [...subjects];
 }
 
+export interface TimedEvents {
+  readonly subject: string;
+  readonly rows: readonly Pick<HistoryRow, "index" | "time_ms">[];
+}
+
 /** A proof of the millisecond in which an entry was posted, once for each entry. */
-export function momentsOf(histories: readonly History[]): string[] {
+export function momentsOf(histories: readonly TimedEvents[]): string[] {
   const moments = new Map<string, string>();
   for (const { subject, rows } of histories) {
     for (const { index, time_ms } of rows) {

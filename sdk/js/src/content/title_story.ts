@@ -48,6 +48,8 @@ export interface TitleStory {
   readonly events: StoryEvent[];
   /** Other titles in force to the same data, by id. */
   readonly others: OtherTitle[];
+  /** The ids of all titles that were ever filed for the same data, including this one. */
+  sameData: string[];
   /** By organisation code or title id. */
   readonly names: Map<string, string>;
 }
@@ -82,6 +84,7 @@ class StoryReader {
     rights: [],
     events: [],
     others: [],
+    sameData: [],
     names: new Map(),
   };
   readonly #enforcedPledges = new Set<string | undefined>();
@@ -327,6 +330,9 @@ class StoryReader {
 
   *#addOthers(): StorySteps<void> {
     const lists = (yield* dataLists(this.#source, this.#story.id)).filter(({ until }) => until === Infinity);
+    this.#story.sameData = lists.flatMap(({ history }) => [
+      ...everListed(history, ({ assets }) => assets).keys(),
+    ]);
     const ids = new Set(lists.flatMap(({ history }) => history.last.assets ?? []));
     ids.delete(this.#story.id);
     for (const id of [...ids].sort()) {

@@ -24,6 +24,8 @@ import { useProofs } from "../../proof/use_proofs.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { titleOrderActions } from "../regulatory-orders/buttons.tsx";
 import { isActive } from "../regulatory-orders/orders.ts";
+import { standingOf } from "../title/standing.ts";
+import { TitleBadges } from "../title/TitleBadges.tsx";
 import { words as titleWords, typeName } from "../title/words.ts";
 import { Cases, FindCase } from "./Cases.tsx";
 import { Contracts } from "./Contracts.tsx";
@@ -38,7 +40,7 @@ import { casesIn } from "./open.ts";
 import { Payments } from "./Payments.tsx";
 
 import { proofsOf } from "./proofs.ts";
-import { Badges, Derived, Titles } from "./Titles.tsx";
+import { Derived, Titles } from "./Titles.tsx";
 import { words } from "./words.ts";
 
 const Recipients = lazy(() => import("../../ledger/security/Recipients.tsx"));
@@ -108,7 +110,9 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
     (one) => (one !== "recipients" || recipients) && (one !== "documents" || hasPortal),
   );
   const proofs = useMemo(() => proofsOf(record), [record]);
-  const found = useProofs(proofs);
+  const proven = titles.flatMap((title) => title.proofs);
+  const found = [...proven, ...useProofs(proofs)];
+  const wanted = proven.length + proofs.length;
   const tab = tabs.find((one) => one === query.get("tab")) ?? "overview";
 
   const deadlines = casesIn(duties, who);
@@ -120,12 +124,12 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <ObjectActions
         id={id}
         by={who?.oid}
-        main={titleOrderActions(id, first?.standing.entries.reg_orders ?? [], who)}
+        main={titleOrderActions(id, first !== undefined && standingOf(first.story).freezes.length > 0, who)}
       />
       <DownloadCase
         of={record}
         found={found}
-        wanted={proofs.length}
+        wanted={wanted}
         documents={hasPortal === false ? undefined : documents}
       />
       <p class="actions-note quiet">{hasPortal ? say.archiveHint : say.downloadHint}</p>
@@ -136,9 +140,9 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <PageHeader
         context={<a href={to("case")}>{say.pages.case}</a>}
         title={<UserText text={record.nameOf(id)} />}
-        status={first && <Badges of={first} />}
+        status={first && <TitleBadges story={first.story} inherited={first.register.inherited} />}
         actions={actions}
-        proof={<ProofsNote found={found} wanted={proofs.length} covers={say.covers} />}
+        proof={<ProofsNote found={found} wanted={wanted} covers={say.covers} />}
       />
       {inherited && <RestrictionNotice of={inherited} />}
       <p class="quiet">{say.scope}</p>
@@ -148,7 +152,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
         <Figures>
           <Figure
             label={say.validTitles}
-            value={count(titles.filter(({ standing }) => standing.state === "in_force").length)}
+            value={count(titles.filter(({ story }) => story.state === "in_force").length)}
           />
           <Figure label={say.derived} value={count(made.length)} />
           <Figure

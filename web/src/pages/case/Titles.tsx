@@ -7,13 +7,13 @@ import { Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
-import { pledgesAt } from "../../ledger/pledged.ts";
 import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
+import { rightKinds } from "../../ledger/titles.ts";
 import { listed } from "../../listed.ts";
 import { shortDay } from "../../time.ts";
 import { certificateColumn } from "../title/CertificateLink.tsx";
 import { Shares } from "../title/Holders.tsx";
-import { applicantsOf } from "../title/register.ts";
+import { applicantsOf, standingOf } from "../title/standing.ts";
 import { TitleBadges } from "../title/TitleBadges.tsx";
 import { rightName } from "../title/words.ts";
 import { byName } from "./by_name.ts";
@@ -29,15 +29,17 @@ export function Titles({ of: record }: { of: CaseRecord }) {
     {
       title: say.holders,
       show: (title) => <Rights of={title} />,
-      csv: ({ standing }) =>
-        standing.rights.map(({ kind, holders }) => `${rightName(kind)}: ${shares(holders)}`).join("; "),
+      csv: ({ story }) =>
+        standingOf(story)
+          .rights.map(({ kind, holders }) => `${rightName(kind)}: ${shares(holders)}`)
+          .join("; "),
     },
     {
       title: say.status,
-      show: (title) => <Badges of={title} />,
-      csv: ({ standing }) => standing.state,
+      show: ({ story, register }) => <TitleBadges story={story} inherited={register.inherited} />,
+      csv: ({ story }) => story.state,
     },
-    certificateColumn(({ register }) => register.registered.fields.certificate),
+    certificateColumn(({ story }) => story.certificate?.number ?? ""),
   ];
   return (
     <Table
@@ -50,22 +52,15 @@ export function Titles({ of: record }: { of: CaseRecord }) {
   );
 }
 
-export function Badges({ of: { standing, register } }: { of: CaseTitle }) {
-  const isPledged = pledgesAt(register.pledges).length > 0;
-  return <TitleBadges standing={standing} inherited={register.inherited} isPledged={isPledged} />;
-}
-
 /** The holders of each right, and the seizures that moved it. */
-function Rights({ of: { register } }: { of: CaseTitle }) {
+function Rights({ of: { story } }: { of: CaseTitle }) {
   const say = words();
-  if (register.rights.length === 0)
-    return (
-      <span>{say.appliedBy(listed(applicantsOf(register).map((oid) => <Organisation oid={oid} />)))}</span>
-    );
+  if (story.rights.length === 0)
+    return <span>{say.appliedBy(listed(applicantsOf(story).map((oid) => <Organisation oid={oid} />)))}</span>;
   return (
     <Facts
-      rows={register.rights.map(({ kind, changes }) => [
-        rightName(kind),
+      rows={story.rights.map(({ letter, changes }) => [
+        rightName(rightKinds[letter]),
         [
           <Shares of={changes.at(-1)?.after ?? []} />,
           ...changes

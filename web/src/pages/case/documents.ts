@@ -21,9 +21,10 @@ export async function loadDocuments(record: CaseRecord, signal: AbortSignal) {
   ].flat();
   const groups = [
     titles,
-    record.titles.flatMap(({ register }) =>
-      [register.title, register.certificate].flatMap((one) => one?.subject ?? []),
-    ),
+    record.titles.flatMap(({ story: { id, certificate } }) => [
+      `title/${id}`,
+      ...(certificate ? [`certificate/${certificate.number}`] : []),
+    ]),
     ...[
       related,
       record.deals,

@@ -1,7 +1,5 @@
 // The dated events of a case, out of the histories of everything in it.
 
-import { until } from "../../ledger/history.ts";
-import { effectTypes } from "../title/events.ts";
 import type { CaseRecord, CaseTitle } from "./load.ts";
 import { paymentsOf } from "./totals.ts";
 import type { words } from "./words.ts";
@@ -71,36 +69,33 @@ export function eventsOf({
   return events.sort((a, b) => a.ms - b.ms);
 }
 
-function titleEvents({ register }: CaseTitle): CaseEvent[] {
-  const { id, registration, certificate, rights, registered } = register;
-  const { applicant = "", maker = "", registrar = "" } = registered.fields;
-  const issued = until(certificate, register.nowMs);
-  const refused = registration.rows.find(({ type }) => type === effectTypes.refused);
-  const revoked = issued.findLast(({ type }) => type === effectTypes.certificateRevoked);
+/** The case has its own events for objections and regulatory orders, which can concern derived titles too. */
+const happenings: Readonly<Record<string, Happening>> = {
+  applied: "applied",
+  refused: "refused",
+  certified: "certified",
+  revoked: "revoked",
+  deregistered: "revoked",
+  transferred: "moved",
+  surrendered: "moved",
+  enforced: "moved",
+  seized: "seized",
+  pledged: "pledged",
+  pledge_released: "pledgeEnded",
+  pledge_enforced: "pledgeEnded",
+};
+
+function titleEvents({ story }: CaseTitle): CaseEvent[] {
+  const found = story.events.flatMap(({ entry, kind, id, timeMs, facts }) => {
+    const { by = "", from = "", to = [], holder = "", lender = "" } = facts;
+    const parties = [from || holder || by, lender, ...to.map(({ oid = "" }) => oid)];
+    const happening = happenings[kind];
+    return happening
+      ? [[`${entry} ${kind} ${id}`, event(timeMs, happening, story.id, ...parties)] as const]
+      : [];
+  });
   // One record often moves several rights.
-  const moves = new Map(
-    rights.flatMap(({ changes }) =>
-      changes
-        .filter(({ step }) => step !== "opened")
-        .map(({ entry, step, timeMs, from, to }) => [
-          entry,
-          event(
-            Number(timeMs),
-            step === "seized" ? step : "moved",
-            id,
-            from ?? "",
-            ...to.map(({ oid }) => oid),
-          ),
-        ]),
-    ),
-  );
-  return [
-    event(timeOf(registration.rows[0]), "applied", id, applicant || maker),
-    ...(refused ? [event(timeOf(refused), "refused", id, registrar)] : []),
-    ...(issued[0] ? [event(timeOf(issued[0]), "certified", id, registrar)] : []),
-    ...(revoked ? [event(timeOf(revoked), "revoked", id, registrar)] : []),
-    ...moves.values(),
-  ];
+  return [...new Map(found).values()];
 }
 
 /** Each row of the history is the whole list of the title's active pledges. */

@@ -1,6 +1,7 @@
 // Loads a case: the titles to one dataset, everything derived from them, and their contracts, disputes and money.
 
 import type { Shape } from "circula";
+import { isFreeze } from "circula/internal";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { CommonFields, TaskSubject } from "../../ledger/deal/next.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
@@ -14,15 +15,14 @@ import { loadRecipients, type Recipient } from "../../ledger/security/duties.ts"
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
 import { sessionToken } from "../../session.ts";
 import { loadSeizures, type Order, type Seizure, withRecalls } from "../regulatory-orders/orders.ts";
-import { type Register, readRegister, titleName } from "../title/register.ts";
-import { type Standing, standingAt } from "../title/standing.ts";
+import { type Register, readRegister } from "../title/register.ts";
+import { type LoadedStory, loadStory } from "../title/story.ts";
 import type { CaseMoney, Deal } from "./money.ts";
 import { readMoney } from "./money.ts";
 import { recipientsOf } from "./totals.ts";
 
-export interface CaseTitle {
+export interface CaseTitle extends LoadedStory {
   readonly register: Register;
-  readonly standing: Standing;
 }
 
 /** A product or asset derived from the data. */
@@ -48,6 +48,7 @@ export interface CaseRecord {
   readonly objections: readonly Objection[];
   readonly orders: readonly (Subject<Order["fields"]> & Order)[];
   readonly seizures: readonly Seizure[];
+  /** Of the derived titles. */
   readonly pledges: readonly { readonly title: string; readonly history: PledgeHistory }[];
   /** Undefined without a session, and before rules 3. */
   readonly recipients: readonly Recipient[] | undefined;
@@ -60,7 +61,8 @@ export interface CaseRecord {
 }
 
 export async function readCase(ids: readonly string[], signal: AbortSignal): Promise<CaseRecord> {
-  const registers = await allTitles(ids, signal);
+  const titles = await allTitles(ids, signal);
+  const registers = titles.map(({ register }) => register);
   const nowMs = Math.max(...registers.map((register) => register.nowMs));
   const { made, related, isTruncated } = await followLineage(registers, nowMs, signal);
   const ofKind = <Fields>(kind: string) =>
@@ -72,17 +74,13 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
   const filed = ofKind<ObjectionFields>("objection");
   const covered = [...registers, ...made].map(({ id }) => titleSubject(id));
   const [freezes, pledges] = await Promise.all([
-    Promise.all(covered.map(freezesOf)),
-    readPledges(registers, made, signal),
+    Promise.all(made.map(({ id }) => freezesOf(titleSubject(id)))),
+    readPledges(made, signal),
   ]);
   const orderIds = [
     ...new Set([
       ...ofKind("reg_order").map(({ id }) => id),
-      ...registers.flatMap(({ lists, title }) =>
-        [...lists, ...(title ? [title] : [])].flatMap(({ rows }) =>
-          rows.flatMap(({ fields }) => fields.reg_orders ?? []),
-        ),
-      ),
+      ...titles.flatMap(({ story }) => story.events.filter(isFreeze).map(({ id }) => id)),
       ...freezes.flat(),
     ]),
   ];
@@ -95,7 +93,6 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
   const { seizures, recipients } = await readEnforcement(registers, orders, signal);
   const names = await namesOf([
     ...(recipients ?? []).map(({ recipient }) => recipient),
-    ...registers.flatMap((register) => [...register.names.keys()]),
     ...made.map(({ maker }) => maker),
     ...deals.flatMap(({ fields }) => [fields.seller, fields.buyer]),
     ...objections.flatMap(({ fields }) => [fields.objector, fields.decided_by]),
@@ -107,11 +104,11 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     ),
     ...recipientsOf(money).map(({ oid }) => oid),
   ]);
-  for (const register of registers) names.set(register.id, titleName(register));
+  for (const [id, name] of titles.flatMap(({ story }) => [...story.names])) if (name) names.set(id, name);
   for (const { id, name } of made) names.set(id, name);
   return {
     id: registers[0]?.id ?? "",
-    titles: registers.map((register) => ({ register, standing: standingAt(register, nowMs) })),
+    titles,
     made,
     deals,
     objections,
@@ -138,19 +135,16 @@ async function readEnforcement(titles: readonly Register[], orders: readonly Ord
 }
 
 /** Few derived titles have ever been pledged, so one request finds these first. */
-async function readPledges(titles: readonly Register[], made: readonly Made[], signal: AbortSignal) {
+async function readPledges(made: readonly Made[], signal: AbortSignal) {
   const pledged = await subjectsWithIds(
     "pledged",
     made.map(({ id }) => id),
     signal,
   );
-  const all = [
-    ...titles.map(({ id, pledges }) => ({ title: id, history: pledges })),
-    ...(await loadEach(pledged, async ({ id, subject }) => ({
-      title: id,
-      history: await pledgeHistory(subject, signal),
-    }))),
-  ];
+  const all = await loadEach(pledged, async ({ id, subject }) => ({
+    title: id,
+    history: await pledgeHistory(subject, signal),
+  }));
   return all.flatMap(({ title, history }) => (history ? { title, history } : []));
 }
 
@@ -158,15 +152,16 @@ export function distinct<Item extends { subject: string }>(items: readonly Item[
   return [...new Map(items.map((item) => [item.subject, item])).values()];
 }
 
-/** The lists of one title lead to all others to the same data. Their histories include those that have ended. */
-async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<Register[]> {
-  const first = await Promise.all(ids.map((id) => readRegister(id, signal)));
-  const listed = first.flatMap(({ lists }) =>
-    lists.flatMap(({ rows }) => rows.flatMap(({ fields }) => fields.assets ?? [])),
-  );
-  const known = new Set(first.map(({ id }) => id));
-  const others = [...new Set(listed)].filter((id) => !known.has(id));
-  return [...first, ...(await Promise.all(others.map((id) => readRegister(id, signal))))];
+/** Adds every other title to the same data, including those that have ended. */
+async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<CaseTitle[]> {
+  const read = async (id: string) => {
+    const register = await readRegister(id, signal);
+    return { register, ...(await loadStory(register.id, undefined, signal)) };
+  };
+  const first = await loadEach(ids, read);
+  const others = new Set(first.flatMap(({ story }) => story.sameData));
+  for (const { story } of first) others.delete(story.id);
+  return [...first, ...(await loadEach([...others], read))];
 }
 
 const relatedKinds = ["product", "asset", "contract", "agreement", "objection", "reg_order"];

@@ -3,15 +3,15 @@
 import type { JsonObject } from "circula";
 import type { History } from "../../ledger/history.ts";
 import { proofFile } from "../../proof/check.ts";
-import { momentsOf, namedIn } from "../../proof/details.ts";
+import { momentsOf, namedIn, type TimedEvents } from "../../proof/details.ts";
 import { historyProof, isSame, valueProof } from "../../proof/same.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
-import { historiesOf } from "../title/proofs.ts";
-import type { CaseRecord } from "./load.ts";
+import type { CaseRecord, CaseTitle } from "./load.ts";
 import { distinct } from "./load.ts";
 import type { GuaranteePosting } from "./money.ts";
 
+/** The titles to the data were loaded from proofs, so they need no further check. */
 export function proofsOf(record: CaseRecord): Checkable[] {
   const { agreements, sales, guarantees } = record.money;
   const values = [
@@ -42,13 +42,23 @@ function guaranteeProof({ subject, row }: GuaranteePosting): Checkable {
   };
 }
 
-function historiesIn({ titles, made, objections, pledges, money }: CaseRecord): History[] {
-  return distinct([
-    ...titles.flatMap(({ register }) => historiesOf(register)),
-    ...[...made, ...objections, ...pledges, ...money.sales, ...money.agreements].map(
-      ({ history }) => history,
-    ),
-  ]);
+function historiesIn({ made, objections, pledges, money }: CaseRecord): History[] {
+  const all = [...made, ...objections, ...pledges, ...money.sales, ...money.agreements];
+  return distinct(all.map(({ history }) => history));
+}
+
+/** The events of a title's proofs whose times its story has. */
+function timedEvents({ story, proofs }: CaseTitle): TimedEvents[] {
+  const times = new Map(story.events.map(({ entry, timeMs }) => [String(entry), String(timeMs)]));
+  return proofs
+    .flatMap((proof) => ("checked" in proof && proof.checked.proven) || [])
+    .map(({ subject, events }) => ({
+      subject,
+      rows: events.flatMap(({ index }) => {
+        const time_ms = times.get(index);
+        return time_ms ? { index, time_ms } : [];
+      }),
+    }));
 }
 
 /** Beyond this many supporting proofs, events have no time and organisations no name. */
@@ -56,12 +66,13 @@ const detailsMax = 500;
 
 /** Every proof that was fetched, even one that does not match, followed by proofs of names and posting times. */
 export async function fileOf(record: CaseRecord, found: readonly ProofState[]): Promise<string> {
-  const files = found.flatMap((one) => ("file" in one ? [one] : []));
+  const files = found.flatMap((one) => ("file" in one && !one.checked.entries ? [one] : []));
   const shown = files.flatMap(({ checked: { proven } }) =>
     proven ? [proven.fields ?? {}, proven.events.map(({ fields }) => fields ?? {})] : [],
   );
   const names = namedIn(shown.flat()).filter((subject) => subject.startsWith("org/"));
-  const details = [...names.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(historiesIn(record))];
+  const moments = momentsOf([...record.titles.flatMap(timedEvents), ...historiesIn(record)]);
+  const details = [...names.map((subject) => `/v1/proofs/${subject}`), ...moments];
   const texts: string[] = files.map(({ file }) => file);
   // Sequential, because nodes limit concurrent requests.
   for (const path of details.slice(0, detailsMax)) texts.push(await proofFile(path).catch(() => ""));

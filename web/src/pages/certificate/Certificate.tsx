@@ -12,7 +12,7 @@ import { type PledgeHistory, pledgeHistory, pledgesAt } from "../../ledger/pledg
 import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
-import { rightKinds } from "../../ledger/titles.ts";
+import { type RightKind, rightKinds } from "../../ledger/titles.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -20,7 +20,6 @@ import { absenceProof, historyProof } from "../../proof/same.ts";
 import { day, lastValid } from "../../time.ts";
 import { Shares } from "../title/Holders.tsx";
 import { PledgeLine } from "../title/PledgeLine.tsx";
-import type { RightKind } from "../title/register.ts";
 import { rightName } from "../title/words.ts";
 import { Check } from "./Check.tsx";
 import type { Verdict } from "./Result.tsx";

@@ -14,13 +14,9 @@ export const recallAction = (title: string): Action => ({
 });
 
 /** Several orders can apply to one title. */
-export function titleOrderActions(
-  title: string,
-  activeOrders: readonly string[],
-  who: Who | undefined,
-): Action[] {
+export function titleOrderActions(title: string, isFrozen: boolean, who: Who | undefined): Action[] {
   if (!isRegulator(who)) return [];
-  const label = activeOrders.length > 0 ? words().freezeAgain : words().freeze;
+  const label = isFrozen ? words().freezeAgain : words().freeze;
   return [{ kind: "freeze", label, style: "danger", href: to("freeze", title) }, recallAction(title)];
 }
 

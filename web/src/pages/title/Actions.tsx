@@ -1,53 +1,57 @@
 import type { Holder } from "circula";
+import type { TitleStory } from "circula/internal";
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { relatedAttestations, statusOf } from "../../ledger/assessments/reports.ts";
-import { pledgesAt } from "../../ledger/pledged.ts";
-import { subjectFields } from "../../ledger/queries.ts";
+import { rulesInForce, subjectFields } from "../../ledger/queries.ts";
+import { rightKinds } from "../../ledger/titles.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ObjectActions } from "../new/ObjectActions.tsx";
 import { titleOrderActions } from "../regulatory-orders/buttons.tsx";
 import type { Register } from "./register.ts";
-import { applicantsOf } from "./register.ts";
-import type { Standing } from "./standing.ts";
+import { applicantsOf, openEvents, standingOf } from "./standing.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly register: Register;
-  readonly standing: Standing;
+  readonly story: TitleStory;
   readonly who: Who;
 }
 
 /** The main actions for the reader's role. The dry run removes any that the ledger would refuse. */
-export function Actions({ register, standing: { state, rights, entries, endsMs }, who }: Props) {
+export function Actions({ register, story, who }: Props) {
+  const { state, rights, freezes, endsMs } = standingOf(story);
   const say = words();
   const { id } = register;
   const isReader = ({ oid }: Holder) => oid === who.oid;
   const held = rights.filter(({ holders }) => holders.some(isReader)).map(({ kind }) => kind);
   const isPending = state === "applied" || state === "notice";
-  const isOwn = isPending ? applicantsOf(register).includes(who.oid) : held.length > 0;
+  const isOwn = isPending ? applicantsOf(story).includes(who.oid) : held.length > 0;
   // The rights to an operation's resources and products cannot be disposed of, and only its products are sold.
   const loaded = useLoaded(
-    async (signal) => ({
-      isOperated: isOwn && (await subjectFields(`operated/${id}`, signal)) !== undefined,
-      isValued: isOwn && Boolean(register.pledges) && (await hasValuation(register, who.oid, signal)),
-    }),
+    async (signal) => {
+      const canPledge = held.length > 0 && (await rulesInForce(signal)) >= 3;
+      return {
+        canPledge,
+        isOperated: isOwn && (await subjectFields(`operated/${id}`, signal)) !== undefined,
+        isValued: canPledge && (await hasValuation(register, who.oid, signal)),
+      };
+    },
     [id, isOwn],
   );
   if (!loaded.value && !loaded.problem) return null;
-  const { isOperated, isValued } = loaded.value ?? {};
+  const { canPledge, isOperated, isValued } = loaded.value ?? {};
   const isTradable =
     !(isOperated && register.registered.kind === "asset") &&
     state === "in_force" &&
-    entries.reg_orders.length === 0 &&
-    !register.inherited?.freeze &&
+    freezes.length === 0 &&
     register.inherited?.code !== "E_PUBLIC_ASSET";
   const operates = isTradable && held.includes("operation");
   const canDispose = isOwn && isTradable && !isOperated;
   const isShared = rights.some(({ holders }) => holders.length > 1 && holders.some(isReader));
-  const free = canDispose && register.pledges && freeShare(register, rights, who.oid);
+  const free = canDispose && canPledge && freeShare(story, who.oid);
   const renewal = { "renew.to_s": BigInt(endsMs / 1000 + 366 * 86_400) };
   return (
     <div class="actions">
@@ -76,7 +80,7 @@ export function Actions({ register, standing: { state, rights, entries, endsMs }
           canDispose && operates && { kind: "licence grant", label: say.license },
           isOwn && { kind: "title renew", label: say.renew, sample: renewal },
           !isOwn && !isSupervisor(who) && { kind: "objection open", label: say.object },
-          ...titleOrderActions(id, entries.reg_orders, who),
+          ...titleOrderActions(id, freezes.length > 0, who),
         ]}
       />
     </div>
@@ -94,11 +98,16 @@ async function hasValuation({ id, registered, nowMs }: Register, holder: string,
 }
 
 /** The initial values of a pledge: the holder's unpledged share, of the right to operate if it has one. */
-function freeShare({ pledges }: Register, rights: Standing["rights"], oid: string) {
-  const shares = rights.map(({ kind, holders }) => {
-    const pledged = pledgesAt(pledges).filter(({ right, holder }) => right === kind && holder === oid);
-    const held = holders.find((holder) => holder.oid === oid)?.ppm ?? 0;
-    return { kind, ppm: pledged.reduce((rest, { ppm }) => rest - ppm, held) };
+function freeShare(story: TitleStory, oid: string) {
+  const shares = story.rights.map(({ letter, changes }) => {
+    const pledged = openEvents(story, "pledged").filter(
+      ({ facts }) => facts.rights === letter && facts.holder === oid,
+    );
+    const held = changes.at(-1)?.after.find((holder) => holder.oid === oid)?.ppm ?? 0;
+    return {
+      kind: rightKinds[letter],
+      ppm: pledged.reduce((rest, { facts }) => rest - (facts.ppm ?? 0), held),
+    };
   });
   const share = shares.findLast(({ ppm }) => ppm > 0);
   return share && { "open.right": share.kind, "open.ppm": String(share.ppm / 10_000) };

@@ -1,13 +1,14 @@
-import { isFreeze, type TitleStory } from "circula/internal";
+import type { TitleStory } from "circula/internal";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { words } from "../../ledger/restriction/words.ts";
 import { Party } from "./Party.tsx";
+import { standingOf } from "./standing.ts";
 
 /** A notice for each order on a source, which the title's own holders may not know of. */
 export function InheritedFreezes({ story }: { story: TitleStory }) {
   const say = words();
-  const orders = story.events.filter((event) => event.isOpen && isFreeze(event) && event.facts.source);
+  const orders = standingOf(story).freezes.filter(({ facts }) => facts.source);
   return orders.map(({ id, kind, facts }) => (
     <Banner key={id} tone="frozen">
       <p>

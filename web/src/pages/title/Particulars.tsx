@@ -11,22 +11,21 @@ import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
 import { CertificateLink } from "./CertificateLink.tsx";
 import { Party } from "./Party.tsx";
-import { standingOf } from "./standing.ts";
+import { applicantsOf, standingOf } from "./standing.ts";
 import { words } from "./words.ts";
 
 export function Property({ story }: { story: TitleStory }) {
   const say = words();
-  const { id, description, registerEntry, events } = story;
+  const { id, description } = story;
   const kind = id.startsWith("pd-") ? "product" : "asset";
   const { summary, region, industry, content } = description ?? {};
-  const applicants = registerEntry.applicants ?? events.slice(0, 1).map(({ facts }) => facts.by);
   return (
     <Section title={say.property}>
       <Facts
         rows={[
           [say.type, wordFor(say.types, kind)],
           [say.description, summary && <UserText text={summary} />],
-          [say.applicant, listed(applicants.map((oid) => <Party id={oid} story={story} />))],
+          [say.applicant, listed(applicantsOf(story).map((oid) => <Party id={oid} story={story} />))],
           [say.region, region && provinceName(region)],
           [say.industry, industry && sectorName(industry)],
         ]}
@@ -47,7 +46,8 @@ export function Property({ story }: { story: TitleStory }) {
 
 export function CertificateCard({ story }: { story: TitleStory }) {
   const say = words();
-  const { state, ms, issuedMs, endsMs, note, entries } = standingOf(story);
+  const { state, ms, issuedMs, endsMs, note } = standingOf(story);
+  const { national_no } = story.registerEntry;
   const { number, registrar } = story.certificate ?? {};
   return (
     <Section title={say.certificate}>
@@ -55,7 +55,7 @@ export function CertificateCard({ story }: { story: TitleStory }) {
       <Facts
         rows={[
           [say.number, number && <CertificateLink number={number} />],
-          [say.nationalNumber, entries.national_no && <UserText text={entries.national_no} />],
+          [say.nationalNumber, national_no && <UserText text={national_no} />],
           [say.registrar, registrar && <Party id={registrar} story={story} />],
           [say.issued, number && day(issuedMs)],
           [say.validUntil, number && lastMoment(endsMs)],

@@ -1,3 +1,4 @@
+import type { TitleStory } from "circula/internal";
 import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { Subject, Who } from "../../api_types.ts";
@@ -15,8 +16,8 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { lastValid } from "../../time.ts";
 import { words as securityWords } from "../security/words.ts";
-import { applicantsOf, type Register } from "./register.ts";
-import type { Standing } from "./standing.ts";
+import type { Register } from "./register.ts";
+import { applicantsOf, standingOf } from "./standing.ts";
 
 const words = inBothLanguages(
   {
@@ -41,21 +42,20 @@ const words = inBothLanguages(
 
 interface Props {
   readonly register: Register;
-  readonly standing: Standing;
+  readonly story: TitleStory;
   readonly who: Who | undefined;
 }
 
 /** The lawful basis of each asset whose personal information the title contains. */
-export default function PersonalData({ register, standing: { rights }, who }: Props) {
+export default function PersonalData({ register, story, who }: Props) {
+  const { rights } = standingOf(story);
   const { id, protection, nowMs } = register;
   const { assets = [], personal_information = "" } = protection?.state.fields ?? {};
   const { items, pager } = usePaged(assets, 4);
   if (!protection) return null;
   const [say, { withdrawal }] = [words(), securityWords()];
   const owners =
-    rights.length > 0
-      ? rights.flatMap(({ holders }) => holders.map(({ oid }) => oid))
-      : applicantsOf(register);
+    rights.length > 0 ? rights.flatMap(({ holders }) => holders.map(({ oid }) => oid)) : applicantsOf(story);
   const isOwner = owners.includes(who?.oid ?? "");
   const basisOf = (asset: string) => protection.bases.find(({ fields }) => fields.scope?.subject === asset);
   const own = basisOf(id);

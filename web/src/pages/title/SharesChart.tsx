@@ -1,12 +1,15 @@
 import type { TitleChange } from "circula";
 import { share } from "../../amount.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import type { RightKind } from "../../ledger/titles.ts";
 import { shortDay } from "../../time.ts";
-import type { Right as RegisteredRight } from "./register.ts";
 import { rightName, words } from "./words.ts";
 import "./shares_chart.css";
 
-type Right = Pick<RegisteredRight, "kind" | "changes">;
+interface Right {
+  readonly kind: RightKind;
+  readonly changes: readonly TitleChange[];
+}
 
 interface Props {
   readonly rights: readonly Right[];

@@ -19,6 +19,7 @@ import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
+import { valueProof } from "../../proof/same.ts";
 import { useProofs } from "../../proof/use_proofs.ts";
 import { isoDay } from "../../time.ts";
 import { Actions } from "./Actions.tsx";
@@ -31,11 +32,9 @@ import { InheritedFreezes } from "./InheritedFreezes.tsx";
 import { Lineage } from "./Lineage.tsx";
 import { Listings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
-import { protectionProofs } from "./proofs.ts";
 import type { Register } from "./register.ts";
 import { readRegister } from "./register.ts";
 import { SameData } from "./SameData.tsx";
-import { standingAt, standingOf } from "./standing.ts";
 import type { LoadedStory } from "./story.ts";
 import { TitleBadges } from "./TitleBadges.tsx";
 import { words } from "./words.ts";
@@ -63,7 +62,7 @@ export default function Title({ path: [id = ""], query, who }: PageProps) {
   );
 }
 
-/** `register` is unverified. It completes a short id, and supplies the actions and the sections marked as unverified. */
+/** `register` is unverified. It completes a short id, and supplies the sections marked as unverified. */
 type Props = Pick<PageProps, "query" | "who"> & { register: Register };
 
 function Dated({ typed, ...props }: Props & { typed: string }) {
@@ -91,11 +90,10 @@ function Entry({
   pastDay,
 }: Props & LoadedStory & { date: string; pastDay: string | undefined }) {
   const say = words();
-  const { id, registered, inherited, nowMs } = register;
+  const { id, registered, protection, inherited, nowMs } = register;
   const { registrar } = registered.fields;
   const dateMs = endOfDay(date, nowMs);
   const isToday = !pastDay;
-  const standing = standingOf(story);
   const blocked = isToday && !inherited?.freeze ? inherited : undefined;
   const freezes = story.events.flatMap((event) => (isFreeze(event) && !event.facts.source ? event.id : []));
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
@@ -105,7 +103,8 @@ function Entry({
       tab === "assessments" ? loadAttestations(`${registered.kind}/${id}`, signal) : undefined,
     [id, tab],
   );
-  const { of: further, covers } = withAttestations(protectionProofs(register), say.covers, assessed.value);
+  const personal = protection ? [protection.state, ...protection.bases].map(valueProof) : [];
+  const { of: further, covers } = withAttestations(personal, say.covers, assessed.value);
   const found = [...proofs, ...useProofs(further)];
 
   const actions = (
@@ -140,13 +139,7 @@ function Entry({
       <PageHeader
         context={<a href={to("titles")}>{say.register}</a>}
         title={<UserText text={story.names.get(story.id) || story.id} />}
-        status={
-          <TitleBadges
-            isPledged={story.events.some(({ kind, isOpen }) => isOpen && kind === "pledged")}
-            standing={standing}
-            inherited={blocked}
-          />
-        }
+        status={<TitleBadges story={story} inherited={blocked} />}
         actions={actions}
         proof={<ProofsNote found={found} wanted={proofs.length + further.length} covers={covers} />}
         at={String(story.timeMs)}
@@ -158,7 +151,7 @@ function Entry({
           <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address(at))} />
           {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
         </FilterBar>
-        {who && <Actions register={register} standing={standingAt(register, nowMs)} who={who} />}
+        {isToday && who && <Actions {...{ register, story, who }} />}
       </div>
       <Tabs label={say.sections} of={tabs} current={tab} titles={say.tabs} />
       {tab === "entry" && (
@@ -167,15 +160,13 @@ function Entry({
           <Holders story={story} />
           <Charges story={story} reader={isToday ? who : undefined} />
           <SameData story={story} />
-          {isToday && register.protection && (
-            <PersonalData register={register} standing={standing} who={who} />
-          )}
+          {isToday && protection && <PersonalData {...{ register, story, who }} />}
           <Reported>
             {isToday && who && freezes.length > 0 && <UnexecutedSeizures freezes={freezes} />}
             <Documents
               of={[
                 ...titleDocuments(id, registered.fields.versions),
-                ...(register.certificate ? [register.certificate.subject] : []),
+                ...(story.certificate ? [`certificate/${story.certificate.number}`] : []),
               ]}
             />
             {who && registrar && <ThreadPanel id={`${id}.${registrar}`} title={say.registrarMessages} />}

@@ -1,9 +1,9 @@
-import type { TitleState } from "circula/internal";
+import type { TitleState, TitleStory } from "circula/internal";
 import { Badge } from "../../components/Badge.tsx";
 import type { Tone } from "../../components/tone.ts";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionBadge } from "../../ledger/restriction/Restriction.tsx";
-import type { Standing } from "./standing.ts";
+import { openEvents, standingOf } from "./standing.ts";
 import { words } from "./words.ts";
 
 const tones: Readonly<Record<TitleState, Tone>> = {
@@ -18,24 +18,25 @@ const tones: Readonly<Record<TitleState, Tone>> = {
 };
 
 interface Props {
-  readonly standing: Standing;
+  readonly story: TitleStory;
   readonly inherited: Restriction | undefined;
-  readonly isPledged?: boolean;
 }
 
 /** A frozen or blocked title is never shown in green, although its certificate remains valid. */
-export function TitleBadges({ standing: { state, entries, isRecalled }, inherited, isPledged }: Props) {
+export function TitleBadges({ story, inherited }: Props) {
   const say = words();
-  const isFrozen = entries.reg_orders.length > 0 || inherited?.freeze !== undefined;
+  const { state, freezes } = standingOf(story);
+  const has = (kind: string) => openEvents(story, kind).length > 0;
+  const isFrozen = freezes.length > 0 || inherited?.freeze !== undefined;
   const isRestricted = isFrozen || inherited !== undefined;
   return (
     <>
       {!(isRestricted && state === "in_force") && <Badge tone={tones[state]}>{say.states[state]}</Badge>}{" "}
       {isRestricted && (
-        <RestrictionBadge isFrozen={isFrozen} isRecalled={isRecalled || inherited?.freeze?.recall} />
+        <RestrictionBadge isFrozen={isFrozen} isRecalled={has("recalled") || inherited?.freeze?.recall} />
       )}{" "}
-      {isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
-      {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
+      {has("pledged") && <Badge tone="warning">{say.pledged}</Badge>}{" "}
+      {has("objected") && <Badge tone="warning">{say.objected}</Badge>}
     </>
   );
 }
