@@ -3,6 +3,7 @@
 import type { Shape } from "circula";
 import { isFreeze } from "circula/internal";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
+import { imported } from "../../components/lazy.tsx";
 import type { CommonFields, TaskSubject } from "../../ledger/deal/next.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
@@ -16,7 +17,7 @@ import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
 import { sessionToken } from "../../session.ts";
 import { loadSeizures, type Order, type Seizure, withRecalls } from "../regulatory-orders/orders.ts";
 import { type Register, readRegister } from "../title/register.ts";
-import { type LoadedStory, loadStory } from "../title/story.ts";
+import type { LoadedStory } from "../title/story.ts";
 import type { CaseMoney, Deal } from "./money.ts";
 import { readMoney } from "./money.ts";
 import { recipientsOf } from "./totals.ts";
@@ -154,6 +155,7 @@ export function distinct<Item extends { subject: string }>(items: readonly Item[
 
 /** Adds every other title to the same data, including those that have ended. */
 async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<CaseTitle[]> {
+  const { loadStory } = await imported(import("../title/story.ts"));
   const read = async (id: string) => {
     const register = await readRegister(id, signal);
     return { register, ...(await loadStory(register.id, undefined, signal)) };
