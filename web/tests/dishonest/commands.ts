@@ -30,7 +30,11 @@ const lines: readonly (readonly [string, string, Options?])[] = [
   ["vendor-b", "history $asset --right O", { proves: ["4,321.00"] }],
   ["regulator", "history $asset --right O --json", { proves: ["merchant"] }],
   ["regulator", "history $asset --right O -o out.html", { proves: ["merchant"] }],
+  ["vendor-b", "history $asset --right O --as-of $past", { proves: ["4,321.00"] }],
   ["buyer", "history $contract"],
+  ["broker", "download $fileDeal -o out.txt", { proves: ["fares", "as proven"] }],
+  ["broker", "download $folderDeal -o out.folder", { proves: ["revision 1"] }],
+  ["broker", "token $fileDeal --link", { part: /^http:[^v]*/m, proves: ["127.0.0.1"] }],
   ["buyer", "show $certificate -o out.html", { proves: ["Buses"] }],
   ["provider", "show $record -o out.html", { isTimeless: true }],
   ["buyer", "proof $asset --right O --history -o out.json", { proves: ["merchant"] }],
@@ -128,13 +132,14 @@ function commandClient([member, line, options = {}]: (typeof lines)[number]): Cl
       const words = filledIn(world, line).split(" ");
       const file = words.find((word) => word.startsWith("out."));
       return async (laterMs): Promise<Result> => {
-        for (const name of file ? [file, `${file}.details`] : []) rmSync(join(cwd, name), { force: true });
+        for (const name of file ? [file, `${file}.details`] : [])
+          rmSync(join(cwd, name), { force: true, recursive: true });
         const { status, stdout, stderr } = await run(words, laterMs);
         // For `reconcile`, differences are an answer.
         if (status !== 0 && !(status === 8 && words[0] === "reconcile")) return { failed: stdout + stderr };
         if (part) return textAnswer(part.exec(stderr + stdout)?.[0] ?? stderr + stdout);
         const answers = [outputAnswer(words, stdout, stderr)];
-        if (!file) return joined(answers);
+        if (!file || file === "out.folder") return joined(answers);
         const content = readFileSync(join(cwd, file), "utf8");
         if (!file.endsWith(".json"))
           answers.push(textAnswer(file.endsWith(".html") ? documentText(content) : content));

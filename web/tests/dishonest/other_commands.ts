@@ -28,6 +28,5 @@ export const notRun: Readonly<Record<string, string>> = {
     "demo, up, down, deploy, node, rejections, evidence, backup, restore, recover, bench",
   "changes the ledger, with the review of `sign` and the receipt of `submit`":
     "clock advance, sell, buy, import, approval, usage, bill-run, decide, voter, rules",
-  "needs a connector or a portal, and reads the ledger with the function that `proof` uses":
-    "connector, download, token, portal",
+  "runs or manages a service, which acts on proofs but presents no answer as verified": "connector, portal",
 };

@@ -49,6 +49,15 @@ const calls: Readonly<
     async (node, world) => ({ origin: await sdk.findConnector(node, world.policy, world.contract) }),
     { proves: ["seller.invalid"] },
   ],
+  fetchRevision: [
+    "broker",
+    async (node, { policy, market, connector: url, folderDeal: subject }) => {
+      const client = { url, subject, chainId: market.chainId, key: (await market.signer("broker")).seed };
+      const { folder } = await sdk.fetchAccess(client);
+      return folder && sdk.fetchRevision(node, policy, client, folder);
+    },
+    { proves: ["north.csv", "isRecorded = true"] },
+  ],
 };
 
 export const sdkClients = Object.entries(calls).map(
@@ -79,6 +88,5 @@ export const sdkClients = Object.entries(calls).map(
 
 export const callsNotRun: Readonly<Record<string, string>> = {
   acceptRestart: "sends no request",
-  fetchRevision: "needs a connector",
-  publishRevision: "needs a connector",
+  publishRevision: "changes a host's store, and proves keys with the function that fetchRevision uses",
 };

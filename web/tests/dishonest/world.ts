@@ -1,7 +1,8 @@
 // A wall-clock chain with enough history for every verifying client, in three states.
-import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { type Connector, startConnector } from "../../../sdk/js/tests/connector/provider.ts";
 import { proxyHost, startProxy } from "./proxy.ts";
 
 /** `earlier` precedes both of the others. `fork` is a longer history that a restore from a backup has erased. */
@@ -47,7 +48,9 @@ function restart(market: Rehearsal, whileStopped: () => void): void {
 export async function foundWorld() {
   const market = rehearse();
   const proxy = await startProxy(market.url);
-  function end(): void {
+  let connector: Connector | undefined;
+  async function end(): Promise<void> {
+    await connector?.stop();
     proxy.close();
     market.end();
   }
@@ -55,14 +58,15 @@ export async function foundWorld() {
     restart(market, () =>
       appendFileSync(join(market.directory, "1/node.toml"), `[http]\nhosts = ["${proxyHost}"]\n`),
     );
-    return { market, proxy, end, ...populate(market) };
+    connector = await startConnector(market, "merchant");
+    return { market, proxy, end, connector: connector.url, ...populate(market, connector) };
   } catch (fault) {
-    end();
+    await end();
     throw fault;
   }
 }
 
-function populate(market: Rehearsal) {
+function populate(market: Rehearsal, connector: Connector) {
   const { run, file, draft, submit, create } = actorsOf(market);
   const path = (name: string) => join(market.directory, name);
   /** The true names of organisations, key owners and titles, by id. */
@@ -134,6 +138,7 @@ function populate(market: Rehearsal) {
   deposit("T-1", "5000.00");
   const { contract, event } = sell();
   const { record, draft: submitted } = submit("provider vendor-b registrar", transfer("vendor-b", "4321.00"));
+  const past = new Date(Date.now() + 1000).toISOString().replace(/\.\d+/, "");
   const objection = create("merchant", `objection open ${asset} --ground ownership --note ours`);
   submit("registrar", `objection resolve ${objection} --reason unfounded`);
   submit("regulator", `attest credential @department --for department ${document}`);
@@ -153,6 +158,16 @@ function populate(market: Rehearsal) {
   );
   const unsold = certified("merchant", `asset --title Trams --content ${file("trams")}`);
   const unsigned = draft("merchant", `transfer ${unsold} --to @broker --right U --ppm 5000`);
+  /** Returns a contract whose data the broker has downloaded, so that another download adds no record. */
+  function delivered(source: string, title: string): string {
+    const options = "--price 0 --buy-now --exchange @exchange-a --with registrar,exchange-a --yes";
+    const listed = market.run(...`sell ${source} --title ${title} ${options} --ctx merchant`.split(" "));
+    const offer = /ls-\w{26}/.exec(listed);
+    return /ct-\w{26}/.exec(run("broker", `buy ${offer} --purpose research -o ${title} --yes`))?.[0] ?? "";
+  }
+  mkdirSync(path("stops"));
+  writeFileSync(path("stops/north.csv"), "1");
+  const [fileDeal, folderDeal] = [delivered(file("fares"), "Fares"), delivered("stops", "Routes")];
   // A member's first sign-in link adds a record, which must not come between two moments.
   for (const member of ["regulator", "vendor-b"]) run(member, "page");
 
@@ -161,14 +176,19 @@ function populate(market: Rehearsal) {
 
   /** Passes through the moments in order, and stays at `now`. */
   async function live(at: (moment: Moment) => Promise<void>): Promise<void> {
+    async function whileStopped(action: () => void): Promise<void> {
+      await connector.stop();
+      restart(market, action);
+      await connector.start();
+    }
     await at("earlier");
-    restart(market, () => {
+    await whileStopped(() => {
       for (const name of stores) cpSync(path(name), path(`backup/${name}`), { recursive: true });
     });
     for (const price of ["1.00", "2.00"]) submit("provider broker registrar", transfer("broker", price));
     for (let sales = 0; sales < 3; sales++) sell();
     await at("fork");
-    restart(market, () => {
+    await whileStopped(() => {
       for (const name of stores) {
         rmSync(path(name), { recursive: true });
         cpSync(path(`backup/${name}`), path(name), { recursive: true });
@@ -194,6 +214,9 @@ function populate(market: Rehearsal) {
     asset,
     product,
     contract,
+    fileDeal,
+    folderDeal,
+    past,
     operation,
     record,
     unsold,
