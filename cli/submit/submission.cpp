@@ -76,13 +76,10 @@ Result<void> check_receipt(NodeClient& client, const std::string& text, boost::j
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(receipt.record).view()) != text_at(row, "record")) return another;
   row["index"] = std::to_string(receipt.proof.index);
-  if (outcome_in(row) == Code::E_REPLAY) {
-    // It was decided before: its outcome is that of then, and this time changed nothing.
-    row["outcome"] = receipt.outcome;
-    row["code"] = receipt.outcome_name;
-    return {};
-  }
-  if (receipt.outcome != number_at(row, "outcome")) return another;
+  // A replayed record was decided before, and keeps that outcome.
+  if (outcome_in(row) != Code::E_REPLAY && receipt.outcome != number_at(row, "outcome")) return another;
+  row["outcome"] = receipt.outcome;
+  row["code"] = receipt.outcome_name;
   return {};
 }
 
