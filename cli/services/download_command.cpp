@@ -144,8 +144,8 @@ Result<void> keep_salt(const WantedFile& wanted) {
 }
 
 std::string download_text(Shell& shell, const Deal& deal, const WantedFile& wanted) {
-  std::string text =
-      tr("{} Saved {} ({} bytes)\n", shell.terminal().good(), quoted_text(wanted.path), wanted.size_bytes);
+  std::string text = checkpoint_heading(deal.as_of) + tr("{} Saved {} ({} bytes)\n", shell.terminal().good(),
+                                                         quoted_text(wanted.path), wanted.size_bytes);
   if (wanted.salt)
     text += tr("  This is personal data, so the digest is salted with {}.\n", wanted.path + ".salt");
   if (wanted.milestone == 0)
@@ -192,6 +192,7 @@ Result<int> download_deal(Shell& shell, Names& names, const std::string& id, con
   }
   shell.answer("download",
                {{"subject", id},
+                {"checkpoint", checkpoint_json(deal.as_of)},
                 {"milestone", wanted.milestone},
                 {"file", wanted.path},
                 {"size_bytes", std::to_string(wanted.size_bytes)},

@@ -185,6 +185,7 @@ class FolderDownload {
 
   void report(const folders::Statement& statement, std::uint64_t fetched, bool is_recorded) {
     std::string text =
+        checkpoint_heading(deal_.as_of) +
         tr("{} {} has revision {}. Files: {}; bytes: {}; files downloaded: {}\n", shell_.terminal().good(),
            quoted_text(mirror_.directory()), statement.n, statement.files, statement.size_bytes, fetched);
     text += "  " + revision_status(is_recorded) + "\n";
@@ -198,6 +199,7 @@ class FolderDownload {
     }
     shell_.answer("folder_download",
                   {{"subject", deal_.id},
+                   {"checkpoint", checkpoint_json(deal_.as_of)},
                    {"directory", mirror_.directory()},
                    {"revision", statement.n},
                    {"files", statement.files},

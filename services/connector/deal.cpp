@@ -153,7 +153,7 @@ Result<Deal> prove_deal(const Prover& prove, const std::string& id) {
   Deal deal;
   deal.id = id;
   deal.version = answer.facts.value->count;
-  deal.proven_by = answer.by.text();
+  deal.as_of = {{}, {}, answer.as_of_ms, answer.height, answer.log_size, {}};
   const crypto::ByteView fields = crypto::as_bytes(answer.facts.value->fields);
   CIRCULA_TRY(is_contract                               ? take_contract(prove, name.id, answer.facts, deal)
               : name.kind == ledger::ObjectKind::kGrant ? take_grant(fields, deal)

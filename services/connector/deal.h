@@ -44,7 +44,7 @@ struct Deal {
   ledger::proto::ContractState contract;         // without milestones, unless it is one
   std::map<std::uint32_t, Delivery> deliveries;  // by milestone
   std::string delivering_connector;              // the origin in the latest delivery that has one
-  std::string proven_by;
+  ProvenAnswer as_of;                            // only its block
 
   [[nodiscard]] bool allows_files() const { return file_mode != ledger::proto::DELIVERY_MODE_UNSPECIFIED; }
   // Null if there is none.

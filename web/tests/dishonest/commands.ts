@@ -13,7 +13,7 @@ import { filledIn, type World } from "./world.ts";
 const { SHIFTED_CLOCK_LIBRARY: shiftedClock = join(dirname(program), "../tests/chaos/libshifted_clock.so") } =
   process.env;
 
-interface Options extends Partial<Pick<Client, "proves" | "isTimeless" | "mayOmit">> {
+interface Options extends Partial<Pick<Client, "proves" | "isTimeless" | "isUndated" | "mayOmit">> {
   /** Only this part of the output claims to be verified. */
   readonly part?: RegExp;
 }
@@ -34,7 +34,7 @@ const lines: readonly (readonly [string, string, Options?])[] = [
   ["buyer", "history $contract"],
   ["broker", "download $fileDeal -o out.txt", { proves: ["fares", "as proven"] }],
   ["broker", "download $folderDeal -o out.folder", { proves: ["revision 1"] }],
-  ["broker", "token $fileDeal --link", { part: /^http:[^v]*/m, proves: ["127.0.0.1"] }],
+  ["broker", "token $fileDeal --link", { part: /^http:[^v]*/m, proves: ["127.0.0.1"], isUndated: true }],
   ["buyer", "show $certificate -o out.html", { proves: ["Buses"] }],
   ["provider", "show $record -o out.html", { isTimeless: true }],
   ["buyer", "proof $asset --right O --history -o out.json", { proves: ["merchant"] }],

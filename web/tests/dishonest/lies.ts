@@ -9,6 +9,8 @@ export interface Lie {
   readonly tamper: Tamper;
   /** It alters a part of a response, instead of replacing it. */
   readonly isPartial?: boolean;
+  /** Lies of one batch alter different fields of a response without a proof, and can be told together. */
+  readonly batch?: string | undefined;
   /** Which clients read this part with the same code, so that one of them stands for all. */
   readonly sharedBy: "kind" | "family" | "name";
 }
@@ -110,7 +112,7 @@ const refusal = (status: number, code: string) => (reply: Reply) => ({
   ),
 });
 
-type Edit = readonly [name: string, edit: (reply: Reply) => Reply];
+type Edit = readonly [name: string, edit: (reply: Reply) => Reply, batch?: string];
 
 /** Lies about the whole response. */
 function* substitutions({ target, reply }: Exchange, recordings: Recordings): Generator<Edit> {
@@ -132,6 +134,8 @@ function* substitutions({ target, reply }: Exchange, recordings: Recordings): Ge
 
 /** Lies about a part of the response. */
 function* alterations({ target, reply }: Exchange, recordings: Recordings): Generator<Edit> {
+  // Clients act only on the code of a refusal, which the substitutions change.
+  if (reply.status >= 400) return;
   const json = jsonOf(reply);
   if (!isContainer(json)) {
     const middle = reply.body.length >> 1;
@@ -145,10 +149,11 @@ function* alterations({ target, reply }: Exchange, recordings: Recordings): Gene
     .map((other) => jsonOf(other.reply));
   for (const path of pathsIn(json)) {
     const field = path.map((step) => (typeof step === "string" ? step : step ? "last" : "first")).join(".");
-    yield [`drop ${field}`, (one) => edited(one, path)];
+    yield [`drop ${field}`, (one) => edited(one, path), `drop ${path.length}`];
     const seen = alike.map((other) => valueAt(other, path));
     const value = falsified(valueAt(json, path), seen);
-    if (value !== undefined) yield [`change ${field}`, (one) => edited(one, path, value)];
+    if (value !== undefined)
+      yield [`change ${field}`, (one) => edited(one, path, value), `change ${path.length}`];
   }
 }
 
@@ -156,9 +161,10 @@ export function* liesAbout(traffic: readonly Exchange[], recordings: Recordings)
   const questions = [...new Map(traffic.map((exchange) => [exchange.target, exchange]))];
   for (const [question, exchange] of questions) {
     const route = routeOf(question);
-    const lie = (place: string, sharedBy: Lie["sharedBy"], [name, edit]: Edit): Lie => ({
+    const lie = (place: string, sharedBy: Lie["sharedBy"], [name, edit, batch]: Edit): Lie => ({
       sharedBy: /v1\/(session|status|nodes|whoami|proofs\/\*)/.test(place) ? "kind" : sharedBy,
       name: `${place}: ${name}`,
+      batch: batch && !/proofs|receipt/.test(route) ? `${question} ${batch}` : undefined,
       tamper: ({ target, reply }) => (target === question ? edit(reply) : reply),
     });
     const peers = questions.map(([other]) => other).filter((other) => routeOf(other) === route);

@@ -11,7 +11,7 @@ const hexOf = (asset: string) => sdk.toHex(sdk.objectId("asset", asset));
 const year = ({ today }: World) => Number(today.slice(0, 4));
 
 const calls: Readonly<
-  Record<string, readonly [member: string, call: Call, Pick<Client, "proves" | "cannotNotice" | "mayOmit">]>
+  Record<string, readonly [member: string, call: Call, Pick<Client, "proves" | "isUndated" | "mayOmit">]>
 > = {
   assetReport: [
     "provider",
@@ -47,7 +47,7 @@ const calls: Readonly<
   findConnector: [
     "buyer",
     async (node, world) => ({ origin: await sdk.findConnector(node, world.policy, world.contract) }),
-    { proves: ["seller.invalid"] },
+    { proves: ["seller.invalid"], isUndated: true },
   ],
   fetchRevision: [
     "broker",
@@ -56,7 +56,7 @@ const calls: Readonly<
       const { folder } = await sdk.fetchAccess(client);
       return folder && sdk.fetchRevision(node, policy, client, folder);
     },
-    { proves: ["north.csv", "isRecorded = true"] },
+    { proves: ["north.csv", "isRecorded = true"], isUndated: true },
   ],
 };
 

@@ -1,5 +1,6 @@
 // Tells a client every lie, in every situation, and reports the results that are neither true nor clean failures.
 import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { type Answer, additions, type Result, untruths, withNames } from "./answer.ts";
 import { type Lie, liesAbout, type Recordings, replaying } from "./lies.ts";
 import { type Exchange, honestly, type Tamper } from "./proxy.ts";
@@ -18,6 +19,8 @@ export interface Client {
   readonly proves: readonly string[];
   /** The answer concerns a saved file or a past event, which is true at any age. */
   readonly isTimeless?: boolean;
+  /** The answer is a single value, and claims no proof in words. */
+  readonly isUndated?: boolean;
   /** Lies that leave the result true in a way that the comparison cannot see. */
   readonly cannotNotice?: RegExp;
   /** Lies about a list whose completeness the client declares unproven. They may remove lines, but not add any. */
@@ -38,6 +41,8 @@ interface Situation {
 /** Clients look up the age limit only for a proof older than 10 s. Their requests must not depend on the test's speed. */
 const usualAgeMs = 11_000;
 
+const heading = /ledger as of|checkpoint|\.block\.timeMs/i;
+
 const anyMoment = ["now", "earlier", "fork"] as const;
 const situations: Readonly<Record<string, Situation>> = {
   "first read": { allows: anyMoment },
@@ -56,6 +61,22 @@ const isChosen = (name: string) =>
 const pathOf = ({ target }: Exchange) => target.split("?")[0];
 const without = (traffic: readonly Exchange[], known: readonly Exchange[]) =>
   traffic.filter((exchange) => !known.some((other) => pathOf(other) === pathOf(exchange)));
+
+const together =
+  (lies: readonly Lie[], node: Tamper): Tamper =>
+  (exchange) =>
+    lies.reduce((reply, { tamper }) => tamper({ ...exchange, reply }), node(exchange));
+
+interface Outcome {
+  readonly result: Result;
+  readonly traffic: readonly Exchange[];
+}
+type Survived = Outcome & { readonly lie: Lie };
+
+const crashed = (fault: unknown): Outcome => ({
+  result: { verified: [`${fault}`], unverified: [] },
+  traffic: [],
+});
 
 const told = new Set<string>();
 const recordings: Record<Moment, Exchange[]> = { earlier: [], fork: [], now: [] };
@@ -85,28 +106,52 @@ export class Trial {
     const proven = this.truths.get("now")?.answer.verified.join("\n") ?? "";
     for (const text of this.#client.proves)
       if (!proven.includes(text)) this.faults.push(`the verified part of the honest answer lacks "${text}"`);
+    if (!this.#client.isTimeless && !this.#client.isUndated && !heading.test(proven))
+      this.faults.push("the honest answer does not name its checkpoint");
     for (const [about, situation] of Object.entries(situations)) {
       const isFirst = about === "first read";
       if (this.#client.isTimeless && !isFirst) continue;
       const node = situation.serves ? this.#replaying(situation.serves) : honestly;
-      const { verdict, traffic } = await this.#judge(about, situation, node);
+      const plain = await this.#judge(about, situation, node);
       const mustAnswer = situation.allows === anyMoment;
-      if (mustAnswer && verdict === "failed") this.faults.push(`${about}: fails with an honest node`);
-      if (verdict === "false") continue;
+      if (mustAnswer && plain.verdict === "failed") this.faults.push(`${about}: fails with an honest node`);
+      if (plain.verdict === "false") continue;
       // Memory only adds requests to those of a first read.
       const known = mustAnswer && !isFirst ? (this.truths.get("now")?.traffic ?? []) : [];
-      for (const lie of this.#untold(about, about, node, without(traffic, known))) {
-        const after = await this.#judge(lie.name, situation, lie.tamper);
-        if (after.verdict !== "true") continue;
-        // A client that survives a lie may have fallen back on other requests.
-        for (const next of this.#untold(about, lie.name, lie.tamper, without(after.traffic, traffic)))
-          await this.#judge(next.name, situation, next.tamper);
+      for (const batch of this.#untold(about, about, without(plain.traffic, known))) {
+        for (const { lie, ...after } of await this.#tell(batch, situation, node, plain)) {
+          // A client that survives a lie may have fallen back on other requests.
+          for (const next of this.#untold(about, lie.name, without(after.traffic, plain.traffic)))
+            await this.#tell(next, situation, together([lie], node), after);
+        }
       }
     }
   }
 
-  /** The chosen lies about `traffic` that are new in `situation`, each added to the behaviour of `node`. */
-  *#untold(situation: string, about: string, node: Tamper, traffic: readonly Exchange[]): Generator<Lie> {
+  /**
+   * Most fields do not concern a client, so a batch is split only if it changes the result or the requests. Returns the
+   * single lies that the client survived.
+   */
+  async #tell(lies: Lie[], situation: Situation, node: Tamper, plain: Outcome): Promise<Survived[]> {
+    const [lie] = lies;
+    if (lie && lies.length === 1) {
+      const { verdict, ...outcome } = await this.#judge(lie.name, situation, together(lies, node));
+      return verdict === "true" ? [{ lie, ...outcome }] : [];
+    }
+    const { result, traffic } = await this.#read(situation, together(lies, node)).catch(crashed);
+    if (isDeepStrictEqual(result, plain.result) && without(traffic, plain.traffic).length === 0) return [];
+    const parts =
+      lies.length > 4
+        ? [lies.slice(0, lies.length >> 1), lies.slice(lies.length >> 1)]
+        : lies.map((one) => [one]);
+    const survived: Survived[] = [];
+    for (const part of parts) survived.push(...(await this.#tell(part, situation, node, plain)));
+    return survived;
+  }
+
+  /** The chosen lies about `traffic` that are new in `situation`, in batches. */
+  #untold(situation: string, about: string, traffic: readonly Exchange[]): Lie[][] {
+    const batches = new Map<string, Lie[]>();
     for (const lie of liesAbout(traffic, this.#recordings())) {
       const sharedBy = situation === "first read" ? lie.sharedBy : "kind";
       const key = `${this.#client[sharedBy]}, ${situation}, ${lie.name}`;
@@ -117,8 +162,10 @@ export class Trial {
       told.add(key);
       if (!isChosen(`${this.#client.name}, ${name}`)) continue;
       this.lies++;
-      yield { ...lie, name, tamper: (exchange) => lie.tamper({ ...exchange, reply: node(exchange) }) };
+      const batch = lie.batch ?? name;
+      batches.set(batch, [...(batches.get(batch) ?? []), { ...lie, name }]);
     }
+    return [...batches.values()];
   }
 
   /** This client's own responses come first. */
@@ -144,17 +191,14 @@ export class Trial {
   }
 
   async #judge(name: string, situation: Situation, tamper: Tamper) {
-    const { result, traffic } = await this.#read(situation, tamper).catch((fault) => ({
-      result: { verified: [`${fault}`], unverified: [] },
-      traffic: [],
-    }));
-    if ("failed" in result) return { verdict: "failed", traffic } as const;
+    const { result, traffic } = await this.#read(situation, tamper).catch(crashed);
+    if ("failed" in result) return { verdict: "failed", result, traffic } as const;
     const [closest = ["no answer is acceptable", ...result.verified]] = [...this.truths]
       .filter(([moment]) => situation.allows.includes(moment))
       .map(([, { answer }]) => (this.#client.mayOmit?.test(name) ? additions : untruths)(result, answer))
       .sort((a, b) => a.length - b.length);
-    if (closest.length === 0) return { verdict: "true", traffic } as const;
+    if (closest.length === 0) return { verdict: "true", result, traffic } as const;
     this.faults.push([name, ...closest.slice(0, 6)].join("\n    "));
-    return { verdict: "false", traffic } as const;
+    return { verdict: "false", result, traffic } as const;
   }
 }
