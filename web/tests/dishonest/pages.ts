@@ -82,6 +82,7 @@ function servedPage(tab: () => Promise<Tab>, member: string, address: string, pr
   return {
     name: `${address} (${member})`,
     kind: "page",
+    isSlow: true,
     family: address.split(/[/?]/)[1] ?? "",
     proves,
     async open(world) {
@@ -111,8 +112,8 @@ function verifierPage(tab: () => Promise<Tab>, ...rights: string[]): Client {
   return {
     ...savedProof,
     name,
-    kind: name,
-    family: name,
+    kind: "verify.html",
+    family: "verify.html",
     async open(world) {
       const path = (file: string) => join(world.market.directory, file);
       if (!existsSync(path("genuine.html")))

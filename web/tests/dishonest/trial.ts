@@ -19,6 +19,8 @@ export interface Client {
   readonly proves: readonly string[];
   /** The answer concerns a saved file or a past event, which is true at any age. */
   readonly isTimeless?: boolean;
+  /** A read takes about a second, so single fields are altered only in the responses to an undisturbed first read. */
+  readonly isSlow?: boolean;
   /** The answer is a single value, and claims no proof in words. */
   readonly isUndated?: boolean;
   /** Lies that leave the result true in a way that the comparison cannot see. */
@@ -158,6 +160,7 @@ export class Trial {
       const name = `${about}, ${lie.name}`;
       // A client compares only signed checkpoints with its memory, and the other situations alter those.
       if (lie.isPartial && situation.startsWith("node ")) continue;
+      if (lie.isPartial && this.#client.isSlow && about !== "first read") continue;
       if (told.has(key) || this.#client.cannotNotice?.test(lie.name)) continue;
       told.add(key);
       if (!isChosen(`${this.#client.name}, ${name}`)) continue;
