@@ -17,6 +17,7 @@ export default function Changes({ story }: { story: TitleStory }) {
     <>
       {hasMoved && (
         <SharesChart
+          story={story}
           rights={rights.map(({ letter, changes }) => ({ kind: rightKinds[letter], changes }))}
           nowMs={timeMs}
           endedMs={state === "in_force" ? timeMs : ms}

@@ -1,8 +1,9 @@
 import type { TitleChange } from "circula";
+import type { TitleStory } from "circula/internal";
 import { share } from "../../amount.ts";
-import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { RightKind } from "../../ledger/titles.ts";
 import { shortDay } from "../../time.ts";
+import { Party } from "./Party.tsx";
 import { rightName, words } from "./words.ts";
 import "./shares_chart.css";
 
@@ -12,6 +13,7 @@ interface Right {
 }
 
 interface Props {
+  readonly story: TitleStory;
   readonly rights: readonly Right[];
   readonly nowMs: number;
   /** When the title ended, or now. */
@@ -28,7 +30,7 @@ const axisHeight = 20;
 const shadesOfHolders = 4;
 
 /** Each right as a band through time, divided among its holders. */
-export function SharesChart({ rights, nowMs, endedMs }: Props) {
+export function SharesChart({ story, rights, nowMs, endedMs }: Props) {
   const say = words();
   const order = holdersOf(rights);
   const fromMs = Math.min(...rights.map(({ changes }) => Number(changes[0]?.timeMs)));
@@ -55,7 +57,7 @@ export function SharesChart({ rights, nowMs, endedMs }: Props) {
       <figcaption class="row">
         {order.slice(0, shadesOfHolders).map((oid, at) => (
           <span key={oid}>
-            <Swatch shade={at} /> <Organisation oid={oid} />
+            <Swatch shade={at} /> <Party id={oid} story={story} />
           </span>
         ))}
         {order.length > shadesOfHolders && (
