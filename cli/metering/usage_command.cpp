@@ -7,9 +7,11 @@
 
 #include "cli/metering/batch_command.h"
 #include "client/files/local_file.h"
+#include "client/nodes/subjects.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/state/parameters.h"
 #include "readers/logs/key_table.h"
 #include "readers/logs/log_review.h"
 #include "readers/logs/log_time.h"
@@ -161,7 +163,8 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto counts, counting.get());
   CIRCULA_TRY(auto usages, std::move(read));
   CIRCULA_TRY(const auto period, billable_period(names, rules.month, contracts));
-  LogReview review(counts, rules, period);
+  CIRCULA_TRY(const auto parameters, read_subject<ledger::proto::Parameters>(client, "config/parameters"));
+  LogReview review(counts, rules, period, ledger::work_calendar(parameters));
   CIRCULA_TRY(review.check_attributed(arguments.has("skip-unknown")));
 
   if (arguments.has("extract"))

@@ -19,18 +19,18 @@ bool lies_within_any(ledger::Period inner, std::span<const ledger::Period> perio
       periods, [&](ledger::Period outer) { return outer.from <= inner.from && inner.to <= outer.to; });
 }
 
-bool is_public_holiday(ledger::DayNumber day) {
+bool is_public_holiday(ledger::DayNumber day, const ledger::WorkCalendar& chain) {
   const auto year = ledger::official_year(ledger::civil_date(day).year);
-  return year && year->holidays.contains(day);
+  return !chain.is_working_day(day) || (year && year->holidays.contains(day));
 }
 
 // The whole days of a period, from Monday to Friday. Make-up working days are left out: not every office observes them.
 struct LogWeekdays {
   unsigned holidays = 0, working = 0;
 
-  explicit LogWeekdays(ledger::Period period) {
+  LogWeekdays(ledger::Period period, const ledger::WorkCalendar& chain) {
     for (auto day = ledger::day_of(period.from - 1) + 1; day < ledger::day_of(period.to); ++day) {
-      if (ledger::WorkCalendar().is_working_day(day)) ++(is_public_holiday(day) ? holidays : working);
+      if (ledger::WorkCalendar().is_working_day(day)) ++(is_public_holiday(day, chain) ? holidays : working);
     }
   }
 };
@@ -104,7 +104,8 @@ LogEvidence rotation_evidence(const LogSeries& series, ledger::Period period) {
 // The requests of some files within a period.
 class LogTraffic {
  public:
-  LogTraffic(std::span<const LogTimes* const> files, ledger::Period period) : period_(period) {
+  LogTraffic(std::span<const LogTimes* const> files, ledger::Period period, const ledger::WorkCalendar& chain)
+      : period_(period), chain_(chain) {
     for (const LogTimes* file : files) {
       for (const auto& [minute, requests] : file->by_minute) {
         if (minute + kLogMinute <= period.from || minute >= period.to) continue;
@@ -150,7 +151,7 @@ class LogTraffic {
 
   // Offices extend a holiday with leave. Where a file could be missing, the traffic must also pause at weekends.
   [[nodiscard]] bool is_holiday_closure(ledger::Period silence, bool is_continuous) const {
-    const LogWeekdays days(silence);
+    const LogWeekdays days(silence, chain_);
     if (days.holidays == 0) return false;
     return is_continuous ? days.working <= days.holidays
                          : days.working == 0 && has_quiet_weekend_day(silence);
@@ -194,7 +195,7 @@ class LogTraffic {
       const ledger::Period other{silence.from + shift, silence.to + shift};
       if (other.from < period_.from || other.to > period_.to) continue;
       if (requests_in(other) < kBusyMin) {
-        if (LogWeekdays(other).holidays == 0) return false;
+        if (LogWeekdays(other, chain_).holidays == 0) return false;
         continue;
       }
       ++weeks;
@@ -203,6 +204,7 @@ class LogTraffic {
   }
 
   ledger::Period period_;
+  const ledger::WorkCalendar& chain_;
   std::map<ledger::Seconds, std::uint64_t> by_minute_;
   std::uint64_t requests_ = 0;
   std::vector<ledger::Period> silences_;
@@ -221,7 +223,8 @@ void LogTimes::add(ledger::Seconds time, ledger::Period month) {
   ++(is_latest ? by_minute.rbegin()->second : by_minute[minute]);
 }
 
-std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period) {
+std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period,
+                                       const ledger::WorkCalendar& chain) {
   if (is_single_burst(logs, period)) return {};
   const auto all_series = rotation_series(logs);
   LogEvidence all;
@@ -233,7 +236,7 @@ std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::P
     std::ranges::copy(evidence.messages, std::back_inserter(all.messages));
     std::ranges::copy(series.files, std::back_inserter(files));
   }
-  const std::vector<ledger::Period> shared = LogTraffic(files, period).gaps(all);
+  const std::vector<ledger::Period> shared = LogTraffic(files, period, chain).gaps(all);
   for (const ledger::Period gap : shared)
     all.messages.push_back(UserMessage("the logs contain no request from {} to {}",
                                        ledger::format_time(gap.from), ledger::format_time(gap.to)));
@@ -248,7 +251,7 @@ std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::P
     };
     if (series.files.size() < 2 || std::ranges::none_of(all_series, runs_alongside)) continue;
     for (const ledger::Period gap :
-         LogTraffic(series.files, period).gaps(rotation_evidence(series, period))) {
+         LogTraffic(series.files, period, chain).gaps(rotation_evidence(series, period))) {
       if (std::ranges::none_of(shared, [&](ledger::Period known) {
             return lies_within_any(known, {&gap, 1});
           }))

@@ -24,7 +24,8 @@ struct LogTimes {
   void add(ledger::Seconds time, ledger::Period month);
 };
 
-// One message for each gap within the period.
-[[nodiscard]] std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period);
+// One message for each gap within the period. The official holidays and those of the chain explain a silence.
+[[nodiscard]] std::vector<UserMessage> find_log_gaps(std::span<const LogTimes> logs, ledger::Period period,
+                                                     const ledger::WorkCalendar& chain = {});
 
 }  // namespace circula::cli

@@ -45,7 +45,8 @@ boost::json::object log_times_json(const LogTimes& times) {
 
 }  // namespace
 
-LogReview::LogReview(const CallCounts& counts, const CountingRules& rules, ledger::Period period)
+LogReview::LogReview(const CallCounts& counts, const CountingRules& rules, ledger::Period period,
+                     const ledger::WorkCalendar& chain)
     : counts_(counts), rules_(rules) {
   for (const LogTimes& log : counts.logs) {
     all_.requests += log.requests;
@@ -54,7 +55,7 @@ LogReview::LogReview(const CallCounts& counts, const CountingRules& rules, ledge
   }
   // The next running total will include what this one lacks at its end.
   if (!rules.is_final) period.to = std::min(period.to, all_.last);
-  gaps_ = find_log_gaps(counts.logs, period);
+  gaps_ = find_log_gaps(counts.logs, period, chain);
 }
 
 std::optional<UserMessage> missing_calls(const std::string& contract, const ContractCalls& counted,

@@ -15,7 +15,8 @@ namespace circula::cli {
 class LogReview {
  public:
   // `period` is the part of the month that the logs must cover. Keeps the references.
-  LogReview(const CallCounts& counts, const CountingRules& rules, ledger::Period period);
+  LogReview(const CallCounts& counts, const CountingRules& rules, ledger::Period period,
+            const ledger::WorkCalendar& chain = {});
 
   // Notes missing_calls() as a gap.
   void compare_total(const std::string& contract, const ContractCalls& counted, std::uint64_t total,

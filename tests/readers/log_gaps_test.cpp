@@ -114,7 +114,8 @@ TEST(LogGaps, one_gateway_does_not_hide_those_of_another) {
 
 // The gaps of a month with requests from 09:00 to 18:00 on the open days, in one file or in one for each day.
 std::vector<UserMessage> gaps_of_month(const std::string& name, bool is_rotated,
-                                       const std::function<bool(ledger::DayNumber)>& is_open) {
+                                       const std::function<bool(ledger::DayNumber)>& is_open,
+                                       const ledger::WorkCalendar& chain = {}) {
   const ledger::Period month = ledger::parse_period(name).value();
   std::vector<LogTimes> logs{{"access.log"}};
   for (auto day = ledger::day_of(month.from); day < ledger::day_of(month.to); ++day) {
@@ -123,7 +124,15 @@ std::vector<UserMessage> gaps_of_month(const std::string& name, bool is_rotated,
     for (ledger::Seconds minute = 540; minute < 1080; minute += 10)
       logs.back().add(ledger::start_of_day(day) + 60 * minute, month);
   }
-  return find_log_gaps(logs, month);
+  return find_log_gaps(logs, month, chain);
+}
+
+TEST(LogGaps, holidays_that_the_chain_has_decided_explain_a_closure) {
+  const ledger::DayNumber first = ledger::parse_date("2040-10-01").value();
+  const ledger::WorkCalendar chain(std::array{first, first + 1, first + 2, first + 3, first + 4}, {});
+  const auto is_open = [&](ledger::DayNumber day) { return chain.is_working_day(day); };
+  EXPECT_THAT(gaps_of_month("2040-10", false, is_open, chain), IsEmpty());
+  EXPECT_FALSE(gaps_of_month("2040-10", false, is_open).empty());
 }
 
 bool is_ordinary_workday(ledger::DayNumber day) {
