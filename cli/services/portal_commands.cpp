@@ -86,64 +86,45 @@ Result<int> copy_portal(Shell& shell, const Arguments& arguments, bool is_restor
 struct Erasable {
   std::string_view option;
   int (*erase)(Sql&, const std::string&);
-  std::vector<UploadUse> (*uploads)(Sql&, const std::string&) = nullptr;
 };
 constexpr Erasable kErasables[] = {{"document", &erase_document},
-                                   {"thread", &erase_thread, &uploads_of_thread},
+                                   {"thread", &erase_thread},
                                    {"application", &erase_application},
                                    {"account", &erase_account},
-                                   {"organisation", &erase_organisation, &uploads_of_organisation}};
-
-struct Erasure {
-  int rows = 0;
-  std::vector<UploadUse> kept = {};  // without `used_by` if the ledger could not be searched
-};
-
-Result<void> search_ledger(Shell& shell, const Config& config, std::vector<UploadUse>& uploads) {
-  if (uploads.empty()) return {};
-  CIRCULA_TRY(const auto model,
-              config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
-  NodeClient client = model.for_service(std::chrono::seconds(20));
-  return find_disclosures(client, uploads);
-}
+                                   {"organisation", &erase_organisation}};
 
 Result<Erasure> erase_rows(Shell& shell, const Config& config, Store& store, const Erasable& target,
                            const std::string& id) {
-  Erasure erasure;
+  int rows = 0;
   CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
-    erasure.rows = target.erase(sql, id);
-    if (target.uploads != nullptr) erasure.kept = target.uploads(sql, id);
+    rows = target.erase(sql, id);
     return {};
   }));
-  if (target.uploads == nullptr) return erasure;
-  if (const auto searched = search_ledger(shell, config, erasure.kept); !searched) {
-    shell.terminal().complain(
-        tr("warning: no upload was erased, because a record may disclose it and the ledger cannot be read: "
-           "{}\nRepeat the command when a node responds.\n",
-           searched.error().detail));
-    return erasure;
-  }
-  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
-    erasure.rows += erase_unused_uploads(sql, id, erasure.kept);
-    return {};
-  }));
-  std::erase_if(erasure.kept, [](const UploadUse& upload) { return upload.used_by.empty(); });
+  auto erasure = finish_erasure(store, id, [&]() -> Result<NodeClient> {
+    CIRCULA_TRY(const auto model,
+                config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
+    return model.for_service(std::chrono::seconds(20));
+  });
+  // Also after an interrupted erasure, which left nothing to delete.
+  CIRCULA_TRY(store.purge(Store::Waits::kYes));
+  if (!erasure)
+    return error(erasure.error().code, UserMessage("the uploads are not erased yet, because a record may "
+                                                   "disclose them and the ledger cannot be read: {}. "
+                                                   "The portal erases them as soon as a node responds",
+                                                   erasure.error().detail));
+  erasure->rows += rows;
   return erasure;
 }
 
 void report_erasure(Shell& shell, const Erasure& erasure) {
   std::string text = tr("{} Erased from the portal. Items: {}\nEarlier backups still contain them.\n",
                         shell.terminal().good(), erasure.rows);
-  boost::json::array kept, unchecked;
+  boost::json::array kept;
   for (const UploadUse& upload : erasure.kept) {
-    if (upload.used_by.empty()) {
-      unchecked.emplace_back(upload.digest);
-      continue;
-    }
     kept.push_back(boost::json::object{{"digest", upload.digest}, {"of", upload.used_by}});
     text += tr("Kept a document of {}. To erase it too, use --document {}\n", upload.used_by, upload.digest);
   }
-  shell.answer("portal_erasure", {{"erased", erasure.rows}, {"kept", kept}, {"unchecked", unchecked}}, text);
+  shell.answer("portal_erasure", {{"erased", erasure.rows}, {"kept", kept}}, text);
 }
 
 Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
@@ -163,8 +144,6 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
       shell.terminal().confirm("", tr("Erase {} from the portal? This cannot be undone", quoted_text(id))));
   if (!is_confirmed) return error(Code::E_USAGE, "nothing was erased");
   CIRCULA_TRY(const auto erasure, erase_rows(shell, installed.config, *store, target, id));
-  // Also after an interrupted erasure, which left nothing to delete.
-  CIRCULA_TRY(store->purge(Store::Waits::kYes));
   if (erasure.rows == 0 && erasure.kept.empty())
     return error(Code::E_NOT_FOUND, UserMessage("the portal has nothing to erase for {}", quoted_text(id)));
   report_erasure(shell, erasure);

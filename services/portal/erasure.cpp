@@ -1,5 +1,6 @@
 #include "services/portal/erasure.h"
 
+#include "crypto/try.h"
 #include "node/http/http_message.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
@@ -26,8 +27,12 @@ int erase_document(Sql& sql, const std::string& digest) {
   return rows;
 }
 
-// `document` stays for uploads_of_thread(), so that an incomplete erasure can be repeated.
 int erase_thread(Sql& sql, const std::string& id) {
+  sql.run(
+      "INSERT OR IGNORE INTO erasing SELECT thread, document, sender FROM messages WHERE thread = ? AND "
+      "document NOT NULL",
+      id);
+  sql.run("UPDATE messages SET document = NULL WHERE thread = ?", id);
   return sql.run(
       "UPDATE messages SET text = NULL, offer_minor = NULL, accepts = NULL WHERE thread = ? AND text NOT "
       "NULL",
@@ -83,36 +88,37 @@ int erase_organisation(Sql& sql, const std::string& oid) {
         "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
+  sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);
   return rows;
 }
 
-std::vector<UploadUse> uploads_of_thread(Sql& sql, const std::string& id) {
-  std::vector<UploadUse> uploads;
-  for (auto row = sql.query(
-           "SELECT digest, owner, (SELECT 'thread/' || thread FROM messages "
-           "WHERE sender = owner AND document = digest AND text NOT NULL) AS used_by "
-           "FROM uploads WHERE (digest, owner) IN (SELECT document, sender FROM messages WHERE thread = ?)",
-           id);
-       row.executeStep();)
-    uploads.push_back({text_in(row, "digest"), text_in(row, "owner"), text_in(row, "used_by")});
-  return uploads;
-}
-
-std::vector<UploadUse> uploads_of_organisation(Sql& sql, const std::string& oid) {
-  std::vector<UploadUse> uploads;
-  for (const std::string& digest : sql.texts("SELECT digest FROM uploads WHERE owner = ?", oid))
-    uploads.push_back({digest, oid});
-  return uploads;
-}
-
-int erase_unused_uploads(Sql& sql, const std::string& id, const std::vector<UploadUse>& uploads) {
-  int rows = 0;
-  for (const UploadUse& upload : uploads) {
-    if (upload.used_by.empty())
-      rows += sql.run("DELETE FROM uploads WHERE digest = ? AND owner = ?", upload.digest, upload.owner);
+Result<Erasure> finish_erasure(Store& store, const std::string& id,
+                               const std::function<Result<NodeClient>()>& connect) {
+  Erasure erasure;
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    for (auto row = sql.query("SELECT digest, owner, (SELECT 'thread/' || thread FROM messages "
+                              "WHERE sender = owner AND document = digest AND text NOT NULL) AS used_by "
+                              "FROM erasing JOIN uploads USING (digest, owner) WHERE erasing.id = ?",
+                              id);
+         row.executeStep();)
+      erasure.kept.push_back({text_in(row, "digest"), text_in(row, "owner"), text_in(row, "used_by")});
+    return {};
+  }));
+  if (!erasure.kept.empty()) {
+    CIRCULA_TRY(auto client, connect());
+    CIRCULA_TRY(find_disclosures(client, erasure.kept));
   }
-  sql.run("UPDATE messages SET document = NULL WHERE thread = ? AND text IS NULL", id);
-  return rows;
+  CIRCULA_TRY(store.write([&](Sql& sql) -> Result<void> {
+    for (const UploadUse& upload : erasure.kept) {
+      if (upload.used_by.empty())
+        erasure.rows +=
+            sql.run("DELETE FROM uploads WHERE digest = ? AND owner = ?", upload.digest, upload.owner);
+    }
+    sql.run("DELETE FROM erasing WHERE id = ?", id);
+    return {};
+  }));
+  std::erase_if(erasure.kept, [](const UploadUse& upload) { return upload.used_by.empty(); });
+  return erasure;
 }
 
 }  // namespace circula::cli::portal

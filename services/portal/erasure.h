@@ -1,7 +1,10 @@
 // Deletes rows. Store::purge() must follow the transaction, to remove the files and the rows' traces.
-// Each function returns the number of rows that it erased.
+// Each erase_ function returns the number of rows that it erased.
 #pragma once
 
+#include <functional>
+
+#include "services/portal/disclosures.h"
 #include "services/portal/store.h"
 
 namespace circula::cli::portal {
@@ -17,15 +20,14 @@ int erase_account(Sql& sql, const std::string& address);
 // Its messages, applications, site accounts, key names, invoice details and preferences, without its uploads.
 int erase_organisation(Sql& sql, const std::string& oid);
 
-struct UploadUse {
-  std::string digest, owner;
-  std::string used_by = {};  // a subject key or thread/ID that discloses the upload
+struct Erasure {
+  int rows = 0;
+  std::vector<UploadUse> kept = {};
 };
 
-// The uploads of an erased thread or organisation, each with any other thread that discloses it.
-[[nodiscard]] std::vector<UploadUse> uploads_of_thread(Sql& sql, const std::string& id);
-[[nodiscard]] std::vector<UploadUse> uploads_of_organisation(Sql& sql, const std::string& oid);
-// Completes the erasure of that thread or organisation with the uploads that are not used.
-int erase_unused_uploads(Sql& sql, const std::string& id, const std::vector<UploadUse>& uploads);
+// Erases the uploads of an erased thread or organisation that no record and no other thread discloses. After a failure,
+// they stay in the table `erasing`.
+[[nodiscard]] Result<Erasure> finish_erasure(Store& store, const std::string& id,
+                                             const std::function<Result<NodeClient>()>& connect);
 
 }  // namespace circula::cli::portal

@@ -4,6 +4,7 @@
 
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/object_id.h"
+#include "ledger/values/organisation_code.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -35,6 +36,11 @@ Answer post_invoice_details(const Call& call) {
   boost::json::object details;
   CIRCULA_TRY(details["name"], text_of(body, "name", 300));
   CIRCULA_TRY(details["taxpayer_number"], text_of(body, "taxpayer_number", 40));
+  if (const std::string number = text_at(details, "taxpayer_number"); !ledger::check_oid(number))
+    return error(Code::E_REQUEST,
+                 "the taxpayer number must be a unified social credit code of 18 characters; check it "
+                 "against the business licence",
+                 "taxpayer_number");
   CIRCULA_TRY(details["kind"], choice_of(body, "kind", {"ordinary", "special"}));
   for (const std::string_view name : {"address", "phone", "bank", "account"}) {
     CIRCULA_TRY(const auto text, text_of(body, name, 300, Text::kOptional));

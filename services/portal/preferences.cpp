@@ -136,7 +136,9 @@ Answer get_preferences(const Call& call) {
 
 Answer post_preferences(const Call& call) {
   const std::string& oid = call.caller.oid;
-  CIRCULA_TRY(refuse_device_key(call));
+  // Silence accepts a delivery, so whoever can stop the notices can spend the organisation's money.
+  if (call.caller.usage != "officer" && call.caller.usage != "cdo")
+    return error(Code::E_ROLE, "only an officer or CDO key can change the notices; sign in with one");
   CIRCULA_TRY(auto body, call.body({"language", "immediate", "summary_hour", "channels"}));
   body.insert({{"language", "zh"}, {"immediate", true}});
   CIRCULA_TRY(const auto language, choice_of(body, "language", {"zh", "en"}));

@@ -140,7 +140,11 @@ CREATE TABLE IF NOT EXISTS confirmations (
   id INTEGER PRIMARY KEY, device TEXT NOT NULL UNIQUE, mail TEXT NOT NULL REFERENCES codes (mail) ON DELETE CASCADE,
   salt TEXT NOT NULL, attempts INTEGER NOT NULL, expires_ms INTEGER NOT NULL) STRICT;
 CREATE INDEX IF NOT EXISTS confirmations_of_address ON confirmations (mail);
-CREATE TABLE IF NOT EXISTS salt_key AS SELECT hex(randomblob(32)) AS secret
+CREATE TABLE IF NOT EXISTS salt_key AS SELECT hex(randomblob(32)) AS secret;
+
+-- The uploads of an erased thread or organisation, until the ledger has shown which of them a record discloses.
+CREATE TABLE IF NOT EXISTS erasing (id TEXT NOT NULL, digest TEXT NOT NULL, owner TEXT NOT NULL,
+  PRIMARY KEY (id, digest, owner)) STRICT, WITHOUT ROWID
 )sql";
 
 }  // namespace

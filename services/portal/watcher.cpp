@@ -10,6 +10,7 @@
 #include "services/portal/applications.h"
 #include "services/portal/buyer_news.h"
 #include "services/portal/devices.h"
+#include "services/portal/erasure.h"
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
@@ -63,7 +64,22 @@ Result<void> Watcher::keep_house() {
   site_.is_exchange = std::ranges::count(organisation.kinds(), ledger::proto::ORG_KIND_EXCHANGE) != 0;
   poll_voters(policy_source_);  // the portal hands its policy to new members
   CIRCULA_TRY(settle_applications(site_, nodes_));
-  return settle_some_accounts(site_, nodes_);
+  CIRCULA_TRY(settle_some_accounts(site_, nodes_));
+  return finish_erasures();
+}
+
+// `portal erase` leaves them if it cannot read the ledger. maintain_store() removes the files.
+Result<void> Watcher::finish_erasures() {
+  std::vector<std::string> ids;
+  CIRCULA_TRY(site_.store.write([&](Sql& sql) -> Result<void> {
+    ids = sql.texts("SELECT DISTINCT id FROM erasing");
+    return {};
+  }));
+  for (const std::string& id : ids) {
+    CIRCULA_TRY(finish_erasure(site_.store, id,
+                               [&] { return policy_source_.for_service(std::chrono::seconds(20)); }));
+  }
+  return {};
 }
 
 void Watcher::maintain_store() {

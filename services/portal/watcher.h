@@ -25,6 +25,7 @@ class Watcher {
   [[nodiscard]] Result<void> poll();
   void follow_feed();
   [[nodiscard]] Result<void> keep_house();
+  [[nodiscard]] Result<void> finish_erasures();
   [[nodiscard]] Result<void> sweep();
 
   Site& site_;

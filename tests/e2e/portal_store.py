@@ -336,17 +336,16 @@ class Erasure(MailTest):
         self.erasure("--organisation", self.seller.oid("buyer"))
         self.assertEqual([self.exchange.download(*pair).status for pair in kept.items()], [200, 200, 200, 404])
 
-    def test_without_a_node_attachments_wait_for_a_repetition(self) -> None:
+    def test_without_a_node_the_command_fails_and_the_portal_erases_the_attachments(self) -> None:
         order, digest = self.seller.order(self.offer), self.buyer.upload(self.secret.encode()).json["digest"]
         self.buyer.write(order, self.secret, document=digest).json
         with socket.socket() as closed:
             closed.bind(("127.0.0.1", 0))
             self.portal.configure(f'nodes = ["http://127.0.0.1:{closed.getsockname()[1]}"]')
-            self.assertEqual(self.erasure("--thread", order)["unchecked"], [digest])
-        self.assertEqual([path.name for path in self.traces()], [digest])
+            self.assertTrue(self.portal.refuses("erase", "--thread", order, "--yes"))
         self.assertNotIn(digest, f"{self.provider.thread(order)} {self.provider.documents(f'thread/{order}')}")
         self.portal.configure()
-        self.erase("--thread", order)
+        eventually("the portal has erased the attachment", lambda: not self.traces())
 
     def test_copies_in_the_unused_space_of_pages(self) -> None:
         def leave_a_copy() -> None:

@@ -46,11 +46,8 @@ TEST_F(PortalStore, erases_a_file_without_trace_once_nobody_has_it) {
   upload("a", "shared paper");
   upload("b", "shared paper");
   const std::string name = upload("b", "other paper");
-  erase(
-      [](Sql& sql, const std::string& oid) {
-        return erase_unused_uploads(sql, oid, uploads_of_organisation(sql, oid));
-      },
-      "a");
+  erase([](Sql& sql, const std::string& oid) { return sql.run("DELETE FROM uploads WHERE owner = ?", oid); },
+        "a");
   EXPECT_EQ(store->files().names().value().size(), 2U);
   erase(&erase_document, name);
   EXPECT_EQ(all_bytes().find("other paper"), std::string::npos);
