@@ -133,6 +133,13 @@ groups:
           summary: An organisation has used 80% of its budget on node {{ $labels.about }}
           description: The log event budget_low names it. If its use is legitimate, raise its limits.
 
+      - alert: CirculaCalendarEnds
+        expr: max by (job, finding) (circula_finding{finding="calendar_ends"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The chain has no holidays for the coming year
+          description: Propose them with circula decide holidays.
+
       - alert: CirculaDiskLow
         expr: max by (job, finding, about) (circula_finding{finding="disk_low"}) == 1
         for: 5m

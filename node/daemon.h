@@ -186,6 +186,7 @@ class Daemon final : public Backend {
   void look_at_links();
   void read_rule_faults();
   [[nodiscard]] std::optional<Finding> rule_fault_finding(const NodeStatus& status) const;
+  [[nodiscard]] std::optional<Finding> calendar_finding(const NodeStatus& status) const;
 
   // daemon_damage.cpp: finding storage damage, and reacting to it.
   void on_read_failure(ledger::Instance store, const ledger::Error& failure);
@@ -252,6 +253,8 @@ class Daemon final : public Backend {
   HealthWatch health_watch_;
   BudgetWatch budget_watch_;
   std::uint64_t last_health_ms_ = 0;
+  std::uint64_t next_calendar_ms_ = 0;
+  std::optional<Finding> calendar_finding_;
   std::vector<ledger::proto::Member> members_;           // whom the chain lets this node talk to
   std::vector<ledger::proto::Member> removed_learners_;  // that may still fetch their removal
   std::optional<proto::Invite> invite_;                  // by which it follows the chain, or once did

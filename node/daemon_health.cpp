@@ -1,6 +1,7 @@
 // What is wrong with this node and the others: looked at every second, logged, and told to the others.
 
 #include "ledger/members/faults.h"
+#include "ledger/state/parameters.h"
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
@@ -58,7 +59,23 @@ std::optional<Finding> Daemon::rule_fault_finding(const NodeStatus& status) cons
                  .command = {}};
 }
 
+std::optional<Finding> Daemon::calendar_finding(const NodeStatus& status) const {
+  const auto subject = ledger_->subject(ledger::config_key("parameters"));
+  ledger::proto::Parameters parameters;
+  if (!subject || !*subject || !parameters.ParseFromString((*subject)->fields)) return std::nullopt;
+  const bool is_scripted = genesis_->message().clock() == ledger::proto::CLOCK_SCRIPTED;
+  const auto year = ledger::year_without_holidays(
+      parameters, static_cast<ledger::Seconds>((is_scripted ? status.ledger_time_ms : wall_ms()) / 1000));
+  if (!year) return std::nullopt;
+  return Finding{.kind = FindingKind::kCalendarEnds,
+                 .node = status.node_id,
+                 .text = UserMessage("the chain has no holidays for {}", *year),
+                 .remedy = "propose them as soon as the State Council has announced them",
+                 .command = "circula decide holidays " + std::to_string(*year) + " DATES"};
+}
+
 void Daemon::watch_health(std::uint64_t now_ms) {
+  constexpr std::uint64_t kCalendarMs = 10'000;
   if (now_ms < last_health_ms_ + kHealthMs) return;
   last_health_ms_ = now_ms;
   disk_forecast_.look(reserve_->free_bytes(), now_ms);
@@ -75,6 +92,11 @@ void Daemon::watch_health(std::uint64_t now_ms) {
   const NodeStatus now = status();
   std::vector<Finding> watched = key_recoveries_.findings(now);
   if (auto fault = rule_fault_finding(now)) watched.push_back(std::move(*fault));
+  if (now_ms >= next_calendar_ms_) {
+    next_calendar_ms_ = now_ms + kCalendarMs;
+    calendar_finding_ = calendar_finding(now);
+  }
+  if (calendar_finding_) watched.push_back(*calendar_finding_);
   if (auto low = budget_watch_.look(budgets_, now.node_id, now_ms)) watched.push_back(std::move(*low));
   const HealthWatch::News news = health_watch_.look(
       now, ledger::finality_quorum(now.voters, genesis_->message().parameters().finality_extra()), now_ms,

@@ -151,7 +151,7 @@ Result<void> found_chain(Cluster& cluster, const ClusterPlan& plan) {
   for (const ClusterMember& member : cluster.members)
     words.push_back(cluster.home(member.name) + "/member.json");
   words.insert(words.end(), {"--voters", voters, "--profile", plan.profile, "--clock", plan.clock, "--rules",
-                             std::to_string(plan.rules), "-o", draft, "--json"});
+                             std::to_string(plan.rules), "--switches", "none", "-o", draft, "--json"});
   if (!learners.empty()) words.insert(words.end(), {"--learners", learners});
   const auto exchanges = names_of_kind(cluster, "exchange"), banks = names_of_kind(cluster, "bank");
   for (std::size_t at = 0; at < exchanges.size(); ++at) {
@@ -159,6 +159,7 @@ Result<void> found_chain(Cluster& cluster, const ClusterPlan& plan) {
     words.insert(words.end(), {"--settlement-bank", exchanges[at] + "=" + bank + "/CNY"});
   }
   if (!plan.time.empty()) words.insert(words.end(), {"--time", plan.time});
+  if (plan.holidays.empty()) words.insert(words.end(), {"--holidays", "none"});
   for (const std::string& days : plan.holidays) words.insert(words.end(), {"--holidays", days});
   for (const std::string& days : plan.workdays) words.insert(words.end(), {"--workdays", days});
   CIRCULA_TRY(run_command(words));

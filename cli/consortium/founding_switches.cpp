@@ -55,6 +55,10 @@ Result<boost::json::object> choose_switches(Shell& shell, const Arguments& argum
   const bool asks = names.empty() && terminal.is_interactive() && !shell.json();
   if (asks)
     terminal.complain(tr("Compliance switches. Changing one later requires a vote of the members.\n"));
+  if (names.empty() && !asks && genesis.profile() == ledger::proto::PROFILE_PRODUCTION)
+    return error(Code::E_USAGE,
+                 "a production chain must choose its compliance switches; add --switches all (recommended), "
+                 "or --switches none");
   if (names.empty() && !asks)
     terminal.note(tr("The compliance switches are off. Recommended for production: --switches all"));
   for (const auto& [name, effect] : founding_switches()) {

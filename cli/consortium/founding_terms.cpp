@@ -53,7 +53,7 @@ Result<std::string> origin_of(const Arguments& arguments, const proto::Genesis& 
 Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::string_view option) {
   std::set<ledger::DayNumber> days;
   for (const std::string& text : arguments.list(option)) {
-    if (option == "holidays" && text == kOfficialHolidays) continue;
+    if (option == "holidays" && (text == kOfficialHolidays || text == "none")) continue;
     const auto range = parse_days(text);
     if (!range)
       return error(Code::E_USAGE, UserMessage("{}: {}", "--" + std::string(option), range.error().detail));
@@ -70,9 +70,11 @@ Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::str
 Result<void> add_calendar(const Arguments& arguments, proto::Genesis& genesis) {
   CIRCULA_TRY(auto holidays, days_of(arguments, "holidays"));
   CIRCULA_TRY(auto workdays, days_of(arguments, "workdays"));
-  if (std::ranges::count(arguments.list("holidays"), kOfficialHolidays) != 0) {
-    const std::int32_t year =
-        ledger::civil_date(ledger::day_of(static_cast<ledger::Seconds>(genesis.time_ms() / 1000))).year;
+  const std::int32_t year =
+      ledger::civil_date(ledger::day_of(static_cast<ledger::Seconds>(genesis.time_ms() / 1000))).year;
+  const bool is_default = !arguments.has("holidays") && !arguments.has("workdays") &&
+                          genesis.profile() == proto::PROFILE_PRODUCTION && ledger::official_year(year);
+  if (is_default || std::ranges::count(arguments.list("holidays"), kOfficialHolidays) != 0) {
     CIRCULA_TRY(auto official, official_days(year, std::max(year, ledger::kLastOfficialYear)));
     holidays.merge(official.holidays);
     workdays.merge(official.workdays);

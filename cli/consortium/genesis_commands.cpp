@@ -290,10 +290,12 @@ constexpr Option kAssembleOptions[] = {
     {"--rules", "N", "Rules version: 5 (default), 4, 3 or 1; 2 only for scripted and rehearsal chains"},
     {"--switches", "NAMES",
      "Turn on compliance switches: all (recommended), none, or any of risk-required, compliance-required and "
-     "operation-required (default: ask on a terminal, otherwise none)",
+     "operation-required (default: ask on a terminal; a script must choose for a production chain)",
      Take::kList},
     {"--holidays", "DATES",
-     "Weekday holidays, such as 2026-10-01/2026-10-07, or `official` for China's calendar", Take::kList},
+     "Weekday holidays, such as 2026-10-01/2026-10-07, `none`, or `official` for China's calendar (the "
+     "default of a production chain)",
+     Take::kList},
     {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},
     {"--generated-keys", "", "Mark the keys as generated from a seed (never for production)", Take::kFlag},
     {"-o,--output", "FILE", "Write the draft to FILE (default: genesis.draft.json)"},

@@ -31,7 +31,8 @@ constexpr node::ConfigKey kDescriptionKeys[] = {
     {"chain.notice_days", "integer", "5",
      "Working days of public notice before a title is certified, up to 250."},
     {"chain.switches", "list", "",
-     "[Compliance switches](../operations/membership.md#compliance-switches) to turn on, or `all`."},
+     "[Compliance switches](../operations/membership.md#compliance-switches) to turn on, `all` or `none`. "
+     "Without it, a new chain gets all."},
     {"chain.settlement_bank", "string", "",
      "The institution that keeps the exchange's CNY, or `exchange`. Required if several are banks."},
     {"exchange.name", "string", "", "The exchange's registered name. Required."},

@@ -5,7 +5,6 @@
 
 #include "cli/consortium/founding_switches.h"
 #include "cli/consortium/founding_terms.h"
-#include "cli/consortium/official_holidays.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/nodes/names.h"
@@ -138,9 +137,7 @@ Result<proto::Genesis> chain_terms(Shell& shell, const Description& description)
   Arguments options;
   options.set("origin", {description.origin});
   options.set("switches",
-              description.switches.empty() ? std::vector<std::string>{"none"} : description.switches);
-  if (ledger::official_year(ledger::civil_date(ledger::day_of(service::wall_seconds())).year))
-    options.set("holidays", {std::string(kOfficialHolidays)});
+              description.switches.empty() ? std::vector<std::string>{"all"} : description.switches);
   proto::Genesis message;
   CIRCULA_TRY(add_founding_terms(options, message));
   CIRCULA_TRY(choose_switches(shell, options, message));

@@ -300,6 +300,8 @@ std::string_view word_of(FindingKind kind) {
       return "program_too_old";
     case FindingKind::kBudgetLow:
       return "budget_low";
+    case FindingKind::kCalendarEnds:
+      return "calendar_ends";
   }
   return "unknown";
 }

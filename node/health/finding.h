@@ -36,6 +36,7 @@ enum class FindingKind : std::uint8_t {
   kClockOff,
   kProgramTooOld,
   kBudgetLow,
+  kCalendarEnds,
 };
 // A stable word, such as "does_not_count".
 [[nodiscard]] std::string_view word_of(FindingKind kind);

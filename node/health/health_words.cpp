@@ -144,6 +144,12 @@ constexpr Row kRows[] = {
       "该机构已用掉大部分存储空间或执行时间"},
      {"Ask the organisation whether the load is intended; if it is, raise its budget",
       "请向该机构确认负载是否正常；如属正常，请提高其配额"}},
+    {FindingKind::kCalendarEnds,
+     {"reports that the chain's holidays are running out", "发现链上的节假日安排即将到期"},
+     {"Notice periods and deadlines will run through public holidays",
+      "公示期和各项期限将不再扣除法定节假日"},
+     {"The members have not decided the next year's holidays", "成员尚未表决下一年度的节假日"},
+     {"Propose them with `circula decide holidays`", "请用 `circula decide holidays` 发起表决"}},
 };
 
 Words words(const Text& text) { return {std::string(text.english), std::string(text.chinese)}; }

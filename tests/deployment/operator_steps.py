@@ -50,6 +50,7 @@ class Operator:
         self.edit(
             *unwanted,
             ("notice_days = 5", "notice_days = 0"),
+            ('switches = ["all"]', 'switches = ["none"]'),
             ('oid = ""', f'oid = "{new_oid()}"'),
             ('registrar_code = ""', 'registrar_code = "HDE"'),
             ('# server = "https://acme.example.org/directory"', f'server = "https://{GATEWAY}:14000/dir"'),

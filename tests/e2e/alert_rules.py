@@ -28,7 +28,8 @@ def severity(finding: str) -> str:
 def finding_test(finding: str) -> dict[str, object]:
     """Two nodes report the finding about node 3 for 20 minutes."""
     labels = f'job="circula", finding="{finding}"'
-    about = "" if finding in ("key_recovery", "rule_fault") else 'about="3"'  # these concern no particular node
+    # These concern no particular node.
+    about = "" if finding in ("key_recovery", "rule_fault", "calendar_ends") else 'about="3"'
     firing = 'count without (alertname, alertstate) (ALERTS{alertstate="firing"})'
     alert = {"labels": f'{{{labels}, severity="{severity(finding)}", {about}}}', "value": 1}
     return {

@@ -50,10 +50,11 @@ class Switches(unittest.TestCase):
         self.assertIn("not answered", self.on_terminal("y\n", expected=2))
         self.assertFalse(self.draft.exists())
 
-    def test_asks_scripts_nothing(self) -> None:
-        self.assertIn("switches are off", run(*self.words))
-        self.assertEqual(self.shown_to_signers(), ["off"] * 3)
-        for options in ("--yes", "--json", "--quiet", "--switches none", "--rules 1"):
+    def test_a_script_must_choose_for_a_production_chain(self) -> None:
+        self.assertIn("must choose", run(*self.words, expected=2))
+        for options in ("--yes", "--json", "--quiet"):
+            self.assertNotIn(QUESTION, self.on_terminal("", options, expected=2))
+        for options in ("--switches none", "--rules 1", "--profile rehearsal --yes"):
             self.assertNotIn(QUESTION, self.on_terminal("", *options.split()))
             self.assertNotIn("on", self.shown_to_signers())
 

@@ -148,7 +148,7 @@ class HardwareKeys(unittest.TestCase):
         script = """
             circula key link officer --signer hsm --id 01
             circula org init --name River --oid 919900000000000018 --kind exchange --address 127.0.0.1:7401
-            circula genesis assemble "$CIRCULA_HOME/member.json" --voters river --origin example.org/main
+            circula genesis assemble "$CIRCULA_HOME/member.json" --voters river --origin a.org/main --switches none
             circula sign genesis.draft.json -y
             circula genesis finish genesis.draft.json
         """

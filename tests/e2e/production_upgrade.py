@@ -65,7 +65,7 @@ class ProductionChain(upgrade.Cluster):
         voters = [owner for node, owner in OWNERS.items() if node != LEARNER]
         options = ["--voters", ",".join(voters), "--learners", OWNERS[LEARNER], "--origin", "ledger.example.org/main"]
         files = [self.home(member) / "member.json" for member in members]
-        run("genesis", "assemble", *files, *options, "-o", draft, program=program)
+        run("genesis", "assemble", *files, "--switches", "none", *options, "-o", draft, program=program)
         for voter in voters:
             run("sign", draft, "--yes", "--home", self.home(voter), program=program)
         genesis = answer("genesis", "finish", draft, "-o", self.directory / "genesis.json", program=program)

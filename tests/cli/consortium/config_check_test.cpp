@@ -24,7 +24,7 @@ class ConfigCheck : public ::testing::Test {
          std::vector<std::vector<std::string>>{{"org", "init", "--name", home, "--oid", test_oid(number),
                                                 "--kind", "exchange", "--address", address},
                                                {"genesis", "assemble", at(home + "/member.json"), "--voters",
-                                                home, "--origin", "x/y", "-o", draft},
+                                                home, "--origin", "x/y", "--switches", "none", "-o", draft},
                                                {"sign", draft, "-y", "-q"},
                                                {"genesis", "finish", draft, "-o", genesis}}) {
       const CommandRun done = in(home, words);

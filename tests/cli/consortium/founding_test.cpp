@@ -36,7 +36,8 @@ class Founding : public ::testing::Test {
   void assemble(const std::vector<std::string>& more = {}) {
     std::vector<std::string> words{"genesis", "assemble"};
     for (const char* name : {"a", "b", "c", "d"}) words.push_back(at(name) + "/member.json");
-    words.insert(words.end(), {"--voters", "a,b,c,d", "--origin", "test.example/chain", "-o", draft()});
+    words.insert(words.end(), {"--voters", "a,b,c,d", "--origin", "test.example/chain", "--switches", "none",
+                               "-o", draft()});
     words.insert(words.end(), more.begin(), more.end());
     const CommandRun done = run(words);
     ASSERT_EQ(done.exit, 0) << done.err;
@@ -241,7 +242,8 @@ TEST_F(Founding, appoints_settlement_banks_by_the_names_of_members) {
       0);
   std::vector<std::string> words{"genesis", "assemble"};
   for (const char* name : {"a", "b", "c", "d", "bank"}) words.push_back(at(name) + "/member.json");
-  words.insert(words.end(), {"--voters", "a,b,c,d", "--origin", "test.example/chain", "-o", draft()});
+  words.insert(words.end(), {"--voters", "a,b,c,d", "--origin", "test.example/chain", "--switches", "none",
+                             "-o", draft()});
   const auto with_banks = [&](const std::vector<std::string>& banks) {
     std::vector<std::string> all = words;
     for (const std::string& bank : banks) all.insert(all.end(), {"--settlement-bank", bank});
@@ -281,8 +283,8 @@ TEST_F(Founding, says_what_the_consortium_cannot_do_yet) {
                         const std::vector<std::string>& more) {
     std::vector<std::string> words{"genesis", "assemble"};
     for (const std::string& name : members) words.push_back(at(name) + "/member.json");
-    words.insert(words.end(), {"--voters", voters, "--time", "2026-05-01", "--clock", "scripted", "-o",
-                               draft(), "--json"});
+    words.insert(words.end(), {"--voters", voters, "--time", "2026-05-01", "--clock", "scripted",
+                               "--switches", "none", "-o", draft(), "--json"});
     words.insert(words.end(), more.begin(), more.end());
     const CommandRun done = run(words);
     EXPECT_EQ(done.exit, 0) << done.err;
@@ -292,7 +294,8 @@ TEST_F(Founding, says_what_the_consortium_cannot_do_yet) {
       text += std::string(gap.at("what").as_string()) + "\n";
     return text;
   };
-  const std::string bare = gaps({"a", "b", "c"}, "a,b,c", {});
+  EXPECT_EQ(gaps({"a", "b", "c"}, "a,b,c", {}).find("Every weekday"), std::string::npos);
+  const std::string bare = gaps({"a", "b", "c"}, "a,b,c", {"--holidays", "none"});
   for (const char* gap : {"No certificate can be issued", "No money can be paid in or out",
                           "No deal can be settled", "No contract can be signed", "cannot be vetoed", "audit",
                           "Every weekday of 2026", "Every weekday of 2027", "if two voters are down"}) {

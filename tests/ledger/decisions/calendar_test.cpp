@@ -224,5 +224,17 @@ TEST(NoticesUnderWay, keep_the_end_that_they_were_given) {
   EXPECT_EQ(ends(notice_of("second")), "2023-04-06");
 }
 
+TEST(YearWithoutHolidays, is_reported_from_90_days_before_it_starts) {
+  proto::Parameters parameters;
+  const auto on = [&](const std::string& date) {
+    return year_without_holidays(parameters, start_of_day(parse_date(date).value()));
+  };
+  EXPECT_EQ(on("2027-12-31"), std::nullopt);
+  parameters.add_holidays(static_cast<std::uint32_t>(parse_date("2027-10-01").value()));
+  EXPECT_EQ(on("2027-10-02"), std::nullopt);
+  EXPECT_EQ(on("2027-10-03"), 2028);
+  EXPECT_EQ(on("2029-02-01"), 2029);
+}
+
 }  // namespace
 }  // namespace circula::ledger::testing

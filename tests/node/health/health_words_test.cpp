@@ -113,7 +113,7 @@ TEST_F(HealthWords, a_learner_diagnoses_the_chain_only_while_it_sees_a_voter) {
 
 // A page shows them beside each other, so none may be missing in one language.
 TEST(FindingWordsTable, every_finding_has_all_its_words_in_both_languages) {
-  for (int kind = 0; kind <= static_cast<int>(FindingKind::kBudgetLow); ++kind) {
+  for (int kind = 0; kind <= static_cast<int>(FindingKind::kCalendarEnds); ++kind) {
     for (const bool is_voter : {true, false}) {
       Finding finding;
       finding.kind = static_cast<FindingKind>(kind);
