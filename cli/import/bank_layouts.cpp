@@ -44,7 +44,7 @@ void replace_layout(std::vector<BankLayout>& layouts, const BankLayout& layout) 
 Result<void> ask_about(Terminal& terminal, const LayoutQuestion& question,
                        std::map<std::string, bool>& answers) {
   std::string shown =
-      tr("Column {} is not imported, but has these values:\n", tables::excerpt(question.heading));
+      tr("The column {} may be a status, and has these values:\n", tables::excerpt(question.heading));
   for (const LayoutQuestion::Group& one : question.groups) shown += "  " + one.subtotal + "\n";
   terminal.complain(shown);
   if (std::ranges::all_of(answers, [](const auto& one) { return one.second; })) {
@@ -70,20 +70,12 @@ Result<InputSheet> read_deposits(Shell& shell, const Home& home, const imports::
   options.can_ask = terminal.is_interactive();
   CIRCULA_TRY(auto sheet, read_sheet(kind, bytes, options));
   if (!sheet.review.question) return sheet;
-  if (!options.can_ask) {
-    terminal.complain(
-        tr("warning: the column {} may mark rows that are not deposits. To decide once for this layout, "
-           "run the command at a terminal, with --check and without --yes.\n",
-           tables::excerpt(sheet.review.question->heading)));
-    return sheet;
-  }
   while (sheet.review.question) {
     LayoutReview& review = sheet.review;
     CIRCULA_TRY(ask_about(terminal, *review.question, review.layout.answers[review.question->heading]));
     replace_layout(options.layouts, review.layout);
     CIRCULA_TRY(sheet, read_sheet(kind, bytes, options));
   }
-  replace_layout(options.layouts, sheet.review.layout);
   CIRCULA_TRY(write_layouts(path, options.layouts));
   terminal.note(tr("Saved the answers in {}. From now on, a new value stops the import.", path));
   return sheet;

@@ -7,7 +7,7 @@
 
 namespace circula::cli::importing {
 
-// read_sheet() with the saved answers. Without a person, it warns about an open question instead.
+// read_sheet() with the saved answers. Without a person, an open question is E_FORMAT.
 [[nodiscard]] Result<InputSheet> read_deposits(Shell& shell, const Home& home, const imports::Kind& kind,
                                                std::string_view bytes, SheetOptions options);
 

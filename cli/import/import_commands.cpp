@@ -225,7 +225,9 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
   if (arguments.has("owners")) {
     CIRCULA_TRY(read_owners(kind, arguments.text("owners"), sheet));
   }
+  std::ranges::move(std::exchange(sheet.reversals, {}), std::back_inserter(sheet.rows));
   resolve_aliases(kind, names, sheet);
+  CIRCULA_TRY(keep_recorded_reversals(importer, kind, sheet));
   if (arguments.has("owners") && !importer.approves_imports()) {
     CIRCULA_TRY(keep_rows_of(importer.home.settings.oid, sheet));
   }

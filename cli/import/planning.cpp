@@ -57,7 +57,7 @@ Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::
   plan.now_ms = number_at(answer, "now_ms");
   imports::PlanRequest request{kind,        labels,           importer.chain_id, importer.home.settings.oid,
                                plan.now_ms, options.language, options.fixes,     options.has_exact_numbers};
-  request.has_rounded_column = imports::shows_rounding(request, array_at(body, "rows"));
+  imports::survey_rows(request, array_at(body, "rows"));
   KnownFacts known = facts_in(answer);
   const std::size_t supplied = known.size();
   const imports::Facts facts = [&known](const std::string& key) { return known[key]; };
@@ -123,6 +123,22 @@ Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind, cons
   }
   add_sheet_problems(sheet, options.language, plan);
   return plan;
+}
+
+Result<void> keep_recorded_reversals(Importer& importer, const imports::Kind& kind, InputSheet& sheet) {
+  const auto is_ordinary = [](const InputRow& row) { return !row.cells.contains(imports::kReversalCell); };
+  const auto tail = std::ranges::stable_partition(sheet.rows, is_ordinary);
+  const InputSheet reversals{{tail.begin(), tail.end()}};
+  sheet.rows.erase(tail.begin(), tail.end());
+  CIRCULA_TRY(const auto plan, plan_sheet(importer, kind, reversals, {}));
+  for (std::size_t at = 0; at < plan.rows.size(); ++at) {
+    if (plan.rows[at].problems.empty()) continue;
+    sheet.rows.push_back(reversals.rows[at]);
+    sheet.reading.skipped["reversed"].erase(reversals.rows[at].number);
+  }
+  std::erase_if(sheet.reading.skipped, [](const auto& reason) { return reason.second.empty(); });
+  std::ranges::stable_sort(sheet.rows, {}, &InputRow::number);
+  return {};
 }
 
 void show_progress(Shell& shell, const std::string& activity, std::size_t before, std::size_t done,

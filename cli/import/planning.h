@@ -35,6 +35,10 @@ struct SheetPlan {
 [[nodiscard]] Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind,
                                            const InputSheet& sheet, const PlanOptions& options);
 
+// Removes the rows that are reversals, except those of a recorded deposit, which are problems.
+[[nodiscard]] Result<void> keep_recorded_reversals(Importer& importer, const imports::Kind& kind,
+                                                   InputSheet& sheet);
+
 // Reports each step of 1,000 rows, and the last row.
 void show_progress(Shell& shell, const std::string& activity, std::size_t before, std::size_t done,
                    std::size_t total);

@@ -156,12 +156,15 @@ void Report::add_comparison(const Statement& statement, const Comparison& compar
   add_movements("timing",
                 tr("Ledger movements booked by the bank in another period: {}", comparison.timing.size()),
                 comparison.timing);
-  if (period.source == "lines")
-    add_movements(
-        "unchecked",
-        tr("Ledger movements of the same month not compared: {}; use --month for a monthly statement",
-           comparison.unchecked.size()),
-        comparison.unchecked);
+  if (period.source == "lines") {
+    add_movements("unchecked",
+                  tr("Ledger movements of the same month not compared: {}; state the period with --month, or "
+                     "--from and --through",
+                     comparison.unchecked.size()),
+                  comparison.unchecked);
+    // A false deposit after the bank's last line would otherwise pass.
+    failures_ += comparison.unchecked.size();
+  }
   fields_["lines_outside_period"] = comparison.lines_outside;
   if (comparison.lines_outside > 0)
     add_warning(tr("Lines of the file outside the period: {}", comparison.lines_outside));

@@ -7,6 +7,7 @@
 #include "ledger/format/json_text.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
+#include "node/api/recorded_deposits.h"
 #include "node/api/views.h"
 #include "node/imports/lost_digits.h"
 #include "node/imports/plan.h"
@@ -46,7 +47,10 @@ class ImportFacts {
   }
 
  private:
-  [[nodiscard]] ledger::Result<std::optional<std::string>> load(const std::string& key) const {
+  [[nodiscard]] ledger::Result<std::optional<std::string>> load(const std::string& key) {
+    if (key == imports::kGenesisTimeFact)
+      return std::optional(std::to_string(backend_.genesis().message().time_ms() / 1000));
+    if (key.starts_with(imports::kDepositsPrefix)) return deposits_.fact(key);
     if (key.starts_with(imports::kTitledPrefix)) {
       CIRCULA_TRY(const auto rows, followed_.read());
       CIRCULA_TRY(auto ids, views::titled_objects(rows, key));
@@ -61,6 +65,7 @@ class ImportFacts {
   const Backend& backend_;
   const Caller& caller_;
   views::Follower& followed_;
+  RecordedDeposits deposits_{backend_, caller_};
   std::map<std::string, std::optional<std::string>> known_;
   ledger::Result<void> status_;
 };
@@ -132,7 +137,9 @@ ledger::Result<void> check_import_rows(const imports::Kind& kind, const boost::j
       return invalid_import_member("row");
     if (!row->contains("cells") || !row->at("cells").is_object()) return invalid_import_member("cells");
     for (const auto& cell : row->at("cells").get_object()) {
-      if (kind.find(cell.key()) == nullptr) return invalid_import_member(cell.key());
+      if (kind.find(cell.key()) == nullptr &&
+          !(kind.name == "deposits" && cell.key() == imports::kReversalCell))
+        return invalid_import_member(cell.key());
     }
   }
   return {};
@@ -180,7 +187,7 @@ Answer plan_import(Context& context, const imports::CodeLabels& labels, const Re
   imports::PlanRequest asked{
       *kind, labels, backend.genesis().chain_id(), caller.oid(), planning_time_ms(backend), "zh"};
   CIRCULA_TRY(read_import_options(body, asked));
-  asked.has_rounded_column = imports::shows_rounding(asked, body["rows"].get_array());
+  imports::survey_rows(asked, body["rows"].get_array());
 
   ImportFacts facts(backend, caller, context.followed);
   boost::json::array plans;

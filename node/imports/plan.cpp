@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/values/calendar.h"
+#include "node/imports/cell_text.h"
+#include "node/imports/lost_digits.h"
 #include "node/imports/row.h"
 #include "node/runtime/text_form.h"
 
@@ -38,6 +41,16 @@ std::string_view RowPlan::status() const {
   if (!problems.empty()) return "problem";
   if (step) return "ready";
   return waiting.empty() ? "done" : "waiting";
+}
+
+void survey_rows(PlanRequest& request, const boost::json::array& rows) {
+  request.has_rounded_column = shows_rounding(request, rows);
+  for (const boost::json::value& row : rows) {
+    const auto* cell = row.at("cells").as_object().if_contains("reference");
+    for (const std::string& text :
+         cell != nullptr ? cell_texts(*cell, request.language).texts : std::vector<std::string>())
+      request.references.insert(crypto::to_hex(crypto::as_bytes(text_digest(clean_text(text)).digest())));
+  }
 }
 
 RowPlan plan_row(const PlanRequest& request, const Facts& facts, const boost::json::object& cells) {

@@ -8,6 +8,7 @@
 #include <boost/json/object.hpp>
 #include <functional>
 #include <optional>
+#include <set>
 
 #include "crypto/bytes.h"
 #include "crypto/user_message.h"
@@ -20,6 +21,14 @@ using Facts = std::function<std::optional<std::string>(const std::string& key)>;
 
 // Identifies the assets or products of one organisation that have a title. `kind` is "asset" or "product".
 inline constexpr std::string_view kTitledPrefix = "titled/";
+// Followed by a deposit's key, or by an amount, a slash and an account's key. The fact is a JSON list of that deposit, or
+// of the account's recent ones with that amount, each with its `subject`, `value_date_s` and `reference` digest in hex.
+inline constexpr std::string_view kDepositsPrefix = "deposits/";
+// In seconds.
+inline constexpr std::string_view kGenesisTimeFact = "genesis-time";
+
+// The cell that marks a row of deposits as the reversal of one.
+inline constexpr const char* kReversalCell = "reversal";
 [[nodiscard]] std::string titled_key(std::string_view kind, std::string_view owner, std::string_view title);
 // The same for its assets with a content digest.
 [[nodiscard]] std::string same_content_key(std::string_view owner, std::string_view digest);
@@ -32,8 +41,10 @@ struct PlanRequest {
   std::uint64_t now_ms = 0;
   std::string language;  // preferred in multilingual values
   std::vector<std::string> fixes = {};
-  bool has_exact_numbers = false;   // the user has confirmed that no spreadsheet rounded the identifiers
-  bool has_rounded_column = false;  // shows_rounding() of the request's rows
+  bool has_exact_numbers = false;  // the user has confirmed that no spreadsheet rounded the identifiers
+  // survey_rows() sets these.
+  bool has_rounded_column = false;
+  std::set<std::string> references = {};  // their digests in hex
   // By titled key. Finding one can take 1,000 reads, and every row can have the same title.
   mutable std::map<std::string, std::string> registration_nonces = {};
   // Bounds the search for the originals of rounded identifiers.
@@ -101,5 +112,8 @@ struct RowPlan {
 // `cells` contains any JSON values, by column name.
 [[nodiscard]] RowPlan plan_row(const PlanRequest& request, const Facts& facts,
                                const boost::json::object& cells);
+
+// Notes in the request what its rows show together. Call it before plan_row().
+void survey_rows(PlanRequest& request, const boost::json::array& rows);
 
 }  // namespace circula::node::imports

@@ -24,8 +24,7 @@ struct LayoutQuestion {
 };
 
 struct LayoutReview {
-  // The saved answers. Without a question, also those that the other columns of this file imply.
-  BankLayout layout = {};
+  BankLayout layout = {};                       // the saved answers
   std::optional<LayoutQuestion> question = {};  // the first that is open
 };
 

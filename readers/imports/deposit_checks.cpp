@@ -93,6 +93,8 @@ Doubts balance_doubts(tables::Sheet& sheet, const tables::Layout& layout, std::s
     Doubts doubts;
     std::set<std::size_t> after_omitted_debits;
   } oldest_first, newest_first;
+  // Such a column may have each member's own balance.
+  const bool may_be_own = tables::matches("own_balance_heading", tables::simplified(sheet.heading(column)));
   const bool has_debits = sheet.reading.skipped.contains("debit");
   const auto compare = [&](Order& order, const Transfer& one, std::int64_t change) {
     if (!is_deposit(sheet, one)) {
@@ -109,6 +111,12 @@ Doubts balance_doubts(tables::Sheet& sheet, const tables::Layout& layout, std::s
   for (std::size_t at = 1; at < transfers.size(); ++at) {
     const auto above = balances[at - 1], below = balances[at];
     if (!above || !below || transfers[at - 1].row->number + 1 != transfers[at].row->number) continue;
+    if (may_be_own &&
+        layout.cell(*transfers[at - 1].row, "member").text !=
+            layout.cell(*transfers[at].row, "member").text &&
+        *above != *below && *below - *above != transfers[at].amount &&
+        *above - *below != transfers[at - 1].amount)
+      continue;
     compare(oldest_first, transfers[at], *below - *above);
     compare(newest_first, transfers[at - 1], *above - *below);
   }

@@ -51,9 +51,15 @@ struct DepositGroups::Group {
   }
 };
 
-std::string DepositGroups::UnreadColumn::value_in(const tables::Row& row) const {
-  const std::string& text = row.at(index).text;
-  return !is_status && !is_type && tables::matches("particular", tables::normalized(text))
+bool is_unknown_status(const std::string& text, const tables::Options& options) {
+  return options.meaning("statuses", text).empty() &&
+         !tables::matches("placeholder", tables::normalized(text));
+}
+
+std::string DepositGroups::value_in(const UnreadColumn& column, const tables::Row& row) const {
+  const std::string& text = row.at(column.index).text;
+  if (column.is_read) return is_unknown_status(text, options_) ? text : "";
+  return !column.is_status && !column.is_type && tables::matches("particular", tables::normalized(text))
              ? std::string(kParticular)
              : text;
 }
@@ -63,10 +69,7 @@ DepositGroups::DepositGroups(tables::Sheet& sheet, tables::Layout& layout, const
     : sheet_(sheet), options_(options) {
   for (std::size_t at = 0; at < sheet.headings.cells.size(); ++at)
     layout_.headings.push_back(sheet.heading(at));
-  if (const BankLayout* found = closest_layout(saved, layout_.headings)) {
-    layout_.answers = found->answers;
-    is_saved_ = true;
-  }
+  if (const BankLayout* found = closest_layout(saved, layout_.headings)) layout_.answers = found->answers;
   const bool lacks_direction = !layout.has("direction") && !layout.has("debit");
   for (std::size_t at = 0; at < layout_.headings.size(); ++at) {
     const std::string &heading = layout_.headings[at], key = tables::word_key(heading),
@@ -77,11 +80,15 @@ DepositGroups::DepositGroups(tables::Sheet& sheet, tables::Layout& layout, const
     const bool is_rival = role != "debit" && std::ranges::count(kBookingRoles, role) > 0 && layout.has(role);
     const auto answers = layout_.answers.find(heading);
     const bool is_answered = answers != layout_.answers.end();
-    if (is_read || (!role.empty() && !is_rival) || options.ignores(heading) ||
-        (is_answered && answers->second.empty()))
-      continue;
-    columns_.push_back({at, heading, role.empty() && tables::matches("status_heading", key),
-                        role.empty() && lacks_direction && tables::matches("transfer_type_heading", key)});
+    if (options.ignores(heading) || (is_answered && answers->second.empty())) continue;
+    if (layout.has("status") && layout.columns.at("status").index == at)
+      columns_.push_back({at, heading, true, false, true});
+    if (is_read || (!role.empty() && !is_rival)) continue;
+    columns_.push_back(
+        {at, heading,
+         role == "status" || (role.empty() && (tables::matches("status_heading", key) ||
+                                               tables::matches("result_heading", key))),
+         role.empty() ? lacks_direction && tables::matches("transfer_type_heading", key) : role != "status"});
     if (is_answered && !answers->second.contains(std::string(kParticular)))
       layout.columns[std::to_string(at)] = {at, heading};
   }
@@ -94,9 +101,9 @@ std::optional<bool> DepositGroups::answer(const UnreadColumn& column, const std:
 }
 
 bool DepositGroups::excludes(const tables::Row& row) const {
-  return is_saved_ && std::ranges::any_of(columns_, [&](const UnreadColumn& column) {
-           return !answer(column, column.value_in(row)).value_or(true);
-         });
+  return std::ranges::any_of(columns_, [&](const UnreadColumn& column) {
+    return !answer(column, value_in(column, row)).value_or(true);
+  });
 }
 
 // Of the rows that were skipped for this reason, in the order of their first rows.
@@ -108,7 +115,7 @@ std::vector<DepositGroups::Group> DepositGroups::groups(const UnreadColumn& colu
   std::map<std::string, std::size_t> positions;
   for (const Transfer& one : transfers) {
     if (sheet_.reading.reason(one.row->number) != reason) continue;
-    const auto [position, is_new] = positions.try_emplace(column.value_in(*one.row), all.size());
+    const auto [position, is_new] = positions.try_emplace(value_in(column, *one.row), all.size());
     if (is_new) all.push_back({position->first, one.row->at(column.index).text});
     Group& group = all[position->second];
     ++group.rows;
@@ -119,18 +126,31 @@ std::vector<DepositGroups::Group> DepositGroups::groups(const UnreadColumn& colu
   return all;
 }
 
-// Among differing statuses, only a known one is taken for a success.
-void DepositGroups::check_not_adverse(const UnreadColumn& column, const std::vector<Group>& groups) const {
+// A column that only divides the rows, such as the payer's bank, is harmless unless it has statuses or bare codes.
+bool DepositGroups::may_be_status(const UnreadColumn& column, const std::vector<Group>& groups,
+                                  bool divides) const {
   std::vector<std::string> values;
   for (const Group& one : groups) {
-    if (one.has_valid_row && !one.value.empty()) values.push_back(one.value);
+    if (one.has_valid_row && !tables::matches("placeholder", tables::normalized(one.value)))
+      values.push_back(one.value);
   }
-  const auto is_adverse = [&](const std::string& value) {
-    return column.is_status ? options_.meaning("statuses", value) != "booked"
-                            : column.is_type && tables::matches("outgoing_type", tables::normalized(value));
+  const auto is = [](std::string_view pattern) {
+    return
+        [pattern](const std::string& value) { return tables::matches(pattern, tables::normalized(value)); };
   };
-  if (values.size() > 1 && std::ranges::any_of(values, is_adverse))
-    throw tables::Refusal("mixed_rows", {}, tables::excerpt(column.heading), tables::excerpts(values));
+  const auto is_booked = [&](const std::string& value) {
+    return options_.meaning("statuses", value) == "booked";
+  };
+  const auto is_success = [&](const std::string& value) {
+    return is_booked(value) || is("harmless_status")(value);
+  };
+  if (column.is_read || values.empty()) return !values.empty();
+  if (column.is_status) return !std::ranges::all_of(values, is_success);
+  if (!divides) return false;
+  if (column.is_type) return std::ranges::any_of(values, is("outgoing_type"));
+  return std::ranges::any_of(values, is_booked) ||
+         (std::ranges::all_of(values, is("short_code")) &&
+          !tables::matches("harmless_heading", tables::word_key(column.heading)));
 }
 
 LayoutReview DepositGroups::review(const std::vector<Transfer>& transfers,
@@ -145,27 +165,22 @@ LayoutReview DepositGroups::review(const std::vector<Transfer>& transfers,
     auto open = groups(column, transfers, faulty, "");
     const std::size_t rows = std::transform_reduce(open.begin(), open.end(), std::size_t{0}, std::plus(),
                                                    [](const Group& one) { return one.rows; });
-    const bool has_few = open.size() <= tables::limit("groups") && (open.size() < rows || rows <= kFewRows);
-    if (layout_.answers.contains(column.heading)) {
-      std::erase_if(open, [&](const Group& one) { return answer(column, one.value).has_value(); });
-    } else if (open.size() == 1) {
-      if (open[0].has_valid_row && open[0].value != kParticular)
-        review.layout.answers[column.heading][open[0].value] = true;
-      continue;
-    } else if (!open.empty() && !has_few && !column.is_status && !column.is_type) {
-      review.layout.answers.try_emplace(column.heading);
-      continue;
-    }
-    if (open.empty()) continue;
-    if (!can_ask && is_saved_)
+    const bool divides =
+        open.size() > 1 &&
+        (column.is_status || column.is_type ||
+         (open.size() <= tables::limit("groups") && (open.size() < rows || rows <= kFewRows)));
+    const bool is_open = layout_.answers.contains(column.heading) || may_be_status(column, open, divides);
+    std::erase_if(open, [&](const Group& one) {
+      return answer(column, one.value).has_value() || (column.is_read && one.value.empty());
+    });
+    if (open.empty() || !(is_open || (divides && !column.is_read))) continue;
+    if (is_open && !can_ask)
       throw tables::Refusal("new_value", {}, tables::excerpt(column.heading), Group::subtotals(open));
-    if (!can_ask) check_not_adverse(column, open);
     sheet_.reading.add({"unknown_terms", Group::subtotals(open), column.heading});
-    if (review.question) continue;
+    if (!is_open || review.question) continue;
     review.question = LayoutQuestion{column.heading, {}};
     for (const Group& one : open) review.question->groups.push_back({one.value, one.subtotal()});
   }
-  if (review.question) review.layout = layout_;
   return review;
 }
 

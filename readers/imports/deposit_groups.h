@@ -7,6 +7,9 @@
 
 namespace circula::cli::importing {
 
+// Whether only a person can tell what this cell of the status column means.
+[[nodiscard]] bool is_unknown_status(const std::string& text, const tables::Options& options);
+
 class DepositGroups {
  public:
   // Adds to `layout` the columns whose values a person has judged, which exempts them from the word lists.
@@ -16,7 +19,7 @@ class DepositGroups {
   [[nodiscard]] bool excludes(const tables::Row& row) const;
 
   // Notes the subtotals in `sheet.reading`. `faulty` are the rows that have a problem. If nobody can be asked, throws
-  // Refusal for a value that is new to a saved layout, or that is known to be adverse.
+  // Refusal instead of returning a question.
   [[nodiscard]] LayoutReview review(const std::vector<Transfer>& transfers,
                                     const std::set<std::size_t>& faulty, bool can_ask);
 
@@ -25,20 +28,20 @@ class DepositGroups {
     std::size_t index;
     std::string heading;
     bool is_status, is_type;
-
-    [[nodiscard]] std::string value_in(const tables::Row& row) const;
+    bool is_read = false;  // the status column itself, of which only the unknown terms need an answer
   };
   struct Group;
 
   [[nodiscard]] std::optional<bool> answer(const UnreadColumn& column, const std::string& value) const;
   [[nodiscard]] std::vector<Group> groups(const UnreadColumn& column, const std::vector<Transfer>& transfers,
                                           const std::set<std::size_t>& faulty, std::string_view reason) const;
-  void check_not_adverse(const UnreadColumn& column, const std::vector<Group>& groups) const;
+  [[nodiscard]] std::string value_in(const UnreadColumn& column, const tables::Row& row) const;
+  [[nodiscard]] bool may_be_status(const UnreadColumn& column, const std::vector<Group>& groups,
+                                   bool divides) const;
 
   tables::Sheet& sheet_;
   const tables::Options& options_;
   BankLayout layout_;
-  bool is_saved_ = false;
   std::vector<UnreadColumn> columns_;
 };
 

@@ -20,8 +20,7 @@ class DepositSelector {
   }
 
   std::map<std::size_t, tables::Refusal> select(const std::vector<Transfer>& transfers) {
-    are_all_booked_ = accept_shared_term(transfers, "status", "statuses", "adverse_status");
-    are_all_credits_ = accept_shared_term(transfers, "direction", "directions", "outgoing_type");
+    are_all_credits_ = accept_shared_direction(transfers);
     std::vector<const Transfer*> deposits;
     for (const Transfer& one : transfers) {
       try {
@@ -49,17 +48,17 @@ class DepositSelector {
             tables::word_key(layout_.cell(*one.row, role).text)};
   }
 
-  // In a list of deposits, an unknown term that every row has is no evidence against any of them.
-  bool accept_shared_term(const std::vector<Transfer>& transfers, std::string_view role,
-                          std::string_view table, std::string_view adverse) {
+  // In a list of deposits, an unknown direction that every row has is no evidence against any of them.
+  bool accept_shared_direction(const std::vector<Transfer>& transfers) {
     std::set<std::string> terms;
-    for (const Transfer& one : transfers) terms.insert(layout_.cell(*one.row, role).text);
+    for (const Transfer& one : transfers) terms.insert(layout_.cell(*one.row, "direction").text);
     if (terms.size() != 1) return false;
     const std::string& term = *terms.begin();
-    if (tables::matches("placeholder", tables::normalized(term)) || !options_.meaning(table, term).empty() ||
-        options_.ignores(term) || tables::matches(adverse, tables::normalized(term)))
+    if (tables::matches("placeholder", tables::normalized(term)) ||
+        !options_.meaning("directions", term).empty() || options_.ignores(term) ||
+        tables::matches("outgoing_type", tables::normalized(term)))
       return false;
-    sheet_.reading.add({"unknown_terms", tables::excerpt(term), layout_.columns.find(role)->second.heading});
+    sheet_.reading.add({"unknown_terms", tables::excerpt(term), layout_.columns.at("direction").heading});
     return true;
   }
 
@@ -96,7 +95,10 @@ class DepositSelector {
     const tables::Row& row = *one.row;
     if (layout_.is_ignored(row, options_)) return "ignored";
     bool is_reversal = names_reversal(layout_.cell(row, "status")) || layout_.is_flagged_reversal(row);
-    if (!is_reversal && !are_all_booked_ && !layout_.is_booked(row, options_)) return "unbooked";
+    // The layout decides on an unknown status.
+    if (!is_reversal && !is_unknown_status(layout_.cell(row, "status").text, options_) &&
+        !layout_.is_booked(row, options_))
+      return "unbooked";
     if (one.amount != 0 && one.debit != 0) throw tables::Refusal("both_sides", {row.number});
     const bool is_debit =
         !is_reversal && (one.debit != 0 || (!are_all_credits_ && layout_.is_debit(row, options_)));
@@ -150,7 +152,7 @@ class DepositSelector {
   const tables::Options& options_;
   const DepositGroups& groups_;
   std::set<std::size_t> used_;
-  bool are_all_booked_ = false, are_all_credits_ = false;
+  bool are_all_credits_ = false;
   std::map<ReversalKey, std::size_t> reversals_;  // their row numbers
   std::map<std::size_t, tables::Refusal> doubts_;
 };

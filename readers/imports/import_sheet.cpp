@@ -292,6 +292,14 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
   }
   if (sheet.headings.number != 0)
     join_rows(kind, list_only_rows(kind, sheet, positions), input.rows, sheet.reading);
+  for (const InputRow& row : input.rows) {
+    if (sheet.reading.reason(row.number) != "reversed") continue;
+    input.reversals.push_back({row.number, row.cells});
+    boost::json::object& cells = input.reversals.back().cells;
+    cells[imports::kReversalCell] = true;
+    if (const std::string amount = scalar_cell(cells["amount"]).text; amount.starts_with('-'))
+      cells["amount"] = amount.substr(1);
+  }
   std::erase_if(input.rows, [&](const InputRow& row) { return !sheet.reading.reason(row.number).empty(); });
   input.reading = std::move(sheet.reading);
   return input;

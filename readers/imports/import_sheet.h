@@ -34,6 +34,8 @@ struct InputSheet {
   std::vector<std::string> ignored = {};             // the other headings
   tables::Reading reading = {};
   LayoutReview review = {};  // of deposits
+  // The skipped reversals, with the cell "reversal". The planner reports those of a recorded deposit.
+  std::vector<InputRow> reversals = {};
 };
 
 [[nodiscard]] Result<InputSheet> read_sheet(const imports::Kind& kind, std::string_view bytes,

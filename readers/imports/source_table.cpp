@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "crypto/try.h"
+#include "readers/tables/cell_date.h"
 #include "readers/tables/row_kind.h"
 #include "readers/tables/table_file.h"
 #include "readers/tables/vocabulary.h"
@@ -24,10 +25,27 @@ struct HeadingRow {
   std::size_t score = 0;
 };
 
+// Numbered columns fit any row, so a first row of data would be taken for the headings, and be lost.
+bool is_data(const tables::Row& row, const tables::IsHeading& is_heading) {
+  const auto is_amount = [](const tables::Cell& cell) {
+    return !tables::looks_like_date(cell) && tables::matches("figure", cell.text);
+  };
+  return std::ranges::none_of(row.cells, is_heading, &tables::Cell::text) &&
+         std::ranges::any_of(row.cells, tables::looks_like_date) && std::ranges::any_of(row.cells, is_amount);
+}
+
+tables::Headings numbered_headings(std::size_t width) {
+  tables::Headings headings;
+  for (std::size_t at = 1; at <= width; ++at) headings.row.cells.push_back({"#" + std::to_string(at)});
+  return headings;
+}
+
 HeadingRow best_heading_row(tables::Sheet& sheet, const HeadingScore& score,
                             const tables::IsHeading& is_heading) {
   HeadingRow best{&sheet};
   for (tables::Headings& headings : tables::heading_candidates(sheet, is_heading)) {
+    if (headings.begin == 0 && is_data(headings.row, is_heading))
+      headings = numbered_headings(headings.row.cells.size());
     const std::size_t columns = score(row_texts(headings.row));
     if (columns > best.score || headings.begin == 0) best = {&sheet, std::move(headings), columns};
   }

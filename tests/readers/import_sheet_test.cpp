@@ -103,7 +103,8 @@ TEST(ImportSheet, saved_answers_survive_a_further_column_but_not_a_missing_one) 
   SheetOptions options;
   options.layouts = {{{"Ref", "Amount", "Code"}, {{"Code", {{"0", true}, {"E", false}}}}}};
   EXPECT_EQ(column_of("deposits", "amount", "Code,Memo,Ref,Amount\n0,x,a,1\nE,x,b,2", options), R"("1.00")");
-  EXPECT_EQ(column_of("deposits", "amount", "Code,Ref,Credit\n0,a,1\nE,b,2", options), R"("1.00" "2.00")");
+  EXPECT_TRUE(column_of("deposits", "amount", "Code,Ref,Credit\n0,a,1\nE,b,2", options)
+                  .starts_with(R"(the column "Code" may be a status)"));
 }
 
 TEST(ImportSheet, formats_agree) {

@@ -122,7 +122,7 @@ export function Sheet(props: Props) {
           <Run
             kind={kind}
             who={who}
-            input={input.rows}
+            input={[...input.rows, ...(input.reversals ?? [])]}
             reading={input.reading}
             language={preferred}
             headingOf={headingOf}

@@ -112,17 +112,18 @@ function balanceDoubts(
 ): Doubt[] {
   const balances = readBalances(sheet, column, transfers, options);
   const hasDebits = [...sheet.reading.reasons.values()].includes("debit");
+  // Such a column may have each member's own balance.
+  const mayBeOwn = matches("own_balance_heading", simplified(headingAt(sheet.headings, column)));
+  const memberOf = ({ row }: Transfer) => layout.cell(row, "member").text;
   const inOrder = (step: 1 | -1) => {
     const order = { agreeing: 0, doubts: [] as Doubt[], afterOmittedDebits: [] as number[] };
     for (const [at, one] of transfers.entries()) {
-      const [before, after] = [balances[at - step], balances[at]];
-      if (
-        before === undefined ||
-        after === undefined ||
-        transfers[at - step]?.row.number !== one.row.number - step
-      )
+      const [before, after, other] = [balances[at - step], balances[at], transfers[at - step]];
+      if (before === undefined || after === undefined || other?.row.number !== one.row.number - step)
         continue;
       const change = after - before;
+      if (mayBeOwn && memberOf(one) !== memberOf(other) && ![0n, one.amount, -other.amount].includes(change))
+        continue;
       if (!isDeposit(sheet, one)) {
         if (change !== 0n && [change, -change].includes(one.amount + one.debit)) order.agreeing++;
       } else if (change === one.amount) order.agreeing++;

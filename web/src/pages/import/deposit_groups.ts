@@ -5,7 +5,6 @@ import {
   cellAt,
   checkLimit,
   excerpt,
-  excerpts,
   headingAt,
   headingRole,
   ignores,
@@ -22,13 +21,15 @@ import {
   wordKey,
 } from "circula/tables";
 import { type BankLayout, closestLayout, type LayoutQuestion, type LayoutReview } from "./bank_layouts.ts";
-import { bookingRoles, type Transfer } from "./deposit_selection.ts";
+import { bookingRoles, isUnknownStatus, type Transfer } from "./deposit_selection.ts";
 
 interface UnreadColumn {
   readonly index: number;
   readonly heading: string;
   readonly isStatus: boolean;
   readonly isType: boolean;
+  /** The status column itself, of which only the unknown terms need an answer. */
+  readonly isRead?: boolean;
   readonly answers: ReadonlyMap<string, boolean> | undefined;
 }
 
@@ -46,8 +47,9 @@ const particular = "#";
 /** In a longer file, a column whose values all differ has remarks. */
 const fewRows = 3;
 
-function valueIn({ index, isStatus, isType }: UnreadColumn, row: Row): string {
+function valueIn({ index, isStatus, isType, isRead }: UnreadColumn, row: Row, options: TableOptions): string {
   const { text } = cellAt(row, index);
+  if (isRead) return isUnknownStatus(text, options) ? text : "";
   return !isStatus && !isType && matches("particular", normalized(text)) ? particular : text;
 }
 
@@ -65,7 +67,6 @@ export class DepositGroups {
   readonly #sheet: Sheet;
   readonly #options: TableOptions;
   readonly #layout: BankLayout;
-  readonly #isSaved: boolean;
   readonly #columns: UnreadColumn[] = [];
 
   /** Adds to `layout` the columns whose values a person has judged, which exempts them from the word lists. */
@@ -75,33 +76,35 @@ export class DepositGroups {
     this.#sheet = sheet;
     this.#options = options;
     this.#layout = { headings, answers: found?.answers ?? new Map() };
-    this.#isSaved = found !== undefined;
     const lacksDirection = !layout.has("direction") && !layout.has("debit");
     const used = Array.from(layout.columns.values(), ({ index }) => index);
     for (const [index, heading] of headings.entries()) {
       const [role, key, answers] = [headingRole(heading), wordKey(heading), found?.answers.get(heading)];
       // A second status column can contradict the first.
       const isRival = role !== "debit" && bookingRoles.some((one) => one === role) && layout.has(role);
-      if (used.includes(index) || (role && !isRival) || ignores(options, heading) || answers?.size === 0)
-        continue;
-      const isStatus = !role && matches("status_heading", key);
-      const isType = !role && lacksDirection && matches("transfer_type_heading", key);
+      if (ignores(options, heading) || answers?.size === 0) continue;
+      if (layout.columns.get("status")?.index === index)
+        this.#columns.push({ index, heading, isStatus: true, isType: false, isRead: true, answers });
+      if (used.includes(index) || (role && !isRival)) continue;
+      const isStatus = role
+        ? role === "status"
+        : matches("status_heading", key) || matches("result_heading", key);
+      const isType = role ? role !== "status" : lacksDirection && matches("transfer_type_heading", key);
       this.#columns.push({ index, heading, isStatus, isType, answers });
       if (answers && !answers.has(particular)) layout.columns.set(String(index), { index, heading });
     }
   }
 
   excludes(row: Row): boolean {
-    return this.#columns.some((column) => column.answers?.get(valueIn(column, row)) === false);
+    return this.#columns.some((column) => column.answers?.get(valueIn(column, row, this.#options)) === false);
   }
 
   /**
    * Notes the subtotals in `sheet.reading`. `faulty` are the rows that have a problem. If nobody can be asked, throws a
-   * `Refusal` for a value that is new to a saved layout, or that is known to be adverse.
+   * `Refusal` instead of returning a question.
    */
   review(transfers: readonly Transfer[], faulty: ReadonlySet<number>, canAsk: boolean): LayoutReview {
     const { reading } = this.#sheet;
-    const implied = new Map(this.#layout.answers);
     let question: LayoutQuestion | undefined;
     for (const column of this.#columns) {
       const { heading, answers } = column;
@@ -110,36 +113,44 @@ export class DepositGroups {
           column,
           transfers.filter(({ row }) => reading.reasons.get(row.number) === reason),
           faulty,
+          this.#options,
         );
       const excluded = groups("excluded").filter(({ value }) => answers?.get(value) === false);
       if (excluded.length > 0) reading.add("excluded", subtotals(excluded), heading);
 
-      const open = groups().filter(({ value }) => !answers?.has(value));
-      const [first, second] = open;
-      if (!first) continue;
-      if (!answers && !(second && divides(column, open))) {
-        if (second && !implied.has(heading)) implied.set(heading, new Map());
-        else if (!second && first.hasValidRow && first.value !== particular)
-          implied.set(heading, new Map(implied.get(heading)).set(first.value, true));
-        continue;
-      }
-      if (!canAsk && this.#isSaved) throw new Refusal("new_value", {}, excerpt(heading), subtotals(open));
-      if (!canAsk) this.#checkNotAdverse(column, open);
+      const all = groups();
+      const isDivided = all.length > 1 && divides(column, all);
+      const isOpen = answers !== undefined || this.#mayBeStatus(column, all, isDivided);
+      const open = all.filter(({ value }) => !answers?.has(value) && (value || !column.isRead));
+      if (open.length === 0 || !(isOpen || (isDivided && !column.isRead))) continue;
+      if (isOpen && !canAsk) throw new Refusal("new_value", {}, excerpt(heading), subtotals(open));
       reading.add("unknown_terms", subtotals(open), heading);
-      question ??= { heading, groups: open.map((one) => ({ value: one.value, subtotal: subtotal(one) })) };
+      if (isOpen)
+        question ??= { heading, groups: open.map((one) => ({ value: one.value, subtotal: subtotal(one) })) };
     }
-    return question ? { layout: this.#layout, question } : { layout: { ...this.#layout, answers: implied } };
+    return { layout: this.#layout, ...(question && { question }) };
   }
 
-  /** Among differing statuses, only a known one is taken for a success. */
-  #checkNotAdverse({ heading, isStatus, isType }: UnreadColumn, groups: readonly Group[]): void {
-    const values = groups.flatMap(({ value, hasValidRow }) => (hasValidRow && value) || []);
-    const isAdverse = (value: string) =>
-      isStatus
-        ? meaningOf(this.#options, "statuses", value) !== "booked"
-        : isType && matches("outgoing_type", normalized(value));
-    if (values.length > 1 && values.some(isAdverse))
-      throw new Refusal("mixed_rows", {}, excerpt(heading), excerpts(values));
+  /** A column that only divides the rows, such as the payer's bank, is harmless unless it has statuses or bare codes. */
+  #mayBeStatus(
+    { heading, isStatus, isType, isRead }: UnreadColumn,
+    groups: readonly Group[],
+    isDivided: boolean,
+  ): boolean {
+    const is = (pattern: Parameters<typeof matches>[0]) => (value: string) =>
+      matches(pattern, normalized(value));
+    const values = groups.flatMap(({ value, hasValidRow }) =>
+      hasValidRow && !is("placeholder")(value) ? value : [],
+    );
+    const isBooked = (value: string) => meaningOf(this.#options, "statuses", value) === "booked";
+    if (isRead || values.length === 0) return values.length > 0;
+    if (isStatus) return !values.every((value) => isBooked(value) || is("harmless_status")(value));
+    if (!isDivided) return false;
+    if (isType) return values.some(is("outgoing_type"));
+    return (
+      values.some(isBooked) ||
+      (values.every(is("short_code")) && !matches("harmless_heading", wordKey(heading)))
+    );
   }
 }
 
@@ -153,10 +164,11 @@ function groupsOf(
   column: UnreadColumn,
   transfers: readonly Transfer[],
   faulty: ReadonlySet<number>,
+  options: TableOptions,
 ): Group[] {
   const groups = new Map<string, Group>();
   for (const { row, amount, currency } of transfers) {
-    const [value, example] = [valueIn(column, row), cellAt(row, column.index).text];
+    const [value, example] = [valueIn(column, row, options), cellAt(row, column.index).text];
     const group: Group = groups.get(value) ?? {
       value,
       example,

@@ -36,6 +36,10 @@ export interface Transfer {
   currency: string;
 }
 
+/** Whether only a person can tell what this cell of the status column means. */
+export const isUnknownStatus = (text: string, options: TableOptions) =>
+  !meaningOf(options, "statuses", text) && !matches("placeholder", normalized(text));
+
 /** An incomplete deposit must be reported, whatever its remarks say. */
 function mayBeDeposit(row: Row, bank: Layout, { reason, isSummary }: BankRow): boolean {
   const isUndatedTotal =
@@ -87,26 +91,16 @@ export function selectDeposits(
     (matches("reversal", normalized(cell.text)) || matches("returned", normalized(cell.text))) &&
     !isConfirmed(cell);
 
-  // In a list of deposits, an unknown term that every row has is no evidence against any of them.
-  function acceptSharedTerm(
-    role: string,
-    table: "statuses" | "directions",
-    adverse: "adverse_status" | "outgoing_type",
-  ): boolean {
-    const [term = "", ...others] = new Set(transfers.map(({ row }) => layout.cell(row, role).text));
-    if (
-      others.length > 0 ||
-      matches("placeholder", normalized(term)) ||
-      meaningOf(options, table, term) ||
-      ignores(options, term) ||
-      matches(adverse, normalized(term))
-    )
-      return false;
-    sheet.reading.add("unknown_terms", excerpt(term), layout.columns.get(role)?.heading);
-    return true;
-  }
-  const areAllBooked = acceptSharedTerm("status", "statuses", "adverse_status");
-  const areAllCredits = acceptSharedTerm("direction", "directions", "outgoing_type");
+  // In a list of deposits, an unknown direction that every row has is no evidence against any of them.
+  const [direction = "", ...others] = new Set(transfers.map(({ row }) => layout.cell(row, "direction").text));
+  const areAllCredits =
+    others.length === 0 &&
+    !matches("placeholder", normalized(direction)) &&
+    !meaningOf(options, "directions", direction) &&
+    !ignores(options, direction) &&
+    !matches("outgoing_type", normalized(direction));
+  if (areAllCredits)
+    sheet.reading.add("unknown_terms", excerpt(direction), layout.columns.get("direction")?.heading);
 
   // A reversal leaves the original row looking like any other credit.
   const reversals = new Map<string, number>();
@@ -123,7 +117,9 @@ export function selectDeposits(
     const { row, amount, debit } = one;
     if (layout.isIgnored(row, options)) return "ignored";
     const isMarked = namesReversal(layout.cell(row, "status")) || layout.isFlaggedReversal(row);
-    if (!isMarked && !areAllBooked && !layout.isBooked(row, options)) return "unbooked";
+    // The layout decides on an unknown status.
+    const isKnown = !isUnknownStatus(layout.cell(row, "status").text, options);
+    if (!isMarked && isKnown && !layout.isBooked(row, options)) return "unbooked";
     if (amount !== 0n && debit !== 0n) throw new Refusal("both_sides", { row: row.number });
     const isDebit = !isMarked && (debit !== 0n || (!areAllCredits && layout.isDebit(row, options)));
     const isCredit = !isMarked && !isDebit && amount >= 0n;

@@ -70,7 +70,11 @@ export async function planRows(
     }
   }
   reportDuplicates(plan.rows);
-  return plan;
+  // A reversal matters only if its deposit is recorded.
+  return {
+    ...plan,
+    rows: plan.rows.filter(({ cells, problems }) => !("reversal" in cells) || problems.length > 0),
+  };
 }
 
 function addProblem({ problems }: PlannedRow, added: RowProblem): void {

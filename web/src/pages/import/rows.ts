@@ -30,6 +30,8 @@ export interface InputSheet {
   readonly reading: Reading;
   /** Of deposits. */
   readonly review?: LayoutReview | undefined;
+  /** The skipped reversals, with the cell "reversal". The planner reports those of a recorded deposit. */
+  readonly reversals?: readonly InputRow[];
 }
 
 /** JSON can state units and statuses too. */
@@ -69,7 +71,17 @@ export function mapRows(
     if (type === "date") normaliseDates(rows, name, sheet, options);
   }
   if (source.sheet) joinRows(kind, sheet, mapping, rows);
-  return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading, review };
+  const reversals = rows
+    .filter(({ row }) => reading.reasons.get(row) === "reversed")
+    .map(({ row, cells }) => {
+      const { amount } = cells;
+      return {
+        row,
+        cells: { ...cells, amount: scalarCell(amount).text.replace(/^-/, ""), reversal: true },
+        problems: [],
+      };
+    });
+  return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading, review, reversals };
 }
 
 function inputRow(kind: Kind, source: SourceRow, { positions, defaults }: Mapping): InputRow {

@@ -10,6 +10,7 @@ import {
   headingCandidates,
   headingRole,
   isWorkbook,
+  looksLikeDate,
   magicOf,
   matches,
   orRefusal,
@@ -142,7 +143,16 @@ const byScore = (a: HeadingRow, b: HeadingRow) =>
 
 function bestHeadingRow(kind: Kind, sheet: Sheet): HeadingRow | undefined {
   const isHeading = (text: string) => headingRole(text) !== "" || matchColumns(kind, [text]).size > 0;
-  return headingCandidates(sheet, isHeading)
+  const candidates = headingCandidates(sheet, isHeading);
+  const { cells = [] } = candidates[0]?.row ?? {};
+  // A first row of data would otherwise be taken for the headings, and be lost.
+  const isAmount = (cell: Cell) => !looksLikeDate(cell) && matches("figure", cell.text);
+  if (!cells.some(({ text }) => isHeading(text)) && cells.some(looksLikeDate) && cells.some(isAmount)) {
+    const row = { number: 0, cells: cells.map((_, at) => ({ text: `#${at + 1}` })) };
+    candidates[0] = { row, remarks: [], begin: 0, end: 0 };
+    if (candidates.every(({ row }) => headingScore(kind, row) === 0)) candidates.length = 1;
+  }
+  return candidates
     .map((headings) => ({ sheet, headings, score: headingScore(kind, headings.row) }))
     .sort(byScore)[0];
 }
