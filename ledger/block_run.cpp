@@ -434,7 +434,7 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   append(entry, row);
 }
 
-DryRun BlockRun::dry_record(const SignedRecord& record, bool explains) {
+DryRun BlockRun::dry_record(const SignedRecord& record, const LogIndex* explaining) {
   Execution execution = begin(&record, time_ms_, true);
   Result<void> done = check_first(record);
   DryRun result{};
@@ -449,8 +449,8 @@ DryRun BlockRun::dry_record(const SignedRecord& record, bool explains) {
   result.of_parties = execution.touched_of_parties();
   if (!done) return result;
   result.effects = execution.effects();
-  if (explains) {
-    result.consequences = commit_explained(state_, execution);
+  if (explaining != nullptr) {
+    commit_explained(state_, *explaining, execution, result);
   } else {
     execution.commit();
   }

@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/registered.h"
 #include "ledger/chain_context.h"
+#include "ledger/hazards/hazards.h"
 #include "ledger/market/tariff.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/suspension.h"
@@ -15,6 +16,7 @@
 #include "ledger/trade/lending.pb.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/paid_months.h"
 
 namespace circula::ledger {
 namespace {
@@ -45,6 +47,12 @@ Result<void> check_enforceable(Execution& execution, const Entitlement& entitlem
                "delivery, or a licence without that limit");
 }
 
+Result<void> check_data_not_frozen(Execution& execution, const ShortId& title, std::uint32_t version) {
+  if (auto hazard = frozen_data_hazard(execution, title, version))
+    return error(Code::E_FROZEN, hazard->detail);
+  return {};
+}
+
 bool lacks_funds(Execution& execution, const LiveContract& contract, std::uint32_t n) {
   const auto status = contract.state.milestones(static_cast<int>(n) - 1).status();
   return !contract.is_free() && status <= proto::CONTRACT_STATUS_FUNDED &&
@@ -65,8 +73,28 @@ Result<Permission> with_delivered_milestones(Execution& execution, const LiveCon
   return error(Code::E_NOT_FUNDED, "the contract is not funded; the buyer must place a hold");
 }
 
+// The rules let a month be delivered only once it has begun, so a funded one leaves the connector time for that.
+Result<Permission> permit_paid_months(Execution& execution, const LiveContract& contract,
+                                      Seconds paid_until_s, Seconds end_s) {
+  constexpr Seconds kHandover = 3600;
+  const auto next = std::ranges::find_if_not(contract.state.milestones(), has_standing_delivery);
+  const bool is_renewing =
+      next != contract.state.milestones().end() && !has_ended(*next) && !next->rejected() &&
+      !lacks_funds(execution, contract,
+                   static_cast<std::uint32_t>(next - contract.state.milestones().begin()) + 1);
+  end_s = std::min(end_s, paid_until_s + (is_renewing ? kHandover : 0));
+  if (execution.time_s() < end_s || next == contract.state.milestones().begin())
+    return with_delivered_milestones(execution, contract, end_s);
+  if (is_renewing || (next != contract.state.milestones().end() && next->rejected() && !has_ended(*next)))
+    return error(Code::E_NOT_DELIVERED, "the seller has not delivered this month yet");
+  return error(Code::E_LICENCE_INACTIVE,
+               UserMessage("the paid months ended on {}; buy further months", day_key(paid_until_s - 1)));
+}
+
 Result<Permission> permit_fixed_price_calls(Execution& execution, const LiveContract& contract,
                                             Seconds end_s) {
+  if (const auto paid_until_s = paid_until(execution, contract))
+    return permit_paid_months(execution, contract, *paid_until_s, end_s);
   for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.state.milestones()) {
     if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED)
       return error(Code::E_LICENCE_INACTIVE, UserMessage("milestone {} was terminated", n));
@@ -116,6 +144,7 @@ Result<Entitlement> contract_entitlement(Execution& execution, const ShortId& id
     if (metered && !is_api) return error(Code::E_SCOPE_EXCEEDS, "a metered contract delivers no files");
     CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms(), contract.state.exchange()));
     CIRCULA_TRY(check_delivery(execution, id, mode, {}));
+    CIRCULA_TRY(check_data_not_frozen(execution, short_id(licence.product()), licence.product_version()));
     const auto permit = !is_api   ? with_delivered_milestones
                         : metered ? permit_metered_calls
                                   : permit_fixed_price_calls;
@@ -142,6 +171,7 @@ Result<Entitlement> grant_entitlement(Execution& execution, const ShortId& id) {
         Target::newest(title.id())
             .provided(grant.licensor(), grant.licensee(), {terms.purposes().begin(), terms.purposes().end()}),
         {}));
+    CIRCULA_TRY(check_data_not_frozen(execution, title.id(), entitlement.title_version));
     return Permission{terms.to_s()};
   });
   return entitlement;
@@ -182,11 +212,6 @@ Result<KeyEntitlement> key_entitlement(Execution& execution, const PublicKey& ke
 }
 
 }  // namespace
-
-bool has_standing_delivery(const proto::MilestoneState& milestone) {
-  return milestone.delivered_at_s() != 0 && milestone.status() >= proto::CONTRACT_STATUS_DELIVERED &&
-         milestone.status() <= proto::CONTRACT_STATUS_CLOSED;
-}
 
 Result<Entitlements> find_entitlements(const Genesis& genesis, SubjectReader read, std::uint64_t time_ms,
                                        std::span<const SubjectKey> subjects,

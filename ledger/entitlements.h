@@ -11,6 +11,7 @@
 #include "ledger/families.h"
 #include "ledger/format/genesis.h"
 #include "ledger/trade/contract.pb.h"
+#include "ledger/trade/milestone.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -50,8 +51,5 @@ struct Entitlements {
                                                      std::uint64_t time_ms,
                                                      std::span<const SubjectKey> subjects,
                                                      std::span<const PublicKey> keys);
-
-// Whether the milestone's latest delivery is complete, and has not been rejected.
-[[nodiscard]] bool has_standing_delivery(const proto::MilestoneState& milestone);
 
 }  // namespace circula::ledger

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "ledger/consequences/record_changes.h"
+#include "ledger/hazards/hazards.h"
 #include "ledger/tasks.h"
 
 namespace circula::ledger {
@@ -102,7 +103,7 @@ void add_next_steps(RecordChanges& changes, const TasksBySubject& before, const 
 
 }  // namespace
 
-std::vector<Consequence> commit_explained(BlockState& state, Execution& execution) {
+void commit_explained(BlockState& state, const LogIndex& index, Execution& execution, DryRun& run) {
   const ChainContext& chain = execution.chain();
   Execution now(state, chain, {.time_ms = execution.time_ms()});
   RecordChanges changes{now, execution.new_id(), {}};
@@ -117,14 +118,17 @@ std::vector<Consequence> commit_explained(BlockState& state, Execution& executio
   execution.commit();
   const TasksBySubject after = tasks_now(state, chain, watched);
 
-  for (const auto find :
-       {find_counts, find_money, find_replaced_values, find_irreversible, find_remaining_freezes})
+  for (const auto find : {find_counts, find_money, find_replaced_values, find_irreversible,
+                          find_remaining_freezes, find_unfrozen_titles})
     (void)contain("consequences", [&] { find(changes); });
   add_deadline(changes, before, after);
   add_next_steps(changes, before, after);
   std::ranges::stable_sort(changes.found, {}, &Consequence::kind);
   changes.found.resize(std::min(changes.found.size(), kConsequencesMax));
-  return std::move(changes.found);
+  run.consequences = std::move(changes.found);
+  if (contain("hazards", [&] { run.hazards = find_hazards(changes, {state, index}); }))
+    run.hazards = {
+        {"unchecked", "the node failed to check this record for hazards; report this to its operator"}};
 }
 
 void drop_taken_steps(BlockState& state, const ChainContext& chain, std::span<DryRun> runs) {

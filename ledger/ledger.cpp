@@ -405,7 +405,7 @@ Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> record
   BlockRun run(block_state, chain, from.log, from.height + 1, chain.time_ms);
   std::vector<DryRun> results;
   for (const SignedRecord& record : records) {
-    results.push_back(run.dry_record(record, explains));
+    results.push_back(run.dry_record(record, explains ? &index_ : nullptr));
     if (goes_on && !goes_on(results.back())) break;
   }
   if (explains) drop_taken_steps(block_state, chain, results);

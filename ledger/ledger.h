@@ -32,6 +32,7 @@
 #include "ledger/format/block.h"
 #include "ledger/format/entry.h"
 #include "ledger/format/genesis.h"
+#include "ledger/hazards/hazard.h"
 #include "ledger/state/execution.h"
 #include "ledger/state/log_index.h"
 #include "ledger/state/overwritten.h"
@@ -98,6 +99,7 @@ struct DryRun {
   std::optional<std::vector<Requirement>> by_policies = {};
   std::size_t accesses = 0;                    // see Execution::accesses()
   std::vector<Consequence> consequences = {};  // only from Ledger::explain()
+  Hazards hazards = {};                        // the same
   std::string missing_expectation = {};        // the reviewed state, if the record must bind it and does not
 };
 

@@ -2,9 +2,11 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/agreements/agreement_lookup.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/chain_context.h"
+#include "ledger/hazards/hazards.h"
 #include "ledger/market/listing.h"
 
 namespace circula::ledger {
@@ -27,7 +29,12 @@ Result<void> run_sale_check(Execution& execution, const SubjectKey& key, const S
   if (kind_of(key) == SubjectKind::kProduct)
     return check_ancestors(execution, Action::kSell, id,
                            execution.must_read<proto::ProductState>(key).versions(), {});
-  return check_saleable(execution, execution.must_read<proto::ListingState>(key), {});
+  const auto listing = execution.must_read<proto::ListingState>(key);
+  CIRCULA_TRY(check_saleable(execution, listing, {}));
+  if (const auto hazard =
+          frozen_data_hazard(execution, short_id(listing.product()), listing.product_version()))
+    return hazard->as_error();
+  return {};
 }
 
 }  // namespace
@@ -50,6 +57,25 @@ Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, Subje
     }
   }
   return found;
+} catch (const StorageFault& fault) {
+  return fault.error;
+}
+
+Result<std::optional<Hazard>> find_unconfirmed_payees(const Genesis& genesis, SubjectReader read,
+                                                      const LogIndex& index, std::uint64_t time_ms,
+                                                      const ShortId& agreement) try {
+  BlockState state(std::move(read));
+  CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
+  Execution execution(state, chain, {.time_ms = time_ms});
+  std::optional<Hazard> hazard;
+  // A confirmation that is registered for a later day needs no further action.
+  const auto check = [&] {
+    const auto versions = execution.must_read<proto::AgreementState>(agreement_key(agreement));
+    if (version_in_force(versions, execution.time_s()) != 0)
+      hazard = former_holder_hazard(execution, {state, index}, agreement, versions.versions_size());
+  };
+  if (contain("restrictions", check)) return rule_fault_error();
+  return hazard;
 } catch (const StorageFault& fault) {
   return fault.error;
 }

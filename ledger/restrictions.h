@@ -10,6 +10,8 @@
 
 #include "ledger/families.h"
 #include "ledger/format/genesis.h"
+#include "ledger/hazards/hazard.h"
+#include "ledger/state/log_index.h"
 
 namespace circula::ledger {
 
@@ -25,6 +27,12 @@ struct Restriction {
                                                                  std::uint64_t time_ms,
                                                                  std::span<const SubjectKey> subjects,
                                                                  const RuleBook& book = rule_book());
+
+// The hazard that stops sales under the agreement until a title's new holders confirm its payees, if there is one.
+[[nodiscard]] Result<std::optional<Hazard>> find_unconfirmed_payees(const Genesis& genesis,
+                                                                    SubjectReader read, const LogIndex& index,
+                                                                    std::uint64_t time_ms,
+                                                                    const ShortId& agreement);
 
 // The ids of all regulatory orders in force on an asset or product: its own, those on its data, and those that any of
 // its versions inherits from a source. A restriction names only the first.

@@ -4,6 +4,7 @@
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/block_run.h"
 #include "ledger/chain_context.h"
+#include "ledger/hazards/hazards.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/outage.h"
 #include "ledger/trade/buy.h"
@@ -22,6 +23,7 @@ std::optional<TaskList> run_task_rules(const Rules& rules, const SubjectKey& key
     for (const Family* family : rules.families()) {
       if (family->tasks != nullptr) family->tasks(list);
     }
+    hazard_tasks(list);
   });
   if (fault) return std::nullopt;
   return list;

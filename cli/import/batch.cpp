@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "client/drafts/drafting.h"
+#include "client/drafts/hazards.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
@@ -166,7 +167,14 @@ Result<std::vector<boost::json::object>> forecast(Importer& importer, const std:
     if (!runs) return runs.error();
     if (runs->size() != slice.records.size())
       return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
-    for (const auto& run : *runs) outcomes.emplace_back(object_in(run)).erase("effects");
+    for (const auto& run : *runs) {
+      boost::json::object& outcome = outcomes.emplace_back(object_in(run));
+      outcome.erase("effects");
+      if (const auto safe = check_hazards(importer.shell, outcome); !safe) {
+        outcome["code"] = "E_HAZARD";
+        node::put_detail(outcome, UserMessage("{} (hazard {})", safe.error().detail, safe.error().field));
+      }
+    }
     if (records.size() > kBatchRecords)
       show_progress(importer.shell, tr("Checked"), before, outcomes.size(), records.size());
   }

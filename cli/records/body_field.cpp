@@ -157,6 +157,8 @@ boost::json::array in_order_of(const EnumDescriptor& type, const boost::json::ar
 void put_in_order(boost::json::array& list, Form form, const EnumDescriptor* type) {
   if (form == Form::kCodes || form == Form::kOrganisations)
     std::ranges::sort(list, {}, [](const Value& code) { return code.get_string(); });
+  if (form == Form::kNumbers)
+    std::ranges::sort(list, {}, [](const Value& number) { return number.to_number<std::uint64_t>(); });
   if (form == Form::kShares)
     std::ranges::sort(list, {}, [](const Value& share) { return share.at("oid").get_string(); });
   if (form == Form::kEnums || form == Form::kRights) list = in_order_of(*type, list);

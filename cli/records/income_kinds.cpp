@@ -2,18 +2,30 @@
 #include <fmt/core.h>
 
 #include "cli/records/record_kind.h"
+#include "client/nodes/subject_path.h"
 #include "client/nodes/subjects.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
+#include "ledger/agreements/agreement.pb.h"
 #include "ledger/trade/bill.pb.h"
 
 namespace circula::cli {
 namespace {
 
-// Version 1 works under all rules, so it is used unless the body requires version 2.
-std::uint32_t agreement_version_for(const boost::json::object& body) {
-  const boost::json::object& fields = object_at(body, "register");
-  return fields.contains("confidential") || fields.contains("guarantee_period") ? 2 : 1;
+// A version inherits confidentiality. Record version 1 works under all rules, so it is used where it suffices.
+Result<void> complete_agreement(Names& names, RecordInput& record) {
+  boost::json::value* registered = record.body.if_contains("register");
+  if (registered == nullptr || !registered->is_object()) return {};
+  boost::json::object& fields = registered->get_object();
+  if (const std::uint64_t version = number_at(fields, "version");
+      version > 1 && !fields.contains("confidential")) {
+    const auto previous = read_subject<ledger::proto::AgreementVersionState>(
+        names.client(),
+        fmt::format("agreement/{}/{}", percent_encoded(text_at(fields, "agreement")), version - 1));
+    if (previous && previous->terms().steps().empty()) fields["confidential"] = true;
+  }
+  if (fields.contains("confidential") || fields.contains("guarantee_period")) record.version = 2;
+  return {};
 }
 
 std::string bill_subject_of(const boost::json::object& settlement) {
@@ -81,13 +93,13 @@ constexpr Field kCloseFields[] = {
 constexpr RecordKind kIncomeKinds[] = {
     {"agreement", "Register or end a revenue agreement", 26, "", kCdoFirst, kAgreementFields,
      "agreement.json", nullptr,
-     "From rules 3, \"register\" also accepts a Boolean \"confidential\" and a \"guarantee_period\" of "
-     "month, "
-     "quarter or year. Example of FILE:\n"
+     "From rules 3, \"register\" also accepts a Boolean \"confidential\" (default: as in the previous "
+     "version). "
+     "Guarantees require a \"guarantee_period\" of month, quarter or year. Example of FILE:\n"
      R"({"register": {"version": 1, "product": "as-…", "currency": "CNY",
   "terms": {"rounding": "largest_remainder", "steps": [
     {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})",
-     &agreement_version_for},
+     &complete_agreement},
     {"settle", "Settle a milestone and share its revenue", 23, "", kFinanceFirst, kSettleFields,
      "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", &complete_settlement,
      "The exchange settles its own trades, using the acceptance time on the ledger. For a reported deal, "

@@ -15,6 +15,7 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/market/listing_details.pb.h"
 #include "ledger/trade/offer.h"
+#include "ledger/trade/paid_months.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
 
@@ -28,6 +29,9 @@ struct OfferedProduct {
   proto::ProductDescription product;
 
   [[nodiscard]] bool has_tariff() const { return listing.model() == proto::PRICING_MODEL_TIERED; }
+  [[nodiscard]] bool is_monthly() const {
+    return product.unit() == proto::PRODUCT_UNIT_MONTH && !has_tariff();
+  }
 };
 
 Result<OfferedProduct> offered_product(Names& names, const std::string& listing) {
@@ -41,12 +45,9 @@ Result<OfferedProduct> offered_product(Names& names, const std::string& listing)
   return OfferedProduct{std::move(state), version.description()};
 }
 
-// A folder that is sold by the month is offered as a subscription.
+// A folder or an API that is sold by the month is offered as a subscription.
 void put_default_quantities(const OfferedProduct& offered, boost::json::object& terms) {
-  const auto is_download = [](const boost::json::value& mode) { return mode == "file" || mode == "report"; };
-  if (offered.product.unit() == proto::PRODUCT_UNIT_MONTH &&
-      std::ranges::any_of(array_at(terms, "modes"), is_download))
-    terms.emplace("period_months", 1);
+  if (offered.is_monthly()) terms.emplace("period_months", 1);
   const std::uint64_t period = number_at(terms, "period_months");
   if (period != 0) terms.emplace("snapshot_months", period);
   terms.emplace("quantity_min", std::max<std::uint64_t>(1, number_at(terms, "snapshot_months")));
@@ -73,9 +74,12 @@ Result<void> complete_standing_offer(Making& making) {
   put_default_quantities(offered, terms);
   proto::OfferTerms chosen;
   CIRCULA_TRY(ledger::message_from_json(terms, chosen));
-  terms.emplace("licence_days",
-                std::max<std::uint64_t>(contract_default("/licence_days"),
-                                        ledger::shortest_licence_days(chosen, offered.has_tariff())));
+  std::uint64_t days = std::max<std::uint64_t>(contract_default("/licence_days"),
+                                               ledger::shortest_licence_days(chosen, offered.has_tariff()));
+  if (offered.is_monthly() && std::ranges::count(chosen.modes(), proto::DELIVERY_MODE_API) != 0)
+    days = std::max<std::uint64_t>(ledger::kPaidMonthsLicenceDays,
+                                   (chosen.quantity_max() + std::uint64_t{1}) * ledger::kMonthDaysMax);
+  terms.emplace("licence_days", days);
   return {};
 }
 
@@ -114,7 +118,8 @@ constexpr Field kStandingOfferFields[] = {
     {"--territory", "CODES", "Permitted regions, as GB/T 2260 codes (default: the whole country)",
      "terms.territory", Form::kCodes},
     {"--licence-days", "N",
-     "End each licence N days after its purchase (default: 365, or as the last month requires)",
+     "End each licence N days after its purchase (default: 365, or as the last month requires; 410 for a "
+     "monthly API, whose access ends with the paid months)",
      "terms.licence_days", Form::kNumber},
     {"--retention-days", "N",
      "Require deletion within N days after the licence ends (default: the data may be kept)",
@@ -123,7 +128,7 @@ constexpr Field kStandingOfferFields[] = {
      Form::kOrganisation},
     {"--delivery-days", "N", "Deliver within N days of a purchase (default: 5)", "terms.delivery_days",
      Form::kNumber},
-    {"--acceptance-days", "N", "Treat a delivery as accepted after N days (default: 5)",
+    {"--acceptance-days", "N", "Treat a delivery as accepted after N days (default: 5; at least 3)",
      "terms.acceptance_days", Form::kNumber},
     {"--cure-days", "N", "Allow N days to deliver again after a rejection (default: 10)", "terms.cure_days",
      Form::kNumber},
@@ -136,7 +141,7 @@ constexpr Field kStandingOfferFields[] = {
     {"--max-quantity", "N", "Greatest number of units or months in a purchase (default: 1 unit or 12 months)",
      "terms.quantity_max", Form::kNumber},
     {"--period-months", "N",
-     "Length of a subscription's periods (default: 1 for a folder that is sold by the month)",
+     "Length of a subscription's periods (default: 1 for a product that is sold by the month)",
      "terms.period_months", Form::kNumber},
     {"--snapshot-months", "N", "Price the snapshot at this many of the months (default: one period)",
      "terms.snapshot_months", Form::kNumber},

@@ -7,6 +7,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/duration.h"
 #include "cli/submit/draft_answer.h"
+#include "cli/submit/quiet_submission.h"
 #include "cli/submit/rules_submission.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/proposing_record.h"
@@ -17,6 +18,7 @@
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/controls/mandate.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -81,7 +83,10 @@ Result<Drafted> draft_of(Shell& shell, const RecordKind& kind, const Arguments& 
   CIRCULA_TRY(const auto lifetime, parse_duration_ms(arguments.text("expires-in")));
   options.lifetime_ms = lifetime;
   options.adds_approver = adds_approver;
-  return draft_record(shell, client, names, input, options);
+  auto drafted = draft_record(shell, client, names, input, options);
+  if (!drafted && drafted.error().code == Code::E_HAZARD)
+    return with_names(drafted.error(), telling_of(names));
+  return drafted;
 }
 
 // What stands in the record as a digest alone, for those who are shown what they typed.
@@ -116,6 +121,27 @@ Result<int> begin_draft(Shell& shell, const RecordKind& kind, const Arguments& a
   return answer_draft(shell, drafted, path, std::move(intro));
 }
 
+// The node lists the mandates of hosts that have no listing and no delivery left.
+Result<void> revoke_ended_hosting(Shell& shell, Names& names) {
+  CIRCULA_TRY(const auto home, shell.home());
+  NodeClient& client = names.client();
+  CIRCULA_TRY(client.open_session());
+  const auto mandates =
+      client.get_all("/v1/tasks?kind=mandate&limit=1000&for=" + home.settings.oid, "subjects");
+  if (!mandates) return {};  // the task remains
+  for (const boost::json::value& mandate : *mandates) {
+    const std::string id = text_at(object_in(mandate), "id");
+    const RecordInput revocation{
+        ledger::kRecordDelegate, 1, {{"revoke", {{"mandate", id}}}}, kCdoFirst.author};
+    CIRCULA_TRY(auto drafted, draft_record(shell, client, names, revocation, {}));
+    CIRCULA_TRY(sign_with_own_keys(shell, home, drafted.draft));
+    CIRCULA_TRY(submit_once(shell, client, drafted.draft, {}));
+    if (!shell.json())
+      shell.terminal().note(tr("Revoked the hosting mandate {}, which is no longer needed.", id));
+  }
+  return {};
+}
+
 Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
   CIRCULA_TRY(check_spellings(kind, arguments));
   CIRCULA_TRY(auto client, NodeClient::make(shell));
@@ -135,7 +161,11 @@ Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& a
   CIRCULA_TRY(show_decisions(shell, client, home, drafted.draft));
   CIRCULA_TRY(options.reviewed, confirm_words(shell, telling, drafted.draft, send_this(home)));
   CIRCULA_TRY(sign_with_own_keys(shell, home, drafted.draft));
-  return submit_draft(shell, client, drafted.draft, options);
+  CIRCULA_TRY(const int status, submit_draft(shell, client, drafted.draft, options));
+  if (kind.path == "listing delist" && options.wait == "final") {
+    CIRCULA_TRY(revoke_ended_hosting(shell, names));
+  }
+  return status;
 }
 
 Result<int> resume(Shell& shell, const Arguments& arguments) {

@@ -204,8 +204,10 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   if (const Field* file = whole_body(kind, given)) {
     CIRCULA_TRY(stands_alone(given, file->name, options_of(kind)));
     CIRCULA_TRY(auto body, body_from_file(given.text(argument_name(*file)), names));
-    if (kind.version_for != nullptr) record.version = kind.version_for(body);
     record.body = std::move(body);
+    if (kind.complete_file != nullptr) {
+      CIRCULA_TRY(kind.complete_file(names, record));
+    }
     CIRCULA_TRY(convert_amounts_and_ends(record, names));
     return record;
   }

@@ -62,8 +62,8 @@ struct RecordKind {
   std::string_view example;  // what may stand after the path
   Result<void> (*complete)(Making&) = nullptr;
   std::string_view details = {};
-  // Chooses the record version for a body that is read from a file.
-  std::uint32_t (*version_for)(const boost::json::object& body) = nullptr;
+  // Completes a body that is read from a file, and chooses its record version.
+  Result<void> (*complete_file)(Names&, RecordInput&) = nullptr;
 };
 
 // Related kinds, and their heading in the help of `draft` and `submit`. Adjacent groups may share a heading.

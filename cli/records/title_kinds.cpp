@@ -62,8 +62,8 @@ Result<void> check_upheld_has_document(Making& making) {
 
 // An option that the target has no use for would stop something else than was meant.
 Result<void> check_fits(const Arguments& arguments, bool is_title) {
-  for (const std::string_view option : {"all-titles", "with-products", "exchange", "currency"}) {
-    const bool fits = is_title == (option == "all-titles" || option == "with-products");
+  for (const std::string_view option : {"only", "all-titles", "with-products", "exchange", "currency"}) {
+    const bool fits = is_title != (option == "exchange" || option == "currency");
     if (arguments.has(option) && !fits)
       return error(Code::E_USAGE, is_title
                                       ? UserMessage("--{} applies only to an organisation's money", option)
@@ -71,6 +71,20 @@ Result<void> check_fits(const Arguments& arguments, bool is_title) {
   }
   if (!arguments.has("currency") || arguments.has("exchange")) return {};
   return error(Code::E_USAGE, "--currency requires --exchange to identify the account");
+}
+
+// Names the data instead of the title, if it has other titles and the regulator may freeze them all. Otherwise the order
+// names the title, because only such an order can be followed by a seizure.
+bool names_all_titles(Making& making, const std::string& id) {
+  if (!id.starts_with("as-") || !name_data(making, id)) return false;
+  const auto listed = making.names.fields("data/" + text_at(making.body, "data"));
+  if (listed && std::ranges::any_of(array_at(*listed, "assets"),
+                                    [&](const auto& other) { return other != id.c_str(); })) {
+    const auto trial = draft_record(making.shell, making.names.client(), making.names, making.record, {});
+    if (trial && text_at(trial->dry_run, "code") == "E_OK") return true;
+  }
+  making.body.erase("data");
+  return false;
 }
 
 // An asset or product, all titles to its data, an organisation, or its account at one exchange.
@@ -81,11 +95,11 @@ Result<void> name_target(Making& making) {
   CIRCULA_TRY(check_fits(arguments, is_title));
   if (is_title) {
     CIRCULA_TRY(const auto id, making.names.object(target));
-    if (!arguments.has("all-titles")) {
-      making.body["subject"] = id;
-      return {};
-    }
-    return name_data(making, id);
+    if (!arguments.has("only")) making.body["with_products"] = true;
+    if (arguments.has("all-titles")) return name_data(making, id);
+    if (!arguments.has("only") && names_all_titles(making, id)) return {};
+    making.body["subject"] = id;
+    return {};
   }
   CIRCULA_TRY(const auto oid, making.names.organisation(target));
   if (!arguments.has("exchange")) {
@@ -221,8 +235,12 @@ constexpr Field kResolveFields[] = {
 constexpr Field kFreezeFields[] = {
     {"TARGET", "", "Title to freeze (as-… or pd-…), or @org to freeze an organisation's money", "",
      Form::kText, kNeeded},
-    {"--all-titles", "", "Freeze all titles to the same data", "", Form::kFlag},
-    {"--with-products", "", "Also freeze products made from the data", "with_products", Form::kFlag},
+    {"--only", "",
+     "Freeze only this title, without the other titles to its data and the products made from it", "",
+     Form::kFlag},
+    {"--all-titles", "", "Freeze all titles to the same data, including later ones", "", Form::kFlag},
+    {"--with-products", "", "With --only, also freeze the products made from the data", "with_products",
+     Form::kFlag},
     {"--exchange", "@ORG", "Freeze only the account at this exchange"},
     {"--currency", "CCY", "Currency of the account (default: CNY)"},
     kWhy,
@@ -283,7 +301,9 @@ constexpr RecordKind kRegulationKinds[] = {
      kOfficerFirst, kResolveFields, "ob-9d3k7p --reason \"ownership is documented\"",
      &check_upheld_has_document},
     {"freeze", "Freeze a title or a member's money (regulator)", 33, "freeze", kOfficerFirst, kFreezeFields,
-     "as-7k2m4q --with-products --reason inquiry --document order.pdf", &name_target},
+     "as-7k2m4q --reason inquiry --document order.pdf", &name_target,
+     "A freeze includes the products made from the data and, for a national regulator, the other titles to "
+     "it."},
     {"unfreeze", "Lift a freeze (regulator)", 33, "unfreeze", kOfficerFirst, kUnfreezeFields,
      "ro-4h8z2t --reason \"inquiry closed\""},
 };

@@ -17,8 +17,10 @@
 #include "cli/statements/statement_period.h"
 #include "cli/statements/statement_subjects.h"
 #include "client/files/local_file.h"
+#include "client/nodes/subject_path.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/amount.h"
+#include "client/text/date_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
@@ -316,6 +318,27 @@ Result<void> check_without_policy(StatementFormat format, const Arguments& argum
 
 }  // namespace
 
+// A share that has ended leaves no line, so the statement alone would not show it.
+void note_share_changes(Shell& shell, NodeClient& client, const std::string& oid,
+                        const std::optional<ledger::Period>& period) {
+  const ledger::Period whole = period.value_or(ledger::Period{0, ledger::kTimeMax});
+  const auto agreements = client.get_all("/v1/tasks?kind=agreement&for=" + oid + "&changed_since=" +
+                                             percent_encoded(ledger::format_time(whole.from)),
+                                         "subjects");
+  if (!agreements) return shell.terminal().note(tr("The node did not say whether any share has changed."));
+  for (const boost::json::value& agreement : *agreements) {
+    for (const boost::json::value& task : array_at(object_in(agreement), "tasks")) {
+      const std::string from = text_at(object_at(object_in(task), "scope"), "from");
+      if (text_at(object_in(task), "action") == "review_shares" &&
+          (!period || from < ledger::format_time(whole.to)))
+        shell.terminal().note(
+            tr("The node reports that the agreement {} changes or ends the payee's share from {}, without "
+               "its signature (unverified).",
+               text_at(object_in(agreement), "id"), date_text(from)));
+    }
+  }
+}
+
 Result<int> statement(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(check_statement_words(arguments));
   CIRCULA_TRY(auto format, format_of(shell, arguments));
@@ -363,6 +386,7 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
     if (!frozen.empty()) frozen.pop_back();
     if (!frozen.empty()) shell.terminal().note(frozen);
   }
+  if (!arguments.has("account") && !shell.json()) note_share_changes(shell, client, subjects.owner, *period);
   if (format == StatementFormat::kDocument) return show_document(shell, client, answer, arguments);
   if (format == StatementFormat::kText) return show_text(shell, statement_names, answer);
   return show_export(shell, client, statement_names, arguments, format, answer);

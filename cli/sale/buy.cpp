@@ -282,18 +282,32 @@ class Buying {
     return oid;
   }
 
-  // Empty unless --months subscribes to more than the snapshot.
+  [[nodiscard]] Result<bool> is_sold_by_month() const {
+    CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
+                                        fmt::format("product/{}/{}", product_, listing_->product_version())));
+    return version.description().unit() == proto::PRODUCT_UNIT_MONTH && !is_metered();
+  }
+
+  // A negotiated licence gives access for its whole term, so that of a monthly API covers only the months ordered. 0 for
+  // other products.
+  [[nodiscard]] Result<std::uint32_t> api_months() const {
+    CIRCULA_TRY(const bool is_monthly, is_sold_by_month());
+    const bool has_price = listing_->price_minor() != 0;
+    return is_monthly && has_price && std::ranges::count(modes_, "api") != 0 ? order_->quantity() : 0;
+  }
+
+  // Empty unless --months subscribes to more than a folder's snapshot.
   Result<std::vector<SubscriptionPeriod>> subscribed_periods() const {
     if (!arguments_.has("months")) {
       if (arguments_.has("period-months") || arguments_.has("snapshot-months"))
         return error(Code::E_USAGE, "--period-months and --snapshot-months require --months");
       return std::vector<SubscriptionPeriod>();
     }
-    CIRCULA_TRY(const auto version, run_.read<proto::ProductVersionState>(
-                                        fmt::format("product/{}/{}", product_, listing_->product_version())));
-    if (version.description().unit() != proto::PRODUCT_UNIT_MONTH || !has_files())
+    CIRCULA_TRY(const bool is_monthly, is_sold_by_month());
+    if (!is_monthly)
       return error(Code::E_USAGE,
-                   "--months requires a folder that is sold by the month; omit it for this product");
+                   "--months requires a product that is sold by the month; omit it for this product");
+    if (!has_files()) return std::vector<SubscriptionPeriod>();
     CIRCULA_TRY(const auto months, subscription_months(arguments_));
     return ordered_periods(months, order_->total_minor(), order_->open_until_s(), run_.now());
   }
@@ -326,8 +340,9 @@ class Buying {
       return error(Code::E_USAGE, "--monthly applies only to a paid order with a tariff");
     CIRCULA_TRY(modes_, listed_modes(run_.names(), listing_.id));
     CIRCULA_TRY(const auto periods, subscribed_periods());
+    CIRCULA_TRY(const auto months, api_months());
     CIRCULA_TRY(const auto dates, contract_dates(arguments_, order_->open_until_s(), run_.now(),
-                                                 periods.empty() ? 0 : periods.back().due));
+                                                 periods.empty() ? 0 : periods.back().due, months));
     CIRCULA_TRY(const auto arbitrator, forum());
     const std::string total = money(order_->total_minor());
     const auto days = contract_default("/acceptance_days");

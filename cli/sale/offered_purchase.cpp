@@ -14,6 +14,7 @@
 #include "client/text/language.h"
 #include "client/text/terms.h"
 #include "crypto/try.h"
+#include "ledger/trade/paid_months.h"
 #include "ledger/trade/subscription.h"
 
 namespace circula::cli {
@@ -106,10 +107,18 @@ Result<std::optional<OfferedPurchase>> plan_offered_purchase(
                 date_text(last_valid_text(ledger::end_of_day_after(run.now(), terms.delivery_days()))),
                 terms.acceptance_days()));
   }
-  if (terms.period_months() != 0 && buy.quantity() > terms.snapshot_months())
+  const bool is_api = std::ranges::count(terms.modes(), proto::DELIVERY_MODE_API) != 0;
+  if (terms.period_months() != 0 && is_api && terms.licence_days() >= ledger::kPaidMonthsLicenceDays)
+    run.plan(
+        tr("Access ends on {}, with the months that you pay for. Either side can cancel the months that have "
+           "not started.",
+           date_text(last_valid_text(
+               ledger::same_day_months_later(ledger::end_of_day_after(run.now(), 0), buy.quantity())))));
+  else if (terms.period_months() != 0 && buy.quantity() > terms.snapshot_months())
     run.plan(tr(
         "The snapshot costs {}. Updates then arrive for {} more months. You can leave with `circula submit "
-        "contract terminate`, which returns the money for the periods that have not started.",
+        "contract terminate`, which returns the money for the periods that have not started. The seller can "
+        "cancel them too.",
         amount_text(listing->price_minor() * terms.snapshot_months(), listing->currency()),
         buy.quantity() - terms.snapshot_months()));
   plan_offered_terms(run, terms, listing->exchange());

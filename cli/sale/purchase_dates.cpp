@@ -44,7 +44,7 @@ Result<ledger::Period> typed_months(const std::string& text, Seconds now) {
 Seconds order_end(Seconds now) { return end_of_day_after(now, contract_default<int>("/order_days")); }
 
 Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_end, Seconds now,
-                                     Seconds last_period_due) {
+                                     Seconds last_period_due, std::uint32_t api_months) {
   Seconds earliest_end = end_of_day_after(now, 1);
   Seconds end = order_end + (contract_default<int>("/licence_days") - contract_default<int>("/order_days")) *
                                 ledger::kSecondsPerDay;
@@ -52,6 +52,9 @@ Result<ContractDates> contract_dates(const Arguments& arguments, Seconds order_e
     CIRCULA_TRY(const auto months, typed_months(arguments.text("monthly"), now));
     earliest_end = end = months.to;
   }
+  if (api_months != 0)
+    end = ledger::same_day_months_later(
+        order_end - contract_default<int>("/order_days") * ledger::kSecondsPerDay, api_months);
   if (last_period_due != 0) {
     earliest_end = last_period_due;
     end = last_period_due + contract_default<int>("/subscription/licence_days") * ledger::kSecondsPerDay;

@@ -14,9 +14,10 @@ struct ContractDates {
   ledger::Seconds delivery_due = 0;  // without --monthly
 };
 // Reads --through and --monthly. E_USAGE for dates that the ledger would refuse only after the order has been placed.
-// `last_period_due` is 0 without a subscription.
+// `last_period_due` is 0 without a subscription, and `api_months` unless an API is sold by the month.
 [[nodiscard]] Result<ContractDates> contract_dates(const Arguments& arguments, ledger::Seconds order_end,
-                                                   ledger::Seconds now, ledger::Seconds last_period_due = 0);
+                                                   ledger::Seconds now, ledger::Seconds last_period_due = 0,
+                                                   std::uint32_t api_months = 0);
 
 // The end of the first day on which the ledger lets a hold expire.
 [[nodiscard]] ledger::Seconds hold_end(ledger::Seconds latest_due, std::int64_t acceptance_days,

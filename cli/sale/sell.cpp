@@ -22,6 +22,7 @@
 #include "client/text/typed_text.h"
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
+#include "ledger/assets/own_bytes.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/format/canonical.h"
 
@@ -31,8 +32,6 @@ namespace {
 namespace proto = ledger::proto;
 
 constexpr std::uint32_t kAgreementRecord = 26;
-// The ledger requires the digests of a processing description and an offer.
-constexpr std::string_view kNoDocument = "none\n";
 
 bool is_title_id(const std::string& text) {
   return (text.starts_with("as-") || text.starts_with("pd-")) &&
@@ -79,7 +78,7 @@ class Selling {
 
   void answer() {
     std::vector<std::string> buy{"buy", listing_, "--purpose", example_purpose_};
-    if (arguments_.has("per") && !is_api()) buy.insert(buy.end(), {"--months", "12"});
+    if (arguments_.has("per")) buy.insert(buy.end(), {"--months", "12"});
     if (arguments_.has("on-request")) buy.insert(buy.end(), {"--total", "5000.00"});
     if (arguments_.has("tariff"))
       buy.insert(buy.end(), {"--budget", "500.00", "--monthly", ledger::month_key(run_.now())});
@@ -101,6 +100,9 @@ class Selling {
     return product_.exists() ? product_->kind() == proto::PRODUCT_KIND_API
                              : is_url_ || arguments_.has("tariff");
   }
+
+  // Terms can be published later, but never hidden again.
+  [[nodiscard]] bool has_partner() const { return arguments_.has("share"); }
 
   [[nodiscard]] std::string default_in(const std::string& table) const {
     return contract_default<std::string>(table + (arguments_.has("tariff") ? "/tariff"
@@ -322,9 +324,13 @@ class Selling {
         run_.plan(tr("Pay {} a commission of {} on each sale, before sharing the income.",
                      run_.described({exchange_}), summary_phrase("percent", split_.fee_ppm)));
       run_.plan(
-          tr("Share the income: {}. The shares are public, and only a new version of the agreement can "
-             "change them.",
-             shares));
+          has_partner()
+              ? tr("Share the income: {}. The shares are confidential, and only a new version of the "
+                   "agreement can change them.",
+                   shares)
+              : tr("Share the income: {}. The shares are public, and only a new version of the agreement can "
+                   "change them.",
+                   shares));
     }
     const std::string exchange = run_.described({exchange_});
     if (arguments_.has("on-request"))
@@ -343,11 +349,16 @@ class Selling {
           contract_default("/licence_days"),
           summary_phrase("term", contract_default<boost::json::value>("/acts")),
           contract_default("/offer/delivery_days"), run_.described({forum_})));
+    if (!forum_.empty() && arguments_.has("per"))
+      run_.plan(is_api() ? tr("End each buyer's access with the months that it has paid for. Either side can "
+                              "cancel the months that have not started.")
+                         : tr("Let either side cancel the months that have not started."));
   }
 
+  // The ledger requires the digests of a processing description and an offer.
   Result<std::string> no_document() const {
     std::string path = seller_.home.path("no-document.txt");
-    CIRCULA_TRY(write_text(path, kNoDocument));
+    CIRCULA_TRY(write_text(path, ledger::kNoProcessing));
     return path;
   }
 
@@ -457,9 +468,11 @@ class Selling {
               "{} holds a share of the right to operate, but would receive no income; add it with --share",
               run_.described({holder})));
     }
-    const boost::json::object first{
+    boost::json::object first{
         {"version", 1}, {"product", product_.id}, {"currency", currency_}, {"terms", split_.terms()}};
-    const RecordInput record{kAgreementRecord, 1, {{"register", first}}, {"cdo", "officer"}};
+    if (has_partner()) first["confidential"] = true;
+    const RecordInput record{
+        kAgreementRecord, has_partner() ? 2U : 1U, {{"register", first}}, {"cdo", "officer"}};
     CIRCULA_TRY(agreement_,
                 run_.submit(seller_,
                             {"agree_shares", tr("Agree the revenue shares"), record, {"/register/product"}}));

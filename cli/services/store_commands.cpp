@@ -6,6 +6,7 @@
 
 #include "cli/services/folder_commands.h"
 #include "cli/shell/shell.h"
+#include "client/drafts/hazards.h"
 #include "client/files/data_digest_file.h"
 #include "client/nodes/subjects.h"
 #include "client/text/columns.h"
@@ -193,6 +194,13 @@ Result<int> publish_for_connector(Shell& shell, const Arguments& arguments) {
   }
   auto replaced = current_in_place_of(earlier, file);
   if (replaced && replaced->digest == file.digest && replaced->name == file.name) replaced.reset();
+  if (replaced && replaced->name != file.name) {
+    CIRCULA_TRY(check_accepted(
+        shell, "replaced_file",
+        UserMessage("buyers would get {} instead of {}; to deliver both, publish their directory, or "
+                    "to correct a mistake, run `circula connector withdraw` first",
+                    quoted_text(file.name), quoted_text(replaced->name))));
+  }
   const auto waiting = milestones_awaiting(installed.client, store, target.id, file);
   if (!is_agreed(shell, publication_review(names, target.id, file, replaced, waiting),
                  tr("Publish this file?")))

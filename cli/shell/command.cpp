@@ -21,6 +21,7 @@ constexpr Option kGlobalOptions[] = {
     {"--url", "URL", "Connect to this node (CIRCULA_URL)"},
     {"--policy", "FILE", "Verify against this trust policy (CIRCULA_POLICY)"},
     {"--allow-stale", "", "Accept old state from a node that cannot prove that it is current", Take::kFlag},
+    {"--accept-hazard", "NAME", "Go on despite this hazard, as a deliberate exception", Take::kList},
     {"--passphrase-file", "FILE",
      "Read the key passphrase from FILE, or - for stdin (CIRCULA_PASSPHRASE_FILE)"},
     {"-h,--help", "", "Show help", Take::kFlag},

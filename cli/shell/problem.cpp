@@ -43,6 +43,8 @@ UserMessage remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
            "proofs.";
   if (row.code == ledger::Code::E_UNAVAILABLE && error.field == kNotCurrentField)
     return "Retry later, or add other nodes with --url. To read the node's old state, use --allow-stale.";
+  if (row.code == ledger::Code::E_HAZARD)
+    return UserMessage("If you intend this result, add --accept-hazard {}.", error.field);
   if (row.code == ledger::Code::E_TRUST)
     return UserMessage("If the voters have changed, run `circula policy renew`. {}", row.remedy);
   if (row.code != ledger::Code::E_USAGE || command.empty()) return fitting_remedy(error, command);
@@ -60,7 +62,8 @@ std::string problem_row(std::string_view sentence, const Terminal& terminal) {
 
 std::string detail_rows(const ledger::Error& error, const Terminal& terminal) {
   const bool is_implied = error.field == kContext || error.field == kExternalSignerField ||
-                          error.field == kHistoryField || error.field == kNotCurrentField;
+                          error.field == kHistoryField || error.field == kNotCurrentField ||
+                          error.code == ledger::Code::E_HAZARD;
   const std::string field = is_implied ? "" : field_suffix(error.field);
   std::istringstream lines(translated(error.detail) + field);
   std::string text;

@@ -52,6 +52,9 @@ class Shell final : public ClientContext {
   [[nodiscard]] Result<std::string> operator_url();
   [[nodiscard]] Result<std::string> policy_path() override;
   [[nodiscard]] bool allows_stale() const override { return globals_.has("allow-stale"); }
+  [[nodiscard]] bool accepts_hazard(const std::string& name) const override {
+    return std::ranges::count(globals_.list("accept-hazard"), name) != 0;
+  }
   // The passphrase of key files, asked for once.
   [[nodiscard]] Result<std::string> passphrase() override;
   // The same for keys that are made now: typed twice, since nothing tells of a slip later.

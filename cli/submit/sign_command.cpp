@@ -186,6 +186,7 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
   CIRCULA_TRY(auto wanted, draft.required());
   Informant informant(shell, draft);
   std::string shown = informant.rows_of(records);
+  CIRCULA_TRY(informant.check_hazards());
   if (!shown.empty()) shown += "\n";
   for (const auto& record : records) shown += informant.signed_fields(record);
   if (has_edited_view(draft, text)) {

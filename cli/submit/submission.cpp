@@ -11,6 +11,7 @@
 
 #include "cli/summaries/shown_draft.h"
 #include "cli/summaries/telling.h"
+#include "client/drafts/hazards.h"
 #include "client/drafts/known_outcome.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
@@ -333,6 +334,7 @@ Result<void> check_before_sending(NodeClient& client, const DraftFile& draft, co
   if (!options.anyway) {
     CIRCULA_TRY(check_not_refused(client, draft));
   }
+  CIRCULA_TRY(check_hazards(client, draft));
   return options.again ? Result<void>{} : check_not_repeated(client, draft);
 }
 

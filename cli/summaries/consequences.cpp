@@ -4,14 +4,23 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/node_client.h"
+#include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
+#include "node/messages/message_json.h"
 
 namespace circula::cli {
 
 std::string consequence_rows(const boost::json::object& dry_run, const SummarySource& source,
                              std::size_t width) {
   std::string rows;
+  for (const boost::json::value& item : array_at(dry_run, "hazards")) {
+    const boost::json::object& hazard = object_in(item);
+    if (hazard.contains("unless_served")) continue;
+    const std::string text = tr("Hazard {}: {}.", code_text(text_at(hazard, "name")),
+                                shown_sentence(translated(node::detail_at(hazard))));
+    rows += "    " + advice_rows(text, {4, 6, width}) + "\n";
+  }
   for (const boost::json::value& item : array_at(dry_run, "consequences")) {
     const boost::json::object& one = object_in(item);
     const std::string kind = "kind." + text_at(one, "kind"), code = "consequence." + text_at(one, "code");

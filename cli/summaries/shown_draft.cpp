@@ -10,6 +10,7 @@
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/sent_today.h"
 #include "cli/summaries/state_notes.h"
+#include "client/drafts/hazards.h"
 #include "client/text/columns.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
@@ -128,6 +129,14 @@ std::string Informant::signed_fields(const ledger::proto::Record& record) const 
     return ledger::check_oid(id) ? alias_of(id) : id;
   };
   return heading + fields_text(fields, width, 2, currency_named(view), with_alias);
+}
+
+Result<void> Informant::check_hazards() const {
+  for (const boost::json::value& run : dry_runs_) {
+    if (const auto safe = cli::check_hazards(shell_, object_in(run)); !safe)
+      return with_names(safe.error(), telling_);
+  }
+  return {};
 }
 
 Result<bool> Informant::confirm(const std::string& shown, std::string_view question) {

@@ -34,6 +34,8 @@ class Informant {
   [[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records);
   // Every signed field of a record, under a heading. Uses nothing that the node reports.
   [[nodiscard]] std::string signed_fields(const ledger::proto::Record& record) const;
+  // E_HAZARD for a hazard that rows_of() has found, unless the user has named it.
+  [[nodiscard]] Result<void> check_hazards() const;
   // Terminal::confirm() for that review.
   [[nodiscard]] Result<bool> confirm(const std::string& shown, std::string_view question);
   // signer_text() in the output language. The owner is marked unless a proof confirms it.

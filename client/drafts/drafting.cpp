@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/drafts/approver.h"
+#include "client/drafts/hazards.h"
 #include "client/drafts/mandate_choice.h"
 #include "client/home/key_store.h"
 #include "client/nodes/key_directory.h"
@@ -317,6 +318,7 @@ Result<Drafted> draft_record(ClientContext& context, NodeClient& client, Names& 
     drafted.draft.records = {record_with_signers(record, signers)};
     CIRCULA_TRY(drafted.dry_run, dry_run(client, drafted.draft));
   }
+  CIRCULA_TRY(check_hazards(context, drafted.dry_run));
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
   drafted.draft.oid_hints[author] = home.settings.oid;
   return drafted;

@@ -44,6 +44,7 @@ struct Drafted {
   boost::json::object dry_run;
 };
 
+// E_HAZARD if the dry run reports one that the context does not accept.
 [[nodiscard]] Result<Drafted> draft_record(ClientContext& context, NodeClient& client, Names& names,
                                            const RecordInput& input, const DraftingOptions& options);
 

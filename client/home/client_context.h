@@ -25,6 +25,8 @@ class ClientContext {
   [[nodiscard]] virtual Result<std::string> policy_path() = 0;
   // Whether the user accepts state that may be outdated.
   [[nodiscard]] virtual bool allows_stale() const { return false; }
+  // Whether the user has named this hazard as a deliberate exception.
+  [[nodiscard]] virtual bool accepts_hazard(const std::string& /*name*/) const { return false; }
   // The passphrase of existing key files, and of new ones.
   [[nodiscard]] virtual Result<std::string> passphrase() = 0;
   [[nodiscard]] virtual Result<std::string> new_passphrase() { return passphrase(); }

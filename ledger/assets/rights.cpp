@@ -368,6 +368,26 @@ Result<void> permit_recipients(Execution& execution, const ShortId& subject, pro
   return {};
 }
 
+std::string previous_holder(ByteView effect_bytes) {
+  const auto effect = decode_effect(effect_bytes);
+  if (!effect) return {};
+  const auto from = [&](auto fields) {
+    return fields.ParseFromString(effect->fields) ? fields.from() : std::string();
+  };
+  switch (effect->type) {
+    case kEffectRightTransferred:
+      return from(proto::RightTransferred());
+    case kEffectRightSurrendered:
+      return from(proto::RightSurrendered());
+    case kEffectRightEnforced:
+      return from(proto::RightEnforced());
+    case kEffectRightSeized:
+      return from(proto::RightSeized());
+    default:
+      return {};
+  }
+}
+
 char right_letter(proto::RightKind right) {
   switch (right) {
     case proto::RIGHT_KIND_HOLDING:

@@ -43,6 +43,9 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
                                             proto::RightKind right);
 [[nodiscard]] std::uint32_t held_ppm(const proto::RightState& table, std::string_view oid);
 
+// The holder from which an effect on a right moves shares. Empty for the effect that opens it.
+[[nodiscard]] std::string previous_holder(ByteView effect_bytes);
+
 // A list of holders as a body carries it: E_LIMIT, E_FORMAT for its length, order and codes. What the shares
 // sum to is for the rule.
 [[nodiscard]] Result<void> check_holders(const google::protobuf::RepeatedPtrField<proto::Holder>& holders,

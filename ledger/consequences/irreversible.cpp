@@ -24,6 +24,7 @@
 #include "ledger/trade/milestone.h"
 #include "ledger/trade/monthly.h"
 #include "ledger/trade/offer.pb.h"
+#include "ledger/trade/paid_months.h"
 
 namespace circula::ledger {
 namespace {
@@ -124,11 +125,15 @@ void add_contracts(RecordChanges& changes) {
       continue;
     }
     const auto licence = changes.now.must_read<proto::LicenceState>(licence_key(changes.record));
-    changes.add(kIrreversible, "purchase", key,
-                {{"seller", after.seller()},
-                 {"licence", json_view(licence.terms())},
-                 {"acceptance_days", after.acceptance_days()},
-                 {"forum", after.forum()}});
+    changes.add(
+        kIrreversible, "purchase", key,
+        {{"seller", after.seller()},
+         {"licence", json_view(licence.terms())},
+         {"acceptance_days", after.acceptance_days()},
+         {"forum", after.forum()},
+         {"has_periods", after.milestones_size() > 1},
+         {"has_paid_months", std::ranges::count(licence.terms().modes(), proto::DELIVERY_MODE_API) != 0 &&
+                                 paid_until(changes.now, {changes.record, after})}});
   }
 }
 

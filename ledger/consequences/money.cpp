@@ -77,6 +77,20 @@ void add_sales(RecordChanges& changes) {
   }
 }
 
+// A payee that has withdrawn its share owes it instead, so a refund can pay less than its amount.
+void add_unpaid_claims(RecordChanges& changes) {
+  if (changes.of<proto::EventState>().empty()) return;
+  for (const auto& [key, is_new, before, after] : changes.of<proto::AccountState>()) {
+    if (key_part(key, 1) != to_string(AccountKind::kDue) || after.balance_minor() <= before.balance_minor())
+      continue;
+    const std::string place = key_part(key, 2);
+    changes.add(kMoney, "unpaid", key,
+                {{"oid", place.substr(0, place.find('@'))},
+                 {"currency", key_part(key, 3)},
+                 {"amount_minor", to_string(after.balance_minor() - before.balance_minor())}});
+  }
+}
+
 // A dispute that the record creates has no readers yet. Its amounts follow from the contract.
 void add_decided_prices(RecordChanges& changes) {
   for (const auto& [key, is_new, before, after] : changes.of<proto::DisputeState>()) {
@@ -148,6 +162,7 @@ void find_money(RecordChanges& changes) {
   add_bills(changes);
   add_decided_prices(changes);
   add_sales(changes);
+  add_unpaid_claims(changes);
   add_valuations(changes);
   add_balances(changes);
 }

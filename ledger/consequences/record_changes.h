@@ -60,5 +60,6 @@ void find_counts(RecordChanges& changes);
 void find_replaced_values(RecordChanges& changes);
 void find_irreversible(RecordChanges& changes);
 void find_remaining_freezes(RecordChanges& changes);
+void find_unfrozen_titles(RecordChanges& changes);
 
 }  // namespace circula::ledger

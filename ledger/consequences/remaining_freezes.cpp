@@ -1,5 +1,6 @@
-// Lifting a regulatory order releases nothing that another order also freezes.
+// What a regulatory order leaves unchanged: the freezes that outlast a lifting, and the titles that a freeze leaves out.
 #include "ledger/assets/freeze_scope.h"
+#include "ledger/assets/own_bytes.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.h"
 #include "ledger/consequences/record_changes.h"
@@ -33,6 +34,31 @@ void add_money(RecordChanges& changes, const SubjectKey& lifted, const std::stri
 }
 
 }  // namespace
+
+void find_unfrozen_titles(RecordChanges& changes) {
+  Execution& now = changes.now;
+  for (const auto& [key, is_new, before, after] : changes.of<proto::RegOrderState>()) {
+    if (!is_new || !after.freeze().has_subject()) continue;
+    const Registered frozen = must(read_registered(now, short_id(after.freeze().subject())));
+    const auto asset = frozen.product() != nullptr
+                           ? own_bytes_of(now, frozen.id(), frozen.product()->versions())
+                           : frozen.id();
+    if (!asset) continue;
+    const proto::TitleState title = title_of(now, must(read_registered(now, *asset)));
+    std::set<ShortId> same{*asset};
+    for (const std::string& data : {title.data(), title.grouped()}) {
+      if (!data.empty()) std::ranges::copy(listed_titles(now, data), std::inserter(same, same.end()));
+    }
+    boost::json::array titles;
+    for (const ShortId& id : same) {
+      const Registered other = must(read_registered(now, id));
+      if (other.is_in_force(now.time_s()) && covering_orders(now, id).empty())
+        titles.emplace_back(other.text());
+    }
+    if (!titles.empty())
+      changes.add(Consequence::Kind::kNext, "left_out", key, {{"titles", std::move(titles)}});
+  }
+}
 
 void find_remaining_freezes(RecordChanges& changes) {
   for (const auto& [key, is_new, before, after] : changes.of<proto::RegOrderState>()) {

@@ -106,6 +106,10 @@ void add_holders(RecordChanges& changes) {
     if (before.holders().empty() || after.holders().empty()) continue;
     changes.add(kChange, "holders", key,
                 {{"right", key_part(key, 2)}, {"before", json_view(before)}, {"after", json_view(after)}});
+    for (const proto::Holder& holder : before.holders()) {
+      if (key.ends_with("/O") && held_ppm(after, holder.oid()) == 0)
+        changes.add(kNext, "payees_unconfirmed", key, {{"oid", holder.oid()}});
+    }
   }
   if (!changes.of<proto::RightState>().empty()) return;
   // Since rules 2, the shares move only when the registrar signs.
@@ -116,6 +120,8 @@ void add_holders(RecordChanges& changes) {
     changes.add(
         kChange, "share_given", title_key(short_id(given.subject())),
         {{"oid", given.from()}, {"before_ppm", holder->ppm()}, {"after_ppm", holder->ppm() - given.ppm()}});
+    if (given.right() == proto::RIGHT_KIND_OPERATION && holder->ppm() == given.ppm())
+      changes.add(kNext, "payees_unconfirmed", title_key(short_id(given.subject())), {{"oid", given.from()}});
   };
   for (const auto& [key, is_new, before, request] : changes.of<proto::TitleRequestState>()) {
     if (is_new && request.has_transfer()) add_request(request.transfer());

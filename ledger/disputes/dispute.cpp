@@ -332,7 +332,33 @@ void add_dispute_duties(Execution& execution, const proto::DisputeState& state, 
          .done_s = state.ended_at_s()});
 }
 
+bool is_rejected(const proto::MilestoneState& milestone) {
+  return milestone.rejected() && milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
+}
+bool has_rejection(const proto::ContractState& contract) {
+  return std::ranges::any_of(contract.milestones(), is_rejected);
+}
+
+// Only a dispute keeps a buyer from having both the data and its money. A download link leaves no trace on the ledger, so
+// the seller gets the task for every rejection.
+void add_rejection_tasks(Execution& execution, const proto::ContractState& contract, TaskList& list) {
+  if (!execution.rules().has(Feature::kDisputes) || contract.total_minor() == 0) return;
+  for (std::uint32_t n = 0; const proto::MilestoneState& milestone : contract.milestones()) {
+    ++n;
+    if (!is_rejected(milestone) || pending_dispute(execution, list.id(), n)) continue;
+    const Seconds due_s =
+        std::max(rejection_contest_end(execution, contract, milestone), milestone.cure_until_s());
+    if (execution.time_s() < due_s)
+      list.add({.action = "dispute_rejection",
+                .actors = {contract.seller()},
+                .due_ms = ledger_ms(due_s),
+                .otherwise = "buyer_may_terminate",
+                .milestone = n});
+  }
+}
+
 void dispute_tasks(TaskList& list) {
+  task_rule<proto::ContractState, has_rejection, add_rejection_tasks>(list);
   task_rule<proto::DisputeState, is_open_dispute, add_regulator_ruling>(list);
   duty_rule<proto::DisputeState, dispute_obligors, add_dispute_duties>(list);
 }

@@ -147,6 +147,13 @@ std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& targe
                   dispute->state.forum()))};
 }
 
+// The period starts at the latest possible rejection, so an early one does not shorten it.
+Seconds rejection_contest_end(Execution& execution, const proto::ContractState& contract,
+                              const proto::MilestoneState& milestone) {
+  const Seconds rejected_s = milestone.delivered_at_s() + contract.acceptance_days() * kSecondsPerDay;
+  return contest_deadline(execution, response_deadline(execution, rejected_s, milestone.delivered_at_s()));
+}
+
 std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target) {
   if (const auto dispute = pending_dispute(execution, must(target.contract), target.milestone))
     return Veto{
@@ -156,10 +163,7 @@ std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& t
   const auto contract = execution.must_read<proto::ContractState>(contract_key(*target.contract));
   const proto::MilestoneState& milestone = contract.milestones(static_cast<int>(target.milestone) - 1);
   if (!milestone.rejected()) return blocked_delivery_veto(execution, *target.contract, milestone);
-  // The period starts at the latest possible rejection, so an early one does not shorten it.
-  Seconds rejected_s = milestone.delivered_at_s() + contract.acceptance_days() * kSecondsPerDay;
-  rejected_s = response_deadline(execution, rejected_s, milestone.delivered_at_s());
-  const Seconds until_s = contest_deadline(execution, rejected_s);
+  const Seconds until_s = rejection_contest_end(execution, contract, milestone);
   if (execution.time_s() >= until_s) return std::nullopt;
   return Veto{error(
       Code::E_TOO_SOON,

@@ -44,6 +44,10 @@ void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatu
 
 [[nodiscard]] std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target);
 
+// From this time, the buyer can recover the hold of a rejected delivery that the seller has not disputed.
+[[nodiscard]] std::int64_t rejection_contest_end(Execution& execution, const proto::ContractState& contract,
+                                                 const proto::MilestoneState& milestone);
+
 // A ruling cannot award money that has returned to the buyer, so the hold waits for the seller's dispute and its outcome.
 [[nodiscard]] std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target);
 

@@ -148,7 +148,9 @@ bool is_unpaid(const proto::PayoutState& payout) { return payout.status() == pro
 void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskList& list) {
   const auto bank = responsible_bank(execution, list.id(), payout, {});
   if (!bank) return;
-  if (!is_former_member(execution, *bank)) return list.add({.action = "pay", .actors = {*bank}});
+  if (!is_former_member(execution, *bank))
+    return list.add(
+        {.action = "pay", .actors = {*bank}, .permitted = check_confirmed_account(execution, payout)});
   if (const auto current = settlement_bank(execution, payout.exchange(), payout.currency(), {}))
     list.add({.action = "take_over", .actors = {current->bank()}});
 }

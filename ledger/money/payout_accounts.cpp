@@ -77,6 +77,20 @@ const proto::PayoutAccount* find_payout_account(const proto::PayoutAccountsState
   return found == accounts.accounts().end() ? nullptr : &*found;
 }
 
+Result<void> check_confirmed_account(Execution& execution, const proto::PayoutState& payout) {
+  const auto accounts =
+      execution.read<proto::PayoutAccountsState>(payout_accounts_key(payout.payee(), venue_of(payout)));
+  if (!accounts || find_payout_account(*accounts, payout.account()) != nullptr) return {};
+  const auto confirmed = std::ranges::find(accounts->accounts(), proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED,
+                                           &proto::PayoutAccount::status);
+  if (confirmed == accounts->accounts().end()) return {};
+  return error(
+      Code::E_HAZARD,
+      UserMessage("the payout goes to an account that the bank has not confirmed; use a confirmed one, such "
+                  "as {}, or register this one first",
+                  described(*confirmed)));
+}
+
 Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder& order) {
   const auto accounts =
       execution.read<proto::PayoutAccountsState>(payout_accounts_key(order.payee(), venue_of(order)));

@@ -27,6 +27,9 @@ inline constexpr int kPayoutAccountsMax = 64;
 // Money may go to it: it is not registered, or it counts. E_STATE, E_TOO_SOON.
 [[nodiscard]] Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder& order);
 
+// E_HAZARD if the payee has a confirmed account, but the payout goes to another. No rule depends on this.
+[[nodiscard]] Result<void> check_confirmed_account(Execution& execution, const proto::PayoutState& payout);
+
 [[nodiscard]] Result<void> register_payout_account(Execution& execution,
                                                    const proto::PayoutAccountRegistration& body);
 [[nodiscard]] Result<void> confirm_payout_account(Execution& execution,

@@ -17,6 +17,8 @@ inline constexpr std::uint16_t kRecordDelivery = 20;
 inline constexpr std::uint16_t kEffectDeliveryStarted = 2001;
 inline constexpr std::uint16_t kEffectDeliveryCompleted = 2003;
 inline constexpr std::uint16_t kEffectDeliveryAcknowledged = 2004;
+// A connector records itself as the provider_process "connector:HOST:PORT".
+inline constexpr std::string_view kConnectorProcessPrefix = "connector:";
 inline constexpr std::size_t kProcessNameBytesMax = 64;
 
 }  // namespace circula::ledger

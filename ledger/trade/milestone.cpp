@@ -70,6 +70,11 @@ bool has_ended(const proto::MilestoneState& milestone) {
          milestone.status() == proto::CONTRACT_STATUS_TERMINATED;
 }
 
+bool has_standing_delivery(const proto::MilestoneState& milestone) {
+  return milestone.delivered_at_s() != 0 && milestone.status() >= proto::CONTRACT_STATUS_DELIVERED &&
+         milestone.status() <= proto::CONTRACT_STATUS_CLOSED;
+}
+
 bool is_untouched(const proto::MilestoneState& milestone) {
   return milestone.status() == proto::CONTRACT_STATUS_SIGNED;
 }

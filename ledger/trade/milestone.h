@@ -44,6 +44,8 @@ struct LiveContract {
                                                             const std::string& field);
 
 [[nodiscard]] bool has_ended(const proto::MilestoneState& milestone);
+// Whether the milestone's latest delivery is complete, and has not been rejected.
+[[nodiscard]] bool has_standing_delivery(const proto::MilestoneState& milestone);
 // No money, delivery or acceptance hangs on it yet.
 [[nodiscard]] bool is_untouched(const proto::MilestoneState& milestone);
 

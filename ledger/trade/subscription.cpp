@@ -5,7 +5,6 @@
 #include "ledger/trade/contract_terms.h"
 
 namespace circula::ledger {
-namespace {
 
 Seconds same_day_months_later(Seconds day, std::uint64_t months) {
   CivilDate date = civil_date(day_of(day));
@@ -15,8 +14,6 @@ Seconds same_day_months_later(Seconds day, std::uint64_t months) {
   while (date.day > 28 && !is_valid(date)) --date.day;
   return start_of_day(day_number(date));
 }
-
-}  // namespace
 
 bool fits_one_contract(const SubscriptionMonths& months) {
   return months.total - months.snapshot <= months.period * (kMilestonesMax - 1);

@@ -23,6 +23,9 @@ struct SubscriptionPeriod {
                                                                    std::int64_t total_minor, Seconds start,
                                                                    std::int64_t cure_days);
 
+// The last day of a month that is too short.
+[[nodiscard]] Seconds same_day_months_later(Seconds day, std::uint64_t months);
+
 // The exclusive end of the day that lies `days` after the day of `time`.
 [[nodiscard]] inline Seconds end_of_day_after(Seconds time, std::int64_t days) {
   return start_of_day(day_of(time) + 1) + days * kSecondsPerDay;

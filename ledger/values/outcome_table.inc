@@ -604,3 +604,7 @@ CIRCULA_CODE(9211, E_TIMEOUT, kClient, 504, true, 6,
              "Check the node with `circula status`, or a record with `circula show ID`. Resubmitting the "
              "same signed record is safe.",
              "Timed out", "等待超时")
+CIRCULA_CODE(9212, E_HAZARD, kClient, 422, false, 4,
+             "The action is valid, but its result is almost certainly not intended. Nothing was signed.",
+             "Follow the advice in the message. For a deliberate exception, name the hazard with --accept-hazard.",
+             "Stopped by a hazard", "存在风险，已停止")

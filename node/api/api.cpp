@@ -12,6 +12,7 @@
 #include "node/api/coverage_view.h"
 #include "node/api/dead_tokens.h"
 #include "node/api/deal_readers.h"
+#include "node/api/follow_ups.h"
 #include "node/api/followed_names.h"
 #include "node/api/operator_token.h"
 #include "node/api/unused_view.h"
@@ -182,6 +183,7 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const
   all.push_back(deal_totals_view(backend));
   all.push_back(std::make_unique<views::SalePostingsView>());
   all.push_back(std::make_unique<views::DisposalsView>());
+  all.push_back(follow_up_view(backend));
   return all;
 }
 

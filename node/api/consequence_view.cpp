@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "node/api/views.h"
+#include "node/messages/message_json.h"
+
 namespace circula::node::api {
 
 boost::json::array usages_view(ledger::Usages usages) {
@@ -41,6 +44,19 @@ boost::json::array ConsequenceView::of(const ledger::DryRun& run,
   for (const ledger::Requirement& one : policies)
     add("policy", "policy_keys",
         {{"oid", one.oid}, {"usages", usages_view(one.usages)}, {"count", one.count}});
+  return all;
+}
+
+boost::json::array ConsequenceView::hazards_of(const ledger::DryRun& run) const {
+  boost::json::array all;
+  for (const ledger::Hazard& hazard : run.hazards) {
+    if (!std::ranges::all_of(hazard.subjects, std::bind_front(&ConsequenceView::may_see, this))) continue;
+    boost::json::object view{{"name", hazard.name}};
+    put_detail(view, hazard.detail);
+    if (const auto& question = hazard.unless_served)
+      view["unless_served"] = {{"process", question->process}, {"path", question->path}};
+    if (std::ranges::count(all, boost::json::value(view)) == 0) all.emplace_back(std::move(view));
+  }
   return all;
 }
 

@@ -1,4 +1,4 @@
-// The consequences of a dry run that a caller may see (docs/reference/api.md, "Consequences").
+// The consequences and hazards of a dry run that a caller may see (docs/reference/api.md, "Consequences").
 #pragma once
 
 #include <boost/json/array.hpp>
@@ -19,6 +19,7 @@ class ConsequenceView {
   [[nodiscard]] boost::json::array of(const ledger::DryRun& run,
                                       std::span<const ledger::Requirement> policies,
                                       bool omits_accounts) const;
+  [[nodiscard]] boost::json::array hazards_of(const ledger::DryRun& run) const;
 
  private:
   [[nodiscard]] bool may_see(const ledger::SubjectKey& subject) const;

@@ -129,6 +129,7 @@ void put_effects(json::object& record, const Backend& backend, const Caller& cal
   }
   record["effects"] = std::move(effects);
   record["consequences"] = consequences.of(run, disclosed_policies(caller, run), omits_money);
+  record["hazards"] = consequences.hazards_of(run);
 }
 
 json::object dry_run_view(const Caller& caller, const ledger::DryRun& run) {
@@ -151,6 +152,7 @@ json::object dry_run_view(const Caller& caller, const ledger::DryRun& run) {
   if (!run.missing_expectation.empty()) record["missing_expectation"] = run.missing_expectation;
   record["effects"].emplace_array();
   record["consequences"].emplace_array();
+  record["hazards"].emplace_array();
   return record;
 }
 
@@ -308,7 +310,7 @@ Routes submission_routes(const ContextPtr& context) {
        Visibility::public_,
        {"dryRun", "Says what would happen now; submits nothing", "DryRun"},
        later(context, [context](const Request& r, const Respond& respond) { dry_run(context, r, respond); }),
-       {chain, {"brief", "1: without effects and consequences", "YesOrNo"}},
+       {chain, {"brief", "1: without effects, consequences and hazards", "YesOrNo"}},
        body,
        {Code::E_SIZE, Code::E_CANONICAL, Code::E_SUITE, Code::E_SIGNERS, Code::E_CHAIN, Code::E_LIMIT,
         Code::E_QUOTA, Code::E_SESSION, Code::E_NOT_PARTY}},

@@ -7,6 +7,7 @@
 #include "crypto/try.h"
 #include "ledger/families.h"
 #include "ledger/format/membership.h"
+#include "ledger/values/calendar.h"
 #include "ledger/values/organisation_code.h"
 #include "node/api/parameters.h"
 #include "node/views/related_page.h"
@@ -36,6 +37,13 @@ ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller&
     }
     if (query.object_name.empty())
       return error(Code::E_REQUEST, "\"of\" must be the key of an object, such as contract/ct-…", "of");
+  }
+  if (const auto since = request.query_value("changed_since")) {
+    const auto time_s = ledger::parse_time(*since);
+    if (!time_s)
+      return error(Code::E_REQUEST, "\"changed_since\" must be a time, such as 2026-03-01T00:00:00+08:00",
+                   "changed_since");
+    query.changed_since_s = *time_s;
   }
   if (const auto cursor = request.query_value("cursor")) {
     const auto entry = crypto::u64_from_decimal(*cursor);

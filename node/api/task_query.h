@@ -14,6 +14,7 @@ struct TaskQuery {
   views::Name object_name;
   std::vector<ledger::SubjectKind> kinds;
   std::size_t limit = 0;
+  std::optional<std::int64_t> changed_since_s;
   std::optional<views::RelatedPlace> after;
 };
 [[nodiscard]] ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller& caller,

@@ -10,11 +10,13 @@
 #include "ledger/trade/bill.pb.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
+#include "node/api/follow_ups.h"
 #include "node/api/health_view.h"
 #include "node/api/parameters.h"
 #include "node/api/registrars_work.h"
 #include "node/api/subject_view.h"
 #include "node/api/task_query.h"
+#include "node/api/task_waits.h"
 #include "node/api/views.h"
 #include "node/views/related_lists.h"
 
@@ -195,14 +197,44 @@ ledger::Result<boost::json::array> recovery_tasks(const Backend& backend, const 
   return subjects;
 }
 
+// The first page of an actor also gets the subjects of its follow-ups. Few subjects need the views after the index has
+// been read, so the others are computed without holding them.
+ledger::Result<std::vector<ledger::SubjectTasks>> page_tasks(const Backend& backend, const Caller& caller,
+                                                             const TaskQuery& query, views::HeldViews& rows,
+                                                             std::uint64_t now_ms,
+                                                             std::vector<SubjectKey>& keys) {
+  std::vector<FollowUp> further;
+  if (!query.actor.empty() && !query.after && caller.may_read({query.actor})) {
+    CIRCULA_TRY(further, follow_ups(backend, rows, query, now_ms));
+    std::erase_if(further, [&](const FollowUp& one) { return !caller.may_read_subject(one.subject); });
+  }
+  for (const FollowUp& one : further) {
+    if (std::ranges::count(keys, one.subject) == 0) keys.push_back(one.subject);
+  }
+  const bool can_wait = std::ranges::any_of(keys, [](const SubjectKey& key) {
+    return ledger::kind_of(key) == SubjectKind::kPayout || ledger::kind_of(key) == SubjectKind::kMandate;
+  });
+  if (!can_wait) rows.release();
+  CIRCULA_TRY(auto found, ledger::find_tasks(backend.genesis(), backend.reader(), now_ms, keys,
+                                             query.actor.empty() ? caller.oid() : query.actor));
+  if (can_wait) {
+    for (ledger::SubjectTasks& one : found) {
+      CIRCULA_TRY(hold_back_tasks(backend, caller, rows, now_ms, one));
+    }
+    rows.release();
+  }
+  for (FollowUp& one : further)
+    found[static_cast<std::size_t>(std::ranges::find(keys, one.subject) - keys.begin())].tasks.push_back(
+        std::move(one.task));
+  return found;
+}
+
 Answer list_tasks(const Backend& backend, const Request& request, views::HeldViews& rows) {
   const Caller caller = Caller::of(backend, request.caller);
   CIRCULA_TRY(const auto query, parse_task_query(backend, caller, request));
-  CIRCULA_TRY(const auto page, task_candidates(backend, caller, query, rows));
-  rows.release();
+  CIRCULA_TRY(auto page, task_candidates(backend, caller, query, rows));
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), backend.reader(), now_ms, page.keys,
-                                                   query.actor.empty() ? caller.oid() : query.actor));
+  CIRCULA_TRY(const auto found, page_tasks(backend, caller, query, rows, now_ms, page.keys));
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);
   CIRCULA_TRY(auto subjects, recovery_tasks(backend, query, now_ms));
@@ -239,6 +271,8 @@ Routes task_routes(const ContextPtr& context) {
        {{"for", "the code of the organisation that can act"},
         {"of", "the key of an object; includes the subjects that refer to it"},
         {"kind", "comma-separated subject kinds"},
+        {"changed_since",
+         "with `for`: include the changes of shares from this time on, instead of the last 30 days"},
         {"limit", "the number of open subjects to examine", "Limit"},
         {"cursor", "of the page before"}},
        {},

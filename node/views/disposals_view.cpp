@@ -2,7 +2,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/families.h"
+#include "ledger/assets/rights.h"
 
 namespace circula::node::views {
 namespace {
@@ -14,20 +14,9 @@ ledger::Bytes disposals_prefix(std::string_view oid) {
   return row;
 }
 
-// Every effect that moves shares names the previous holder in `from`. Empty for other effects.
-std::string previous_holder(ledger::ByteView bytes) {
-  const auto effect = ledger::decode_effect(bytes);
-  const ledger::EffectType* type = effect ? ledger::rule_book().find_effect_type(effect->type) : nullptr;
-  const auto* from = type == nullptr ? nullptr : type->fields()->FindFieldByName("from");
-  if (from == nullptr) return {};
-  const std::unique_ptr<google::protobuf::Message> fields(
-      google::protobuf::MessageFactory::generated_factory()->GetPrototype(type->fields())->New());
-  return fields->ParseFromString(effect->fields) ? fields->GetReflection()->GetString(*fields, from) : "";
-}
-
 void put_disposal(const ledger::SubjectKey& right, const ledger::HistoryRow& move,
                   ledger::WriteBehind& rows) {
-  const std::string from = previous_holder(move.effect);
+  const std::string from = ledger::previous_holder(move.effect);
   if (from.empty()) return;
   ledger::Bytes row = disposals_prefix(from);
   crypto::put_u64be(row, move.log_index);

@@ -1,5 +1,7 @@
 #include "services/connector/affected.h"
 
+#include <fmt/ranges.h>
+#include "client/drafts/hazards.h"
 #include "client/nodes/subjects.h"
 #include "services/connector/courier.h"
 
@@ -54,6 +56,26 @@ Result<AffectedMilestones> milestones_awaiting(NodeClient& client, const Store& 
       affected.push_back({contract, *first, deal.recipient});
   }
   return affected;
+}
+
+Result<void> check_no_stranded_buyers(NodeClient& client, const std::string& product, std::uint32_t version) {
+  if (version < 2) return {};
+  CIRCULA_TRY(const auto sales, own_sales(client, "/v1/tasks?kind=contract&limit=1000&for="));
+  std::vector<std::string> stranded;
+  std::uint32_t theirs = 0;
+  for (const auto& sale : sales) {
+    if (sold_title(sale.view) != product || milestones_to_deliver(sale.view).empty()) continue;
+    CIRCULA_TRY(const auto deal, prove_deal(client, sale.id));
+    if (deal.title_version >= version || !deal.allows_files()) continue;
+    stranded.push_back(sale.id);
+    theirs = deal.title_version;
+  }
+  if (stranded.empty()) return {};
+  return check_accepted(
+      client.context(), "stranded_buyers",
+      UserMessage("version {} would not reach these paid contracts for earlier versions: {}; publish "
+                  "for each version, with --product-version {} and --product-version {}",
+                  version, fmt::to_string(fmt::join(stranded, ", ")), theirs, version));
 }
 
 Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& store,

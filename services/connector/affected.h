@@ -1,4 +1,4 @@
-// The seller's milestones that a change to the store affects. The node's lists are unverified, so these only inform.
+// The seller's milestones that a change to the store affects. The node's lists are unverified.
 #pragma once
 
 #include "services/connector/store.h"
@@ -16,6 +16,10 @@ using AffectedMilestones = std::vector<AffectedMilestone>;
 // Those that would receive the file at once if it were published for `id`.
 [[nodiscard]] Result<AffectedMilestones> milestones_awaiting(NodeClient& client, const Store& store,
                                                              const std::string& id, const Publication& file);
+// E_HAZARD if a publication for this version of a product would miss contracts for an earlier one that still await a
+// funded delivery.
+[[nodiscard]] Result<void> check_no_stranded_buyers(NodeClient& client, const std::string& product,
+                                                    std::uint32_t version);
 // Those whose delivered file is among `withdrawn`, and is no longer served.
 [[nodiscard]] Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& store,
                                                              const PublicationsById& withdrawn);

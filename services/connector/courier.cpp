@@ -191,7 +191,17 @@ void Courier::deliver(const std::vector<Job>& jobs, Seconds now_s) {
     site_.problems.report("deliveries", std::move(round.problems));
     deals_ = std::move(round.deals);
   }
+  report_unserved();
   is_delivering_ = false;
+}
+
+// The buyer has days to reject, so the search takes at most a hundredth of the time.
+void Courier::report_unserved() {
+  const std::uint64_t began_ms = node::mono_ms();
+  if (began_ms < next_search_ms_) return;
+  if (auto found = unserved_.find(delivery_uplink_.client))
+    site_.problems.report("unserved", *std::move(found));
+  next_search_ms_ = began_ms + std::clamp<std::uint64_t>((node::mono_ms() - began_ms) * 100, 5'000, 600'000);
 }
 
 Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& round) {
@@ -437,7 +447,17 @@ Result<std::optional<Courier::Consignment>> Courier::consignment(const Deal& dea
     set_digest(*complete.mutable_content(), file->digest, file->salt.has_value());
     complete.set_size_bytes(file->size_bytes);
   } else if (api && !milestone.rejected()) {
-    if (n > 1 && round.now_s < deal.milestone(n - 1)->due_s()) return next;
+    // A purchase pays each month in advance, from the end of the period before it.
+    const bool is_purchase = deal.contract.order() == ledger::parse_object_name(deal.id)->id.text();
+    if (n > 1 && round.now_s < (is_purchase ? period_end(deal, n) : deal.milestone(n - 1)->due_s()))
+      return next;
+    if (n > 1 && is_purchase && round.now_s >= milestone.due_s()) {
+      round.problems.push_back(
+          missing_data(deal, UserMessage("the buyer had no access when milestone {} was due; terminate the "
+                                         "contract, or deliver it by hand",
+                                         n)));
+      return next;
+    }
     CIRCULA_TRY(const auto digest, address_digest(site_.config.api_for(job.title)->url));
     set_digest(*next.emplace(Consignment{}).complete.emplace().mutable_endpoint(), digest, false);
   } else if (milestone.rejected()) {

@@ -9,6 +9,7 @@
 
 #include "node/runtime/worker.h"
 #include "services/connector/mandates.h"
+#include "services/connector/served.h"
 #include "services/connector/site.h"
 #include "services/connector/token.h"
 
@@ -62,6 +63,7 @@ class Courier {
   [[nodiscard]] Result<void> add_job(const std::string& seller, const boost::json::object& subject,
                                      std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> find_new_months(Round& round);
+  void report_unserved();
   void deliver(const std::vector<Job>& jobs, Seconds now_s);
   [[nodiscard]] Result<void> record_deliveries(const std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> plan(const Job& job, const boost::json::object& entitlement, Round& round);
@@ -84,6 +86,8 @@ class Courier {
   const std::string process_;
   Uplink uplink_, delivery_uplink_;
   std::map<std::string, Deal> deals_;  // of the previous round
+  UnservedDeliveries unserved_{site_, process_};
+  std::uint64_t next_search_ms_ = 0;
   Seconds started_month_s_ = 0, wall_month_s_ = 0;
   std::uint64_t rest_until_ms_ = 0, next_glance_ms_ = 0;
   std::atomic<std::uint64_t>& delivered_;

@@ -17,8 +17,6 @@
 
 namespace circula::cli::connector {
 
-// The path of a contact URL that names a connector.
-inline constexpr std::string_view kContactPath = "/circula-connector";
 // The consumer_process of a delivery whose digest is that of a revision's statement.
 inline constexpr std::string_view kFolderProcess = "folder";
 

@@ -23,11 +23,12 @@ enum class ProblemKind : std::uint8_t {
   kWrongServer,
   kUnreachable,
   kRenewal,
-  kBucket
+  kBucket,
+  kUnserved
 };
 inline constexpr std::string_view kProblemNames[] = {
     "ledger",      "unproven",     "no_file",     "damaged_store", "refused", "uncounted",
-    "certificate", "wrong_server", "unreachable", "renewal",       "bucket"};
+    "certificate", "wrong_server", "unreachable", "renewal",       "bucket",  "unserved"};
 
 struct Problem {
   ProblemKind kind;

@@ -9,6 +9,7 @@
 #include "client/proofs/proven_fields.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/trade/monthly.h"
+#include "services/connector/affected.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -49,6 +50,9 @@ Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, cons
     return error(Code::E_USAGE, UserMessage("{} has the versions 1 to {}; choose one with --product-version",
                                             target.id, versions));
   publication.version = target.version == 0 ? versions : target.version;
+  if (target.version == 0) {
+    CIRCULA_TRY(check_no_stranded_buyers(client, target.id, versions));
+  }
   return is_personal_title(client, id, publication.version);
 }
 

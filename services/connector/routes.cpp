@@ -3,10 +3,12 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "client/nodes/connector_address.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/metrics.h"
+#include "services/connector/served.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -74,13 +76,9 @@ std::vector<node::Route> Routes::table() {
       {Method::delete_, "/v1/keys/{id}", Visibility::public_, "Revoke a named API key",
        admitting("keys", Scope::kKeys, &Routes::manage_keys)},
       {Method::get, "/v1/updates/{seller}/{product}/{version}", Visibility::public_,
-       "Report when a product's folder last changed",
-       [this](const Request& request, const node::Respond& respond) {
-         visitors_.post([this, request, respond] {
-           auto response = last_update(request);
-           respond(response ? std::move(*response) : refusal_response(response.error(), request.trace));
-         });
-       }},
+       "Report when a product's folder last changed", visiting(&Routes::last_update)},
+      {Method::get, "/v1/served/{seller}/{contract}/{product}/{digest}", Visibility::public_,
+       "Confirm that a delivered file can still be downloaded", visiting(&Routes::confirm_served)},
       {Method::get,
        "/v1/authorize",
        Visibility::operator_,
@@ -100,6 +98,15 @@ std::vector<node::Route> Routes::table() {
                       admitting("folder-links", Scope::kLink, &Routes::read_folder)});
   }
   return routes;
+}
+
+node::Handler Routes::visiting(Result<Response> (Routes::*answer)(const Request&)) {
+  return [this, answer](const Request& request, const node::Respond& respond) {
+    visitors_.post([this, answer, request, respond] {
+      auto response = (this->*answer)(request);
+      respond(response ? std::move(*response) : refusal_response(response.error(), request.trace));
+    });
+  };
 }
 
 node::Handler Routes::admitting(const char* route, Scope scope, Serve serve) {
@@ -232,6 +239,19 @@ Result<Response> Routes::admit_call(const std::string& title, const Gate::Pass& 
 
 void Routes::authorise(const Request& request, const Gate::Pass& pass, const Answered& done) {
   done(admit_call(request.query.at("of"), pass));
+}
+
+// It needs no token, because it only confirms a digest that the caller knows.
+Result<Response> Routes::confirm_served(const Request& request) {
+  const std::string &seller = request.params.at("seller"), &contract = request.params.at("contract"),
+                    &product = request.params.at("product");
+  const auto digest = crypto::fixed_from_hex<crypto::Digest>(request.params.at("digest"));
+  if (digest && ledger::parse_object_id(ledger::ObjectKind::kContract, contract) &&
+      ledger::parse_object_id(ledger::ObjectKind::kProduct, product) &&
+      (seller == site_.oid() || site_.folders.has(seller)) &&
+      check_served(site_, seller, contract, product, *digest))
+    return Response::text(204, "");
+  return error(Code::E_NOT_FOUND, "the file is not published");
 }
 
 Result<Response> Routes::last_update(const Request& request) {

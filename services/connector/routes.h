@@ -25,6 +25,8 @@ class Routes {
   using Serve = void (Routes::*)(const node::Request&, const Gate::Pass&, const Answered&);
 
   [[nodiscard]] node::Handler admitting(const char* route, Scope scope, Serve serve);
+  // For routes without a token.
+  [[nodiscard]] node::Handler visiting(Result<node::Response> (Routes::*answer)(const node::Request&));
   void list_access(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void send_file(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   void read_folder(const node::Request& request, const Gate::Pass& pass, const Answered& done);
@@ -33,6 +35,7 @@ class Routes {
   void manage_keys(const node::Request& request, const Gate::Pass& pass, const Answered& done);
   [[nodiscard]] Result<node::Response> keys_after(node::Method method, const std::string& id,
                                                   const Gate::Pass& pass);
+  [[nodiscard]] Result<node::Response> confirm_served(const node::Request& request);
   [[nodiscard]] Result<node::Response> last_update(const node::Request& request);
   [[nodiscard]] Result<boost::json::array> files_of(const Gate::Pass& pass);
   [[nodiscard]] Result<boost::json::object> api_of(const Gate::Pass& pass);

@@ -13,6 +13,7 @@ export { closeSession } from "./client/close_session.ts";
 export { type ConnectOptions, connect } from "./client/connect.ts";
 export { draftRecord } from "./client/drafting.ts";
 export { type EventFilter, followEvents } from "./client/events.ts";
+export { type Hazard, hazardsOf } from "./client/hazards.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, type MemoryStorage, NodeProblem, request } from "./client/node.ts";
 export { NotCurrent } from "./client/not_current.ts";
@@ -44,7 +45,6 @@ export { fetchRevision, folderLink, type Revision } from "./connector/folder.ts"
 export { fetchHosting, type HostClient, type Hosting, publishRevision } from "./connector/hosting.ts";
 export { type FolderList, hashFolder, type LocalFolder } from "./connector/local_folder.ts";
 export { createKey, listKeys, type NamedKey, revokeKey } from "./connector/named_keys.ts";
-export { connectorOrigin, connectorPath } from "./connector/origin.ts";
 export { accessToken, type Recipient, tokenLifetimes } from "./connector/token.ts";
 export { uploadFolder } from "./connector/upload.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
@@ -176,6 +176,7 @@ export {
   certificateText,
   parseCertificateNumber,
 } from "./values/certificate_number.ts";
+export { connectorOrigin, connectorPath } from "./values/connector_origin.ts";
 export { type ObjectKind, objectId, objectText, parseObjectId } from "./values/object_id.ts";
 export { checkOrganisationCode, isOrganisationCode } from "./values/organisation_code.ts";
 export { type Code, LedgerError, type UserMessage } from "./values/problem.ts";

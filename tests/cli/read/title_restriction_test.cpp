@@ -6,6 +6,7 @@
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/duty_records.h"
+#include "tests/ledger/provoked_error.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/node/api_server.h"
 
@@ -35,7 +36,7 @@ class Restrictions : public node::testing::ApiServer {
     *freeze.mutable_document() = ledger::testing::data_digest("order");
     return chain.made_by(ledger::testing::spec("regulator", kRegOrderType, body));
   }
-  // "kind code" of each restriction. The listing's code must be the outcome of a real purchase order.
+  // "kind code" of each restriction. Unless it is a hazard, the listing's code must be the outcome of a real order.
   std::string reported() {
     const std::string outcome =
         ledger::testing::outcome(chain, chain.order_spec("buyer", sale_.listing, kPriceMinor, 1, 1, 1000));
@@ -47,7 +48,8 @@ class Restrictions : public node::testing::ApiServer {
     for (const auto& one : response.at("restrictions").as_array()) {
       const std::string kind = node::testing::text(one, "kind"), code = node::testing::text(one, "code");
       all += (all.empty() ? "" : ", ") + kind + " " + code;
-      if (kind == "listing") of_listing = code;
+      if (code == "E_HAZARD") ledger::test::expect_provoked(one);
+      if (kind == "listing" && code != "E_HAZARD") of_listing = code;
     }
     EXPECT_EQ(of_listing, outcome);
     return all;
@@ -80,7 +82,7 @@ TEST_F(Restrictions, do_not_list_a_title_as_its_own_duplicate_under_a_short_id) 
 TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   EXPECT_EQ(reported(), "");
   freeze_source(false);
-  EXPECT_EQ(reported(), "asset E_FROZEN");
+  EXPECT_EQ(reported(), "asset E_FROZEN, listing E_HAZARD");
   const ledger::ShortId order = freeze_source(true);
   EXPECT_EQ(reported(), "asset E_FROZEN, product E_FROZEN, listing E_FROZEN");
   expect_commands_print("FROZEN through its source");
@@ -90,7 +92,7 @@ TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   lift.mutable_unfreeze()->set_reg_order(std::string(order.text()));
   lift.mutable_unfreeze()->set_reason("closed");
   chain.must(ledger::testing::spec("regulator", kRegOrderType, lift));
-  EXPECT_EQ(reported(), "asset E_FROZEN");
+  EXPECT_EQ(reported(), "asset E_FROZEN, listing E_HAZARD");
 }
 
 TEST_F(Restrictions, list_every_freeze_of_a_product_once) {

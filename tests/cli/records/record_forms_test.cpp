@@ -31,7 +31,7 @@ boost::json::object exported_field(const RecordKind& kind, const Field& field, c
   const std::string path = body_path(kind, field.fills);
   boost::json::object row{{"path", path.substr(0, path.rfind('.') + 1) + name}};
   if (const auto value_kind = exported_value_kind(field.form); !value_kind.empty()) row["kind"] = value_kind;
-  if (field.form >= Form::kCodes) row["sorted"] = true;
+  if (field.form >= Form::kCodes || field.form == Form::kNumbers) row["sorted"] = true;
   if (is_required(field)) {
     row["required"] = true;
   } else if (field.otherwise == kOwnOrganisation) {

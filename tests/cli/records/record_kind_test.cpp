@@ -93,7 +93,7 @@ TEST_F(BodyFields, have_the_form_that_their_rows_say) {
            Row{Form::kReference, {"file:" + file}, digest},
            Row{Form::kAddress, {"T-1 7"}, digest},
            Row{Form::kTexts, {"b", "a"}, R"(["b","a"])"},
-           Row{Form::kNumbers, {"7", "5"}, "[7,5]"},
+           Row{Form::kNumbers, {"7", "5"}, "[5,7]"},
            Row{Form::kCodes, {"b", "a"}, R"(["a","b"])"},
            Row{Form::kOrganisations,
                {"@b", "@a"},

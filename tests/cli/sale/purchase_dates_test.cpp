@@ -9,6 +9,7 @@
 #include "ledger/revenue/revenue_agreement.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/hold.h"
+#include "ledger/trade/paid_months.h"
 
 namespace circula::cli {
 namespace {
@@ -58,6 +59,7 @@ TEST(PurchaseDates, a_hold_lasts_five_days_beyond_the_acceptance_period) {
 
 TEST(ContractDefaults, GiveTheWebUiTheLimitsOfTheLedger) {
   EXPECT_EQ(contract_default<int>("/ledger/hold_margin_days"), ledger::kHoldSlackDays);
+  EXPECT_EQ(contract_default<int>("/ledger/paid_months_licence_days"), ledger::kPaidMonthsLicenceDays);
   EXPECT_EQ(contract_default<int>("/ledger/milestones_max"), ledger::kMilestonesMax);
   EXPECT_EQ(contract_default("/ledger/payees_max"), ledger::kAgreementSplitPayeesMax);
 }

@@ -245,10 +245,11 @@ TEST_F(Offers, lapse_when_their_signers_lose_the_majority) {
   ASSERT_EQ(offer(), "E_OK");
   give("vendor-b", 499'999);
   EXPECT_EQ(submit(buying()), "E_OK");
-  EXPECT_EQ(tasks_text(chain, offer_key(sale.listing)), "");
+  // The product is priced by the call, without a tariff.
+  EXPECT_EQ(tasks_text(chain, offer_key(sale.listing)), "replace_offer provider");
   give("merchant", 1);
   EXPECT_EQ(refusal_of(buying()), "E_NO_RIGHT");
-  EXPECT_EQ(tasks_text(chain, offer_key(sale.listing)), "renew_offer provider");
+  EXPECT_EQ(tasks_text(chain, offer_key(sale.listing)), "renew_offer provider; replace_offer provider");
   EXPECT_EQ(submit(offer_spec(sale.listing, terms, {"exchange", "merchant"})), "E_OK");
   EXPECT_EQ(submit(buying()), "E_OK");
 }

@@ -39,12 +39,13 @@ export default function DraftFlow(props: DraftProps) {
   );
 }
 
-interface Props extends Pick<DraftProps, "onBack" | "onDrop" | "onRefused" | "entered" | "total"> {
+interface Props
+  extends Pick<DraftProps, "beforeSigning" | "onBack" | "onDrop" | "onRefused" | "entered" | "total"> {
   readonly input: DraftInput | undefined;
   readonly submit: (job: Job) => void;
 }
 
-function DraftReview({ input, submit, onBack, onDrop, onRefused, entered, total }: Props) {
+function DraftReview({ input, submit, beforeSigning, onBack, onDrop, onRefused, entered, total }: Props) {
   const say = words();
   const unlocked = useOwnKeys();
   const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
@@ -89,7 +90,9 @@ function DraftReview({ input, submit, onBack, onDrop, onRefused, entered, total 
       const envelopes = [...first, submitOrAsk(draft, unlocked, context)];
       submit({ envelopes, reviewed: draft.records, awaited });
     };
-    const confirm = () => uploads.before(draft, { signers, proceed: sign });
+    const proceed = () => uploads.before(draft, { signers, proceed: sign });
+    const confirm = () =>
+      beforeSigning ? beforeSigning().then(proceed, (fault) => setErrors([fault.message])) : proceed();
     const downloadUnsigned = () =>
       uploads.before(draft, { signers, isUnsigned: true, proceed: () => download(draft) });
     return (

@@ -19,6 +19,7 @@ import { industryName, regionName } from "../ledger/places.ts";
 import { listed } from "../listed.ts";
 import { AgreedPrice } from "./AgreedPrice.tsx";
 import { Consequences, deadlineMs, hasUnusualValue } from "./Consequences.tsx";
+import { UnlessHazardous } from "./Hazards.tsx";
 import { LosingAccess } from "./LosingAccess.tsx";
 import type { FormNotes } from "./new_record.ts";
 import { useOwnKeys, useSigningKeys } from "./own_keys.ts";
@@ -66,7 +67,7 @@ interface Props extends FormNotes {
   readonly funding?: ComponentChildren;
 }
 
-/** The records, their signers, and the confirmation. A draft that the ledger would refuse cannot be signed. */
+/** The records, their signers, and the confirmation. A draft with a refusal or a hazard cannot be signed. */
 export function Review(props: Props) {
   const { of, missing, onDrop, buttons, recheck, isReceived } = props;
   const { draft, forecast, state } = of;
@@ -133,17 +134,26 @@ export function Review(props: Props) {
     </>
   );
   const payment = isReadable(records) ? paymentIn(of) : undefined;
+  const blocked = (
+    <>
+      <p>{say.blocked}</p>
+      <div class="actions">
+        {buttons}
+        <Button onClick={recheck}>{say.recheck}</Button>
+      </div>
+    </>
+  );
   const confirmation =
     forecast.every(isAccepted) && isReadable(records) ? (
-      <Confirmation {...props} unlocked={unlocked} names={names} payment={payment} />
+      <UnlessHazardous
+        hazards={forecast.flatMap(({ hazards = [] }) => hazards)}
+        state={state}
+        blocked={blocked}
+      >
+        <Confirmation {...props} unlocked={unlocked} names={names} payment={payment} />
+      </UnlessHazardous>
     ) : (
-      <>
-        <p>{say.blocked}</p>
-        <div class="actions">
-          {buttons}
-          <Button onClick={recheck}>{say.recheck}</Button>
-        </div>
-      </>
+      blocked
     );
   if (payment) {
     // The purchase's page explains a lack of money, and waits for it.

@@ -59,6 +59,8 @@ export interface FormNotes {
 export interface DraftProps extends Omit<DraftInput, "records">, ResultProps, FormNotes {
   /** Without records, the user opens a draft file. */
   readonly records?: readonly NewRecord[];
+  /** Runs at the confirmation, for a condition that the ledger cannot check. If it throws, nothing is signed. */
+  readonly beforeSigning?: () => Promise<void>;
   readonly onBack?: (() => void) | undefined;
   /** Adds a Remove button to each record of a batch that the ledger would refuse. */
   readonly onDrop?: ((index: number) => void) | undefined;

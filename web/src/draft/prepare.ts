@@ -4,6 +4,7 @@ import {
   type DryRun,
   dryRun,
   fromView,
+  hazardsOf,
   type Json,
   type MessageType,
   newDraft,
@@ -108,17 +109,17 @@ export async function prepare(
     }
     return {
       draft,
-      forecast: forecast.map(asSubmitted),
+      forecast: await Promise.all(forecast.map(asSubmitted)),
       choices: choicesOf(chosen.flat(), demands.flat(), keys),
     };
   }
 }
 
 /** A dry run only reports a missing expectation, whereas the ledger refuses the record. */
-const asSubmitted = (outcome: DryRun["records"][number]): typeof outcome =>
+const asSubmitted = async (outcome: DryRun["records"][number]): Promise<typeof outcome> =>
   isAccepted(outcome) && outcome.missing_expectation
     ? { ...outcome, code: "E_CONFLICT", ...inOwnWords(words().unbound), effects: [], consequences: [] }
-    : outcome;
+    : { ...outcome, hazards: await hazardsOf(outcome) };
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
 export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepared> {
@@ -126,7 +127,7 @@ export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepare
     if (fault.code === "E_NOT_PARTY" || fault.code === "E_LIMIT") return [];
     throw fault;
   });
-  return { draft, forecast: forecast.map(asSubmitted), choices: [] };
+  return { draft, forecast: await Promise.all(forecast.map(asSubmitted)), choices: [] };
 }
 
 /**

@@ -31,6 +31,11 @@ export const words = inBothLanguages(
     },
     recheck: "Check again",
     blocked: "This draft cannot be signed until the problem is fixed.",
+    hazard: {
+      exception: "Make a deliberate exception",
+      name: "Name of the hazard",
+      nameHint: (names: string) => `If you intend this result, type: ${names}`,
+    },
     unchecked: "The node could not check this draft in advance, so the ledger may still refuse it.",
     othersSign: "Waiting for the other signers.",
     keyNeeded: (keys: Part): Part => ["Required from your organisation: ", keys],
@@ -167,6 +172,11 @@ export const words = inBothLanguages(
     },
     recheck: "重新检查",
     blocked: "请先解决上述问题，再签署此草稿。",
+    hazard: {
+      exception: "确需如此，作为例外处理",
+      name: "风险名称",
+      nameHint: (names) => `如确需此结果，请输入：${names}`,
+    },
     unchecked: "节点未能预检此草稿，提交后仍可能被账本拒绝。",
     othersSign: "等待其他签署方签署。",
     keyNeeded: (keys) => ["需要本机构的", keys],

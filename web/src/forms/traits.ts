@@ -99,7 +99,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   "milestones.trigger": { default: "delivery", hidden: true },
   ...each("milestones.n report.milestones.due_s size_bytes model", { hidden: true, required: false }),
   "sources.asset": { when: ({ how }) => how === "derived" },
-  ...each("milestone quantity weight_ppm upto_minor upheld refused confidential", {
+  ...each("milestone quantity weight_ppm upto_minor upheld refused confidential guarantee_period", {
     prominent: true,
   }),
   ...each("with_products complete.content endpoint document list.price_minor offer.price_minor", {

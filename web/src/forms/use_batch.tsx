@@ -7,6 +7,7 @@ import { readForm } from "./read_form.ts";
 import { digestOf } from "./reference.ts";
 import type { FormSpec } from "./spec.ts";
 import { remainingErrors, textOf, typedReferences } from "./values.ts";
+import { words } from "./words.ts";
 
 export interface BatchEntry {
   readonly key: string;
@@ -14,6 +15,8 @@ export interface BatchEntry {
   readonly initial: Values;
   /** The exchange's bank account, if the entries have different ones. Bank references are unique within it. */
   readonly account?: string | undefined;
+  /** The seller and buyer of a settlement. An invoice belongs to one such pair. */
+  readonly sides?: string | undefined;
 }
 
 const sharedKey = "";
@@ -43,10 +46,20 @@ export function useBatch<Entry extends BatchEntry>(
     const path = entry.spec.inputs.find((input) => input.path.endsWith("bank_reference"))?.path ?? "";
     return { path, account: entry.account, digest: digestOf(textOf(valuesOf(entry)[path]))?.digest };
   });
+  const invoices = entries.map((entry) => {
+    const { invoice } = valuesOf(entry);
+    return {
+      file: invoice instanceof File && [invoice.name, invoice.size, invoice.lastModified].join(),
+      sides: entry.sides,
+    };
+  });
   // Not stored with the other errors, because editing or removing either entry resolves it.
   const duplicates = references.map(({ path, account, digest }, index) => {
     const first = references.findIndex((other) => other.digest === digest && other.account === account);
-    return digest && first < index ? { [path]: sameReference(first + 1) } : undefined;
+    if (digest && first < index) return { [path]: sameReference(first + 1) };
+    const own = invoices[index];
+    const other = invoices.findIndex(({ file, sides }) => file === own?.file && sides !== own?.sides);
+    return own?.file && other >= 0 && other < index ? { invoice: words().sameInvoice(other + 1) } : undefined;
   });
 
   const fieldsFor = (key: string, entry: Entry, paths?: readonly string[]) => {

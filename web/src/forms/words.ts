@@ -49,6 +49,8 @@ export const words = inBothLanguages(
     keyFile: "New key file",
     keyFileHint: "Fills in the public key and the proof of possession. The file stays on your computer.",
     required: "Enter a value.",
+    sameInvoice: (number: number) =>
+      `This is the invoice of item ${number}, which has another seller or buyer. Choose this sale's invoice.`,
     requiredChoice: "Select an option.",
     requiredFile: "Choose a file.",
     badAmount: (example: string) => `Enter the amount in digits, such as ${example}.`,
@@ -183,6 +185,7 @@ export const words = inBothLanguages(
     keyFile: "新密钥文件",
     keyFileHint: "用于填写公钥和密钥持有证明，文件不会上传。",
     required: "请填写此项。",
+    sameInvoice: (number) => `这是第 ${number} 项的发票，其卖方或买方不同。请选择本笔交易的发票。`,
     requiredChoice: "请从列表中选择一项。",
     requiredFile: "请选择文件。",
     badAmount: (example) => `请用阿拉伯数字填写完整金额，例如 ${example}。`,

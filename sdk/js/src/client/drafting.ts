@@ -8,17 +8,21 @@ import { isOrganisationCode } from "../values/organisation_code.ts";
 import { type Code, LedgerError } from "../values/problem.ts";
 import type { Init, MessageType } from "../wire/message.ts";
 import type { Answer, Requirement, Shape } from "./answers.ts";
+import { hazardsOf } from "./hazards.ts";
 import { ask, type LedgerNode } from "./node.ts";
 import { dryRun, recordTime } from "./submission.ts";
 
 const maxRounds = 8;
 
-/** Throws the error with which the ledger would refuse the record. Keys in `head.signers` count first. */
+/**
+ * Throws the error with which the ledger would refuse the record, or E_HAZARD for a hazard that `head.acceptHazards` does
+ * not name. Keys in `head.signers` count first.
+ */
 export async function draftRecord<T extends object>(
   node: LedgerNode,
   type: MessageType<T>,
   body: Init<T>,
-  head: RecordHead & { chainId: Uint8Array },
+  head: RecordHead & { chainId: Uint8Array; acceptHazards?: readonly string[] },
 ): Promise<Draft> {
   const createdAtMs = head.createdAtMs ?? (await recordTime(node));
   const named = [head.author, ...(head.signers ?? [])].map(toHex);
@@ -33,7 +37,11 @@ export async function draftRecord<T extends object>(
     const [run] = (await dryRun(node, draft)).records;
     if (!run) throw new LedgerError("E_FORMAT", "the dry run returned no result");
     const unmet = run.requirements.filter(({ met }) => !met);
-    if (run.code === "E_OK" && unmet.length === 0) return build(run.missing_expectation);
+    if (run.code === "E_OK" && unmet.length === 0) {
+      const hazard = (await hazardsOf(run)).find(({ name }) => !head.acceptHazards?.includes(name));
+      if (hazard) throw new LedgerError("E_HAZARD", hazard.detail, hazard.name, hazard.message);
+      return build(run.missing_expectation);
+    }
     // The narrowest requirements come first, because their keys may also meet the wider ones.
     needed.push(...unmet);
     needed.sort((a, b) => a.usages.length - b.usages.length);

@@ -10,9 +10,9 @@ import {
   ShareState,
 } from "../generated/messages.ts";
 import { contentAs } from "../proof/subject.ts";
+import { originInLink, originInProcess } from "../values/connector_origin.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { MessageType } from "../wire/message.ts";
-import { originInLink, originInProcess } from "./origin.ts";
 import { parseSubject } from "./token.ts";
 
 /**

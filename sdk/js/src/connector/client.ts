@@ -1,8 +1,8 @@
 // Requests to a connector. Each one signs its own short-lived token.
 import { nowSeconds } from "../client/jwt.ts";
 import { ask, type LedgerNode, type Question } from "../client/node.ts";
+import { connectorOrigin } from "../values/connector_origin.ts";
 import { LedgerError } from "../values/problem.ts";
-import { connectorOrigin } from "./origin.ts";
 import { atConnector, noConnector } from "./request.ts";
 import { isCount } from "./statement.ts";
 import { type Recipient, signToken, tokenLifetimes } from "./token.ts";

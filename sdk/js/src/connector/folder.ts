@@ -2,11 +2,11 @@
 import { askText, type LedgerNode } from "../client/node.ts";
 import { equalBytes } from "../crypto/bytes.ts";
 import { orUndefined } from "../crypto/fault.ts";
+import { connectorOrigin } from "../values/connector_origin.ts";
 import { parseObjectId } from "../values/object_id.ts";
 import { LedgerError } from "../values/problem.ts";
 import { type ConnectorClient, type DataFolder, requestSeconds } from "./client.ts";
 import { type ListedFile, parseSums, textDigest } from "./folder_list.ts";
-import { connectorOrigin } from "./origin.ts";
 import { atConnector } from "./request.ts";
 import { proveSoldFolder, type SoldFolder } from "./sold_folder.ts";
 import { publisherOf, readStatement, type Statement } from "./statement.ts";

@@ -3,10 +3,10 @@ import { nowSeconds, signJwt, validity } from "../client/jwt.ts";
 import { ask, type LedgerNode, type Question } from "../client/node.ts";
 import { toHex } from "../crypto/bytes.ts";
 import { publicKey, type SigningKey } from "../records/signer.ts";
+import { connectorOrigin } from "../values/connector_origin.ts";
 import { LedgerError } from "../values/problem.ts";
 import { formatSums } from "./folder_list.ts";
 import type { FolderList } from "./local_folder.ts";
-import { connectorOrigin } from "./origin.ts";
 import { atConnector, noConnector } from "./request.ts";
 import { isCount, publisherOf, readStatement, signStatement } from "./statement.ts";
 

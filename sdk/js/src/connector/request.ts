@@ -1,8 +1,8 @@
 // Sends a request to a connector as to a node.
 import { type LedgerNode, NodeProblem } from "../client/node.ts";
 import { toHex } from "../crypto/bytes.ts";
+import { connectorOrigin } from "../values/connector_origin.ts";
 import { LedgerError } from "../values/problem.ts";
-import { connectorOrigin } from "./origin.ts";
 
 interface Target extends Pick<LedgerNode, "url" | "signal"> {
   readonly chainId: Uint8Array;

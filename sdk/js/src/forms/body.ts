@@ -102,6 +102,10 @@ function inLedgerOrder(field: FormField, list: Json[]): Json[] {
   if (field.kind === "choice" && list.every((value) => typeof value === "string"))
     return field.choices.filter((choice) => list.includes(choice));
   const key = (value: Json) =>
-    isJsonObject(value) ? String(Object.values(value)[0]).replace(/^[a-z]{2}-/, "") : String(value);
+    isJsonObject(value)
+      ? String(Object.values(value)[0]).replace(/^[a-z]{2}-/, "")
+      : typeof value === "string"
+        ? value
+        : Number(value);
   return field.sorted ? list.toSorted((a, b) => (key(a) < key(b) ? -1 : 1)) : list;
 }

@@ -4,7 +4,6 @@ export { chainIdIn } from "../client/chain_memory.ts";
 export { readCurrentProof } from "../client/current_proof.ts";
 export { type ProofPosition, positionOf } from "../client/proof_position.ts";
 export { answersPath, isKeyOf } from "../client/requested.ts";
-export { originInLink } from "../connector/origin.ts";
 export { isFreeze, type StoryEvent } from "../content/story_event.ts";
 export { type StoryEntry, type SubjectHistory, storyEntries, titleKey } from "../content/story_source.ts";
 export { typedEvent } from "../content/title.ts";
@@ -18,5 +17,6 @@ export { type StoryPart, type StoryRow, storyLabel, storyRows } from "../documen
 export { entryProofsMax } from "../proof/entry_proofs.ts";
 export { type BankRow, bankRowClassifier } from "../tables/bank_rows.ts";
 export { simplified } from "../tables/scripts.ts";
+export { originInLink } from "../values/connector_origin.ts";
 export { makeExtract } from "../verify/make_document.ts";
 export { verifyEntries } from "../verify/verify.ts";

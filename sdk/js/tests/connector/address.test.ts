@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { connectorOrigin, originInLink, originInProcess } from "../../src/connector/origin.ts";
+import { connectorOrigin, originInLink, originInProcess } from "../../src/values/connector_origin.ts";
 
 it.each([
   ["data.example.com", "https://data.example.com"],

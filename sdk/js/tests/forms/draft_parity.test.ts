@@ -264,7 +264,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "org update": { values: { oid: author, "profile.level": "2" }, defaults: { "profile.name": "Old" } },
       "key add": { args: "officer", values: { ...newKey, usage: "officer" } },
       "key rotate": { args: "officer", values: newKey },
-      freeze: { args: asset, values: { subject: asset } },
+      freeze: { args: asset, values: { subject: asset, with_products: true } },
       "attest erasure": {
         args: `${id("contract")} --after ${id("reg_order", 1)}`,
         values: { "/scope.licence": id("licence"), "/scope.reg_order": id("reg_order", 1) },

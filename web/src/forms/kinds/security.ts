@@ -26,6 +26,8 @@ const words = inBothLanguages(
     custodianHint:
       "It also signs. It cannot be a regulator, and needs an account at the exchange to receive money.",
     share: "Of the whole right. Leave empty for all of the owner's unpledged shares.",
+    tooManyLeft: (left: number) =>
+      `After these withdrawals, at most ${left} persons remain. File any new consents separately.`,
     property: "Choose a right if the order freezes a title, or enter an amount if it freezes money.",
   },
   {
@@ -44,6 +46,7 @@ const words = inBothLanguages(
     cause: "非因此删除的，请留空。",
     custodianHint: "保管方须共同签署，不得为监管机构；接收资金的，须在该交易机构开有账户。",
     share: "占整项权利的比例。留空则划转其全部未质押份额。",
+    tooManyLeft: (left) => `撤回后最多剩余 ${left} 人。新取得的同意请另行备案。`,
     property: "冻结产权的，请选择权利；冻结资金的，请填写金额。",
   },
 );
@@ -74,6 +77,13 @@ const basis: Adapter = {
   async prefill(id) {
     const previous = await lookUp<Shape<"AttestationState">>(`filing/${id}/basis`);
     return previous && { ...previous.basis, withdrawn: undefined };
+  },
+  async complete(body) {
+    const withdrawn = Number(body.text("withdrawn"));
+    const previous = await lookUp<Shape<"AttestationState">>(`filing/${body.text("/scope.subject")}/basis`);
+    const left = Number(previous?.basis?.persons) - withdrawn;
+    if (withdrawn && Number(body.text("persons")) > left)
+      body.refuse("persons", words().tooManyLeft(Math.max(0, left)));
   },
 };
 
@@ -118,6 +128,7 @@ const seizure: Adapter = {
 };
 
 export const securityAdapters: Adapters = {
+  freeze: { prefill: async (id) => ({ with_products: /^(as|pd)-/.test(id) }) },
   "attest basis": basis,
   "attest deidentification": issuing(() => ({
     "/scope.subject": { source: objects("product") },
@@ -126,7 +137,7 @@ export const securityAdapters: Adapters = {
   })),
   "attest risk": {
     inputs: () => ({
-      "/scope.client": { caption: words().provider, defaultsToAuthor: true, ...prominent },
+      "/scope.client": { caption: words().provider, required: true, ...prominent },
       ...report(),
     }),
   },

@@ -111,6 +111,16 @@ const agreement: Adapter = {
   },
 };
 
+async function inheritedConfidentiality(product: string) {
+  const current = await agreementOf(product);
+  const last =
+    current &&
+    (await lookUp<Shape<"AgreementVersionState">>(
+      `agreement/${current.id}/${current.fields.versions?.length}`,
+    ));
+  return last && { confidential: !last.terms?.steps?.length };
+}
+
 function completeSchedule(body: Completion): void {
   const milestones = body.rows("milestones").map((row, at) => ({ ...row, n: at + 1 }));
   body.set("milestones", milestones);
@@ -149,7 +159,7 @@ const delivery: Adapter = {
 
 export const tradeAdapters: Adapters = {
   agreement,
-  "AgreementV2.register": agreement,
+  "AgreementV2.register": { ...agreement, prefill: inheritedConfidentiality },
   "listing list": listing(""),
   "DetailedListing.list": listing("offer."),
   "listing describe": {

@@ -2,7 +2,6 @@
 import type { Shape } from "circula";
 import standard from "../../../../definitions/contract_defaults.json";
 import { offeredModes } from "./modes.ts";
-import { isSubscription } from "./subscription.ts";
 
 export type OfferTerms = Shape<"OfferTerms">;
 
@@ -14,11 +13,19 @@ export const isPurchase = ({ id, fields }: { id: string; fields: { order?: strin
   fields.order?.slice(3) === id.slice(3);
 
 const longestMonthDays = 31;
+const paidMonthsDays = standard.ledger.paid_months_licence_days;
+
+/** Access to such an API ends with the months that were paid, and not with the licence. */
+export const endsWithPaidMonths = ({ modes = [], period_months, licence_days = 0 }: OfferTerms) =>
+  Boolean(period_months) && modes.includes("api") && licence_days >= paidMonthsDays;
+
+/** No delivery counts the other units, so the least quantity would buy everything. One seat is the buyer. */
+export const canBeOffered = (unit: string) => ["file", "month", "seat"].includes(unit);
 
 /** The defaults of `circula submit listing offer`, except for the seller, the forum and the text. */
 export function standardOffer(listed: Parameters<typeof offeredModes>[0]) {
   const modes = [...offeredModes(listed)];
-  const subscribes = isSubscription(listed.ordered?.unit, modes);
+  const subscribes = listed.ordered?.unit === "month" && !listed.isMetered;
   const { delivery_days, months_max } = standard.offer;
   const { cure_days } = standard.subscription;
   // The licence covers the last update. Metered months can start with the next one.
@@ -28,7 +35,10 @@ export function standardOffer(listed: Parameters<typeof offeredModes>[0]) {
   return {
     acts: standard.acts,
     modes,
-    licence_days: Math.max(standard.licence_days, shortest),
+    licence_days: Math.max(
+      subscribes && modes.includes("api") ? paidMonthsDays : standard.licence_days,
+      shortest,
+    ),
     delivery_days,
     acceptance_days: standard.acceptance_days,
     cure_days,

@@ -12,7 +12,7 @@ import { TextForm } from "../../identity/TextForm.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
 import { askPortal, type Portal } from "../../portal/client.ts";
-import { applicationPath, byteLength, confirmationCode } from "../join/application.ts";
+import { type Application, applicationPath, byteLength, confirmationCode } from "../join/application.ts";
 import { ApplicationStatus, Code, Details } from "../join/Details.tsx";
 import { words as joinWords } from "../join/words.ts";
 import { approvalOf, loadApplication } from "./approval.ts";
@@ -63,6 +63,10 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
         {say.refuse}
       </Button>,
     ];
+  const requirePending = async () => {
+    const now = await askPortal<Application>(portal, applicationPath(id)).catch(() => undefined);
+    if (now?.status !== "pending") throw new Error(say.noLongerPending);
+  };
   const refused = () => {
     cancel();
     reload();
@@ -85,6 +89,7 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
         <DraftToSign
           {...draft}
           onBack={cancel}
+          beforeSigning={requirePending}
           onAccepted={() => setAccepted(true)}
           onward={
             <Button kind="primary" href={to("organisation", application.oid)}>

@@ -16,6 +16,8 @@ export const words = inBothLanguages(
     onSite:
       "These keys belong to a site account, and can order and pay. The exchange stores them encrypted, and could capture their password. An approval policy can limit what they sign alone.",
     unproven: "The applicant has not proved possession of its keys. Refuse this application.",
+    noLongerPending:
+      "This application is no longer pending, or cannot be read. Nothing was signed. Reload the page.",
     taken:
       "A member already has this credit code. Refuse this application; that member can request a key or a key recovery.",
     duplicates: "Other applications have the same credit code or confirmation code",
@@ -42,6 +44,7 @@ export const words = inBothLanguages(
     onSite:
       "这些密钥属于网站账号，可以下单和付款。密钥加密存放在数据交易机构，该机构有可能截获其密码。可通过审批策略限制其单独签署的范围。",
     unproven: "申请人未能证明其持有密钥，请驳回此申请。",
+    noLongerPending: "此申请已不在待审状态，或暂时无法读取。尚未签署任何内容，请刷新页面。",
     taken: "已有成员使用该统一社会信用代码，请驳回此申请。该成员可申请密钥或密钥恢复。",
     duplicates: "其他申请使用了相同的统一社会信用代码或核对码",
     duplicatesWhy: "请向该机构核实哪一份属实，并驳回其余申请。",

@@ -12,17 +12,24 @@ interface Props {
   readonly buyer: string;
   readonly at: AccountAt;
   readonly required: bigint;
+  /** The address at which the purchase continues. By default, the present one. */
+  readonly next?: string;
   readonly onCovered: () => void;
 }
 
 /** Shows where to transfer the missing money, until it has arrived. */
-export function Shortfall({ buyer, at: { exchange, currency }, required, onCovered }: Props) {
+export function Shortfall({
+  buyer,
+  at: { exchange, currency },
+  required,
+  next = location.hash,
+  onCovered,
+}: Props) {
   const loaded = useAvailable(buyer, { exchange, currency });
   const isCovered = loaded.value !== undefined && loaded.value >= required;
   useEffect(
-    () =>
-      rememberAwaited(buyer, { exchange, currency, requiredMinor: String(required), next: location.hash }),
-    [],
+    () => rememberAwaited(buyer, { exchange, currency, requiredMinor: String(required), next }),
+    [next],
   );
   useEffect(() => void (isCovered && onCovered()), [isCovered]);
   const say = words();

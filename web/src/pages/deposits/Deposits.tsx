@@ -58,6 +58,7 @@ function Deposits({ who, path, query }: MemberPageProps) {
               {!isNew && selector}
               {isNew ? (
                 <DepositForm
+                  key={`${account.exchange} ${account.currency}`}
                   selector={selector}
                   account={account}
                   isBank={isBank}

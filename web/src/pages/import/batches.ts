@@ -6,6 +6,7 @@ import {
   decode,
   dryRun,
   fromBase64Url,
+  hazardsOf,
   type LedgerRecord,
   type MessageType,
   newDraft,
@@ -45,7 +46,10 @@ export async function forecast(chainId: Uint8Array, all: readonly LedgerRecord[]
   const outcomes: DryRun["records"] = [];
   const run = async (records: readonly LedgerRecord[]) => {
     progress("rehearsing", outcomes.length, all.length);
-    outcomes.push(...(await dryRun(thisNode(signal), { ...newDraft(chainId, []), records })).records);
+    for (const outcome of (await dryRun(thisNode(signal), { ...newDraft(chainId, []), records })).records) {
+      const [hazard] = await hazardsOf(outcome);
+      outcomes.push(hazard ? { ...outcome, ...hazard, code: "E_HAZARD" } : outcome);
+    }
   };
   for (const records of inEnvelopes(all, maxDryRunRecords)) {
     await run(records).catch(async (fault) => {

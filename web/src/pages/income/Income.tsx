@@ -22,6 +22,7 @@ import { loadIncome, payeeIn, type Statement } from "./load.ts";
 import { NoIncome } from "./NoIncome.tsx";
 import { CurrencyPicker, PeriodPicker } from "./PeriodPicker.tsx";
 import { isPeriod, monthsOf, periodText } from "./periods.ts";
+import { ShareChanges } from "./ShareChanges.tsx";
 import { distinct, facets, select, selectionIn } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
 import { words } from "./words.ts";
@@ -63,6 +64,7 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
           proven?.income && <Downloads of={of} />,
         ]}
       />
+      <ShareChanges oid={of.oid} period={period} />
       {!proven && <EmptyState title={say.hidden}>{say.invalidProof}</EmptyState>}
       {proven?.version === "0" && <NoIncome of={of} who={who} />}
       {proven?.income && (

@@ -110,7 +110,13 @@ function Product({ page, reader, lacksOffer }: ProductProps) {
         actions={
           <div class="row">
             <span class="key-value">
-              <Price of={offer} unit={product.unit} details={page.details} tariff={page.tariff} />
+              <Price
+                of={offer}
+                unit={product.unit}
+                details={page.details}
+                tariff={page.tariff}
+                standing={page.standing?.terms}
+              />
             </span>
             <EnquiryButton {...enquiry} />
             {enquiry.recipients.includes(reader ?? "") && <ObjectActions id={id} by={reader} more={[]} />}

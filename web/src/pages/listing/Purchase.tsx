@@ -14,6 +14,7 @@ import { justBought } from "../../delivery/just_bought.ts";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { Refused } from "../../draft/new_record.ts";
 import { unitName } from "../../ledger/deal/quantity.ts";
+import { endsWithPaidMonths } from "../../ledger/deal/standing_offer.ts";
 import { priceOf } from "../../ledger/listing_price.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
@@ -50,14 +51,15 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
   const purposes = purposeOptions(page).filter(
     ([code]) => code && !(forbidsTraining && code === "model-training"),
   );
-  const asked = readAddress(location.hash).query.get("quantity") ?? String(least);
+  const { query } = readAddress(location.hash);
+  const asked = query.get("quantity") ?? String(least);
   const choosesQuantity = least < most || asked !== String(least);
   const months = [monthOf(nowMs), monthAfter(monthOf(nowMs), 1)] as const;
   const [typed, setTyped] = useState({
-    purpose: purposes.length === 1 ? (purposes[0]?.[0] ?? "") : "",
+    purpose: purposes.find(([code]) => purposes.length === 1 || code === query.get("purpose"))?.[0] ?? "",
     quantity: asked,
-    budget: "",
-    first: months[0],
+    budget: query.get("budget") ?? "",
+    first: months.find((one) => one === query.get("first")) ?? months[0],
   });
   const hasChoices = purposes.length > 1 || choosesQuantity || tariff !== undefined;
   // The summary follows the choices once the typing pauses.
@@ -116,7 +118,13 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
       />
       {refusal?.code === "E_FUNDS" && (
         <div class="narrow stack">
-          <Shortfall buyer={buyer} at={offer} required={total} onCovered={() => setDeposits(deposits + 1)} />
+          <Shortfall
+            buyer={buyer}
+            at={offer}
+            required={total}
+            next={to("listing", id, "buy", typed)}
+            onCovered={() => setDeposits(deposits + 1)}
+          />
         </div>
       )}
     </>
@@ -134,7 +142,13 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
         {choosesQuantity && (
           <Field
             label={tariff ? metering.months : say.quantity(unitName(product.unit))}
-            hint={snapshot_months ? say.subscription(snapshot_months) : undefined}
+            hint={
+              endsWithPaidMonths(standing.terms ?? {})
+                ? say.paidMonths
+                : snapshot_months
+                  ? say.subscription(snapshot_months)
+                  : undefined
+            }
             error={errorIf(!isInRange, say.inRange(count(least), count(most)))}
           >
             <TextInput inputMode="numeric" maxLength={12} value={typed.quantity} onText={edit("quantity")} />

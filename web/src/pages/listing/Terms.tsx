@@ -8,7 +8,7 @@ import { InlineDocument } from "../../documents/Documents.tsx";
 import { isPlainText } from "../../documents/fields.ts";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { Purposes } from "../../ledger/deal/Purposes.tsx";
-import type { OfferTerms } from "../../ledger/deal/standing_offer.ts";
+import { endsWithPaidMonths, type OfferTerms } from "../../ledger/deal/standing_offer.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
@@ -22,7 +22,7 @@ function offeredRows(terms: OfferTerms, isMetered: boolean) {
   const { territory, licence_days = 0, retention_days, delivery_days = 0, acceptance_days = 0 } = terms;
   const [say, deal] = [words(), dealWords()];
   return [
-    [say.licence, say.offeredLicence(licence_days)],
+    [say.licence, endsWithPaidMonths(terms) ? say.paidMonths : say.offeredLicence(licence_days)],
     [deal.territory, territory?.map(regionName).join(" · ") || say.nationwide],
     [deal.deletion, retention_days ? deal.withinDays(retention_days) : undefined],
     [deal.stages.delivery, !isMetered && say.offeredDelivery(delivery_days, acceptance_days)],

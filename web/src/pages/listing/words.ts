@@ -32,7 +32,10 @@ export const words = inBothLanguages(
         ? `This offer sells exactly ${least}. Enter that number, or order on other terms.`
         : `Enter a whole number from ${least} to ${most}.`,
     subscription: (months: number) =>
-      `The current data costs ${months} ${months === 1 ? "month" : "months"}, and further months buy its updates. You can terminate at any time, and get back the money for periods that have not started.`,
+      `The current data costs ${months} ${months === 1 ? "month" : "months"}, and further months buy its updates. You can terminate at any time, and get back the money for periods that have not started. The seller can cancel them too.`,
+    paidMonths:
+      "Not exclusive. Access ends with the months that you pay for. Either side can cancel the months that have not started. No sublicensing.",
+    wholeTerm: (price: string, days: number) => `${price} for ${days} days`,
     offeredLicence: (days: number) =>
       `Not exclusive, for ${days} ${days === 1 ? "day" : "days"} after the purchase. No sublicensing.`,
     offeredDelivery: (days: number, toAccept: number) =>
@@ -163,7 +166,9 @@ export const words = inBothLanguages(
         ? `直接购买的数量只能为 ${least}。请改为该数量，或按其他条款订购。`
         : `请输入 ${least} 至 ${most} 的整数。`,
     subscription: (months) =>
-      `现有数据按 ${months} 个月计价，其余月数用于购买更新。您可随时终止合同，尚未开始的各期款项将退回。`,
+      `现有数据按 ${months} 个月计价，其余月数用于购买更新。您可随时终止合同，尚未开始的各期款项将退回。卖方也可取消这些期次。`,
+    paidMonths: "非独占许可。访问权限随已付费的月份到期。任何一方均可取消尚未开始的月份。不得转许可。",
+    wholeTerm: (price, days) => `${price} / ${days} 天`,
     offeredLicence: (days) => `非独占许可，自购买起 ${days} 天内有效，不得转许可。`,
     offeredDelivery: (days, toAccept) => `${days} 天内交付。交付后 ${toAccept} 天内未拒收的，视为验收。`,
     paidAtPurchase: "购买时从您的余额中预留，验收后支付给卖方",

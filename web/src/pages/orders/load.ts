@@ -1,7 +1,6 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
-import { allRows } from "../../ledger/all_pages.ts";
+import { allPages, allRows } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { disputeAbout, openDisputes } from "../../ledger/deal/disputed.ts";
 import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
@@ -121,14 +120,10 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
   };
 }
 
-/** Those among the 100 licences that changed last. */
 export async function loadActiveLicences(oid: string, signal: AbortSignal) {
-  const [{ subjects, next }, nowMs] = await Promise.all([
-    ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(relatedPath(`org/${oid}`, licenceKinds), {
-      signal,
-    }),
+  const [subjects, nowMs] = await Promise.all([
+    allPages<RelatedSubject<AnyLicence>>(relatedPath(`org/${oid}`, licenceKinds, { limit: "1000" }), signal),
     ledgerTime(signal),
   ]);
-  const active = licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
-  return { active, isWhole: !next };
+  return licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
 }

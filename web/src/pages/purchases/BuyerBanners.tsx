@@ -12,7 +12,7 @@ import { loadActiveLicences } from "../orders/load.ts";
 import { words } from "./words.ts";
 
 async function loadFrozen(oid: string, signal: AbortSignal): Promise<string[]> {
-  const { active } = await loadActiveLicences(oid, signal);
+  const active = await loadActiveLicences(oid, signal);
   const titles = [...new Set(active.map(({ product }) => product))];
   const restrictions = await Promise.all(titles.map((id) => restrictionOf(titleSubject(id))));
   return titles.filter((_, at) => restrictions[at]?.freeze);

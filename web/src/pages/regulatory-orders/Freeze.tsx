@@ -1,6 +1,8 @@
+import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
+import { Option } from "../../components/Form.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
@@ -11,6 +13,7 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { namingData, sharedData } from "./all_titles.ts";
 import { DerivedTitles } from "./DerivedTitles.tsx";
 import { OrderFacts } from "./OrderTable.tsx";
 import { loadOrder } from "./orders.ts";
@@ -39,6 +42,12 @@ function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
   const title = useLoaded((signal) => readSubject<object>(titleSubject(id), signal), [id]);
   const derivedIds = useLoaded((signal) => allDerived(id, signal), [id]).value;
   const derived = derivedIds?.length;
+  const shared = useLoaded(
+    async (signal) => ({ data: kind === "freeze" ? await sharedData(id, by, signal) : undefined }),
+    [id],
+  ).value;
+  const [isNarrowed, setNarrowed] = useState(false);
+  const data = isNarrowed ? undefined : shared?.data;
   const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
   const hints = {
     [`${kind}.with_products`]: derived === 0 ? say.noDerived : counted + say.stayOnSale,
@@ -54,11 +63,18 @@ function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
       {({ id }) => (
         <>
           <PageHeader title={say[kind]}>{say[`${kind}Effect`]}</PageHeader>
+          {shared?.data && (
+            <Option checked={!isNarrowed} onChange={(isOn) => setNarrowed(!isOn)}>
+              {say.includeTitles}
+            </Option>
+          )}
           <RecordForm
             kind={kind}
             by={by}
             title={<TitleName id={id} />}
             fixed={{ [`${kind}.subject`]: id }}
+            initial={{ "freeze.with_products": true }}
+            transform={(record) => [data ? namingData(record, data) : record]}
             only={Object.keys(labels)}
             labels={labels}
             hints={hints}

@@ -3,12 +3,19 @@ import { objectText } from "circula";
 import { createdBy } from "../../draft/created.ts";
 import { agreementIn, bodyOf, offerIn, recentRequests, type SignatureRequest } from "../../draft/requests.ts";
 
-export type StageRequest = SignatureRequest & NonNullable<ReturnType<typeof subjectOf>>;
+export type StageRequest = SignatureRequest &
+  NonNullable<ReturnType<typeof subjectOf>> & {
+    /** A request for a standing offer accompanied this one for a listing. */
+    readonly hasOffer: boolean;
+  };
 
 export async function loadRequests(oid: string, nowMs: number, signal: AbortSignal): Promise<StageRequest[]> {
-  return (await recentRequests(oid, nowMs, signal)).flatMap((request) => {
+  const requests = await recentRequests(oid, nowMs, signal);
+  const offered = requests.map((request) => bodyOf(request, "StandingOffer")?.offer?.listing);
+  return requests.flatMap((request) => {
     const subject = subjectOf(request);
-    return subject ? [{ ...request, ...subject }] : [];
+    const hasOffer = offered.includes(objectText("listing", createdBy(request.record)));
+    return subject ? [{ ...request, ...subject, hasOffer }] : [];
   });
 }
 

@@ -58,6 +58,12 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     payment,
     ...(fields.seize?.reg_order && { href: to("regulatory-orders", fields.seize.reg_order) }),
     ...(subject.kind === "offer" && { href: to("listings", subject.id, { tab: "offer" }) }),
+    ...(next.action === "confirm_payees" && { href: to("sell", fields.product ?? "", { stage: "split" }) }),
+    ...(next.action === "review_shares" && { href: subjectAddress(subject.id) }),
+    ...(next.action === "review_purchases" && { href: to("organisation", fields.buyer ?? "") }),
+    ...(next.action === "dispute_rejection" && {
+      href: to("deal", subject.id, "open", String(next.milestone)),
+    }),
     title: next.scope?.subject ?? titleOf(subject),
     party:
       (next.action === "pay_clearing" ? payment?.to : payment?.from) ??

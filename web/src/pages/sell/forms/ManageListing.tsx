@@ -11,6 +11,7 @@ import { Tabs } from "../../../components/Tabs.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { RecordForm } from "../../../forms/RecordForm.tsx";
 import { isStanding } from "../../../ledger/deal/standing_offer.ts";
+import { taskAddress } from "../../../ledger/deal/task_address.ts";
 import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
 import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
@@ -51,6 +52,15 @@ async function load(id: string, oid: string, signal: AbortSignal) {
   };
 }
 
+/** The node lists a host's mandate as soon as that host has no listing and no delivery left. */
+async function afterDelisting(oid: string): Promise<string> {
+  const tasks = await ask<{ subjects: { id: string }[] }>(`/v1/tasks?kind=mandate&for=${oid}`).catch(
+    () => undefined,
+  );
+  const [mandate] = tasks?.subjects ?? [];
+  return mandate ? taskAddress(mandate.id, "revoke_mandate") : to("listings", { tab: "ended" });
+}
+
 export default function ManageListing({ path: [id = ""], query, who }: MemberPageProps) {
   const loaded = useLoaded((signal) => load(id, who.oid, signal), [id]);
   const say = words();
@@ -60,8 +70,10 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
       {({ listing, product, lacksAssessment, operations }) => {
         const { exchange, model } = listing.fields;
         const operation = operations.find((one) => one === query.get("tab")) ?? operations[0];
-        const showList = () =>
-          location.assign(to("listings", { tab: operation === "delist" ? "ended" : "current" }));
+        const showList = async () =>
+          location.assign(
+            operation === "delist" ? await afterDelisting(who.oid) : to("listings", { tab: "current" }),
+          );
         return (
           <>
             <PageHeader

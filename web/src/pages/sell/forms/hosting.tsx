@@ -1,6 +1,7 @@
 // The application's data at a hosting exchange: its upload, its mandate and its first revision.
 import { useState } from "preact/hooks";
 import { Banner } from "../../../components/Banner.tsx";
+import { Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import type { Values } from "../../../forms/model.ts";
 import { textOf } from "../../../forms/values.ts";
@@ -35,6 +36,8 @@ export function useHosting(
     setFile([...(files?.values() ?? [])].find(isTable));
   };
   const [isUploading, setUploading] = useState(false);
+  // An upload cannot be taken back.
+  const [isDeclared, setDeclared] = useState(saved !== undefined);
   const isAllowed =
     allowsHosting(edits.data, "description") && allowsHosting(edits.product, "register.description");
   const section = host && (
@@ -42,7 +45,14 @@ export function useHosting(
       {isAllowed ? (
         <>
           <p>{say.offer(<Organisation oid={host.exchange} />)}</p>
-          <Upload host={host} subject={seller} value={value} onChange={change} onBusy={setUploading} />
+          {!value && !isUploading && (
+            <Option checked={isDeclared} onChange={setDeclared}>
+              {say.declaration}
+            </Option>
+          )}
+          {(isDeclared || value) && (
+            <Upload host={host} subject={seller} value={value} onChange={change} onBusy={setUploading} />
+          )}
         </>
       ) : (
         <Banner tone={value ? "warning" : "info"}>

@@ -8,7 +8,7 @@ import { organisations } from "../../../forms/sources.ts";
 import { formSpec } from "../../../forms/spec.ts";
 import { textOf, valuesFromView } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
-import { standardOffer } from "../../../ledger/deal/standing_offer.ts";
+import { canBeOffered, standardOffer } from "../../../ledger/deal/standing_offer.ts";
 import { wordFor } from "../../../ledger/words.ts";
 import { words as sampleWords } from "../../../sample/words.ts";
 import { words as listingWords } from "../../listing/words.ts";
@@ -32,9 +32,6 @@ export const priceIn = (rules: number, { free, "list.metered": isMetered, ...val
   free || isMetered || values["list.on_request"]
     ? undefined
     : textOf(values[offerPath(rules, "price_minor")]);
-
-const wantsOffer = ({ standing, ...values }: Values) =>
-  Boolean(standing && (values["list.metered"] || !values["list.on_request"]));
 
 /** The standing offer for the listing that the preceding record creates. */
 function offerFor({ list }: Shape<"DetailedListing">, { seller, sale }: Context, forum: string) {
@@ -68,6 +65,12 @@ export function listingPart(context: Context): Part | undefined {
   const hasDetails = seller.rules >= 3;
   const hasOffers = seller.rules >= 5;
   const path = (name: string) => offerPath(seller.rules, name);
+  const wantsOffer = ({ standing, free, ...values }: Values) =>
+    Boolean(
+      standing &&
+        (values["list.metered"] ||
+          (!values["list.on_request"] && (free || canBeOffered(textOf(unit) || "file")))),
+    );
   const fixed = {
     [path("product")]: product?.id ?? pendingId("product"),
     [path("product_version")]: String(product?.fields.versions ?? 1),
@@ -132,7 +135,7 @@ export function listingPart(context: Context): Part | undefined {
     "list.details.description": summary,
     text: context.hasPortal ? say.standardTerms : "",
     // Hosting exists to sell without the seller.
-    standing: hasOffers && uploaded !== undefined,
+    standing: hasOffers && (request ? request.hasOffer : uploaded !== undefined),
     ...valuesFromView(reusable, (unsigned ?? {}) as JsonObject, currency),
     free: unsigned?.list?.offer?.model === "free",
     "list.on_request": unsigned?.list?.offer?.model === "negotiated",

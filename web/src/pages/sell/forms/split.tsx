@@ -21,6 +21,8 @@ import { words } from "./words.ts";
 const required = (path: string, caption: string, input: Partial<Input>) =>
   customInput(path, caption, { required: true, ...input });
 
+const hasPartner = ({ payees }: Values) => Array.isArray(payees) && payees.length > 1;
+
 export function splitPart({
   seller,
   stage,
@@ -58,7 +60,12 @@ export function splitPart({
     customInput("confidential", say.confidential, {
       kind: "flag",
       hint: say.confidentialHint,
-      when: () => seller.rules >= 3,
+      when: (values) => seller.rules >= 3 && !hasPartner(values),
+    }),
+    customInput("published", say.published, {
+      kind: "flag",
+      hint: say.publishedHint,
+      when: (values) => seller.rules >= 3 && hasPartner(values),
     }),
   ];
   const spec = { by: seller.oid, currency, inputs };
@@ -68,10 +75,11 @@ export function splitPart({
     readSplit(sale, listing ? { ...values, exchange: listing[offerPath(seller.rules, "exchange")] } : values);
 
   async function read(values: Values) {
-    const { confidential } = values;
     const { terms, errors: termErrors } = termsOf(values);
     const errors = { ...termErrors, ...(await readValues(spec, values)).errors };
     if (!title || !terms) return { errors };
+    const { published, confidential: isChosen } = values;
+    const confidential = hasPartner(values) ? !published : isChosen === true;
     const version = (agreement?.fields.versions.length ?? 0) + 1;
     const register = {
       ...(agreement && { agreement: agreement.id }),
@@ -83,7 +91,7 @@ export function splitPart({
     const record: NewRecord =
       seller.rules < 3
         ? { body: "Agreement", fields: { register } }
-        : { body: "AgreementV2", fields: { register: { ...register, confidential: confidential === true } } };
+        : { body: "AgreementV2", fields: { register: { ...register, confidential } } };
     return { errors, record };
   }
   const advanced = seller.rules < 3 ? "agreement" : "AgreementV2.register";
@@ -99,6 +107,11 @@ export function splitPart({
     />,
     title && <a href={to("new", advanced, { "register.product": title.id })}>{say.advanced}</a>,
   ];
-  const defaults = { ...splitValues(sale, before?.terms, hasFee), confidential: before?.confidential };
+  const split = splitValues(sale, before?.terms, hasFee);
+  const defaults = {
+    ...split,
+    confidential: before?.confidential,
+    published: hasPartner(split) && before?.terms && !before.confidential,
+  };
   return { spec, defaults, read, notes };
 }

@@ -71,6 +71,9 @@ export const words = inBothLanguages(
     confidential: "Keep the terms confidential",
     confidentialHint:
       "Only payees, holders, their supervisors and node operators can then read them. Otherwise anyone can.",
+    published: "Publish the terms",
+    publishedHint:
+      "Shares with a partner are confidential. Once published, anyone can read them, permanently.",
     advanced: "Advanced terms: taxes, caps and guarantees",
     replacesTerms:
       "This split replaces all earlier terms, including any that this form does not show, such as taxes, caps and guarantees. Signed contracts keep their terms.",
@@ -122,7 +125,7 @@ export const words = inBothLanguages(
     processFile: "process.txt",
     termsFile: "terms.txt",
     standardTerms:
-      "The seller grants a non-exclusive licence to use the data for the purpose and the acts in the contract. The buyer must keep the data secure, and must not pass it on unless the licence permits that. The seller warrants that it may license the data.",
+      "The seller grants a non-exclusive licence to use the data for the purpose and the acts in the contract. The buyer must keep the data secure, and must not pass it on unless the licence permits that. If an API is priced by the month, access ends with the months that were paid. The seller warrants that it may license the data.",
     exampleNeedsTable:
       "An example call can accompany only a sample table. Remove the sample document, or the example.",
   },
@@ -191,6 +194,8 @@ export const words = inBothLanguages(
     share: "份额",
     confidential: "对分配条款保密",
     confidentialHint: "保密后，仅收款方、权利人及其监管方和节点运维方可查看；否则对所有人公开。",
+    published: "公开分配条款",
+    publishedHint: "与合作方的分成默认保密。一旦公开，任何人均可查看，且无法撤回。",
     advanced: "高级条款：税费、上限和保底",
     replacesTerms:
       "新的分配将取代原有全部条款，包括本表单未显示的税费、上限和保底等。已签合同仍按原条款执行。",
@@ -240,7 +245,7 @@ export const words = inBothLanguages(
     processFile: "加工说明.txt",
     termsFile: "销售条款.txt",
     standardTerms:
-      "卖方授予买方非独占许可，买方可按合同约定的用途和方式使用数据。买方应妥善保管数据，未经许可不得向第三方提供。卖方保证其有权许可使用该数据。",
+      "卖方授予买方非独占许可，买方可按合同约定的用途和方式使用数据。买方应妥善保管数据，未经许可不得向第三方提供。按月计价的接口，访问权限随已付费的月份到期。卖方保证其有权许可使用该数据。",
     exampleNeedsTable: "调用示例只能与样例表格一同发布。请移除样例文件或调用示例。",
   },
 );

@@ -72,7 +72,9 @@ export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]
     const initial = { ...stored, ...(forum && { "sign.forum": forum }), ...response.initial };
     const payout = stateOf(item, "payout");
     const account = payout && `${payout.exchange}/${payout.currency}`;
-    return { key: itemKey(item), item, response, spec, initial, account };
+    const contract = stateOf(item, "contract");
+    const sides = contract && `${contract.seller} ${contract.buyer}`;
+    return { key: itemKey(item), item, response, spec, initial, account, sides };
   };
   return Promise.all(
     items.flatMap((item) => possibleResponses(item).map((response) => entry(item, response))),

@@ -312,6 +312,7 @@ const responders: Readonly<Record<string, Responder>> = {
     ...releasePledge(item),
   ],
 
+  revoke_mandate: ({ id }) => [{ kind: "delegate revoke", fixed: { "revoke.mandate": id } }],
   review_policy: () => [{ name: "cancelPolicy", kind: "approval-policy cancel", fixed: {} }],
   ...securityResponders,
   ...operationResponders,

@@ -1,5 +1,5 @@
 // The forms in which a connector's address is written.
-import { LedgerError } from "../values/problem.ts";
+import { LedgerError } from "./problem.ts";
 
 /** A listing's contact link or an entry's landing page with this path announces a connector. */
 export const connectorPath = "/circula-connector";
