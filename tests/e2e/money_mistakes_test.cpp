@@ -177,19 +177,17 @@ TEST_F(MoneyMistakes, a_payout_names_its_account_and_counts_once) {
   EXPECT_NE(value_at(again.err, "/detail").find(payout + " already has this reference (1.00 CNY"),
             std::string::npos)
       << again.err;
-  const Ended unknown = order("account 7", "rent June", "--yes");
-  EXPECT_EQ(unknown.exit, 0) << unknown.err;
-  EXPECT_NE(unknown.err.find("is not a registered account. The bank will be warned, and must identify the "
-                             "account from this text.\n  Registered accounts: \"ICBC 4711\""),
-            std::string::npos)
-      << unknown.err;
-  const std::string stranger = value_at(order("account 7", "rent July").out, "/id");
+  EXPECT_EQ(value_at(order("account 7", "rent June").err, "/code"), "E_HAZARD");
+  const Ended unknown =
+      as("buyer", {"submit", "payout", "order", "--exchange", "@exchange-a", "--amount", "1.00", "--account",
+                   "account 7", "--accept-hazard", "unconfirmed_account", "--json"});
+  const std::string stranger = value_at(unknown.out, "/id");
   EXPECT_EQ(value_at(as("bank", {"show", stranger, "--json"}).out, "/paid_to/status"), "not registered");
   EXPECT_EQ(account("buyer", {"withdraw", "4711"}).exit, 0);
   const Ended withdrawn = order("ICBC 4711", "rent August");
   EXPECT_NE(value_at(withdrawn.err, "/detail").find("has been withdrawn"), std::string::npos)
       << withdrawn.err;
-  EXPECT_EQ(balance(), "700");
+  EXPECT_EQ(balance(), "800");
 }
 
 // Three records that could never count stood in the log for ever.

@@ -100,7 +100,7 @@ class Causes(MailTest):
         self.assertIn("An invoice for your purchase", buyer.wait(f"/#/deal/{contract}").text)
 
         freeze = "--reason inquiry --document"
-        self.seller.submit("regulator", f"freeze {offer.asset} {freeze}", self.seller.document())  # spares the product
+        self.seller.submit("regulator", f"freeze {offer.asset} --only {freeze}", self.seller.document())
         order = self.seller.submit(
             "regulator", f"freeze {offer.asset} --with-products {freeze}", self.seller.document()
         )

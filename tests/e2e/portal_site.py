@@ -405,7 +405,8 @@ class Devices(SiteTest):
         owner = self.customer(registered="system cdo")
         refusal = f"/v1/applications/{self.applicant().first_key.public}/refusal"
         service = self.portal.member("buyer", self.seller.new_key("buyer"))
-        for caller, wanted in (self.as_key(owner), "E_ROLE"), (self.as_key(owner, "cdo"), "200"), (service, "200"):
+        self.assert_outcomes((service.subscribe(), "E_ROLE"), (service.post(refusal, {"reason": "No"}), "200"))
+        for caller, wanted in (self.as_key(owner), "E_ROLE"), (self.as_key(owner, "cdo"), "200"):
             self.assert_outcomes((caller.subscribe(), wanted), (caller.post(refusal, {"reason": "No"}), wanted))
         renamed = self.as_key(owner).post(f"/v1/keys/{owner.first_key.public}", {"name": "Do not revoke"})
         self.assertEqual(renamed.outcome, "E_ROLE")

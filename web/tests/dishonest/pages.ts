@@ -65,7 +65,7 @@ async function newTab(browser: Browser) {
     await action(page);
     let previous = "";
     const settled = async () => {
-      const result = await page.evaluate(readPage, mark.source);
+      const result = pending.size === 0 ? await page.evaluate(readPage, mark.source) : undefined;
       const before = previous;
       previous = pending.size === 0 && result ? JSON.stringify(result) : "";
       return crash ?? (before !== "" && before === previous && result);

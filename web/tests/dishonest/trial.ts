@@ -19,7 +19,10 @@ export interface Client {
   readonly proves: readonly string[];
   /** The answer concerns a saved file or a past event, which is true at any age. */
   readonly isTimeless?: boolean;
-  /** A read takes about a second, so single fields are altered only in the responses to an undisturbed first read. */
+  /**
+   * A read takes about a second, so a family hears each lie once, and single fields are altered only in the responses to
+   * an undisturbed first read.
+   */
   readonly isSlow?: boolean;
   /** The answer is a single value, and claims no proof in words. */
   readonly isUndated?: boolean;
@@ -43,7 +46,7 @@ interface Situation {
 /** Clients look up the age limit only for a proof older than 10 s. Their requests must not depend on the test's speed. */
 const usualAgeMs = 11_000;
 
-const heading = /ledger as of|checkpoint|\.block\.timeMs/i;
+const heading = /\bas of |checkpoint|\.block\.timeMs/i;
 
 const anyMoment = ["now", "earlier", "fork"] as const;
 const situations: Readonly<Record<string, Situation>> = {
@@ -155,7 +158,8 @@ export class Trial {
   #untold(situation: string, about: string, traffic: readonly Exchange[]): Lie[][] {
     const batches = new Map<string, Lie[]>();
     for (const lie of liesAbout(traffic, this.#recordings())) {
-      const sharedBy = situation === "first read" ? lie.sharedBy : "kind";
+      const own = lie.sharedBy === "name" && this.#client.isSlow ? "family" : lie.sharedBy;
+      const sharedBy = situation === "first read" ? own : "kind";
       const key = `${this.#client[sharedBy]}, ${situation}, ${lie.name}`;
       const name = `${about}, ${lie.name}`;
       // A client compares only signed checkpoints with its memory, and the other situations alter those.

@@ -79,7 +79,13 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     (await newPerson(browser, market, member, (error) => errors.push(error), options)).page;
   const call = (member: string, command: string) =>
     JSON.parse(market.cli(member, `${command} --yes --json --quiet`));
-  const chooseFolder = () => seller.getByLabel("上传文件夹").setInputFiles(folder);
+  const declaration = () => seller.getByLabel("数据不含个人信息");
+  async function chooseFolder(): Promise<void> {
+    const chooser = seller.getByLabel("上传文件夹");
+    await chooser.or(declaration()).first().waitFor();
+    if (await declaration().isVisible()) await declaration().check();
+    await chooser.setInputFiles(folder);
+  }
 
   function write(path: string, text: string): void {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -122,6 +128,9 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
 
   test("the application refuses a bad name, and offers no hosting for personal data", async () => {
     await openPage(seller, "#/sell");
+    await declaration().waitFor();
+    expect(await seller.getByLabel("上传文件夹").count()).toBe(0);
+    await declaration().check();
     await seller.getByLabel("上传文件", { exact: true }).setInputFiles(textFile("nul.csv", "north"));
     await shows(seller, "不允许使用此路径");
     await press(seller, "取消");
@@ -129,7 +138,7 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await shows(seller, "不能托管");
     expect(await seller.getByLabel("上传文件夹").count()).toBe(0);
     await openPage(seller, "#/sell");
-    await seller.getByLabel("上传文件夹").waitFor();
+    await declaration().waitFor();
     await inspect(seller, "application");
   });
 
