@@ -171,6 +171,7 @@ def read_log(caller):
         caller.call(operation, height=1)
     for operation in "getEntry", "getEntryEffects", "getEntryProof":
         caller.call(operation, index=1)
+    caller.call("getReceipts", f"?entries=1,{last['index']}", client="regulator")
     caller.call("listChanges", "?limit=10000&proof=1", client="regulator")
     for tile in "0/000.p/3", "entries/000.p/3":
         caller.call("getTile", tile=tile)

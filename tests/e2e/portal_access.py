@@ -175,6 +175,8 @@ class Access(PortalTest):
         buyer.post(f"/v1/keys/{buyer.key.public}", {"name": "Chairman Wu"})
         buyer.post("/v1/preferences", {"language": "en", "summary_hour": 17, "channels": []}).json
         details = {"name": "Buyer", "taxpayer_number": "1", "kind": "special", "bank": "Harbour Bank"}
+        self.assertEqual(buyer.post("/v1/invoice-details", details).outcome, "E_REQUEST")
+        details["taxpayer_number"] = self.seller.oid("buyer")
         buyer.post("/v1/invoice-details", details).json
 
         requests = {

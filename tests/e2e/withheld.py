@@ -92,7 +92,8 @@ def no_route_serves_them(market):
 def the_deal_settles(market, sale):
     market.deposit("buyer", "1000.00", "T-1")
     contract = market.contract(sale["listing"], "buyer")
-    market.run("provider", "connector", "publish", market.file("corrected"), "--for", sale["product"])
+    replacing = "--for", sale["product"], "--accept-hazard", "replaced_file"
+    market.run("provider", "connector", "publish", market.file("corrected"), *replacing)
     market.perform(contract, "1000.00")
     assert "300.00 CNY" in market.text("vendor-b", "statement", "--income", "--recompute")
     statement = market.directory / "income.html"

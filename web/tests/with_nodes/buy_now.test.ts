@@ -299,6 +299,22 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     expect(fieldsOf((await submitOrder(buyer)).replace("#/deal/", "")).total_minor).toBe("432100");
   });
 
+  test("a hazard stops a purchase until the buyer types its name", async () => {
+    const named = "--accept-hazard short_acceptance";
+    const sign = (member: string) => market.cli(member, `sign hasty.json --yes ${named}`);
+    market.cli("provider", `draft listing offer ${file} --acceptance-days 1 -o hasty.json ${named}`);
+    for (const member of ["provider", "exchange-a"]) sign(member);
+    market.cli("provider", `submit hasty.json ${named}`);
+    await openPage(buyer, `#/listing/${file}/buy`);
+    await shows(buyer, "fewer than 3 days to reject");
+    await inspect(buyer, "hazard");
+    expect(await confirmation(buyer).count()).toBe(0);
+    await buyer.getByText("Make a deliberate exception").click();
+    await buyer.getByLabel("Name of the hazard").fill("short_acceptance");
+    await confirmation(buyer).waitFor();
+    await openPage(buyer, "#/");
+  });
+
   test("a seller that has sold its majority cannot sell, and is led to renew its offer", async () => {
     market.submit(sellers, `listing offer ${file}`);
     const sale = `transfer ${products.file} --to @vendor-b --right O --ppm 600000 --signer @registrar`;

@@ -1,6 +1,7 @@
 // The signers and the reviewed state that rules 4 require of a draft.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
+  Agreement,
   buildRecord,
   DepositChange,
   type Draft,
@@ -113,6 +114,40 @@ describe.skipIf(!program)("drafts under rules 4 (needs CIRCULA_BIN)", () => {
     });
     expect(await outcomeOf(newDraft(market.chainId, [unbound]))).toBe("E_CONFLICT");
     expect(await outcomeOf(current)).toBe("E_OK");
+  });
+
+  it("refuses a hazard unless the caller names it", async () => {
+    const { key: author, seed } = await market.signer("provider");
+    const session = await openSession({ url: market.url }, seed);
+    const asset = idIn(run("provider", "asset --title Trams --content genesis.json"));
+    run("registrar", `certify notice ${asset}`);
+    run("registrar", `certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000`);
+    const guarantee = {
+      party: market.oid("vendor-b"),
+      guarantor: market.oid("provider"),
+      amount_minor: 100n,
+    };
+    const steps = [{ split: { payees: [{ party: market.oid("provider"), share_ppm: 1_000_000 }] } }];
+    const drafted = (guarantees: (typeof guarantee)[], acceptHazards: string[]) =>
+      draftRecord(
+        session,
+        Agreement,
+        {
+          register: {
+            version: 1,
+            product: parseObjectId(asset).id,
+            currency: "CNY",
+            terms: { rounding: "largest_remainder", steps, guarantees },
+          },
+        },
+        { chainId: market.chainId, author, acceptHazards },
+      );
+    expect(membersOf(await drafted([], []))).toEqual(["provider"]);
+    await expect(drafted([guarantee], ["former_holder"])).rejects.toMatchObject({
+      code: "E_HAZARD",
+      field: "no_guarantee_period",
+    });
+    expect(await outcomeOf(await drafted([guarantee], ["no_guarantee_period"]))).toBe("E_OK");
   });
 
   it("adds the exchange to a deposit's correction", async () => {
