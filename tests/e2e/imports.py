@@ -238,27 +238,36 @@ class NeverTwice(ImportChain):
                 self.assertEqual(len(self.related(provider, kind[:-1])), before + 1)
 
     def test_leading_zeros_lost_in_a_spreadsheet(self):
-        deposit = *AT_EXCHANGE, "--set", "member=@buyer,amount=5,value_date=2026-05-29"
-        for kind, column, more in ("deposits", "reference", deposit), ("catalogue", "code", ("--set", "name=Loans")):
-            self.load("bank", kind, self.table([[column], ["0017"]]), *more)
-            saved = self.load("bank", kind, self.table([[column], ["17"], ["170"]]), *more, expected=REJECTED)
+        deposit = *AT_EXCHANGE, "--set", "member=@buyer,value_date=2026-05-03"
+        for kind, column, other, more in ("deposits", "reference", "amount", deposit), (
+            "catalogue",
+            "code",
+            "name",
+            (),
+        ):
+            self.load("bank", kind, self.table([[column, other], ["0017", 5]]), *more)
+            file = self.table([[column, other], ["17", 5], ["170", 6]])
+            saved = self.load("bank", kind, file, *more, expected=REJECTED)
             self.assertEqual(problems(saved), {(2, column, "zeros")})
-        both = self.load("bank", "deposits", self.table([["reference"], ["0018"], ["18"]]), *deposit, expected=REJECTED)
+        file = self.table([["reference", "amount"], ["0018", 7], ["18", 7]])
+        both = self.load("bank", "deposits", file, *deposit, expected=REJECTED)
         self.assertEqual(problems(both), {(2, "reference", "duplicate"), (3, "reference", "duplicate")})
 
     def test_digits_lost_in_a_spreadsheet(self):
         def run(reference, *more, amount=5, **options):
-            file = self.table([["Reference", "Member", "Amount", "Date"], [reference, "@buyer", amount, "2026-05-29"]])
+            file = self.table([["Reference", "Member", "Amount", "Date"], [reference, "@buyer", amount, day]])
             return self.load("bank", "deposits", file, *AT_EXCHANGE, *more, **options)
 
         def cause(*words):
             return run(*words, expected=REJECTED)["rows"][0]["problems"][0]["cause"]
 
+        day = "2026-05-04"
         run("202603091234567891")
         for rounded in "202603091234567000", "202603091234568000":
             self.assertEqual([cause(rounded), cause(rounded, "--exact-numbers")], ["respelled"] * 2)
         self.assertEqual(cause("202,603,091,234,567,891.00"), "respelled")
 
+        day = "2026-05-05"
         self.assertEqual(cause("20260310123456700000"), "maybe_rounded")
         self.assertEqual(run("20260310123456700000", "--exact-numbers")["sent"], 1)
         self.assertEqual(run("20260310123456700000")["counts"]["done"], 1)
@@ -273,7 +282,8 @@ class NeverTwice(ImportChain):
 
     def test_references_that_end_in_zeros_by_chance(self):
         def run(references, **options):
-            rows = [[str(one), "@buyer", 7 + at, "2026-05-29"] for at, one in enumerate(references)]
+            day = f"2026-04-{str(references[0])[6:8]}"
+            rows = [[str(one), "@buyer", 7 + at, day] for at, one in enumerate(references)]
             file = self.table([["Reference", "Member", "Amount", "Date"], *rows])
             return self.load("bank", "deposits", file, *AT_EXCHANGE, **options)
 
@@ -468,7 +478,7 @@ class MembersAndDeposits(ImportChain):
         return json.loads(client.ask("POST", "/v1/imports/plan", json.dumps(body), "application/json").body)
 
     def test_only_the_bank_can_look_up_a_reference(self):
-        cells = {"reference": "X1", "member": self.settings("buyer")["oid"], "amount": 5, "value_date": "2026-05-29"}
+        cells = {"reference": "X1", "member": self.settings("buyer")["oid"], "amount": 5, "value_date": "2026-05-02"}
         cells["exchange"] = self.settings("exchange-a")["oid"]
         for member in "bank", "provider":
             plan = self.plan(member, {"kind": "deposits", "facts": True, "rows": [{"row": 1, "cells": cells}]})

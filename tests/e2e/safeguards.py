@@ -75,7 +75,7 @@ def a_suspension_stays_at_its_exchange(market):
     ]
     market.admit_member("exchange-a", "newcomer", "buyer")
     market.submit("exchange-a", "org", "suspend", "@newcomer", "--reason", "unpaid fees")
-    assert "is suspended at" in market.output("newcomer", "submit", *order, expected=5)
+    assert "E_ORG_SUSPENDED" in market.output("newcomer", "submit", *order, expected=5)
     market.submit("newcomer", "asset", "--title", "Own data", "--content", market.file("own"))
     market.submit("exchange-a", "org", "reinstate", "@newcomer")
     market.submit("newcomer", *order)

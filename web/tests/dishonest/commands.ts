@@ -50,7 +50,7 @@ const lines: readonly (readonly [string, string, Options?])[] = [
   ["exchange-a", "reconcile $bankStatement --from $today --through $today", { proves: ["900.00"] }],
   ["exchange-a", "tax-report --quarter this", { proves: ["Ledger as of"] }],
   ["auditor", "audit", { proves: ["no findings"] }],
-  ["auditor", "feed --format jsonl --once", { proves: ["complaint"] }],
+  ["auditor", "feed --format jsonl --once", { proves: ["complaint"], isUndated: true }],
   ["buyer", "policy renew -o out.txt", { isTimeless: true }],
   ["merchant", "draft transfer $unsold --to @broker --right U --ppm 5000 -o out.draft", review],
   ["broker", "draft show $unsigned", review],

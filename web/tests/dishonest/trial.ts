@@ -24,7 +24,7 @@ export interface Client {
    * an undisturbed first read.
    */
   readonly isSlow?: boolean;
-  /** The answer is a single value, and claims no proof in words. */
+  /** The answer is a single value or a stream, and claims no proof in words. */
   readonly isUndated?: boolean;
   /** Lies that leave the result true in a way that the comparison cannot see. */
   readonly cannotNotice?: RegExp;
@@ -46,7 +46,7 @@ interface Situation {
 /** Clients look up the age limit only for a proof older than 10 s. Their requests must not depend on the test's speed. */
 const usualAgeMs = 11_000;
 
-const heading = /\bas of |checkpoint|\.block\.timeMs/i;
+const heading = /\bas of |checkpoint|\.block\.time_?ms/i;
 
 const anyMoment = ["now", "earlier", "fork"] as const;
 const situations: Readonly<Record<string, Situation>> = {
