@@ -34,7 +34,7 @@ Result<void> check_accepted(ClientContext& context, const std::string& name, con
 Result<void> check_hazards(ClientContext& context, const boost::json::object& dry_run) {
   for (const boost::json::value& item : array_at(dry_run, "hazards")) {
     const boost::json::object& hazard = object_in(item);
-    const auto accepted = check_accepted(context, text_at(hazard, "name"), node::detail_at(hazard));
+    auto accepted = check_accepted(context, text_at(hazard, "name"), node::detail_at(hazard));
     if (!accepted && !is_served(object_at(hazard, "unless_served"))) return accepted;
   }
   return {};
