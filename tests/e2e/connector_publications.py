@@ -55,13 +55,14 @@ class Publications(ConnectorTest):
         self.seller.contract(offer, funded=False)
         for _ in range(2):
             self.assertNotIn("replaces", self.command("publish", first, "--for", offer.product))
-        shown = self.command("publish", second, "--for", offer.product)
+        replacing = "--for", offer.product, "--accept-hazard", "replaced_file"
+        shown = self.command("publish", second, *replacing)
         self.assertRegex(shown, f'(?s)"Routes".*replaces "a.csv".*receive it: 1.*{contract[:9]}')
 
         keyboard, terminal = pty.openpty()
         for descriptor in keyboard, terminal:
             self.addCleanup(os.close, descriptor)
-        command = circula, "connector", "publish", first, "--for", offer.product, "--home", self.connector.home
+        command = circula, "connector", "publish", first, *replacing, "--home", self.connector.home
         for answer, replaced, current in (b"n\n", "a.csv", "b.csv"), (b"y\n", "b.csv", "a.csv"):
             os.write(keyboard, answer)
             subprocess.run(command, env=ENVIRONMENT, stdin=terminal, stdout=terminal, stderr=terminal, timeout=PATIENCE)

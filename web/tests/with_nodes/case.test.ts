@@ -47,8 +47,8 @@ describe.skipIf(!program || !chromiumPath)(
       refused = submit("provider", "as", "asset --title Roads --content roads");
       submit("merchant", "as", "asset --title Roads --content lanes");
       submit("registrar", "as", `certify notice ${refused}`);
-      const objection = submit("vendor-b", "ob", `objection open ${refused} --reason ownership --note ours`);
-      submit("regulator", "ob", `objection resolve ${objection} --uphold --reason proven --document ruling`);
+      const objection = submit("vendor-b", "ob", `objection open ${refused} --ground ownership --note ours`);
+      submit("registrar", "ob", `objection resolve ${objection} --uphold --reason proven --document ruling`);
     }, slowMachineMs);
     afterEach(() => closePages(browser));
     afterAll(async () => {

@@ -81,7 +81,7 @@ describe.skipIf(!program || !chromiumPath)(
         ["title", false],
         ["case", true],
       ] as const) {
-        await go(`#/${from}/${asset}?at=2020-01-01`);
+        await go(`#/${from}/${asset}`);
         await page
           .getByRole("heading", { name: from === "title" ? "A. Property" : "Titles to this data" })
           .waitFor();

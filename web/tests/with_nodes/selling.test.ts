@@ -221,7 +221,7 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(page, "Reason: Underpriced");
       await page.getByLabel("Exchange fee").fill("3");
       await shows(page, /388\.00/);
-      expect(await page.getByLabel("Keep the terms confidential").isChecked()).toBe(true);
+      expect(await page.getByLabel("Publish the terms").isChecked()).toBe(false);
       expect(await barriers(page)).toEqual([]);
       await reviewAndSign(page);
       await cosign(page, "exchange-a", "vendor-b");
