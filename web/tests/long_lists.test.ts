@@ -121,8 +121,9 @@ describePages("a list of 15,000 rows", (pages) => {
     const { pageSizes, answers } = market("licence", "buyer");
     const page = await pages.open("#/sign-in/abc", answers);
     await page.getByText("100+", { exact: true }).waitFor();
-    expect(new Set(pageSizes)).toEqual(new Set([100]));
-    expect(pageSizes.length, "the figure and the banner of frozen data").toBeLessThanOrEqual(2);
+    expect(pageSizes.filter((size) => size === 100)).toHaveLength(1);
+    // The banner of frozen data reads on.
+    await expect.poll(() => pageSizes.filter((size) => size === 1000).length).toBeGreaterThan(1);
   });
 
   test("loads purchases a page at a time, with one request for their contracts", async () => {

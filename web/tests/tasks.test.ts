@@ -51,35 +51,40 @@ const linkedActions = [
   "review_seizure",
   "renew_attestation",
   "renew_offer",
-  "replace_offer",
-  "confirm_payees",
-  "review_shares",
-  "review_purchases",
-  "dispute_rejection",
   "redraft",
   "sign_draft",
   "submit_draft",
 ];
 
-test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedActions.includes(action)))(
-  "every response to %s supplies the required fields of an existing form",
-  (action) => {
-    const all = [...responses(action), ...responses(action, "decision/00", 1)];
-    expect(all).not.toEqual([]);
-    for (const { kind, fixed, initial, shared = [], each = [], more = [] } of all) {
-      const fields = forms.get(kind)?.fields ?? [];
-      const used = [...Object.keys({ ...fixed, ...initial }), ...shared, ...each, ...more];
-      expect(
-        formSpec(kind, { by: "" }).inputs.map(({ path }) => path),
-        kind,
-      ).toEqual(expect.arrayContaining(used));
-      expect(
-        fields.filter(({ path, required }) => required && !used.includes(path)),
-        kind,
-      ).toEqual([]);
-    }
-  },
-);
+/** These open the page of their subject, a party or a product. */
+const pageActions = [
+  "replace_offer",
+  "confirm_payees",
+  "review_shares",
+  "review_purchases",
+  "dispute_rejection",
+];
+
+test.each(
+  Object.keys(ledgerTerms.en.task_actions).filter(
+    (action) => ![...linkedActions, ...pageActions].includes(action),
+  ),
+)("every response to %s supplies the required fields of an existing form", (action) => {
+  const all = [...responses(action), ...responses(action, "decision/00", 1)];
+  expect(all).not.toEqual([]);
+  for (const { kind, fixed, initial, shared = [], each = [], more = [] } of all) {
+    const fields = forms.get(kind)?.fields ?? [];
+    const used = [...Object.keys({ ...fixed, ...initial }), ...shared, ...each, ...more];
+    expect(
+      formSpec(kind, { by: "" }).inputs.map(({ path }) => path),
+      kind,
+    ).toEqual(expect.arrayContaining(used));
+    expect(
+      fields.filter(({ path, required }) => required && !used.includes(path)),
+      kind,
+    ).toEqual([]);
+  }
+});
 
 test.each(["hold", "settle", "sign_contract", "pay_clearing"])("%s requires an amount", (action) => {
   const next = task(action, [], undefined, { milestone: 1 });

@@ -42,14 +42,18 @@ export default membersOnly(function BuyerHome({ who }) {
       />
       <FirstSteps who={who} />
       <Answer of={isSettled ? loaded : { ...loaded, value: undefined }} isPart>
-        {([{ inProgress }, active]) => (
+        {([{ inProgress }, { active, isWhole }]) => (
           <Figures>
             <Figure
               label={say.inProgress}
               value={count(inProgress.length)}
               href={to("orders", { tab: "purchases", only: "current" })}
             />
-            <Figure label={say.activeLicences} value={count(active.length)} href={to("purchases")} />
+            <Figure
+              label={say.activeLicences}
+              value={count(active.length) + (isWhole ? "" : "+")}
+              href={to("purchases")}
+            />
             <FundsFigures oid={who.oid} />
           </Figures>
         )}

@@ -1,4 +1,5 @@
 import type { Shape } from "circula";
+import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allPages, allRows } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
@@ -120,7 +121,19 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
   };
 }
 
+/** Those among the 100 licences that changed last. */
 export async function loadActiveLicences(oid: string, signal: AbortSignal) {
+  const [{ subjects, next }, nowMs] = await Promise.all([
+    ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(relatedPath(`org/${oid}`, licenceKinds), {
+      signal,
+    }),
+    ledgerTime(signal),
+  ]);
+  const active = licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
+  return { active, isWhole: !next };
+}
+
+export async function loadAllActiveLicences(oid: string, signal: AbortSignal) {
   const [subjects, nowMs] = await Promise.all([
     allPages<RelatedSubject<AnyLicence>>(relatedPath(`org/${oid}`, licenceKinds, { limit: "1000" }), signal),
     ledgerTime(signal),

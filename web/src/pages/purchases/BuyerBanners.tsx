@@ -8,11 +8,11 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { awaitedBy } from "../balance/awaited.ts";
 import { AwaitedPurchase } from "../balance/TransferStatus.tsx";
-import { loadActiveLicences } from "../orders/load.ts";
+import { loadAllActiveLicences } from "../orders/load.ts";
 import { words } from "./words.ts";
 
 async function loadFrozen(oid: string, signal: AbortSignal): Promise<string[]> {
-  const active = await loadActiveLicences(oid, signal);
+  const active = await loadAllActiveLicences(oid, signal);
   const titles = [...new Set(active.map(({ product }) => product))];
   const restrictions = await Promise.all(titles.map((id) => restrictionOf(titleSubject(id))));
   return titles.filter((_, at) => restrictions[at]?.freeze);
