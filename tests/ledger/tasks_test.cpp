@@ -94,8 +94,11 @@ TEST_F(TradeTasks, lead_from_order_to_payout) {
   EXPECT_EQ(after(chain.delivery_spec("provider", suspend)), "resume(provider) buyer_may_terminate");
   EXPECT_EQ(after(chain.start_spec("provider", id, 1)), "finish(provider) buyer_may_terminate");
   EXPECT_EQ(after(chain.complete_spec("provider", id, 1)), "accept(buyer) delivery_accepted");
+  const std::string dispute = chain.ledger().rules().has(Feature::kDisputes)
+                                  ? "; dispute_rejection(provider) buyer_may_terminate"
+                                  : "";
   EXPECT_EQ(after(chain.reject_spec("buyer", id, 1)),
-            "deliver_again(provider) either_may_terminate; dispute_rejection(provider) buyer_may_terminate");
+            "deliver_again(provider) either_may_terminate" + dispute);
   EXPECT_EQ(after(chain.complete_spec("provider", id, 1)), "accept(buyer) delivery_accepted");
   EXPECT_EQ(after(chain.accept_spec("buyer", id, 1)), "settle(exchange) seller_may_settle");
   EXPECT_EQ(after(chain.exchange_settle_spec("exchange", id, 1, 1'000)), "");

@@ -231,6 +231,6 @@ describePages("a draft on a chain without an inbox", (pages) => {
     expect(await barriers(page)).toEqual([]);
     // The receipt is of another chain, so it is not saved.
     await press(page, "Download receipt");
-    await page.getByText("").waitFor();
+    await page.getByText("Download failed").waitFor();
   });
 });
