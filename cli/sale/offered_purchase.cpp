@@ -108,7 +108,7 @@ Result<std::optional<OfferedPurchase>> plan_offered_purchase(
                 terms.acceptance_days()));
   }
   const bool is_api = std::ranges::count(terms.modes(), proto::DELIVERY_MODE_API) != 0;
-  if (terms.period_months() != 0 && is_api && terms.licence_days() >= ledger::kPaidMonthsLicenceDays)
+  if (terms.period_months() != 0 && is_api && ledger::ends_with_paid_months(terms.licence_days()))
     run.plan(
         tr("Access ends on {}, with the months that you pay for. Either side can cancel the months that have "
            "not started.",

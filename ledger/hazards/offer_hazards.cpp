@@ -37,7 +37,7 @@ std::optional<Hazard> underpriced_offer(Execution& now, const proto::OfferTerms&
   if (!is_priced(listing) || listing.model() == proto::PRICING_MODEL_TIERED) return std::nullopt;
   const proto::ProductUnit unit = unit_of(now, listing.product(), listing.product_version());
   if (unit == proto::PRODUCT_UNIT_MONTH && allows_api(terms)) {
-    if (terms.licence_days() >= kPaidMonthsLicenceDays ||
+    if (ends_with_paid_months(terms.licence_days()) ||
         terms.licence_days() <= terms.quantity_min() * kMonthDaysMax)
       return std::nullopt;
     return Hazard{

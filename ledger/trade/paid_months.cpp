@@ -16,7 +16,7 @@ std::optional<Seconds> paid_until(Execution& execution, const LiveContract& cont
   const auto version = execution.must_read<proto::ProductVersionState>(
       product_key(short_id(licence.product()), licence.product_version()));
   if (version.description().unit() != proto::PRODUCT_UNIT_MONTH ||
-      licence.terms().to_s() < start + kPaidMonthsLicenceDays * kSecondsPerDay)
+      !ends_with_paid_months((licence.terms().to_s() - start) / kSecondsPerDay))
     return std::nullopt;
   Wide delivered_minor = 0;
   for (const proto::MilestoneState& milestone : contract.state.milestones()) {

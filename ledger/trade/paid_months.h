@@ -8,9 +8,15 @@
 namespace circula::ledger {
 
 inline constexpr std::uint32_t kMonthDaysMax = 31;
-// A purchase with a licence of at least this length has the limit. A contract does not store its offer's terms, so the
-// length is all that distinguishes it from the purchases of a whole year that releases before 0.6.0 offered.
 inline constexpr std::uint32_t kPaidMonthsLicenceDays = 410;
+
+// Whether purchases with a licence of this length have the limit. A contract does not store its offer's terms, so only the
+// length distinguishes it from one that bought a whole term. Longer offers take a multiple of 31 days, which leaves a
+// licence of whole years whole.
+[[nodiscard]] constexpr bool ends_with_paid_months(std::int64_t licence_days) {
+  return licence_days == kPaidMonthsLicenceDays ||
+         (licence_days > kPaidMonthsLicenceDays && licence_days % kMonthDaysMax == 0);
+}
 
 // The exclusive end of the months delivered without a gap, which is their start if there is none. Nothing if the contract
 // has no such limit.

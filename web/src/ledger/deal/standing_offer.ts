@@ -17,7 +17,10 @@ const paidMonthsDays = standard.ledger.paid_months_licence_days;
 
 /** Access to such an API ends with the months that were paid, and not with the licence. */
 export const endsWithPaidMonths = ({ modes = [], period_months, licence_days = 0 }: OfferTerms) =>
-  Boolean(period_months) && modes.includes("api") && licence_days >= paidMonthsDays;
+  Boolean(period_months) &&
+  modes.includes("api") &&
+  (licence_days === paidMonthsDays ||
+    (licence_days > paidMonthsDays && licence_days % longestMonthDays === 0));
 
 /** No delivery counts the other units, so the least quantity would buy everything. One seat is the buyer. */
 export const canBeOffered = (unit: string) => ["file", "month", "seat"].includes(unit);
