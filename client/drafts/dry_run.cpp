@@ -17,4 +17,9 @@ Result<boost::json::array> dry_run_each(NodeClient& client, const DraftFile& dra
   return array_at(answer, "records");
 }
 
+bool leaves_the_check_open(const Error& failure) {
+  return failure.code == Code::E_QUOTA || failure.code == Code::E_UNAVAILABLE ||
+         failure.code == Code::E_STORAGE_CORRUPT || failure.code == Code::E_STORAGE_FAILED;
+}
+
 }  // namespace circula::cli

@@ -12,4 +12,7 @@ namespace circula::cli {
 [[nodiscard]] Result<boost::json::array> dry_run_each(NodeClient& client, const DraftFile& draft,
                                                       Freshness freshness = Freshness::kCurrent);
 
+// An overloaded or damaged node may fail a read and still accept the record.
+[[nodiscard]] bool leaves_the_check_open(const Error& failure);
+
 }  // namespace circula::cli

@@ -41,8 +41,10 @@ Result<void> check_hazards(ClientContext& context, const boost::json::object& dr
 }
 
 Result<void> check_hazards(NodeClient& client, const DraftFile& draft) {
-  const auto runs = dry_run_each(client, draft);
-  if (!runs) return {};
+  auto runs = dry_run_each(client, draft);
+  // A record can wait for a quorum, so the node's last state must do.
+  if (!runs && leaves_the_check_open(runs.error())) runs = dry_run_each(client, draft, Freshness::kAny);
+  if (!runs) return leaves_the_check_open(runs.error()) ? Result<void>(runs.error()) : Result<void>();
   for (const boost::json::value& run : *runs) {
     CIRCULA_TRY(check_hazards(client.context(), object_in(run)));
   }

@@ -6,6 +6,7 @@
 
 #include "client/drafts/approver.h"
 #include "client/drafts/drafting.h"
+#include "client/drafts/dry_run.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/date_text.h"
 #include "crypto/encoding.h"
@@ -50,12 +51,6 @@ Result<std::vector<std::string>> payouts_of_today(NodeClient& client, const boos
 
 std::string digest_in(const boost::json::object& payout) {
   return text_at(object_at(payout, "account"), "digest");
-}
-
-// An overloaded or damaged node may fail a read and still accept the record.
-bool leaves_the_check_open(const Error& failure) {
-  return failure.code == Code::E_QUOTA || failure.code == Code::E_UNAVAILABLE ||
-         failure.code == Code::E_STORAGE_CORRUPT || failure.code == Code::E_STORAGE_FAILED;
 }
 
 // A payout like this one that is on its way or paid.
