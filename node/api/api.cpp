@@ -12,7 +12,7 @@
 #include "node/api/coverage_view.h"
 #include "node/api/dead_tokens.h"
 #include "node/api/deal_readers.h"
-#include "node/api/follow_ups.h"
+#include "node/api/follow_up_view.h"
 #include "node/api/followed_names.h"
 #include "node/api/operator_token.h"
 #include "node/api/unused_view.h"

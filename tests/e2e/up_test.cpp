@@ -114,6 +114,14 @@ TEST_F(Up, founds_a_chain_with_the_official_holidays) {
   ASSERT_EQ(ended.exit, 0) << ended.err;
   const Ended again = as("exchange-a", {"decide", "holidays", "2026", "official"});
   EXPECT_NE(again.err.find("already follows the official calendar"), std::string::npos) << again.err;
+
+  const auto must_propose = [this](const char* who) {
+    return as(who, {"tasks", "--json"}).out.find("propose_holidays") != std::string::npos;
+  };
+  EXPECT_FALSE(must_propose("exchange-a"));
+  ASSERT_EQ(as("exchange-a", {"clock", "advance", "--to", "2027-10-10"}).exit, 0);
+  EXPECT_TRUE(must_propose("exchange-a"));
+  EXPECT_FALSE(must_propose("buyer"));
 }
 
 // The demo has no way left to stop its nodes: the system tells them.

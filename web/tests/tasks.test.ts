@@ -62,6 +62,7 @@ const pageActions = [
   "confirm_payees",
   "review_shares",
   "review_purchases",
+  "propose_holidays",
   "dispute_rejection",
 ];
 
