@@ -93,8 +93,10 @@ class Offers(HazardTest):
     def test_access_to_a_monthly_api_ends_with_the_paid_months(self):
         selling = "sell", "https://api.example.org/weather", "--title", "Weather", "--price", "10.00", "--per", "month"
         sale = self.market.run("provider", *selling, "--buy-now", *EXCHANGE, "--with", "registrar,exchange-a", "--yes")
-        year = "listing", "offer", sale["listing"], "--licence-days", 365
-        self.assertEqual(self.draft_hazard("provider", *year), "unpaid_months")
+        offer = "listing", "offer", sale["listing"]
+        for days in 365, 730:
+            self.assertEqual(self.draft_hazard("provider", *offer, "--licence-days", days), "unpaid_months")
+        self.assertIsNone(self.draft_hazard("provider", *offer, "--max-quantity", 24))
         self.connector.configure(api_setting(sale["product"]))
         self.connector.start()
         contract = self.buy(sale["listing"], "--quantity", 2)
@@ -206,6 +208,15 @@ class Payments(HazardTest):
 
         self.assertEqual(self.hazard("provider", *publishing("salaries.csv")), "replaced_file")
         self.assertIsNone(self.hazard("provider", *publishing("buses.csv")))
+
+    def test_a_new_version_strands_no_paying_buyer(self):
+        product = self.sale["product"]
+        publishing = "connector", "publish", self.seller.file("buses.csv", os.urandom(9)), "--for", product, "--yes"
+        self.buy(self.sale["listing"])
+        version = "product", "version", product, "--title", "Buses", "--kind", "dataset", "--input", self.sale["asset"]
+        self.market.submit("provider", *version, "--process", self.seller.document())
+        self.assertEqual(self.hazard("provider", *publishing), "stranded_buyers")
+        self.assertIsNone(self.hazard("provider", *publishing, "--product-version", 1))
 
     def test_a_rejection_gives_the_seller_a_task_to_dispute(self):
         contract = self.delivered()

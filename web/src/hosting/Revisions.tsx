@@ -9,15 +9,18 @@ import { Facts } from "../components/Facts.tsx";
 import { useUnlockedKeys } from "../identity/keys.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
 import { revisionText } from "../ledger/deal/revision_text.ts";
+import { SubjectLink } from "../ledger/SubjectLink.tsx";
 import { useLoaded } from "../loaded.ts";
 import { asHostFault, HostProblem } from "./HostProblem.tsx";
-import { type Host, hostClient, publish, publishingKey } from "./host.ts";
+import { type Host, hostClient, type Publishing, publish, publishingKey } from "./host.ts";
+import { type Stranded, strandedBuyers } from "./stranded.ts";
 import { Upload, type Uploaded } from "./Upload.tsx";
 import { words } from "./words.ts";
 
 interface Props {
   readonly host: Host;
   readonly product: string;
+  readonly seller: string;
   /** Data that was uploaded with the application, but is not published yet. */
   readonly pending: Uploaded | undefined;
   readonly onPublished: () => void;
@@ -25,7 +28,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function Revisions({ host, product, pending, onPublished, children }: Props) {
+export function Revisions({ host, product, seller, pending, onPublished, children }: Props) {
   const say = words();
   const [uploaded, setUploaded] = useState(pending);
   const [notice, setNotice] = useState<ComponentChildren>();
@@ -47,12 +50,33 @@ export function Revisions({ host, product, pending, onPublished, children }: Pro
   const unlock = (next: () => void) =>
     setNotice([<p>{say.needsKey}</p>, <UnlockKeys actions={cancel} onUnlocked={next} />]);
 
-  async function publishNext(list: Uploaded, allowShrink = false): Promise<void> {
-    if (!publishingKey()) return unlock(() => publishNext(list, allowShrink));
+  const chooseVersion = (list: Uploaded, { newest, contracts }: Stranded) => (
+    <Banner
+      tone="warning"
+      title={say.stranded(newest)}
+      actions={[...new Set(contracts.map(({ version }) => version)), newest].map((version) => (
+        <Button key={version} onClick={() => publishNext(list, { version })}>
+          {say.publishFor(version)}
+        </Button>
+      ))}
+    >
+      <p>{say.strandedWhy}</p>
+      {contracts.map(({ id }) => (
+        <p key={id}>
+          <SubjectLink id={id} />
+        </p>
+      ))}
+    </Banner>
+  );
+
+  async function publishNext(list: Uploaded, options: Publishing = {}): Promise<void> {
+    if (!publishingKey()) return unlock(() => publishNext(list, options));
     setNotice(undefined);
     setBusy(true);
     try {
-      const { n, isNew } = await publish(host, product, list, allowShrink);
+      const stranded = options.version ? undefined : await strandedBuyers(product, seller);
+      if (stranded?.contracts.length) return setNotice(chooseVersion(list, stranded));
+      const { n, isNew } = await publish(host, product, list, options);
       setNotice(
         <Banner tone={isNew ? "valid" : "info"} title={(isNew ? say.published : say.unchanged)(n)} />,
       );
@@ -60,7 +84,7 @@ export function Revisions({ host, product, pending, onPublished, children }: Pro
       onPublished();
     } catch (fault) {
       const anyway = (
-        <Button kind="danger" onClick={() => publishNext(list, true)}>
+        <Button kind="danger" onClick={() => publishNext(list, { ...options, allowShrink: true })}>
           {say.publishAnyway}
         </Button>
       );

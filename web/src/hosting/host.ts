@@ -48,8 +48,20 @@ export function hostClient({ url }: Host, subject: string, signal?: AbortSignal)
   };
 }
 
-export async function publish(host: Host, product: string, list: FolderList, allowShrink = false) {
+export interface Publishing {
+  readonly allowShrink?: boolean;
+  /** By default, the product's newest. */
+  readonly version?: number;
+}
+
+export async function publish(
+  host: Host,
+  product: string,
+  list: FolderList,
+  { version, ...options }: Publishing = {},
+) {
   // This renews the trust policy if the voters have changed.
   await fetchSupportingProof(`/v1/proofs/key/${requireKey().key}`);
-  return publishRevision(thisNode(), await trustedPolicy(), hostClient(host, product), list, { allowShrink });
+  const client = Object.assign(hostClient(host, product), version && { version });
+  return publishRevision(thisNode(), await trustedPolicy(), client, list, options);
 }

@@ -65,6 +65,10 @@ export const words = inBothLanguages(
     shrunkWhy:
       "A revision replaces the whole folder, and this one has under half the files or bytes of the newest. Check that you chose the complete data.",
     publishAnyway: "Publish anyway",
+    stranded: (version: number) => `Version ${version} would not reach all paying buyers`,
+    strandedWhy:
+      "These contracts are for an earlier version of the product. Publish each version's data separately.",
+    publishFor: (version: number) => `Publish for version ${version}`,
   },
   {
     title: "托管交付",
@@ -125,5 +129,8 @@ export const words = inBothLanguages(
     shrunk: "数据减少了一半以上",
     shrunkWhy: "修订版会取代整个文件夹，而本次的文件数或字节数不足最新修订版的一半。请确认所选数据是否完整。",
     publishAnyway: "仍然发布",
+    stranded: (version) => `版本 ${version} 无法送达全部已付款的买方`,
+    strandedWhy: "以下合同对应产品的较早版本。请分别发布各版本的数据。",
+    publishFor: (version) => `发布到版本 ${version}`,
   },
 );

@@ -36,6 +36,7 @@ export default function HostedData({
       <Revisions
         host={host}
         product={progress.title.id}
+        seller={seller.oid}
         pending={isSigned ? saved?.uploaded : undefined}
         onPublished={() => isSigned && key && forget(key)}
       >
