@@ -3,6 +3,7 @@
 import { chainIdIn } from "circula/internal";
 import type { Status } from "./api_types.ts";
 import { changeNotifier } from "./changes.ts";
+import { addSeals, isSealed, removeSeals } from "./connection_seals.ts";
 
 /** True in circula.html, false in the pages that a node or portal serves. */
 export const isSigningApp = import.meta.env.MODE === "app";
@@ -20,7 +21,10 @@ const policyItem = "circula-policy";
 const { notify, useChanges } = changeNotifier();
 
 // Read once: other local files can write to this storage, and must not redirect a tab whose keys are unlocked.
-let pinned = isSigningApp ? storedConnection() : siteConnection();
+let stored = (isSigningApp && localStorage.getItem(connectionItem)) || "";
+let pinned = isSigningApp ? parsedConnection(stored) : siteConnection();
+// No other file can set this page's history state.
+let isAuthentic = !isSigningApp || history.state?.enteredConnection === stored;
 
 /** True in the pages that a portal serves. */
 export const isSite = !isSigningApp && pinned !== undefined;
@@ -42,9 +46,23 @@ export const portalUrls = (status: Status | undefined) => [
 /** The URL at which other people can open an address such as "#/title/…". */
 export const publicLink = (address: string) => `${isSigningApp ? nodeUrl() : location.origin}/${address}`;
 
-/** Takes effect at the next page load. */
+/** Takes effect when this tab reloads. */
 export function saveConnection(next: Connection): void {
-  localStorage.setItem(connectionItem, JSON.stringify(next));
+  const entered = JSON.stringify(next);
+  if (entered !== stored) removeSeals();
+  localStorage.setItem(connectionItem, entered);
+  history.replaceState({ enteredConnection: entered }, "");
+}
+
+/** The settings, if the user has entered them in this tab or one of the user's keys has sealed them. */
+export const authenticConnection = () => (isAuthentic ? pinned : undefined);
+
+/** Returns whether the settings are authentic, given these private keys. If so, each of them seals the settings. */
+export function authenticateConnection(seeds: readonly Uint8Array[]): boolean {
+  if (!isSigningApp) return true;
+  isAuthentic ||= isSealed(stored, seeds);
+  if (isAuthentic && localStorage.getItem(connectionItem) === stored) addSeals(stored, seeds);
+  return isAuthentic;
 }
 
 export function pinnedPolicy(): string | undefined {
@@ -67,12 +85,14 @@ export function usePinnedPortals(): readonly string[] | undefined {
   return pinned?.portals;
 }
 
-/** Leaves the stored settings alone if another tab has connected elsewhere. */
+/** Leaves the stored settings alone if they have changed elsewhere, or could not be sealed again. */
 function changePinned(change: Partial<Connection>): void {
   if (!pinned) return;
-  const stored = storedConnection();
-  if (stored?.url === pinned.url && stored.policy === pinned.policy) saveConnection({ ...stored, ...change });
   pinned = { ...pinned, ...change };
+  if (!isSigningApp || !isAuthentic || localStorage.getItem(connectionItem) !== stored) return;
+  saveConnection(pinned);
+  stored = JSON.stringify(pinned);
+  addSeals(stored);
 }
 
 /** The portal supplies this code too, so proving its policy from the genesis would add nothing. */
@@ -81,10 +101,10 @@ function siteConnection(): Connection | undefined {
   return meta ? JSON.parse(meta.content) : undefined;
 }
 
-function storedConnection(): Connection | undefined {
+function parsedConnection(text: string): Connection | undefined {
   try {
-    const { url, policy, portals = [] } = JSON.parse(localStorage.getItem(connectionItem) ?? "");
-    const areOrigins = [url, ...portals].every((text) => new URL(text).origin === text);
+    const { url, policy, portals = [] } = JSON.parse(text);
+    const areOrigins = [url, ...portals].every((origin) => new URL(origin).origin === origin);
     return areOrigins && chainIdIn(policy) ? { url, policy, portals } : undefined;
   } catch {
     return undefined; // setup replaces missing or damaged settings

@@ -1,12 +1,21 @@
-// The session token, shared by all tabs. Its storage item is empty after expiry, and absent after sign-out.
+// The session token, which the tabs of a website share. Its storage item is empty after expiry, and absent after sign-out.
 // Portal tokens are stored beside it, and are replaced and removed with it.
 
 import { changeNotifier } from "./changes.ts";
-import { isSigningApp, nodeUrl } from "./connection.ts";
+import { isSigningApp } from "./connection.ts";
 import { orUndefined } from "./or_undefined.ts";
 
-// The signing app has one storage area for all nodes, and no node may receive another's token.
-const item = isSigningApp ? `circula-session ${nodeUrl()}` : "circula-session";
+const held = new Map<string, string>();
+/** Other local files can read the signing app's storage, so each of its tabs keeps its tokens in memory. */
+const storage = (): Pick<Storage, "getItem" | "setItem" | "removeItem"> =>
+  isSigningApp
+    ? {
+        getItem: (name) => held.get(name) ?? null,
+        setItem: held.set.bind(held),
+        removeItem: held.delete.bind(held),
+      }
+    : localStorage;
+const item = "circula-session";
 const portalsItem = `${item} portals`;
 const { notify, useChanges } = changeNotifier();
 
@@ -22,11 +31,11 @@ let reopenByDevice: (() => Promise<Tokens | undefined>) | undefined;
 let renewal: Promise<void> | undefined;
 
 export function sessionToken(): string | undefined {
-  return localStorage.getItem(item) || undefined;
+  return storage().getItem(item) || undefined;
 }
 
 export function portalSessionToken(origin: string): string | undefined {
-  return localStorage
+  return storage()
     .getItem(portalsItem)
     ?.split(",")
     .find((token) => audienceOf(token) === origin);
@@ -56,8 +65,8 @@ export function expireSession(token: string): void {
 
 /** Other tabs restart when they notice. */
 export function forgetSession(): void {
-  localStorage.removeItem(portalsItem);
-  localStorage.removeItem(item);
+  storage().removeItem(portalsItem);
+  storage().removeItem(item);
 }
 
 /** Sets the source of new tokens, which exists while a key is unlocked. */
@@ -79,17 +88,17 @@ export function renewSession(): Promise<void> {
 }
 
 async function replaceToken(): Promise<void> {
-  const before = localStorage.getItem(item);
+  const before = storage().getItem(item);
   if (before === null) return;
   const tokens = await (reopenByDevice ?? reopen)?.().catch(() => undefined);
-  const now = localStorage.getItem(item);
+  const now = storage().getItem(item);
   // A sign-in or sign-out in the meantime takes precedence.
   if (tokens && (now === before || now === "")) store(tokens);
 }
 
 export function followOtherTabs(): void {
   addEventListener("storage", ({ key, newValue }) => {
-    if (key !== item) return;
+    if (key !== item || isSigningApp) return;
     if (newValue === null) restart();
     else if (newValue === "") void renewSession().then(notify);
     else notify();
@@ -97,18 +106,18 @@ export function followOtherTabs(): void {
 }
 
 export function storePortalTokens(portals: Tokens["portals"]): void {
-  if (portals.length > 0) localStorage.setItem(portalsItem, portals.join(","));
-  else localStorage.removeItem(portalsItem);
+  if (portals.length > 0) storage().setItem(portalsItem, portals.join(","));
+  else storage().removeItem(portalsItem);
 }
 
 function store({ node, portals }: Tokens): void {
   storePortalTokens(portals);
-  localStorage.setItem(item, node);
+  storage().setItem(item, node);
   notify();
 }
 
 /** Reloading discards unlocked keys and private data. */
 export function restart(address = "#/"): void {
-  history.replaceState(null, "", address);
+  history.replaceState(history.state, "", address);
   location.reload();
 }

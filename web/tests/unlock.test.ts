@@ -9,7 +9,9 @@ vi.stubEnv("MODE", "app");
 vi.stubGlobal("localStorage", {
   "circula-language": "en",
   getItem: (name: string) => stored.get(name) ?? null,
+  setItem: stored.set.bind(stored),
 });
+vi.stubGlobal("history", { state: { enteredConnection: stored.get("circula-connection") } });
 vi.stubGlobal("addEventListener", vi.fn());
 vi.stubGlobal("removeEventListener", vi.fn());
 const { lockKeys, unlockedKeys } = await import("../src/identity/keys.ts");

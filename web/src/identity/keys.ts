@@ -2,7 +2,7 @@
 
 import { to } from "../address.ts";
 import { changeNotifier } from "../changes.ts";
-import { isSite } from "../connection.ts";
+import { authenticateConnection, isSite } from "../connection.ts";
 import type { NewApplication } from "../portal/types.ts";
 import { renewSession, renewSessionWith, type Tokens } from "../session.ts";
 
@@ -86,6 +86,8 @@ export const startAddress = (oid: string, next = to("")) =>
 export function holdNewKeys(held: readonly NewKey[]): void {
   for (const { seed } of unregistered) if (!held.some((key) => key.seed === seed)) seed.fill(0);
   unregistered = held;
+  // An applicant returns with these keys, long after it has entered the settings.
+  authenticateConnection(held.map(({ seed }) => seed));
   lockWhenIdle();
 }
 

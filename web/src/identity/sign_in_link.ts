@@ -15,7 +15,8 @@ function accept(hash: string, hasStarted: boolean): void {
   const [token] = path;
   const { portals = "", device = "", ...others } = Object.fromEntries(query);
   if (page !== "sign-in" || !(token || device)) return;
-  if (location.hash === hash) history.replaceState(null, "", to("sign-in", { ...others, via: "link" }));
+  if (location.hash === hash)
+    history.replaceState(history.state, "", to("sign-in", { ...others, via: "link" }));
   // A stranger's link must not replace a customer's account with the stranger's.
   if (isSite && !["localhost", "127.0.0.1"].includes(location.hostname)) return;
   if (isSite && /^[0-9a-f]{64}$/.test(device)) {

@@ -6,7 +6,7 @@ import { deviceSecret } from "./site/device.ts";
 
 const timeoutMs = 5000;
 
-/** Ends the session, and reloads every tab that used it. */
+/** Ends the session, and reloads every tab that shares it. */
 export async function signOut(nextAddress?: string): Promise<void> {
   lockKeys();
   const removed =

@@ -5,7 +5,7 @@ import { to } from "../address.ts";
 import { ApiProblem, anonymousNode, answerTimeoutMs, ask, hasCode, problemOf } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pageError } from "../components/errors/explain.ts";
-import { pinnedChainId, portalUrls } from "../connection.ts";
+import { authenticateConnection, pinnedChainId, portalUrls } from "../connection.ts";
 import { subjectFields } from "../ledger/queries.ts";
 import { renewSession, sessionToken, startSession, storePortalTokens, type Tokens } from "../session.ts";
 import { moment } from "../time.ts";
@@ -98,6 +98,8 @@ async function withKeys(
 }
 
 async function check(opened: readonly NewKey[]): Promise<Checked> {
+  if (opened.length > 0 && !authenticateConnection(opened.map(({ seed }) => seed)))
+    throw new InputError("keys", words().unsealedSettings);
   const status = await ask<Status>("/v1/status");
   const active: UnlockedKey[] = [];
   const unregistered = new Map<string, NewKey>();

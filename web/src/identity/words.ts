@@ -35,6 +35,8 @@ export const words = inBothLanguages(
       `${first} and ${second} belong to different organisations. Choose keys of one organisation.`,
     otherOrganisation: (file: string) => `${file} belongs to another organisation. Sign out first to use it.`,
     otherChain: "This request is for a different ledger, so nothing was signed.",
+    unsealedSettings:
+      "The saved connection was never used with these keys, or another file has changed it. Enter it again under Settings, Connection.",
     locked: (file: string) => `${file} is locked. Unlock it again.`,
     badChallenge:
       "The node does not accept sign-ins at this address. Ask the node operator for its public address.",
@@ -62,6 +64,8 @@ export const words = inBothLanguages(
     mixedOrganisations: (first, second) => `${first} 与 ${second} 分属不同机构。请选择同一机构的密钥。`,
     otherOrganisation: (file) => `${file} 属于其他机构。如需使用，请先退出登录。`,
     otherChain: "该请求属于其他账本，未予签署。",
+    unsealedSettings:
+      "已保存的连接从未与这些密钥一起使用，或已被其他文件更改。请在“设置”的“连接”中重新输入。",
     locked: (file) => `${file} 已锁定，请重新解锁。`,
     badChallenge: "节点不接受通过此地址登录。请向节点运维人员确认其对外地址。",
   },

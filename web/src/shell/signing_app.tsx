@@ -4,13 +4,12 @@ import { render } from "preact";
 import { to } from "../address.ts";
 import { connection } from "../connection.ts";
 import { Setup } from "../pages/settings/Setup.tsx";
-import { sessionToken } from "../session.ts";
 import "../style.css";
 
 const isFromDisk = location.protocol === "file:";
 const place = document.getElementById("pages");
 
-if (!location.hash && !sessionToken()) history.replaceState(null, "", to("sign-in"));
+if (!location.hash) history.replaceState(history.state, "", to("sign-in"));
 
 if (isFromDisk && connection()) void import("./main.tsx");
 else if (place) render(<Setup isFromDisk={isFromDisk} />, place);

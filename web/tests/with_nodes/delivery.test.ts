@@ -200,7 +200,10 @@ describe.skipIf(!program || !chromiumPath)("delivery (needs CIRCULA_BIN)", { tim
   });
 
   test("the panel asks for a key once the keys are locked", async () => {
-    await buyer.reload();
+    const deal = new URL(buyer.url()).hash;
+    await openPage(buyer, "#/settings/keys");
+    await buyer.getByRole("button", { name: "Lock keys" }).click();
+    await openPage(buyer, deal);
     await press(buyer, "Create API key");
     await submitKeys(buyer, [join(market.directory, "homes/buyer/keys/cdo.pem")]);
     await shows(buyer, "New API key");

@@ -17,7 +17,7 @@ import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../
 import { idleLimit } from "../idle.ts";
 import { downloadAfter } from "./download.ts";
 import { browserProcesses, watchMemory } from "./memory.ts";
-import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { newPerson, type PersonOptions, reloadApp } from "./people.ts";
 import { startPortal, type TestPortal } from "./portal.ts";
 import { continueSelling, fillOffer, reviewAndSign, textFile } from "./selling.ts";
 import { confirm, signFromInbox } from "./signing.ts";
@@ -157,12 +157,9 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     };
 
     await stopAt(seller, partBytes, chooseFolder);
-    await seller.reload();
+    await reloadApp(seller);
     processes = await browserProcesses(browser);
-    const held = await stopAt(seller, 2 * partBytes, async () => {
-      await chooseFolder();
-      await submitKeys(seller, [join(market.directory, "homes/provider/keys/cdo.pem")]);
-    });
+    const held = await stopAt(seller, 2 * partBytes, chooseFolder);
     expect(await seller.getByRole("button", { name: "下一步", exact: true }).isDisabled()).toBe(true);
     await connector.kill();
     await held.continue();
@@ -276,6 +273,20 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     const example = await buyer.locator("pre", { hasText: "Bearer eyJ" }).innerText();
     execFileSync("sh", ["-c", `${example} --config ""`], { cwd: market.directory });
     expect(readFileSync(join(market.directory, contract.slice(0, 9), "only.csv"), "utf8")).toBe("north,1\n");
+  });
+
+  test("after a new product version, the seller must choose whom a revision reaches", async () => {
+    call(
+      "provider",
+      `submit product version ${product} --title Trips --kind dataset --input ${asset} --process only.csv`,
+    );
+    market.write("only.csv", "north,2\n");
+    await drop(seller, join(market.directory, "only.csv"));
+    await press(seller, "发布修订版");
+    await shows(seller, "版本 2 无法送达全部已付款的买方");
+    await inspect(seller, "versions");
+    await press(seller, "发布到版本 1");
+    await showsAfterRefresh("修订版 4 的文件");
   });
 
   test("the product's page asks for a new mandate after a revocation", async () => {

@@ -30,7 +30,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { englishIn } from "../english.ts";
-import { newPerson, type Person, type PersonOptions, signInLink, submitKeys } from "./people.ts";
+import { newPerson, type Person, type PersonOptions, reloadApp, signInLink, submitKeys } from "./people.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
 
 let market: Rehearsal;
@@ -393,7 +393,7 @@ describe.skipIf(!program || !chromiumPath)(
         );
       await substitute(`proofs/org/${market.oid("vendor-b")}`, `proofs/org/${market.oid("buyer")}`);
       await go(`#/inbox/${approvalId(first)}`);
-      await page.reload(); // the home page's queue may already have cached the genuine proof
+      await reloadApp(page); // the home page's queue may already have cached the genuine proof
       await page.getByText("Some names have no valid proof").waitFor();
       expect(await page.locator(".record-summary").innerText()).toContain(
         `to ${market.oid("vendor-b")} at exchange-a`,

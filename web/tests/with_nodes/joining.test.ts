@@ -162,6 +162,7 @@ describe.skipIf(!chromiumPath || !program)(
       await inspect(page, "pending.zh");
       expect(await page.evaluate(() => ({ ...localStorage, ...sessionStorage }))).toEqual({
         "circula-connection": expect.any(String),
+        "circula-connection seals": expect.stringMatching(/^[0-9a-f ]+$/),
         [`circula-application ${market.url}`]: expect.stringMatching(/^circula-keys-\w{6}\.pem$/),
       });
       const reopened = await page.context().newPage();

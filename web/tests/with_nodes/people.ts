@@ -32,15 +32,22 @@ export async function connectApp(page: Page, url: string, policyFile: string): P
   await page.getByRole("button", { name: /^(Connect|连接)$/ }).click();
 }
 
-/** Stores the result of `connectApp`, which would load the app twice. */
-async function presetConnection(page: Page, url: string, policyFile: string): Promise<void> {
+/** Has the effect of `connectApp`, which would load the app twice. */
+export async function presetConnection(
+  page: Page,
+  policyFile: string,
+  url: string,
+  portals?: string[],
+): Promise<void> {
   const status = await fetch(`${url}/v1/status`, { headers: { Connection: "close" } });
-  const { portals } = await status.json();
+  const policy = readFileSync(policyFile, "utf8");
+  const entered = JSON.stringify({ url, policy, portals: portals ?? (await status.json()).portals });
   // All local files share one storage. An init script would be too early: Chromium then sometimes shows an empty one.
   await page.goto(pathToFileURL(policyFile).href);
-  await page.evaluate(
-    (connection) => localStorage.setItem("circula-connection", connection),
-    JSON.stringify({ url, policy: readFileSync(policyFile, "utf8"), portals }),
+  await page.evaluate((text) => localStorage.setItem("circula-connection", text), entered);
+  await page.addInitScript(
+    (enteredConnection) => history.state ?? history.replaceState({ enteredConnection }, ""),
+    entered,
   );
 }
 
@@ -50,11 +57,26 @@ export function signInLink(market: Pick<Rehearsal, "run">, member: string): stri
   return /^http\S+/m.exec(output)?.[0] ?? expect.fail(output);
 }
 
+const lastKeys = new WeakMap<Page, readonly string[]>();
+
 /** Chooses unencrypted key files in the sign-in or unlock form, and submits it. */
 export async function submitKeys(page: Page, files: readonly string[]): Promise<void> {
+  lastKeys.set(page, files);
   const input = page.locator("input[accept*='.pem']");
   await input.setInputFiles(files);
   await page.locator("form", { has: input }).locator("[type=submit]").click();
+}
+
+/** A reload ends the signing app's session, so this signs in again, and returns to the same page. */
+export async function reloadApp(page: Page): Promise<void> {
+  const next = new URL(page.url()).hash;
+  await page.evaluate(
+    (hash) => history.replaceState(history.state, "", hash),
+    `#/sign-in?next=${encodeURIComponent(next)}`,
+  );
+  await page.reload();
+  await submitKeys(page, lastKeys.get(page) ?? []);
+  await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
 }
 
 /** Runs in the page. Shows all steps and options of the seller's form, and the controls for API keys, so that a test can use any. */
@@ -91,7 +113,7 @@ export async function newPerson(
   const start = new URL(link ?? "#/sign-in", inject("app"));
   if (start.protocol === "file:") {
     const [url] = JSON.parse(readFileSync(join(home, "settings.json"), "utf8")).url.split(",");
-    await presetConnection(page, url, join(market.directory, "policy.txt"));
+    await presetConnection(page, join(market.directory, "policy.txt"), url);
   }
   await page.goto(start.href);
   if (!link) {

@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { type MailServer, startMailServer } from "./mail.ts";
-import { connectApp, newPerson, type PersonOptions, signInLink, submitKeys } from "./people.ts";
+import { connectApp, newPerson, type PersonOptions, reloadApp, signInLink, submitKeys } from "./people.ts";
 import { startPortal, type TestPortal } from "./portal.ts";
 import { openPage } from "./tasks.ts";
 
@@ -153,23 +153,19 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
     await openPage(page, "#/settings/connection");
     await press(page, "Remove");
     await brand(page, "Circula");
-    await page.reload();
+    await reloadApp(page);
     await page.getByText("Suggested by the node").waitFor();
   });
 
-  test("a token survives a reload, goes only to its portal, and is removed at sign-out", async () => {
+  test("a token goes only to its portal, and is never stored", async () => {
     const page = await signIn("provider");
-    const [token = ""] = /eyJ[\w.-]+/.exec(await stored(page)) ?? [];
     const receivers = new Set<string>();
     page.on("request", (request) => {
-      if (JSON.stringify(request.headers()).includes(token)) receivers.add(new URL(request.url()).origin);
+      if (JSON.stringify(request.headers()).includes("eyJ")) receivers.add(new URL(request.url()).origin);
     });
     await openPage(page, "#/settings/notices");
-    await page.reload();
     await page.getByLabel("Daily summary").waitFor();
     expect([...receivers]).toEqual([portal.url]);
-    await press(page, "Sign out");
-    await page.getByRole("banner").getByRole("link", { name: "Sign in" }).waitFor();
     expect(await stored(page)).not.toContain("eyJ");
   });
 
@@ -194,7 +190,12 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
       if (request.method() === "POST" && request.url().endsWith("/v1/session")) sessions += 1;
     });
     await page.clock.setSystemTime(Date.now() + 86_400_000);
-    await page.evaluate((url) => localStorage.removeItem(`circula-session ${url} portals`), market.url);
+    // This token is still valid, unlike those that the wrong clock will date.
+    await page.route(
+      `${portal.url}/v1/preferences`,
+      (route) => route.continue({ headers: { ...route.request().headers(), authorization: "Bearer x" } }),
+      { times: 1 },
+    );
     await openPage(page, "#/settings/notices");
     await page.getByText("Check this computer's date and time").waitFor();
     const poll = () => page.waitForResponse((response) => response.url().endsWith("/v1/preferences"));
@@ -256,7 +257,7 @@ describe.skipIf(!program || !chromiumPath)("a portal (needs CIRCULA_BIN)", { tim
     await page.getByRole("button", { name: /^Remove http/ }).click();
     await press(page, "Save");
     await page.getByText("Saved.").waitFor();
-    await page.reload();
+    await reloadApp(page);
     await page.getByText("legal@buyer.example").waitFor();
     expect(await page.getByRole("button", { name: /^Remove/ }).count()).toBe(1);
     expect(await page.getByLabel("Daily summary").inputValue()).toBe("0");

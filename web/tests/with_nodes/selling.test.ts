@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test 
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { type Effort, measureEffort } from "./effort.ts";
-import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { newPerson, type PersonOptions, reloadApp, submitKeys } from "./people.ts";
 import { startPortal } from "./portal.ts";
 import {
   applyToSell,
@@ -268,11 +268,11 @@ describe.skipIf(!program || !chromiumPath)(
       run("provider", `approval give ${await pendingRequest(page)}`);
       run("registrar", `submit certify notice ${asset}`);
       run("buyer", `submit objection open ${asset} --ground ownership --note Ours`);
-      await page.reload();
+      await reloadApp(page);
       await shows(page, /registrar to .* objection\. Due by/);
       await page.locator(".banner a[href$='/reply_objection']").waitFor();
       run("registrar", `submit certify refuse ${asset} --reason rights --note Unproven`);
-      await page.reload();
+      await reloadApp(page);
       await shows(page, /Reason: rights · Unproven/i);
       await follow(page, "Apply again");
       await page.getByLabel("Data file").waitFor();
@@ -359,7 +359,7 @@ describe.skipIf(!program || !chromiumPath)(
       await download.saveAs(join(market.directory, "listing.json"));
       run("exchange-a", "sign listing.json");
       run("exchange-a", "submit listing.json");
-      await page.reload();
+      await reloadApp(page);
       await page.getByRole("row", { name: /交通指数.*500\.00/ }).waitFor();
     });
   },

@@ -2,6 +2,7 @@
 import { createHash, createPrivateKey, generateKeyPairSync } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
@@ -39,8 +40,8 @@ describe.skipIf(!chromiumPath || !program)(
 
     const path = (...parts: string[]) => join(market.directory, ...parts);
     const key = (name: string, member = "provider") => path("homes", member, "keys", name);
-    const storedToken = (page: Page) =>
-      page.evaluate((url) => localStorage.getItem(`circula-session ${url}`), market.url);
+    const sentTokens = new WeakMap<Page, string>();
+    const sentToken = (page: Page) => sentTokens.get(page) ?? null;
     const sessionStatus = async (token: string | null) =>
       (
         await fetch(`${market.url}/v1/whoami`, {
@@ -55,6 +56,10 @@ describe.skipIf(!chromiumPath || !program)(
 
     async function openTab(address = ""): Promise<Page> {
       const page = await context.newPage();
+      page.on("request", (request) => {
+        const token = request.headers().authorization?.replace("Bearer ", "");
+        if (token && request.method() === "GET") sentTokens.set(page, token);
+      });
       await page.goto(inject("app") + address);
       return page;
     }
@@ -146,34 +151,54 @@ describe.skipIf(!chromiumPath || !program)(
       expect(await page.getByRole("cell", { name: ".pem" }).count()).toBe(3);
     });
 
-    test("shares the session and sign-out among tabs, but stores no key", async () => {
+    test("stores neither a key nor a token, and closes its session at sign-out", async () => {
       const first = await openSignedIn();
-      const token = await storedToken(first);
-      expect(await first.evaluate(() => ({ ...localStorage, ...sessionStorage }))).toEqual({
-        "circula-connection": JSON.stringify({
-          url: market.url,
-          policy: readFileSync(path("policy.txt"), "utf8"),
-          portals: [],
-        }),
-        [`circula-session ${market.url}`]: token,
+      const token = sentToken(first);
+      expect(await first.evaluate(() => ({ ...localStorage, ...sessionStorage }))).toMatchObject({
+        "circula-connection seals": expect.stringMatching(/^[0-9a-f]{64}$/),
       });
+      expect(await first.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(token);
       const second = await openTab("#/settings");
-      await second.getByText("No key is unlocked").waitFor();
+      await second.getByRole("banner").getByRole("link", { name: "Sign in" }).waitFor();
       expect(await sessionStatus(token)).toBe(200);
 
-      await second.getByRole("button", { name: "Sign out" }).click();
-      for (const page of [first, second])
-        await page.getByRole("banner").getByRole("link", { name: "Sign in" }).waitFor();
+      await first.getByRole("button", { name: "Sign out" }).click();
       await expect.poll(() => sessionStatus(token), { timeout: waitMs }).toBe(401);
+    });
+
+    test("unlocks no key after another local file has changed its settings", async () => {
+      await openSignedIn();
+      const honest = await openTab();
+      await submitKeys(honest, [key("cdo.pem")]);
+      await honest.getByRole("button", { name: "Sign out" }).waitFor();
+
+      await honest.goto(pathToFileURL(write("other.html", "<p>")).href);
+      await honest.evaluate(() => {
+        const settings = JSON.parse(localStorage.getItem("circula-connection") ?? "");
+        localStorage.setItem(
+          "circula-connection",
+          JSON.stringify({ ...settings, portals: ["http://127.0.0.1:1"] }),
+        );
+      });
+      const page = await openTab();
+      await submitKeys(page, [key("cdo.pem")]);
+      await page.getByText("another file has changed it").waitFor();
+
+      await page.goto(`${inject("app")}#/settings/connection`);
+      expect(await page.getByLabel("Portal or node address").inputValue()).toBe("");
+      await connectApp(page, market.url, path("policy.txt"));
+      await submitKeys(page, [key("cdo.pem")]);
+      await page.getByRole("button", { name: "Sign out" }).waitFor();
     });
 
     test("renews the session without disturbing a form, and locks idle keys", async () => {
       await context.clock.install();
       const page = await openSignedIn();
-      const token = await storedToken(page);
+      const token = sentToken(page);
       await page.getByLabel("Key files").setInputFiles(key("finance.pem"));
+      const renewed = page.waitForResponse((response) => response.url().endsWith("/v1/session"));
       await context.clock.fastForward("16:00");
-      await expect.poll(() => storedToken(page), { timeout: waitMs }).not.toBe(token);
+      await renewed;
       await page.keyboard.press("Shift");
       await context.clock.fastForward("16:00");
       await expect.poll(() => sessionStatus(token), { timeout: waitMs }).toBe(401);
@@ -185,10 +210,10 @@ describe.skipIf(!chromiumPath || !program)(
 
     test("replaces a session that the node has lost", async () => {
       const page = await openSignedIn();
-      const headers = { Authorization: `Bearer ${await storedToken(page)}`, Connection: "close" };
+      const headers = { Authorization: `Bearer ${sentToken(page)}`, Connection: "close" };
       expect((await fetch(`${market.url}/v1/session`, { method: "DELETE", headers })).status).toBe(204);
       await openFromMenu(page, "nodes");
-      await expect.poll(async () => sessionStatus(await storedToken(page)), { timeout: waitMs }).toBe(200);
+      await expect.poll(async () => sessionStatus(sentToken(page)), { timeout: waitMs }).toBe(200);
     });
 
     test("signs and submits a record, and hashes a file", async () => {

@@ -9,7 +9,7 @@ import { Form } from "../../components/Form.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { type Connection, connection, saveConnection } from "../../connection.ts";
+import { authenticConnection, type Connection, saveConnection } from "../../connection.ts";
 import { InputError } from "../../identity/input.ts";
 import { signOut } from "../../identity/sign_out.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";
@@ -32,11 +32,11 @@ async function switchTo(next: Connection): Promise<void> {
 /** Takes a portal's address, or a node's address and a trust policy. */
 export function ConnectionForm() {
   const say = words();
-  const [address, setAddress] = useState(connection()?.url ?? "");
+  const [address, setAddress] = useState(authenticConnection()?.url ?? "");
   const [chosenPolicy, setChosenPolicy] = useState<string>();
   const [found, setFound] = useState<{ portal: Portal; next: Connection }>();
   const { attempt, isBusy, errorAt, problem } = useAttempt();
-  const policy = chosenPolicy ?? connection()?.policy;
+  const policy = chosenPolicy ?? authenticConnection()?.policy;
   const choose = async (file: File) => {
     setChosenPolicy(undefined);
     setChosenPolicy(await readPolicy(file));

@@ -5,7 +5,7 @@ import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
-import { connection, isSigningApp, isSite } from "../../connection.ts";
+import { authenticConnection, connection, isSigningApp, isSite } from "../../connection.ts";
 import { memberLinks } from "../../navigation.ts";
 import { ConnectionForm } from "./ConnectionForm.tsx";
 import { Keys } from "./Keys.tsx";
@@ -60,7 +60,7 @@ export default function Settings({ who, path: [wanted, operator] }: PageProps) {
           </Disclosure>
         </Section>
       )}
-      {tab === "connection" && <Portals />}
+      {tab === "connection" && authenticConnection() && <Portals />}
     </>
   );
 }

@@ -1,10 +1,11 @@
 // Customers' phones: each is a Chromium process with a profile on disk.
-import { readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, expect, inject } from "vitest";
 import { barriers, chromiumPath, offlineOptions, slowMachineMs, waitMs } from "../../browser.ts";
 import { failWhenIdle } from "../../idle.ts";
+import { presetConnection } from "../people.ts";
 import { site } from "./deployment.ts";
 import { takeLeaks, watchSecrets } from "./secrets.ts";
 
@@ -34,11 +35,7 @@ export async function startDevice(profile: string, options: { locale?: string; u
 /** Opens the signing app's sign-in page. */
 export async function startApp(profile: string, app = inject("app")): Promise<Page> {
   const page = await startDevice(profile);
-  const policy = readFileSync(join(site.directory, "policy.txt"), "utf8");
-  await page.addInitScript(
-    (connection) => localStorage.setItem("circula-connection", connection),
-    JSON.stringify({ url: site.node, policy, portals: [site.url] }),
-  );
+  await presetConnection(page, join(site.directory, "policy.txt"), site.node, [site.url]);
   await page.goto(`${app}#/sign-in`);
   return page;
 }
