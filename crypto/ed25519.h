@@ -2,14 +2,14 @@
 // "Algorithms"): a key is a canonical point of the prime-order subgroup, and a signature (R, S) is valid when S
 // is below the order and the encoding of [S]B - [k]A is R, byte for byte.
 //
-// Invariants: 1. verify_batch() makes the single check of each signature, and batch_verifier.h has the same
-// answers, so nodes of different speed never disagree; 2. no verdict depends on the release of libsodium: what one
+// Invariants: 1. verify_batch() checks each signature by itself, with libsodium;
+// 2. no verdict depends on the release of libsodium: what one
 // of them takes beyond the rule is refused here; 3. init() has succeeded before anything else here is called.
 // Thread rule: everything may be called from any thread; a SigningKey may be shared for signing.
 #pragma once
 
-#include <functional>
 #include <span>
+#include <vector>
 
 #include "crypto/bytes.h"
 #include "crypto/member_signature.h"
@@ -69,7 +69,5 @@ struct VerifyJob {
 
 // One verdict a job, in order. SM2 signatures follow the rule of sm2.h.
 [[nodiscard]] std::vector<bool> verify_batch(std::span<const VerifyJob> jobs);
-// That, or something with the same answers.
-using Verify = std::function<std::vector<bool>(std::span<const VerifyJob> jobs)>;
 
 }  // namespace circula::crypto

@@ -34,11 +34,7 @@ Daemon::Daemon(const NodeConfig& config, std::string version, Beginning beginnin
       skips_ahead_(beginning.skips_ahead),
       on_far_behind_(std::move(beginning.on_far_behind)),
       on_state_damaged_(std::move(beginning.on_state_damaged)),
-      damage_(damage),
-      verify_(crypto::verify_batch) {
-  if (config.verifies_in_batches)
-    verify_ = [this](std::span<const crypto::VerifyJob> jobs) { return batch_verifier_.verify(jobs); };
-}
+      damage_(damage) {}
 
 Result<std::unique_ptr<Daemon>> Daemon::start(const NodeConfig& config, std::string version,
                                               Beginning beginning, StorageDamage& damage) {
@@ -146,7 +142,6 @@ void Daemon::start_replica(Replica::Restored restored) {
   options.judge_rules = [this](const ledger::proto::RulesInForce& rules, std::uint64_t time_ms) {
     return ledger::check_agreed_rules(*ledger_, rules, time_ms);
   };
-  options.verify = verify_;
   options.node_key = &keys_->node;
   options.finality_keys = {&keys_->cosigning, &keys_->log};
   {

@@ -28,7 +28,6 @@
 #include <string>
 #include <vector>
 
-#include "crypto/batch_verifier.h"
 #include "ledger/members/faults.pb.h"
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
@@ -235,8 +234,6 @@ class Daemon final : public Backend {
   std::atomic<std::uint64_t> rebuild_at_ms_{0};  // 0: no read of state/ or index/ has failed
   std::optional<ledger::Genesis> genesis_;
   std::optional<NodeKeys> keys_;
-  crypto::BatchVerifier batch_verifier_;
-  crypto::Verify verify_;  // by that one, or each signature by itself: as the configuration says
   NodeStorage storage_;
   ChainStore* store_ = nullptr;  // of storage_, as the next
   ledger::Ledger* ledger_ = nullptr;

@@ -78,10 +78,9 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
                         wait,
                         mono_ms() + static_cast<std::uint64_t>(timeout.count()),
                         std::move(done)};
-  const auto is_forged = [&] { return find_forged(*ledger_, {&envelope, 1}, verify_).front() == true; };
   if (auto listed = ledger_->is_listed(*envelope); listed && *listed) {
     // The id does not cover the signatures, and the response contains details that only signers may read.
-    if (is_forged()) return refuse(submission, forged());
+    if (is_forged(*ledger_, *envelope)) return refuse(submission, forged());
     return status_of(envelope->id(), std::move(submission.done));  // spent: the same answer for ever
   }
   const auto charge = check_rate(*envelope);
@@ -91,10 +90,10 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
   if (!payer) return refuse(submission, payer.error());
   // Anybody can name a key, but only its holder may learn the organisation's usage, or cause work in its name.
   if (const auto room = budgets_.check(*payer, envelope->bytes().size(), mono_ms()); !room)
-    return refuse(submission, is_forged() ? forged() : room.error());
+    return refuse(submission, is_forged(*ledger_, *envelope) ? forged() : room.error());
   if (!may_be_heavy(*envelope, budgets_) && !may_contain_personal_data(*envelope))
     return hand_to_replica(std::move(submission));
-  if (is_forged()) return refuse(submission, forged());
+  if (is_forged(*ledger_, *envelope)) return refuse(submission, forged());
   screen(std::move(submission), *payer);
 }
 

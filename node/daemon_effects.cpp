@@ -329,13 +329,11 @@ void Daemon::verify(const std::vector<ledger::EnvelopePtr>& envelopes) {
 
 void Daemon::verify_waiting(std::size_t verifier) {
   for (auto waiting = unverified_->take(verifier); !waiting.empty(); waiting = unverified_->take(verifier)) {
-    std::vector<ledger::EnvelopePtr> envelopes;
-    for (const Unverified::Waiting& one : waiting) envelopes.push_back(one.envelope);
-    const std::vector<bool> forged = find_forged(*ledger_, envelopes, verify_);
     std::vector<std::tuple<Digest, EnvelopeVerdict, Payer>> verdicts;
     for (const auto& [envelope, time_ms] : waiting) {
-      const EnvelopeVerdict verdict =
-          forged[verdicts.size()] ? EnvelopeVerdict::kForged : judge_executed(*ledger_, *envelope, time_ms);
+      const EnvelopeVerdict verdict = is_forged(*ledger_, *envelope)
+                                          ? EnvelopeVerdict::kForged
+                                          : judge_executed(*ledger_, *envelope, time_ms);
       auto payer = payer_of(*envelope);
       verdicts.emplace_back(envelope->body_hash(), verdict, payer ? std::move(*payer) : Payer());
     }

@@ -27,9 +27,7 @@ constexpr ConfigKey kKeys[] = {
     {"invite", "string", "",
      "Invite file that lets the node follow the chain until the members add it. Keep the file: a node that "
      "loses its state can use it to start again."},
-    {"signatures", "string", "single",
-     "Signature verification method: `single` uses libsodium; `batches` uses Circula's own arithmetic, which "
-     "is faster but has had no external review. Nodes of one chain may use different methods."},
+    {"signatures", "string", "", "Ignored: libsodium verifies every Ed25519 signature."},
     {"views", "boolean", "true",
      "Whether to maintain the indexes for search, tasks, related objects and market figures, which the web "
      "UI needs. "
@@ -117,7 +115,6 @@ class ConfigReader : SettingsReader {
     config_.keys_dir = (directory_ / value_of<std::string>("keys_dir", "keys") / "").parent_path();
     config_.invite = path_of("invite");
     config_.withheld_file = directory_ / "withheld.json";
-    config_.verifies_in_batches = one_of("signatures", {"single", "batches"}) == "batches";
     config_.has_views = value_of("views", config_.has_views);
     config_.listen_peers = address_of("listen.peers");
     config_.listen_http = address_of("listen.http");

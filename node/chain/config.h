@@ -56,7 +56,6 @@ struct NodeConfig {
   std::uint64_t resume_bytes = 384ULL * 1024 * 1024;
   std::uint64_t subject_cache_bytes = ledger::SubjectCache::kBytesMax;
   bool has_views = true;
-  bool verifies_in_batches = false;
   LogLevel log_level = LogLevel::kInfo;
   LogFormat log_format = LogFormat::kJson;
   std::string access_log;  // a file; empty: none

@@ -72,13 +72,12 @@ ledger::Result<std::vector<BlockCheckpoint>> checkpoints_above(std::uint64_t fin
 }
 
 Finality::Finality(const ledger::Genesis& genesis, NodeNumber self, Keys keys, Restored restored,
-                   std::shared_ptr<const MemberLog> members, crypto::Verify verify)
+                   std::shared_ptr<const MemberLog> members)
     : origin_(genesis.message().origin()),
       extra_(genesis.message().parameters().finality_extra()),
       members_(std::move(members)),
       self_(self),
       keys_(keys),
-      verify_(std::move(verify)),
       promise_(restored.promise),
       final_(std::move(restored.final_checkpoint)),
       handovers_(std::move(restored.handovers)) {
@@ -155,7 +154,7 @@ bool Finality::verify(NodeNumber node, const proto::Cosigned& message, std::stri
       {to_key(member->log_key()), crypto::as_bytes(text),
        Signature::from(crypto::as_bytes(message.log_signature()))},
   };
-  const std::vector<bool> good = verify_(jobs);
+  const std::vector<bool> good = crypto::verify_batch(jobs);
   return good[0] && good[1];
 }
 

@@ -80,7 +80,7 @@ class Finality {
 
   // The replica writes `members`, this reads it.
   Finality(const ledger::Genesis& genesis, NodeNumber self, Keys keys, Restored restored,
-           std::shared_ptr<const MemberLog> members, crypto::Verify verify = crypto::verify_batch);
+           std::shared_ptr<const MemberLog> members);
 
   // Until then nothing is promised: the disk may have forgotten what this node signed
   // (node/replica/standing.h).
@@ -151,7 +151,6 @@ class Finality {
   std::shared_ptr<const MemberLog> members_;
   NodeNumber self_;
   Keys keys_;
-  crypto::Verify verify_;
   bool signs_ = false;
   std::optional<BlockCheckpoint> promise_;
   FinalCheckpoint final_;

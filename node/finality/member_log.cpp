@@ -148,13 +148,12 @@ void MemberLog::list_removed_learners() {
   for (const Peer& peer : peers_) removed_learners_.erase(peer.node);
 }
 
-bool is_signed_by_proposer(const ledger::BlockFrame& frame, const MemberLog& members,
-                           const crypto::Verify& verify) {
+bool is_signed_by_proposer(const ledger::BlockFrame& frame, const MemberLog& members) {
   const MemberLog::Member* proposer = members.member(frame.header.proposer);
   if (proposer == nullptr) return false;
   const crypto::VerifyJob job =
       ledger::signature_job(frame, crypto::PublicKey::from(crypto::as_bytes(proposer->node_key())));
-  return verify({&job, 1}).front();
+  return crypto::verify_batch({&job, 1}).front();
 }
 
 }  // namespace circula::node

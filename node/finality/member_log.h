@@ -87,7 +87,6 @@ class MemberLog {
   std::uint64_t revision_ = 0;
 };
 
-[[nodiscard]] bool is_signed_by_proposer(const ledger::BlockFrame& frame, const MemberLog& members,
-                                         const crypto::Verify& verify = crypto::verify_batch);
+[[nodiscard]] bool is_signed_by_proposer(const ledger::BlockFrame& frame, const MemberLog& members);
 
 }  // namespace circula::node

@@ -32,8 +32,7 @@ Replica::Replica(const ledger::Genesis& genesis, Options options, Restored resto
                                                ? MemberLog::ByHeight{{0, genesis.configuration()}}
                                                : std::move(restored.members),
                                            recoveries_)),
-      finality_(genesis, options_.self, options_.finality_keys, std::move(restored.finality), members_,
-                options_.verify),
+      finality_(genesis, options_.self, options_.finality_keys, std::move(restored.finality), members_),
       cosigning_(options_.quick_block_ms),
       log_({0, 0, genesis.chain_id(), genesis.message().time_ms()}, restored.tip, restored.executed,
            options_.read_block),

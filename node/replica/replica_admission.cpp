@@ -17,7 +17,8 @@ bool is_registered(const ledger::Ledger& ledger, const crypto::PublicKey& key) {
   return !subject || *subject;
 }
 
-// In the order in which they are verified: those of registered keys come first.
+}  // namespace
+
 std::vector<crypto::VerifyJob> signatures_to_judge(const ledger::Ledger& ledger,
                                                    const ledger::Envelope& envelope) {
   std::vector<crypto::VerifyJob> jobs = envelope.signature_jobs();
@@ -27,27 +28,10 @@ std::vector<crypto::VerifyJob> signatures_to_judge(const ledger::Ledger& ledger,
   return jobs;
 }
 
-}  // namespace
-
-// The first signatures of all together, then the second ones of those that are left, and so on: a stranger who
-// names a key that is not his has one signature verified, not 32.
-std::vector<bool> find_forged(const ledger::Ledger& ledger, std::span<const EnvelopePtr> envelopes,
-                              const crypto::Verify& verify) {
-  std::vector<std::vector<crypto::VerifyJob>> signatures;
-  for (const EnvelopePtr& envelope : envelopes) signatures.push_back(signatures_to_judge(ledger, *envelope));
-  std::vector<bool> forged(envelopes.size());
-  for (std::size_t turn = 0;; ++turn) {
-    std::vector<crypto::VerifyJob> jobs;
-    std::vector<std::size_t> whose;
-    for (std::size_t at = 0; at < envelopes.size(); ++at) {
-      if (forged[at] || turn >= signatures[at].size()) continue;
-      jobs.push_back(signatures[at][turn]);
-      whose.push_back(at);
-    }
-    if (jobs.empty()) return forged;
-    const std::vector<bool> good = verify(jobs);
-    for (std::size_t job = 0; job < jobs.size(); ++job) forged[whose[job]] = !good[job];
-  }
+bool is_forged(const ledger::Ledger& ledger, const ledger::Envelope& envelope) {
+  return std::ranges::any_of(signatures_to_judge(ledger, envelope), [](const crypto::VerifyJob& job) {
+    return !crypto::verify_batch({&job, 1}).front();
+  });
 }
 
 EnvelopeVerdict judge_executed(const ledger::Ledger& ledger, const ledger::Envelope& envelope,

@@ -49,10 +49,12 @@ enum class EnvelopeVerdict : std::uint8_t {
 // Of one whose signatures are good, when blocks have come to `time_ms`. Any thread, as the next.
 [[nodiscard]] EnvelopeVerdict judge_executed(const ledger::Ledger& ledger, const ledger::Envelope& envelope,
                                              std::uint64_t time_ms);
-// For each, whether it has a signature that does not verify.
-[[nodiscard]] std::vector<bool> find_forged(const ledger::Ledger& ledger,
-                                            std::span<const ledger::EnvelopePtr> envelopes,
-                                            const crypto::Verify& verify);
+// In the order in which they are verified. Those of registered keys come first, so that a stranger who names such a key
+// has one signature verified, not 32.
+[[nodiscard]] std::vector<crypto::VerifyJob> signatures_to_judge(const ledger::Ledger& ledger,
+                                                                 const ledger::Envelope& envelope);
+// Whether it has a signature that does not verify.
+[[nodiscard]] bool is_forged(const ledger::Ledger& ledger, const ledger::Envelope& envelope);
 
 // What one payer's envelopes in an executed block have used on this node.
 struct PayerCost {

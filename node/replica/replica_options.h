@@ -33,7 +33,6 @@ struct ReplicaOptions {
   // Whether the executed state agrees to these rules in a block of this time (ledger/officers.h).
   std::function<ledger::Result<void>(const ledger::proto::RulesInForce& rules, std::uint64_t time_ms)>
       judge_rules;
-  crypto::Verify verify = crypto::verify_batch;  // what comes with every block: its header, cosignatures
   const crypto::SigningKey* node_key = nullptr;
   Finality::Keys finality_keys;
   RecordPool::Limits pool;

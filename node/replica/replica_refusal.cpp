@@ -21,7 +21,7 @@ std::string refuses_final_block(std::uint64_t height) {
 // Validity is a function of the block's bytes, its parent and the configuration.
 bool Replica::judge_held(const ledger::Block& block, const ledger::ParentLink& parent) {
   const bool is_final = held_.source().is_proven;
-  if (!is_signed_by_proposer(block.frame, *members_, options_.verify)) {
+  if (!is_signed_by_proposer(block.frame, *members_)) {
     // The hash does not cover the signature, so whoever sent a final block may have altered that.
     if (is_final) {
       leave_held();

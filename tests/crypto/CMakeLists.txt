@@ -1,6 +1,4 @@
-add_subdirectory(signature_cases)
-# A soak verifies 17 million signatures.
-circula_test(crypto_test LABEL quick SANITIZED LINK circula_signature_cases Boost::json TIMEOUT 1800)
+circula_test(crypto_test LABEL quick SANITIZED LINK circula_crypto Boost::json)
 
 # Once more with a libsodium that verifies by another rule than the ledger's.
 add_library(forgiving_sodium MODULE preload/forgiving_sodium.cpp)

@@ -13,13 +13,10 @@ TEST(NodeConfig, every_default_is_good) {
   EXPECT_EQ(config->node_id, 3);
   EXPECT_EQ(config->genesis, "/somewhere/genesis.json");
   EXPECT_EQ(config->reserve_bytes, 268'435'456U);
-  EXPECT_FALSE(config->verifies_in_batches);
 }
 
-TEST(NodeConfig, either_signature_verifier_can_be_selected) {
-  EXPECT_FALSE(parse_config("node_id = 3\nsignatures = \"single\"", "/").value().verifies_in_batches);
-  EXPECT_TRUE(parse_config("node_id = 3\nsignatures = \"batches\"", "/").value().verifies_in_batches);
-  EXPECT_FALSE(parse_config("node_id = 3\nsignatures = \"batch\"", "/"));
+TEST(NodeConfig, of_a_release_with_two_signature_verifiers_is_read) {
+  EXPECT_TRUE(parse_config("node_id = 3\nsignatures = \"batches\"", "/"));
 }
 
 TEST(Config, has_views_and_a_subject_cache_unless_told_otherwise) {

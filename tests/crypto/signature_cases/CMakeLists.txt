@@ -1,5 +1,0 @@
-add_library(circula_signature_cases STATIC signature_cases.cpp)
-target_link_libraries(circula_signature_cases PUBLIC circula_crypto)
-
-add_executable(circula-signature-cases circula_signature_cases.cpp)
-target_link_libraries(circula-signature-cases PRIVATE circula_signature_cases)
