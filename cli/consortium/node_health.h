@@ -1,5 +1,4 @@
-// What a node finds wrong with the nodes of its chain, out of an answer of /v1/status. One before 0.2 says nothing
-// of it, and then nothing is shown.
+// What a node finds wrong with the nodes of its chain, out of an answer of /v1/status.
 #pragma once
 
 #include <boost/json/fwd.hpp>

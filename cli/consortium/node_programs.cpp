@@ -23,14 +23,12 @@ std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& st
       program.text = tr("not visible to a guest");
       continue;
     }
-    if (version.empty() && !flag_at(node, "up")) {
+    if (version.empty()) {
       program.text = tr("unknown (offline)");
       continue;
     }
-    program.text =
-        tr("{}, supports rules {}", (version.empty() ? tr("older than 0.2") : shown_sentence(version)),
-           text_at(node, "rules"));
-    program.is_behind = version.empty() || number_at(node, "rules") < newest;
+    program.text = tr("{}, supports rules {}", shown_sentence(version), text_at(node, "rules"));
+    program.is_behind = number_at(node, "rules") < newest;
   }
   return programs;
 }

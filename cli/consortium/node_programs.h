@@ -9,11 +9,11 @@
 namespace circula::cli {
 
 struct NodeProgram {
-  std::string text;        // "0.2.0, rules 2"
-  bool is_behind = false;  // another node's program has newer rules, or this one is too old to name itself
+  std::string text;        // "0.6.0, supports rules 5"
+  bool is_behind = false;  // another node's program has newer rules
 };
 
-// By node id, out of an answer of /v1/status. Empty when the node that answered is itself too old to know.
+// By node id, out of an answer of /v1/status.
 [[nodiscard]] std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& status);
 
 }  // namespace circula::cli

@@ -21,10 +21,6 @@ namespace {
 
 Result<void> check_next_rules(const boost::json::object& status, std::uint64_t number) {
   const std::uint64_t in_force = number_at(object_at(status, "rules"), "in_force");
-  if (in_force == 0)
-    return error(Code::E_STATE, UserMessage("node {} runs a version older than 0.2, which cannot upgrade the "
-                                            "rules; upgrade it, or use --url to query another node",
-                                            text_at(status, "node")));
   if (number <= in_force)
     return error(
         Code::E_STATE,

@@ -35,14 +35,9 @@ boost::json::array nodes_not_ready(const boost::json::object& status,
   for (const boost::json::value& item : array_at(status, "nodes")) {
     const boost::json::object& node = object_in(item);
     if (number_at(node, "rules") >= rules.number()) continue;
-    const bool is_silent = text_at(node, "program").empty();
     const std::string what =
         !flag_at(node, "up")
             ? fmt::format("is down: install circula {} or newer before restarting it", rules.program())
-        : is_silent
-            ? fmt::format(
-                  "runs a version older than 0.2: the upgrade waits until it runs circula {} or newer",
-                  rules.program())
             : fmt::format(
                   "runs an outdated version: it will stop with exit code 9 and need circula {} or newer",
                   rules.program());

@@ -16,27 +16,12 @@ namespace {
 Error malformed_feed_page() { return error(Code::E_PROOF, "the node sent a malformed page of changes"); }
 
 Result<boost::json::value> fetch_changes(NodeClient& client, const std::string& target) {
-  auto text = client.get_text(target);
-  if (!text && text.error().code == Code::E_NO_ROUTE)
-    return error(Code::E_NO_ROUTE,
-                 "this node has no change feed; choose a node of version 0.3.0 or later with --url");
-  if (!text) return text.error();
+  CIRCULA_TRY(const auto text, client.get_text(target));
   boost::system::error_code failed;
   auto response =
-      boost::json::parse(*text, failed, boost::json::make_shared_resource<boost::json::monotonic_resource>());
+      boost::json::parse(text, failed, boost::json::make_shared_resource<boost::json::monotonic_resource>());
   const boost::json::value* changes = object_in(response).if_contains("changes");
   if (failed || changes == nullptr || !changes->is_array()) return malformed_feed_page();
-  return response;
-}
-
-// Nodes up to 0.4.0 answer as to a visitor when the session has ended.
-Result<boost::json::value> fetch_changes_signed_in(NodeClient& client, const std::string& target) {
-  if (auto response = fetch_changes(client, target); !response || object_in(*response).contains("reader"))
-    return response;
-  CIRCULA_TRY(client.open_session());
-  auto response = fetch_changes(client, target);
-  if (response && !object_in(*response).contains("reader"))
-    return error(Code::E_UNAVAILABLE, "the node lost the session");
   return response;
 }
 
@@ -167,7 +152,7 @@ Result<boost::json::value> fetch_feed_page(NodeClient& client, std::uint64_t fir
   std::string target =
       fmt::format("/v1/changes?limit=10000&proof={}&wait_ms={}", with_proof ? 1 : 0, wait.count());
   if (first > 0) target += fmt::format("&after={}", first - 1);
-  return fetch_changes_signed_in(client, target);
+  return fetch_changes(client, target);
 }
 
 Error lagging_node(std::uint64_t log_size, std::uint64_t required) {

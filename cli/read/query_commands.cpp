@@ -89,9 +89,7 @@ Result<std::string> resolve_confidential_terms(NodeClient& client, boost::json::
 // Adds the member "details" to a listing that has them, and returns the addition.
 Result<boost::json::object> add_details(NodeClient& client, boost::json::object& listing) {
   const auto found = client.get("/v1/subjects/listing_details/" + percent_encoded(text_at(listing, "id")));
-  // Nodes up to 0.2.0 have no route for this kind of subject.
-  if (!found && (found.error().code == Code::E_NOT_FOUND || found.error().code == Code::E_NO_ROUTE))
-    return boost::json::object();
+  if (!found && found.error().code == Code::E_NOT_FOUND) return boost::json::object();
   CIRCULA_TRY(found);
   listing["details"] = object_at(*found, "fields");
   return boost::json::object{{"details", listing["details"]}};

@@ -57,7 +57,6 @@ std::string add_attestations(Names& names, const std::string& path, const boost:
   (void)names.client().open_session();
   auto subjects =
       names.client().get_all("/v1/related?kind=attestation,filing&limit=1000&to=" + path, "subjects");
-  if (!subjects && subjects.error().code == Code::E_REQUEST) return text;  // the node predates attestations
   if (!subjects)
     return text + tr("Attestations are unavailable ({}).\n", ledger::name(subjects.error().code));
   if (subjects->empty()) return text;

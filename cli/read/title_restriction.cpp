@@ -6,6 +6,7 @@
 #include "cli/display/subject_words.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
+#include "crypto/try.h"
 #include "node/messages/message_json.h"
 
 namespace circula::cli {
@@ -15,11 +16,8 @@ Result<std::string> add_restriction(NodeClient& client, Names& names, const std:
   const bool can_be_sold =
       path.starts_with("asset/") || path.starts_with("product/") || path.starts_with("listing/");
   if (!can_be_sold || std::ranges::count(path, '/') != 1) return std::string();
-  const auto response = client.get("/v1/restrictions?of=" + path);
-  if (!response && response.error().code == Code::E_NO_ROUTE)
-    return tr("Inherited restrictions are unknown: this node is older than version 0.3.0.\n");
-  if (!response) return response.error();
-  const boost::json::array& found = array_at(*response, "restrictions");
+  CIRCULA_TRY(const auto response, client.get("/v1/restrictions?of=" + path));
+  const boost::json::array& found = array_at(response, "restrictions");
   if (found.empty()) return std::string();
   const boost::json::object& restriction = object_in(found.front());
   answer["restriction"] = restriction;

@@ -144,15 +144,6 @@ Result<void> move_shares(Making& making) {
   return {};
 }
 
-Result<void> give_up_shares(Making& making) {
-  for (const char* option : {"contract", "price", "price-minor"}) {
-    if (making.arguments.has(option))
-      return error(Code::E_USAGE,
-                   "a surrender cannot have a contract or a price; use `circula draft transfer`");
-  }
-  return move_shares(making);
-}
-
 constexpr Field kAsset = {"ASSET",          "",     "Asset or product id (as-… or pd-…)", "subject",
                           Form::kAnyObject, kNeeded};
 constexpr Field kNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "note"};
@@ -224,17 +215,7 @@ constexpr Field kPart = custom({"--ppm", "N", "Share in parts per million: 25000
 constexpr Field kGiver = {
     "--from",        "@ORG", "Current holder (default: your organisation)", "from", Form::kOrganisation,
     kOwnOrganisation};
-constexpr Field kSurrenderFields[] = {
-    kAsset,
-    kTakers,
-    kRight,
-    kPart,
-    kGiver,
-    // Options of 0.1, which the record never had a place for.
-    {"--contract", "CT", "Not allowed: a surrender has no contract"},
-    {"--price-minor", "N", "Not allowed: a surrender has no price"},
-    {"--currency", "CCY", "Ignored: a surrender has no price"},
-};
+constexpr Field kSurrenderFields[] = {kAsset, kTakers, kRight, kPart, kGiver};
 constexpr Field kTransferFields[] = {
     kAsset,
     kTakers,
@@ -252,7 +233,7 @@ constexpr RecordKind kAssetKinds[] = {
     {"transfer", "Transfer a share of a right", 11, "transfer", kCdoFirst, kTransferFields,
      "as-7k2m4q --to @vendor-b --right O --ppm 250000", &move_shares},
     {"surrender", "Surrender a share of a right to other holders", 11, "surrender", kCdoFirst,
-     kSurrenderFields, "as-7k2m4q --to @vendor-b --right U --ppm 1000", &give_up_shares},
+     kSurrenderFields, "as-7k2m4q --to @vendor-b --right U --ppm 1000", &move_shares},
 };
 
 constexpr RecordKind kCertificateKinds[] = {

@@ -67,11 +67,6 @@ Result<std::uint64_t> amount_in_currency(Names& names, const std::string& curren
                                          bool allows_zero) {
   CIRCULA_TRY(const auto added_decimals, decimals_of_added_currency(names, currency));
   CIRCULA_TRY(const auto minor, parse_amount(text, currency, allows_zero, added_decimals));
-  if (minor != 0 && added_decimals > 0U && text.find('.') == std::string::npos)
-    return error(Code::E_USAGE,
-                 UserMessage("releases up to 0.3.0 read \"{}\" as minor units of {}; add a decimal point and "
-                             "{} decimal places",
-                             text, currency, *added_decimals));
   return static_cast<std::uint64_t>(minor);
 }
 

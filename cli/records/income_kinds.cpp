@@ -56,9 +56,7 @@ Result<void> complete_settlement(Making& making) {
   }
   const auto bill =
       read_subject<ledger::proto::BillState>(making.names.client(), bill_subject_of(making.body));
-  // Nodes up to 0.2.0 have no route for bills.
-  if (!bill && bill.error().code != Code::E_NOT_FOUND && bill.error().code != Code::E_NO_ROUTE)
-    return bill.error();
+  if (!bill && bill.error().code != Code::E_NOT_FOUND) return bill.error();
   if (!bill)
     return error(Code::E_USAGE,
                  "the amount is missing, and the milestone has no bill; use --amount 12000.00");

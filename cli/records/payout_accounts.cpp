@@ -39,9 +39,7 @@ Result<PayoutAccounts> accounts_of_payee(Making& making) {
   const auto state = making.names.fields("payout_accounts/" + place + "/" + text_at(making.body, "currency"));
   PayoutAccounts accounts;
   if (!state) {
-    const Code code = state.error().code;
-    // A node of before rules 2 has no such route.
-    if (code == Code::E_NOT_FOUND || code == Code::E_NO_ROUTE) return accounts;
+    if (state.error().code == Code::E_NOT_FOUND) return accounts;
     return state.error();
   }
   for (const boost::json::value& account : array_at(*state, "accounts")) {

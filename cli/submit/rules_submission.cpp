@@ -47,10 +47,6 @@ std::string next_text(Shell& shell, NodeClient& client, const boost::json::objec
 }
 
 Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::json::object>& rules) {
-  if (!rules && rules.error().code == Code::E_NOT_FOUND)
-    return error(Code::E_NOT_FOUND,
-                 "the node runs a version older than 0.2, which cannot upgrade the rules; use --url to query "
-                 "another node");
   if (!rules) return rules.error();
   CIRCULA_TRY(auto home, shell.home());
   Names names(client, home);

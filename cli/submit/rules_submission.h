@@ -7,7 +7,7 @@
 
 namespace circula::cli {
 
-// Answers the shell with /v1/rules. E_NOT_FOUND when the node's program is too old to have it.
+// Answers the shell with /v1/rules.
 [[nodiscard]] Result<int> show_rules(Shell& shell);
 // The same after the node has taken the plan.
 [[nodiscard]] Result<int> submit_rules_plan(Shell& shell, const RulesPlan& plan);

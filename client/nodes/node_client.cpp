@@ -1,5 +1,6 @@
 #include "client/nodes/node_client.h"
 
+#include <re2/re2.h>
 #include <algorithm>
 #include <array>
 #include <boost/json.hpp>
@@ -31,8 +32,6 @@ constexpr std::size_t kPagesMax = 100'000;       // of 1,000 items; a list that 
 constexpr std::uint64_t kRenewalMs = 3'000'000;  // of a session's hour
 // A long command asks the quorum again this often. Asking for every read would double its round trips.
 constexpr std::uint64_t kConfirmationMs = 2'000;
-// Nodes up to 0.4.0 answer as to a visitor when a restart has ended the session.
-constexpr std::uint64_t kServiceRenewalMs = 300'000;
 
 Result<boost::json::object> object_of(const std::string& target, const std::string& body) {
   boost::system::error_code failed;
@@ -172,7 +171,6 @@ NodeClient NodeClient::for_service(std::chrono::milliseconds timeout) const {
   client.urls_ = urls_;
   client.sessions_.resize(urls_.size());
   client.timeout_ = timeout;
-  client.is_service_ = true;
   client.session_usages_ = {"system"};
   client.reads_signed_in_ = true;
   return client;
@@ -203,8 +201,7 @@ Result<node::HttpReply> NodeClient::send(const Request& request) {
 Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
   const Session& session = sessions_[current_];
   const bool had_token = !session.token.empty();
-  const std::uint64_t renewal_ms = is_service_ ? kServiceRenewalMs : kRenewalMs;
-  const bool is_due = had_token ? node::wall_ms() >= session.opened_ms + renewal_ms : reads_signed_in_;
+  const bool is_due = had_token ? node::wall_ms() >= session.opened_ms + kRenewalMs : reads_signed_in_;
   if (!is_due || request.method != "GET") {
     auto reply = send(request);
     // A public route does not ask for the session with which a regulator or an auditor receives a withheld text.
@@ -262,8 +259,6 @@ Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
   Result<node::HttpReply> failure = error(Code::E_CONNECT, "");
   for (std::size_t tried = 0; tried < urls_.size(); ++tried, next_node()) {
     auto reply = send_confirmed(request);
-    // It may be restarting, and would then ignore the session if it runs 0.4.0.
-    if (is_service_ && !reply && reply.error().code == Code::E_CONNECT) sessions_[current_] = {};
     if (reply ? !another_node_may_serve(request.method, reply->status)
               : !another_node_may_serve(reply.error()))
       return reply;
@@ -321,10 +316,24 @@ Result<void> NodeClient::sign_in() {
   return opened;
 }
 
+Result<void> NodeClient::check_version() {
+  CIRCULA_TRY(const auto reply, send({"GET", "/v1/status"}));
+  const auto status = object_of("/v1/status", reply.body);
+  const std::string version = status ? text_at(*status, "version") : "";
+  if (!RE2::PartialMatch(version, R"(^0\.[1-4]\.)")) return {};
+  return error(
+      Code::E_UNAVAILABLE,
+      UserMessage("the node runs version {}, which is too old; upgrade it, or choose another with --url",
+                  ledger::shown_text(version)));
+}
+
 Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   CIRCULA_TRY(auto reply, send({"GET", "/v1/session/challenge"}));
   if (reply.status != 200) return error_of_problem(reply.status, reply.body);
   CIRCULA_TRY(auto challenge, object_of("/v1/session/challenge", reply.body));
+  if (!challenge.contains("version")) {
+    CIRCULA_TRY(check_version());
+  }
   auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
   auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(challenge, "nonce"), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
@@ -365,9 +374,9 @@ Result<std::string> NodeClient::get_text(const std::string& target, Freshness fr
   CIRCULA_TRY(auto reply, ask({"GET", requested, {}, freshness}));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);
-  if (problem.code == Code::E_NO_ROUTE && target.starts_with("/v1/reports/"))
-    problem.detail =
-        "this node does not serve reports; upgrade it, or choose a node of version 0.3.0 or later with --url";
+  if (problem.code == Code::E_NO_ROUTE) {
+    CIRCULA_TRY(check_version());
+  }
   return problem;
 }
 

@@ -80,6 +80,8 @@ class NodeClient {
   [[nodiscard]] Result<node::HttpReply> send_signed_in(const Request& request);
   [[nodiscard]] Result<node::HttpReply> send(const Request& request);
   [[nodiscard]] Result<void> sign_in();
+  // Refuses a node older than 0.5.0. Only a sign-in and an unknown route ask, so other reads need no further request.
+  [[nodiscard]] Result<void> check_version();
   [[nodiscard]] Result<void> connect();
   [[nodiscard]] Result<void> open_session_with(const StoredKey& stored);
 
@@ -96,17 +98,15 @@ class NodeClient {
   };
   std::vector<Session> sessions_;  // one for each URL, because a session is valid on one node
   std::optional<std::string> operator_token_;
-  bool is_service_ = false;
   std::vector<std::string> session_usages_{std::begin(kRecordUsages), std::end(kRecordUsages)};
   bool reads_signed_in_ = false;  // after open_session()
 };
 
 // Whether a lookup failed because there is nothing for this caller to see, as opposed to a node that could not look.
-// Older nodes have no route for newer kinds of subject.
 [[nodiscard]] inline bool is_absence(const Error& failure) {
-  return failure.code == Code::E_NOT_FOUND || failure.code == Code::E_NO_ROUTE ||
-         failure.code == Code::E_REQUEST || failure.code == Code::E_NOT_PARTY ||
-         failure.code == Code::E_SESSION || failure.code == Code::E_KEY_UNKNOWN;
+  return failure.code == Code::E_NOT_FOUND || failure.code == Code::E_REQUEST ||
+         failure.code == Code::E_NOT_PARTY || failure.code == Code::E_SESSION ||
+         failure.code == Code::E_KEY_UNKNOWN;
 }
 
 // The error that a problem document tells of.

@@ -19,6 +19,7 @@ Answer challenge(const Context& context, SessionTable& sessions, const Request& 
   put_time(answer, "expires", given.expires_ms);
   answer["origin"] = request.origin;
   answer["chain_id"] = hex_text(context.backend.genesis().chain_id().view());
+  answer["version"] = context.options.version;
   return json_answer(answer);
 }
 

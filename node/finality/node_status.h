@@ -99,7 +99,7 @@ struct NodeStatus {
     std::string program = {};          // its version; empty: it has not said
     std::uint32_t rules = 1;           // the newest that this program has
     std::uint32_t messages = 1;        // between nodes, the version that it speaks
-    // What it has said last; absent: nothing, as programs before 0.2.
+    // What it has said last; absent: nothing yet.
     std::optional<Condition> condition = {};
     bool has_forgotten = false;                       // as above, or as this node knows by itself
     std::optional<std::int64_t> clock_ahead_ms = {};  // of this node's clock

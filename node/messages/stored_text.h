@@ -1,6 +1,6 @@
 // Recovers the identifier and arguments of a message of which only the English text was kept.
 //
-// index/ stores outcomes that way, and so do reports and the responses of older nodes. Everything else passes a
+// index/ stores outcomes that way, and so do reports. Everything else passes a
 // UserMessage along. The work is bounded, because members and dishonest nodes choose parts of the text.
 #pragma once
 

@@ -71,7 +71,7 @@ Schemas record_schemas() {
               {has("name", text()), has("detail", text()), may_have("message", named("UserMessage")),
                may_have("unless_served", object({has("process", text()), has("path", text())}))})},
       {"Consequence",
-       object("One line of a review. `code` selects its phrase in sdk/summaries/catalogue.json",
+       object("One line of a review. `code` selects its phrase in definitions/summaries/catalogue.json",
               {has("kind", text()), has("code", text()),
                has("values", {{"type", "object"}, {"additionalProperties", true}})})},
       {"Requirement", object("Signatures by `count` different keys of the organisation, of any of the usages",

@@ -5,9 +5,9 @@ namespace circula::node::openapi {
 
 Schemas session_schemas() {
   return {
-      {"Challenge",
-       object("What a record key signs to open a session",
-              {has("nonce", hex()), time("expires"), has("origin", text()), has("chain_id", hex())})},
+      {"Challenge", object("What a record key signs to open a session",
+                           {has("nonce", hex()), time("expires"), has("origin", text()),
+                            has("chain_id", hex()), may_have("version", text())})},
       {"SessionClaim", object({has("key", hex()), has("nonce", hex()), has("expires_ms", decimal()),
                                has("origin", text()), has("signature", hex())})},
       {"Session", object({has("token", text()), time("expires"), has("key", hex()), has("oid", text())})},

@@ -213,7 +213,7 @@ void Replica::on_peer_message(NodeNumber from, ByteView frame) {
 void Replica::on_peer_up(NodeNumber peer) {
   PeerView& view = peers_[peer];
   view.up = true;
-  // It may have come back with an older program, which says nothing.
+  // It may have come back with another program.
   view.program.clear();
   view.rules = PeerView().rules;
   view.messages = PeerView().messages;
@@ -401,10 +401,6 @@ void Replica::send_consensus(const consensus::Outgoing& outgoing) {
     for (const consensus::Entry& entry : append->entries) {
       const BlockPtr block = log_.block(height);
       if (block == nullptr || block->frame.header.term != entry.term.value) return;
-      // Release 0.1, which announces no version, would accuse the proposer of an upgrade.
-      if (!block->frame.configuration.empty() && !says_its_program(outgoing.to.value) &&
-          ledger::rules_of(members_->before(height)) != ledger::rules_of(members_->before(height + 1)))
-        return;
       if (!log_.in_memory().contains(height++)) old_blocks.push_back(block);
       frames.push_back(block->frame);
     }

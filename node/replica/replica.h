@@ -171,7 +171,6 @@ class Replica {
   // replica_programs.cpp: which program each node runs.
   [[nodiscard]] proto::PeerMessage about() const;
   void on_about(NodeNumber from, const proto::About& message);
-  [[nodiscard]] bool says_its_program(NodeNumber node) const;
 
   // replica_condition.cpp: how each node is.
   [[nodiscard]] Condition condition() const;

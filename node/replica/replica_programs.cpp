@@ -32,11 +32,6 @@ void Replica::on_about(NodeNumber from, const proto::About& message) {
   send(from, plan);
 }
 
-bool Replica::says_its_program(NodeNumber node) const {
-  const PeerView* view = peers_.find(node);
-  return node == options_.self || (view != nullptr && !view->program.empty());
-}
-
 std::uint32_t Replica::rules_known_by(NodeNumber node) const {
   if (node == options_.self) return options_.rules;
   const PeerView* view = peers_.find(node);

@@ -98,8 +98,6 @@ std::string Replica::rules_wait_for(const ledger::proto::RulesInForce& rules) co
     const bool knows = rules_known_by(node) >= rules.number();
     if (up && knows && ledger::votes(member)) ++ready;
     if (!up || knows) continue;
-    // One that says nothing of its program would take the block for a crime, and stop.
-    if (!says_its_program(node)) return fmt::format("node {}, whose version is older than 0.2", node);
     others += (others.empty() ? "" : ", ") + std::to_string(node);
   }
   const std::uint32_t needed =
@@ -121,7 +119,6 @@ std::string Replica::plan_waits_for() const {
   if (members_->next() || ledger::is_joint(members_->newest())) return "a membership change in progress";
   std::string reason = rules_wait_for(*agreed_rules_);
   if (!reason.empty()) return reason;
-  // Release 0.2 ignores a plan that skips a version, and so does not transfer leadership for it.
   if (leader() != 0 && rules_known_by(leader()) < agreed_rules_->number())
     return fmt::format("node {}, the leader, to run {} or newer", leader(), agreed_rules_->program());
   return "the block that activates the rules";

@@ -188,9 +188,6 @@ Result<boost::json::object> ask_entitlements(NodeClient& client, std::span<const
   for (const crypto::PublicKey& key : keys)
     key_list += (key_list.empty() ? "" : ",") + crypto::to_hex(key.view());
   auto answer = client.get("/v1/entitlements?of=" + subjects + "&keys=" + key_list, freshness);
-  if (!answer && answer.error().code == Code::E_NO_ROUTE)
-    return error(Code::E_NO_ROUTE,
-                 "this node cannot decide entitlements; use a node of version 0.4.0 or later");
   if (answer && (array_at(*answer, "entitlements").size() != ids.size() ||
                  array_at(*answer, "keys").size() != keys.size()))
     return error(Code::E_UNAVAILABLE, "the node sent a malformed list");

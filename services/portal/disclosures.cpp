@@ -39,8 +39,6 @@ Result<boost::json::object> changes_after(NodeClient& client, const std::string&
   const auto began = std::chrono::steady_clock::now();
   CIRCULA_TRY(auto page, client.get("/v1/changes?limit=1000" + (cursor.empty() ? "" : "&after=" + cursor),
                                     Freshness::kLatest));
-  // A node of release 0.4.0 treats an expired session as a visitor.
-  if (!page.contains("reader")) return error(Code::E_SESSION, "the node ended the session during the search");
   if (flag_at(page, "more")) std::this_thread::sleep_for(3 * (std::chrono::steady_clock::now() - began));
   return page;
 }

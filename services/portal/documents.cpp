@@ -98,17 +98,14 @@ Found find_readable(Sql& sql, const Caller& caller, const References& references
   return owners.empty() ? found : Found{find_upload(sql, digest, owners.front())};
 }
 
-// Clients of release 0.4.0 use the query, which proxies log.
-Result<std::optional<std::string>> header_or_parameter(const node::Request& request,
-                                                       const std::string& header,
-                                                       const std::string& parameter) {
-  const auto sent = request.headers.find(boost::to_lower_copy(header));
-  if (sent == request.headers.end()) return request.query_value(parameter);
+Result<std::optional<std::string>> upload_header(const node::Request& request, const std::string& header,
+                                                 const std::string& parameter) {
   if (request.query.contains(parameter))
     return error(Code::E_REQUEST,
-                 UserMessage("the request has both the header {} and the parameter {}; send only the header",
-                             header, parameter),
+                 UserMessage("proxies log the parameter {}; send the header {} instead", parameter, header),
                  parameter);
+  const auto sent = request.headers.find(boost::to_lower_copy(header));
+  if (sent == request.headers.end()) return std::nullopt;
   const auto encoded = boost::urls::make_pct_string_view(sent->second);
   if (!encoded)
     return error(Code::E_REQUEST, UserMessage("the header {} must be percent-encoded", header), parameter);
@@ -119,9 +116,9 @@ Result<std::optional<std::string>> header_or_parameter(const node::Request& requ
 
 Answer upload_document(const Call& call) {
   const node::Request& request = call.request;
-  CIRCULA_TRY(const auto name, header_or_parameter(request, "Circula-File-Name", "name"));
+  CIRCULA_TRY(const auto name, upload_header(request, "Circula-File-Name", "name"));
   if (!name) return error(Code::E_REQUEST, UserMessage("{} is required", "Circula-File-Name"), "name");
-  CIRCULA_TRY(const auto salt, header_or_parameter(request, "Circula-Salt", "salt"));
+  CIRCULA_TRY(const auto salt, upload_header(request, "Circula-Salt", "salt"));
   if (salt) {
     CIRCULA_TRY(check_hex(*salt, 32, "salt"));
   }
@@ -221,8 +218,8 @@ std::vector<PortalRoute> document_routes() {
            "/v1/documents",
            Need::kWriter,
            &upload_document,
-           {{"name", "the file name"},
-            {"salt", "the salt of a salted digest"},
+           {{"name", "refused, in favour of Circula-File-Name"},
+            {"salt", "refused, in favour of Circula-Salt"},
             {"restricted", "1 keeps the file from the public"},
             {"for", "comma-separated codes of organisations"}}},
           {node::Method::get,

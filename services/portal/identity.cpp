@@ -45,22 +45,23 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
   CIRCULA_TRY(const auto policy, read_text(policy_path));
   const std::string_view app = web_file(kAppFile).value_or("");
   const std::vector<std::string> channels = config.channel_kinds();
-  boost::json::object identity{{"operator", site.oid},
-                               {"chain_id", crypto::to_hex(site.chain_id.view())},
-                               {"node", config.public_node},
-                               {"hosting", config.hosting},
-                               {"policy", policy},
-                               {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
-                               {"name", {{"zh", config.name}, {"en", config.name_en}}},
-                               {"invitation", {{"zh", config.invitation}, {"en", config.invitation_en}}},
-                               {"logo", logo},
-                               {"contact", config.contact},
-                               {"bank_accounts", config.bank_accounts},
-                               {"featured", config.featured},
-                               {"channels", boost::json::array(channels.begin(), channels.end())},
-                               {"upload_headers", true},
-                               {"document_bytes", kDocumentBytesMax},
-                               {"licence_bytes", kLicenceBytesMax}};
+  boost::json::object identity{
+      {"operator", site.oid},
+      {"chain_id", crypto::to_hex(site.chain_id.view())},
+      {"node", config.public_node},
+      {"hosting", config.hosting},
+      {"policy", policy},
+      {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
+      {"name", {{"zh", config.name}, {"en", config.name_en}}},
+      {"invitation", {{"zh", config.invitation}, {"en", config.invitation_en}}},
+      {"logo", logo},
+      {"contact", config.contact},
+      {"bank_accounts", config.bank_accounts},
+      {"featured", config.featured},
+      {"channels", boost::json::array(channels.begin(), channels.end())},
+      {"upload_headers", true},  // without it, the signing app of 0.5.0 would send parameters
+      {"document_bytes", kDocumentBytesMax},
+      {"licence_bytes", kLicenceBytesMax}};
   if (config.has_site) identity["site"].emplace_object()["scheme"] = config.site_scheme;
   const std::string front_page = fmt::format("{}/#/join/{}", config.public_node, percent_encoded(site.oid));
   std::vector routes{public_route(site, "/v1/portal", [&site, identity, policy_path] {

@@ -135,7 +135,7 @@ def check_finds_faults(operator: Operator) -> None:
 def upload(operator: Operator, name: str) -> str:
     """Returns the document's URL."""
     token = Key(operator.files / ".circula/keys/cdo.pem").token(SITE)
-    return f"{SITE}/v1/documents/" + json_of(ask(f"{SITE}/v1/documents?name={name}", token, name.encode()))["digest"]
+    return f"{SITE}/v1/documents/" + json_of(ask(f"{SITE}/v1/documents", token, name.encode(), Circula_File_Name=name))["digest"]
 
 
 def has_document(operator: Operator, url: str) -> bool:

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """The upkeep of a store with folders: pruning, backup and restore, a full disk, damage, and the store of 0.4.0."""
-import json
 import os
 import shutil
 import unittest
@@ -127,14 +126,14 @@ class Store(FolderTest):
         self.assertTrue(reader.tree(2) == larger)
 
     @unittest.skipUnless(RULES_4_RELEASE.exists(), "needs ../shared/released")
-    def test_the_store_and_the_clients_of_0_4_0_keep_working(self) -> None:
+    def test_the_store_of_0_4_0_keeps_working(self) -> None:
         released, offer = unpack(RULES_4_RELEASE, self.seller.directory), self.seller.offer()
         file = self.seller.file("buses.csv", b"route,stop\n")
         tool(released, "connector", "publish", file, "--for", offer.product, "--home", self.connector.home)
         contract, before = self.seller.contract(offer), read_tree(self.connector.store)
         self.license_folder(TREES[0])
-        saved = tool(released, "download", contract, "-o", self.seller.folder(), "--json", "--home", self.buyer)
-        self.assertEqual(Path(json.loads(saved)["file"]).read_bytes(), file.read_bytes())
+        saved = call(self.buyer, "download", contract, "-o", self.seller.folder())
+        self.assertEqual(Path(saved["file"]).read_bytes(), file.read_bytes())
         self.assertLessEqual(before.items(), read_tree(self.connector.store).items())
 
 

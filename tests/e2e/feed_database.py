@@ -117,22 +117,22 @@ def passwords(market, server):
     assert "Sec3t" not in market.text("buyer", "context", "show")
 
 
-def publications(server, release):
-    """Either binary continues the other's database, after the node's upgrade."""
+def continued(server, release):
+    """A database that a release filled continues, also while it is published."""
     with upgrade.scratch_directory() as scratch:
         released = upgrade.unpack(release, scratch)
+        old, new = server.database(f"old_{release.name}"), server.database(f"new_{release.name}")
+        words = "feed", "--once", "--home", scratch / "net/homes/regulator", "--to"
         with upgrade.running(scratch / "net", "--voters", 1, "--learners", 0, program=released):
-            words = "feed", "--once", "--home", scratch / "net/homes/regulator", "--to"
-            old, new = server.database(f"old_{release.name}"), server.database(f"new_{release.name}")
             upgrade.run(*words, old.url, program=released)
         with upgrade.running(scratch / "net"):
+            run("submit", "org", "update", "--name", "Renamed", "--home", scratch / "net/homes/buyer")
             for database in old, new:
                 database.execute("CREATE PUBLICATION everything FOR ALL TABLES")
-            run(*words, new.url)
-            run(*words, old.url)
-            for database in old, new:
-                upgrade.run(*words, database.url, program=released)
-            assert old.rows("TABLE changes ORDER BY 1, 2") == new.rows("TABLE changes ORDER BY 1, 2") != []
+                run(*words, database.url)
+            assert old.rows("SELECT name FROM organisations WHERE name = 'Renamed'")
+            for table in "changes", "organisations":
+                assert old.rows(f"TABLE {table} ORDER BY 1, 2") == new.rows(f"TABLE {table} ORDER BY 1, 2") != []
 
 
 def main():
@@ -142,8 +142,8 @@ def main():
             failover_behind_a_pooler(market)
             transient_errors(market, server)
             passwords(market, server)
-        for release in upgrade.RULES_3_RELEASE, upgrade.RULES_4_RELEASE:
-            publications(server, release)
+        for release in upgrade.RULES_3_RELEASE, upgrade.RULES_4_RELEASE, upgrade.NEWEST_RELEASE:
+            continued(server, release)
 
 
 main()

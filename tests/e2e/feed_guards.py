@@ -81,7 +81,7 @@ def failed_output_keeps_the_cursor(market):
 
 
 def released_index():
-    """Nodes rebuild the values that 0.2.0 did not store, and its audit accepts the result."""
+    """Nodes rebuild the values that 0.2.0 did not store."""
     with upgrade.scratch_directory() as scratch:
         shutil.unpack_archive(upgrade.RULES_2_RELEASE / "cluster.tar.xz", scratch / "net")
         words = "feed", "--once", "--format", "jsonl", "--home", scratch / "net/homes/buyer"
@@ -91,7 +91,6 @@ def released_index():
             shutil.rmtree(store)
         with upgrade.running(scratch / "net"):
             assert '"kind":"contract"' in run(*words)
-        upgrade.run("audit", "--dir", scratch / "net/1", program=upgrade.unpack(upgrade.RULES_2_RELEASE, scratch))
 
 
 def main():

@@ -184,7 +184,7 @@ class Access(PortalTest):
             "GET /circula.html": get("/circula.html", "<html"),
             "GET /": get("/", f"#/join/{seller.oid('exchange-a')}"),
             "GET /readyz": get("/readyz", "ready"),
-            "POST /v1/documents": post("/v1/documents?name=Own.pdf", b"own", digest_of(b"own")),
+            "POST /v1/documents": Request(lambda caller: caller.upload(b"own", "Own.pdf"), digest_of(b"own")),
             "GET /v1/documents/{digest} licence": get(
                 f"/v1/documents/{digest_of(LICENCE + application.encode())}?of=thread/{application}", LICENCE.decode()
             ),

@@ -58,7 +58,7 @@ class Limits(PortalTest):
 
     def test_a_strangers_unfinished_uploads_block_no_member(self) -> None:
         self.start()
-        for path in "/v1/documents?name=a", "/v1/applications":
+        for path in "/v1/documents", "/v1/applications":
             for _ in range(3):
                 self.send_only(f"POST {path} HTTP/1.1\r\nContent-Length: {20 << 20}", bytes((20 << 20) - 1))
         self.assert_outcomes((self.buyer.subscribe(), "200"), (self.buyer.upload(bytes(20 << 20)), "201"))

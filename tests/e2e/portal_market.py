@@ -13,7 +13,7 @@ import time
 import unittest
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -197,9 +197,10 @@ class Caller:
 
     def upload(self, content: bytes | Path, name: str = "paper.pdf", **query: str) -> Response:
         """The parameter `for` is written `for_`."""
-        parameters = {"name": name} | {key.rstrip("_"): value for key, value in query.items()}
+        headers = {"Circula-File-Name": quote(name, safe="")} | ({"Circula-Salt": query.pop("salt")} if "salt" in query else {})
+        parameters = {key.rstrip("_"): value for key, value in query.items()}
         body = content.read_bytes() if isinstance(content, Path) else content
-        return self.post(f"/v1/documents?{urlencode(parameters)}", body)
+        return self.post(f"/v1/documents?{urlencode(parameters)}", body, **headers)
 
     def download(self, digest: str, of: str = "") -> Response:
         return self.get(f"/v1/documents/{digest}", **({"of": of} if of else {}))

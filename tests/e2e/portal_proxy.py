@@ -49,11 +49,11 @@ class Proxy(PortalTest):
     def logs(self) -> str:
         return "".join(path.read_text() for path in (*self.folder.glob("*.log"), self.portal.log))
 
-    def test_neither_form_of_upload_is_logged(self) -> None:
+    def test_neither_an_upload_nor_a_refused_query_is_logged(self) -> None:
         forms = ("", HEADERS), (QUERY, {})
-        for form, body in zip(forms, (b"new", b"old")):
-            stored, digest = self.send(*form, body).json, hmac.digest(bytes.fromhex(SALT), body, "sha256").hex()
-            self.assertEqual((stored["name"], stored["salt"], stored["digest"]), (NAME, SALT, digest))
+        stored, digest = self.send("", HEADERS).json, hmac.digest(bytes.fromhex(SALT), b"list", "sha256").hex()
+        self.assertEqual((stored["name"], stored["salt"], stored["digest"]), (NAME, SALT, digest))
+        self.assertIn(b"send the header Circula-File-Name", self.send(QUERY, {}).body)
         self.assertEqual(self.send(QUERY, {"Content-Length": str(21 << 20)}).status, 413)
         self.portal.stop()
         self.assertEqual([self.send(*form).status for form in forms], [502, 502])

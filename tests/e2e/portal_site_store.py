@@ -1,8 +1,7 @@
 #!/usr/bin/python3
-"""Site accounts through kills, backups, erasure, and a rollback to release 0.4.0."""
+"""Site accounts through kills, backups, erasure, and an upgrade from release 0.5.0."""
 import contextlib
 import http.client
-import lzma
 import threading
 import time
 import unittest
@@ -13,7 +12,7 @@ from connector_market import await_value
 from portal_market import new_oid
 from portal_site import SiteTest, public
 from site_client import Browser, accepted
-from upgrade import RULES_4_RELEASE
+from upgrade import NEWEST_RELEASE, unpack
 
 KILLS = 12
 
@@ -130,37 +129,18 @@ class Accounts(SiteTest):
         self.assertNotIn(owner.mail.encode(), self.stored())
         rival.session()
 
-    @unittest.skipUnless(RULES_4_RELEASE.exists(), "release 0.4.0 is not beside the source directory")
-    def test_an_upgrade_from_0_4_0_and_a_rollback(self) -> None:
-        released = self.seller.folder() / "circula"
-        released.write_bytes(lzma.decompress((RULES_4_RELEASE / "circula.xz").read_bytes()))
-        released.chmod(0o700)
+    @unittest.skipUnless(NEWEST_RELEASE.exists(), "release 0.5.0 is not beside the source directory")
+    def test_the_store_of_0_5_0_continues(self) -> None:
         self.portal.stop()
         self.portal.store.rename(self.portal.home / "unused")
-        with mock.patch("portal_market.circula", released):
-            self.reconfigure()
-        digest, application = (
-            self.buyer.upload(b"terms").json["digest"],
-            self.portal.applicant().apply("join", new_oid()).json,
-        )
-        self.portal.restart()
-        self.assertEqual(self.exchange.get("/v1/applications").json["applications"], [application])
+        with mock.patch("portal_market.circula", unpack(NEWEST_RELEASE, self.seller.folder())):
+            self.reconfigure("site = true")
+        digest, owner = self.buyer.upload(b"terms").json["digest"], self.customer()
+        application = self.portal.applicant().apply("join", new_oid()).json
 
         self.reconfigure("site = true")
-        former, withdrawn = self.customer(), self.applicant()
-        owner = former.another("another password").confirm()
-        path = "/v1/applications/" + owner.apply("key", self.seller.oid("buyer")).json["id"]
-        with mock.patch("portal_market.circula", released):
-            self.reconfigure()
-        self.assertNotIn("upload_headers", self.portal.stranger.get("/v1/portal").json)
+        self.assertIn(application, self.exchange.get("/v1/applications").json["applications"])
         self.assertEqual(self.buyer.download(digest).body, b"terms")
-        self.register(owner)
-        self.assertEqual(self.buyer.get(path).json["status"], "approved")
-        accepted(self.as_key(withdrawn).ask("DELETE", f"/v1/applications/{withdrawn.first_key.public}"))
-
-        self.reconfigure("site = true")
-        for browser in former, withdrawn:
-            self.assert_signed_out(browser)
         self.assertEqual(public(owner.open_vault()), public(owner.keys))
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Takes a production chain from 0.1.0 to the newest rules under load, as docs/operations/upgrades.md describes.
 
-Two voters and a learner miss the upgrade with released binaries. The argument is the shifted_clock library, which
+All nodes stop for the new binary. Two voters and a learner miss the new rules. The argument is the shifted_clock library, which
 bridges the activation lead.
 """
 import contextlib
@@ -10,15 +10,14 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from pathlib import Path
 from typing import Any
 
 import upgrade
 from upgrade import PATIENCE, Writer, answer, circula, eventually, records_go_on, run
 
-PUNCTUAL, CONNECTED, ABSENT, LEARNER = (1, 2, 3, 4, 5), 6, 7, 8
-OWNERS = {node: f"exchange-{node}" for node in (*PUNCTUAL, CONNECTED, ABSENT)} | {LEARNER: "regulator"}
+PUNCTUAL, ABSENT, LEARNER = (1, 2, 3, 4, 5), (6, 7), 8
+OWNERS = {node: f"exchange-{node}" for node in (*PUNCTUAL, *ABSENT)} | {LEARNER: "regulator"}
 WRITERS = "provider", "buyer", "merchant"
 WEEK_NS = 7 * 86400 * 10**9
 
@@ -65,7 +64,7 @@ class ProductionChain(upgrade.Cluster):
         voters = [owner for node, owner in OWNERS.items() if node != LEARNER]
         options = ["--voters", ",".join(voters), "--learners", OWNERS[LEARNER], "--origin", "ledger.example.org/main"]
         files = [self.home(member) / "member.json" for member in members]
-        run("genesis", "assemble", *files, "--switches", "none", *options, "-o", draft, program=program)
+        run("genesis", "assemble", *files, *options, "-o", draft, program=program)
         for voter in voters:
             run("sign", draft, "--yes", "--home", self.home(voter), program=program)
         genesis = answer("genesis", "finish", draft, "-o", self.directory / "genesis.json", program=program)
@@ -99,13 +98,6 @@ class ProductionChain(upgrade.Cluster):
     def upgrade_rules(self) -> Any:
         return answer("rules", "upgrade", "--yes", "--drafts", self.directory, "--home", self.home("regulator"))
 
-    def expect_wait(self, reason: str) -> None:
-        eventually(f"it waits for {reason}", lambda: reason in self.ask(1, "/v1/rules")["agreed"]["waits_for"])
-
-    def expect_outdated(self, node: int) -> None:
-        assert self.nodes[node].wait(PATIENCE) == 9 and "install circula 0.4.0" in self.log(node).read_text()
-        print(f"ok    node {node} exits and names the release to install", flush=True)
-
 
 def schedule(chain: ProductionChain) -> None:
     for command in ("plan", "upgrade"):
@@ -119,62 +111,34 @@ def schedule(chain: ProductionChain) -> None:
     assert chain.upgrade_rules()["status"] == "scheduled"
 
 
-def activate(chain: ProductionChain, writers: list[Writer], first: str, second: str) -> None:
-    """A connected 0.1.0 node delays the upgrade. A 0.2.0 node does so only while it leads."""
+def activate(chain: ProductionChain) -> None:
+    for node in (LEARNER, *ABSENT):
+        chain.stop(node, signal.SIGTERM)
     with open(os.environ["SHIFTED_CLOCK"], "r+b") as clock:
         clock.write(WEEK_NS.to_bytes(8, sys.byteorder))
-    records_go_on(writers)
-    chain.expect_wait(f"node {ABSENT}, whose version is older than 0.2")
-    while chain.leader() not in PUNCTUAL:
-        if (leader := chain.leader()) in chain.nodes:
-            chain.install(leader, {ABSENT: first, CONNECTED: second}.get(leader, circula), signal.SIGTERM)
-    leader = chain.leader()
-    for node in (LEARNER, ABSENT):
-        chain.stop(node)
-    eventually(
-        "the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == upgrade.NEWEST_RULES
-    )
-    chain.install(leader, circula)
+    eventually("the rules are active", lambda: chain.ask(1, "/v1/rules")["in_force"] == upgrade.NEWEST_RULES)
     assert chain.upgrade_rules()["status"] == "complete"
-    chain.expect_outdated(CONNECTED)
 
 
-def return_late(chain: ProductionChain, writers: list[Writer], node: int, first: str, *later: str) -> None:
-    chain.start(node, first)
-    eventually(
-        f"node {node} connects with 0.1.0", lambda: (chain.ask(node, "/v1/status") or {}).get("voters_up", 0) >= 5
-    )
-    time.sleep(5)  # an opportunity to receive the upgrade block
-    records_go_on(writers)
-    assert chain.nodes[node].poll() is None
-    chain.stop(node)
-    for program in later:
-        chain.start(node, program)
-        chain.expect_outdated(node)
-
-
-def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: str, fourth: str) -> None:
-    for node in OWNERS:
-        chain.start(node, first)
-    eventually("the chain runs on 0.1.0", lambda: all(map(chain.is_whole, OWNERS)))
+def upgrade_under_load(chain: ProductionChain, first: str) -> None:
+    for program in first, circula:
+        for node in chain.nodes:
+            chain.stop(node, signal.SIGTERM)
+        for node in OWNERS:
+            chain.start(node, program)
+        eventually(f"the chain runs on {Path(program).name}", lambda: all(map(chain.is_whole, OWNERS)))
     assert not chain.ask(1, "/v1/status")["rehearsal"]
-    writers = [Writer(chain, member, program) for member, program in zip(WRITERS, (first, second, circula))]
+    writers = [Writer(chain, member, circula) for member in WRITERS]
     with upgrade.writing(writers):
-        chain.install(CONNECTED, second)
-        for node in PUNCTUAL:
-            records_go_on(writers)
-            chain.install(node, circula, signal.SIGKILL if node % 2 else signal.SIGTERM)
+        records_go_on(writers)
         schedule(chain)
-        for program in (fourth, third, second, first, circula):  # rollback is possible while the plan is pending
-            chain.install(1, program)
-        activate(chain, writers, first, second)
-        for node in (ABSENT, LEARNER):
-            return_late(chain, writers, node, first, second, third, fourth)
+        chain.install(1, circula)  # the plan survives a restart
+        activate(chain)
         missed = len(writers[0].acknowledged) + 50  # a snapshot requires a lag of 100 entries
         eventually("the learner is far behind", lambda: len(writers[0].acknowledged) > missed)
         with chain.config(LEARNER).open("a") as config:
             config.write("[storage]\nsnapshot_blocks = 1\n")
-        for node in (CONNECTED, ABSENT, LEARNER):
+        for node in (*ABSENT, LEARNER):
             chain.install(node, circula)
         eventually("the learner backfills its snapshot", lambda: "history_complete" in chain.log(LEARNER).read_text())
         records_go_on(writers)
@@ -183,13 +147,12 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: s
 
 def main() -> None:
     with upgrade.scratch_directory() as scratch:
-        releases = upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE, upgrade.RULES_3_RELEASE, upgrade.RULES_4_RELEASE
-        first, second, third, fourth = (upgrade.unpack(release, scratch) for release in releases)
+        first = upgrade.unpack(upgrade.RULES_1_RELEASE, scratch)
         (scratch / "clock").write_bytes(bytes(8))
         os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK=str(scratch / "clock"))
         chain = ProductionChain(scratch, first)
         try:
-            upgrade_under_load(chain, first, second, third, fourth)
+            upgrade_under_load(chain, first)
             chain.expect_rules_of_blocks([1, upgrade.NEWEST_RULES])
         except Exception:
             for node in chain.nodes:
@@ -198,7 +161,7 @@ def main() -> None:
         finally:
             for node in chain.nodes:
                 chain.stop(node)
-        chain.audit(1, CONNECTED, ABSENT, LEARNER)
+        chain.audit(1, *ABSENT, LEARNER)
 
 
 if __name__ == "__main__":

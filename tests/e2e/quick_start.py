@@ -39,7 +39,7 @@ PAGES = [
 ]
 END = "-- end of block --"
 FIRST_SALE_COMMANDS_MAX = 12
-RELEASE = "812d8a42"
+RELEASE = "2d0d3114"
 
 
 def run_script(script, directory):

@@ -3,14 +3,12 @@
 import json
 import os
 import re
-import subprocess
 import unittest
 from pathlib import Path
 
 from connector_market import ROOT, Connector, tool
 from metered_market import metered_market
 from portal_market import Members, new_oid
-from upgrade import RULES_3_RELEASE, unpack
 
 SIGNER = re.search(r"```bash\n(.*?)```", (ROOT / "docs/operations/hardware-keys.md").read_text(), re.S)[1]
 DIGEST_SIGNER = """#!/bin/sh
@@ -45,7 +43,7 @@ class Sm2Member(unittest.TestCase):
         key = cls.act(f"key show officer --possession {cls.oid}")
         proof = f"--first-key {key['key']} --possession {key['possession']}"
         cls.members.submit("exchange-a", f"org register {identity} {proof}")
-        cls.receipt = Path(cls.act("submit key add finance")["receipt"])
+        cls.act("submit key add finance")
 
     @classmethod
     def install_signer(cls, name, script):
@@ -90,12 +88,6 @@ class Story(Sm2Member):
     def test_signs_in_with_a_new_sm2_key(self):
         self.assertIn("/#/sign-in/", self.members.command("new", "page", "--yes"))
         self.assertEqual(self.members.fields("key/" + self.act("key show audit")["key"])["scheme"], "sm2")
-
-    @unittest.skipUnless(RULES_3_RELEASE.exists(), "requires the binary of 0.3.0")
-    def test_the_previous_release_reports_a_newer_format(self):
-        command = unpack(RULES_3_RELEASE, self.device), "verify", self.receipt, "--policy", self.policy
-        printed = subprocess.run(command, capture_output=True, text=True, env={"LC_ALL": "C.UTF-8"}).stdout
-        self.assertIn("unknown format circula-receipt-2; try a newer version", " ".join(printed.split()))
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@
 Both parts run under load and faults; without an argument, both run.
 
     newest  a rolling upgrade of the newest release's sample market, and a rollback of two nodes
-    older   five voters, then the sample market of each older release, including the upgrade of their rules
+    older   five voters, then the sample market of each older release: all nodes stop, and the rules are upgraded
 
 The test is skipped unless the releases are beside the source directory. It stops only the processes that it started.
 """
@@ -27,6 +27,7 @@ from pathlib import Path
 RELEASED = Path(__file__).resolve().parents[3] / "shared/released"
 RULES_1_RELEASE, RULES_2_RELEASE = RELEASED / "2e88c48", RELEASED / "42b35b3"
 RULES_3_RELEASE, RULES_4_RELEASE = RELEASED / "550f5a5", RELEASED / "812d8a4"
+NEWEST_RELEASE = RELEASED / "2d0d311"
 NEWEST_RULES = 5
 PATIENCE = 120  # seconds; no verdict depends on how fast the machine is
 circula = os.environ["CIRCULA_BINARY"]
@@ -288,18 +289,20 @@ def refuse_old_program(cluster, released):
     print("ok    the released program refuses the directories, and touches nothing", flush=True)
 
 
-def upgrade_under_load(directory, released):
+def upgrade_five_voters(directory, released):
     with running(directory, "--voters", 5, "--learners", 0, program=released) as cluster:
-        writers = [Writer(cluster, "provider", released), Writer(cluster, "vendor-b", released),
-                   Writer(cluster, "buyer", circula), Writer(cluster, "merchant", circula)]
+        before = [Writer(cluster, "provider", released)]
+        with writing(before):
+            records_go_on(before)
+    with running(directory) as cluster:
+        writers = [Writer(cluster, "buyer", circula), Writer(cluster, "merchant", circula)]
         with writing(writers):
             records_go_on(writers)
-            upgrade_one_by_one(cluster, writers)
             go_over_without_leader(cluster)
             records_go_on(writers)
             cluster.upgrade_rules()
             records_go_on(writers)
-        check_acknowledged(cluster, writers)
+        check_acknowledged(cluster, before + writers)
     cluster.audit(1, 5)
     refuse_old_program(cluster, released)
 
@@ -360,22 +363,23 @@ def unpack_market(release, scratch):
 
 
 def upgrade_market(release, rules, scratch):
-    directory, released = unpack_market(release, scratch), unpack(release, scratch)
-    with running(directory, program=released) as cluster:
-        writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
+    with running(unpack_market(release, scratch)) as cluster:
+        writers = [Writer(cluster, "provider", circula), Writer(cluster, "buyer", circula)]
         with writing(writers):
             records_go_on(writers)
-            upgrade_one_by_one(cluster, writers)
             if rules == 1:
                 refuse_early_plan(cluster)
-            cluster.upgrade_rules()
+            if rules < 3:
+                cluster.upgrade_rules()
+            else:
+                upgrade_rules_between_kills(cluster)
             records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks([1, NEWEST_RULES] if rules == 1 else list(range(2, NEWEST_RULES + 1)))
+        cluster.expect_rules_of_blocks([1, NEWEST_RULES] if rules == 1 else list(range(rules, NEWEST_RULES + 1)))
         if rules == 1:
             trade(cluster, scratch)
     cluster.audit(1, 5)
-    refuse_old_program(cluster, released)
+    refuse_old_program(cluster, unpack(release, scratch))
 
 
 @contextlib.contextmanager
@@ -394,9 +398,8 @@ def scratch_directory():
         shutil.rmtree(scratch)
 
 
-def upgrade_with_rollback(release, rules, scratch):
-    """A rollback is possible until the rules change."""
-    directory, released = unpack_market(release, scratch), unpack(release, scratch)
+def upgrade_newest(scratch):
+    directory, released = unpack_market(NEWEST_RELEASE, scratch), unpack(NEWEST_RELEASE, scratch)
     with running(directory, program=released) as cluster:
         writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
         with writing(writers):
@@ -406,23 +409,23 @@ def upgrade_with_rollback(release, rules, scratch):
             for node in rolled_back, cluster.learners[0]:
                 cluster.stop(node, signal.SIGKILL)
                 cluster.restart(node, circula)
-            upgrade_rules_between_kills(cluster)
             records_go_on(writers)
         check_acknowledged(cluster, writers)
-        cluster.expect_rules_of_blocks(list(range(rules, NEWEST_RULES + 1)))
     cluster.audit(cluster.learners[0], rolled_back)
-    refuse_old_program(cluster, released)
 
 
-def upgrade_newest(scratch):
-    upgrade_with_rollback(RULES_4_RELEASE, 4, scratch)
+def refuse_old_node(scratch):
+    with running(scratch / "old", "--voters", 1, "--learners", 0, program=unpack(RULES_4_RELEASE, scratch)) as cluster:
+        words = circula, "statement", "--home", cluster.home("provider")
+        done = subprocess.run(words, capture_output=True, text=True, timeout=PATIENCE)
+        assert done.returncode == 6 and "runs version 0.4.0, which is too old" in " ".join(done.stderr.split()), done
 
 
 def upgrade_older(scratch):
-    upgrade_under_load(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
-    upgrade_market(RULES_1_RELEASE, 1, scratch)
-    upgrade_market(RULES_2_RELEASE, 2, scratch)
-    upgrade_with_rollback(RULES_3_RELEASE, 3, scratch)
+    refuse_old_node(scratch)
+    upgrade_five_voters(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
+    for rules, release in enumerate((RULES_1_RELEASE, RULES_2_RELEASE, RULES_3_RELEASE, RULES_4_RELEASE), 1):
+        upgrade_market(release, rules, scratch)
 
 
 def main():

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Upgrades a deployment of 0.4.0 with a connector, a portal and a feed, rolls all of it back, and upgrades it again.
+"""Upgrades a deployment of 0.5.0 with a connector, a portal and a feed, rolls all of it back, and upgrades it again.
 
 A buyer pays while each process is stopped, and the sale must complete once its successor runs. Two members write
-throughout. The members keep the released binary until the rules change.
+throughout. The members keep the released binary until the end.
 """
 import contextlib
 import signal
@@ -13,13 +13,11 @@ import upgrade
 from connector_market import Connector, await_value
 from feed_totals import compare_market, compare_statements
 from metered_market import metered_market
-from one_node import PATIENCE, circula
+from one_node import circula
 from portal_market import Members, Portal
 from postgres import postgres
 
 CONTENT = b"route,minutes\n7,12\n"
-# A restarted node of 0.4.0 treats the connector as a visitor for at most so many seconds.
-SESSION_RENEWAL = 300
 
 
 @contextlib.contextmanager
@@ -68,8 +66,7 @@ class Deployment:
         """Pays on entry, and completes on exit."""
         contract = self.members.contract(self.offer)
         yield
-        with mock.patch("one_node.PATIENCE", PATIENCE + SESSION_RENEWAL):
-            self.members.await_status(contract, "delivered")
+        self.members.await_status(contract, "delivered")
         folder = self.members.folder()
         self.members.command("buyer", "download", contract, "-o", folder)
         assert (folder / "routes.csv").read_bytes() == CONTENT
@@ -102,7 +99,7 @@ class Deployment:
 
 def main():
     with contextlib.ExitStack() as stack:
-        released = upgrade.unpack(upgrade.RULES_4_RELEASE, stack.enter_context(upgrade.scratch_directory()))
+        released = upgrade.unpack(upgrade.NEWEST_RELEASE, stack.enter_context(upgrade.scratch_directory()))
         database = stack.enter_context(postgres()).database("market")
         stack.enter_context(using(released))
         market = stack.enter_context(metered_market(voters=4))
@@ -118,7 +115,6 @@ def main():
         upgrade.check_acknowledged(cluster, writers)
 
         with using(circula):
-            cluster.upgrade_rules()
             with deployment.sale():
                 pass
             compare_market(market, database)

@@ -182,7 +182,7 @@ void FakeBackend::agree_on_rules(ledger::proto::RulesInForce rules,
   std::unique_lock lock(mutex_);
   const auto agreed =
       ledger::check_agreed_rules(chain_.ledger(), rules, std::max(chain_.time_ms(), rules.from_ms()));
-  if (agreed) agreed_rules_ = {std::move(rules), "node 2, whose version is older than 0.2"};
+  if (agreed) agreed_rules_ = {std::move(rules), "the scheduled time"};
   lock.unlock();
   done(agreed);
 }

@@ -2,7 +2,6 @@
 import base64
 import hashlib
 import json
-import lzma
 import signal
 import sys
 import traceback
@@ -21,7 +20,7 @@ from network import Authority, ask, json_of
 from parties import Party
 from portal_market import new_oid
 from processes import Machine
-from upgrade import RULES_4_RELEASE
+from upgrade import NEWEST_RELEASE, run, unpack
 
 
 def key_digest(certificate: Path) -> str:
@@ -49,7 +48,7 @@ class Actions(Deployment):
             "trust": f"--ignore-certificate-errors-spki-list={digests}",
             "product": PRODUCT,
             "data": DATA,
-            "hasRelease": RULES_4_RELEASE.exists(),
+            "hasRelease": NEWEST_RELEASE.exists(),
             "oids": {name: party.oid for name, party in self.parties.items()},
         }
 
@@ -88,7 +87,7 @@ class Actions(Deployment):
         """Accepts an order for one unit, and signs its contract as the seller and the exchange."""
         self.seller.submit(f"order accept {order}")
         text = self.seller.file()
-        self._ask(self.seller, "/v1/documents?name=contract.txt", text.read_bytes())
+        self._ask(self.seller, "/v1/documents", text.read_bytes(), Circula_File_Name="contract.txt")
         terms = f"--acts download --through {clock.day(365)} --acceptance-days 5 --instalment {PRICE}@{clock.day(30)}"
         buyer = self.seller.run("show", order)["fields"]["buyer"]
         words = f"contract sign {order} {terms} --forum {self.arbitrator.oid} --signer {buyer}:cdo --text"
@@ -117,18 +116,11 @@ class Actions(Deployment):
         self.stop()
         self.start_portal(scheme)
 
-    def downgrade(self) -> None:
-        """Runs the connector of release 0.4.0, and saves that release's signing app as DIR/circula.html."""
-        released = self.machine.directory / "circula"
-        released.write_bytes(lzma.decompress((RULES_4_RELEASE / "circula.xz").read_bytes()))
-        released.chmod(0o700)
-        self.connector.stop()
-        self.start_connector(released)
-        self.stop()
-        self.portal = self.start_service("portal", 8480, self.site_url, self.mail.settings(), released)
-        released.with_suffix(".html").write_bytes(ask(f"{self.site_url}/circula.html").body)
-        released.unlink()
-        self.restart("ed25519")
+    def save_released_app(self) -> None:
+        """Saves the signing app of release 0.5.0 as DIR/circula.html."""
+        released = unpack(NEWEST_RELEASE, self.machine.directory)
+        run("page", "--app", "-o", self.machine.directory / "circula.html", program=released)
+        Path(released).unlink()
 
     def host(self) -> None:
         """Replaces the seller's connector with one at which the exchange hosts its members' data."""
@@ -143,13 +135,13 @@ class Actions(Deployment):
         """Certifies an asset or a product."""
         self.certify(title, holder)
 
-    def upgrade(self) -> None:
-        """Returns to the seller's current connector."""
+    def unhost(self) -> None:
+        """Returns to the seller's own connector."""
         self.connector.stop()
         self.start_connector()
 
-    def _ask(self, party: Party, target: str, body: object = None) -> Any:
-        return json_of(ask(self.site_url + target, party.key.token(self.site_url), body))
+    def _ask(self, party: Party, target: str, body: object = None, **headers: str) -> Any:
+        return json_of(ask(self.site_url + target, party.key.token(self.site_url), body, **headers))
 
     def _application(self, oid: str) -> Any:
         [found] = (one for one in self._ask(self.exchange, "/v1/applications")["applications"] if one["oid"] == oid)

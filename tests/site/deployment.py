@@ -84,13 +84,11 @@ class Deployment:
             member.submit(f"key add {usage}")
         return member
 
-    def start_service(
-        self, name: str, port: int, url: str, settings: str, program: Path = circula, home: Path | None = None
-    ) -> Process:
+    def start_service(self, name: str, port: int, url: str, settings: str, home: Path | None = None) -> Process:
         home = home or self.machine.directory / name
         listen = f'listen = {{http = "{HOST}:{port}", operator = "{HOST}:{port + 1}"}}'
         (home / f"{name}.toml").write_text(f'nodes = ["{self.node_url}"]\n{listen}\nhttp.origin = "{url}"\n{settings}')
-        service = Process(self.machine, name, program, name, "run", "--home", home)
+        service = Process(self.machine, name, circula, name, "run", "--home", home)
         service.await_ready(url)
         return service
 
@@ -98,8 +96,8 @@ class Deployment:
         settings = f'site_scheme = "{scheme}"\nhosting = "{hosting}"\n{self.mail.settings()}{PORTAL_SETTINGS}'
         self.portal = self.start_service("portal", 8480, self.site_url, settings)
 
-    def start_connector(self, program: Path = circula) -> None:
-        self.connector = self.start_service("connector", 8490, self.connector_url, "", program)
+    def start_connector(self) -> None:
+        self.connector = self.start_service("connector", 8490, self.connector_url, "")
 
     def certify(self, title: str, holder: str = "") -> str:
         self.registrar.submit(f"certify notice {title}")

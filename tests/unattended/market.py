@@ -211,7 +211,8 @@ class Market:
     def share_document(self) -> None:
         content, salt, reader = os.urandom(20_000), os.urandom(32).hex(), self.buyers[0]
         self.books.secrets.add(salt)
-        stored = self.portal.ask(self.seller, f"/v1/documents?name=terms.pdf&salt={salt}&for={reader.oid}", content)
+        headers = {"Circula-File-Name": "terms.pdf", "Circula-Salt": salt}
+        stored = self.portal.ask(self.seller, f"/v1/documents?for={reader.oid}", content, **headers)
         reply = self.portal.ask(reader, f"/v1/documents/{json_of(stored)['digest']}")
         assert reply.body == content, reply.body[:500]
 

@@ -54,8 +54,8 @@ class Portal(Service):
     def renew_mail_certificate(self) -> None:
         self.mail.tls.load_cert_chain(*self.authority.issue("mail", "127.0.0.1"))
 
-    def ask(self, party: Party, target: str, body: object = None) -> Reply:
-        return ask(self.url + target, party.key.token(self.url), body)
+    def ask(self, party: Party, target: str, body: object = None, **headers: str) -> Reply:
+        return ask(self.url + target, party.key.token(self.url), body, **headers)
 
     def subscribe(self, party: Party) -> None:
         choices = {"language": "en", "summary_hour": None, "channels": [{"kind": "mail", "address": party.mailbox}]}

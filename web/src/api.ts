@@ -7,8 +7,8 @@ import { allowsStale, noteResponse } from "./page_currency.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;
-// Browser defaults, which a proxy with its own login needs. The cache is bypassed because nodes up to 0.2.0 marked
-// responses as immutable; those may belong to a former chain at this address.
+// Browser defaults, which a proxy with its own login needs. The cache is bypassed, because it may hold the
+// responses of a former chain at this address.
 const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-store" } as const;
 const noAnswer = { code: "NO_ANSWER", status: 0, title: "The node does not answer", retryable: true };
 const notCurrent = { code: "NOT_CURRENT", status: 0, title: "The node is not current", retryable: true };

@@ -82,18 +82,13 @@ test("a total is divided among milestones without a remainder or an amount of 0"
   expect(inProportion(500n, [1n, 999n])).toEqual([1n, 499n]);
 });
 
-test("a name and a salt are sent in the query only to a portal that reads no headers", async () => {
+test("a name and a salt are sent as headers, which proxies do not log", async () => {
   const chosen = { file: new File(["x"], "名 单+1.pdf"), audience: "restricted", salt: "ab" } as const;
-  for (const [features, query, headers] of [
-    [
-      { upload_headers: true },
-      "",
-      { "Circula-File-Name": "%E5%90%8D%20%E5%8D%95%2B1.pdf", "Circula-Salt": "ab" },
-    ],
-    [{}, "name=%E5%90%8D+%E5%8D%95%2B1.pdf&salt=ab&", undefined],
-  ] as const) {
-    await upload({ document_bytes: 1, ...features } as Portal, chosen);
-    const [, path, options] = vi.mocked(askPortal).mock.lastCall ?? [];
-    expect([path, options?.headers]).toEqual([`/v1/documents?${query}restricted=1`, headers]);
-  }
+  await upload({ document_bytes: 1 } as Portal, chosen);
+  const [, path, options] = vi.mocked(askPortal).mock.lastCall ?? [];
+  expect(path).toBe("/v1/documents?restricted=1");
+  expect(options?.headers).toEqual({
+    "Circula-File-Name": "%E5%90%8D%20%E5%8D%95%2B1.pdf",
+    "Circula-Salt": "ab",
+  });
 });

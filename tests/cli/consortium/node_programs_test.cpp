@@ -24,7 +24,6 @@ class NodePrograms : public node::testing::ApiServer {
 TEST_F(NodePrograms, those_that_are_behind_stand_last_and_are_marked) {
   backend.change_status([&] {
     backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
-                     {.node_id = 2, .role = "voter", .up = true},
                      {.node_id = 3, .role = "voter", .up = true, .program = "0.3.0", .rules = 3},
                      {.node_id = 4, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
                      {.node_id = 5, .role = "voter"}};
@@ -33,8 +32,7 @@ TEST_F(NodePrograms, those_that_are_behind_stand_last_and_are_marked) {
   EXPECT_EQ(status.exit, 0) << status.err;
   EXPECT_NE(status.out.find("versions    0.3.0, supports rules 3: nodes 1, 3\n"
                             "            unknown (offline): nodes 5\n"
-                            "            0.2.0, supports rules 2: nodes 4  ! needs an upgrade\n"
-                            "            older than 0.2, supports rules 1: nodes 2  ! needs an upgrade\n"),
+                            "            0.2.0, supports rules 2: nodes 4  ! needs an upgrade\n"),
             std::string::npos)
       << status.out;
 }

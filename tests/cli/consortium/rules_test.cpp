@@ -64,8 +64,7 @@ TEST_F(NewRules, are_planned_signed_and_handed_to_a_node) {
   const CommandRun taken = ask({"submit", plan_});
   EXPECT_EQ(taken.exit, 0) << taken.err;
   EXPECT_NE(taken.out.find("agreed     rules 2 from 2023-"), std::string::npos) << taken.out;
-  EXPECT_NE(taken.out.find("waits for  node 2, whose version is older than 0.2\n"), std::string::npos)
-      << taken.out;
+  EXPECT_NE(taken.out.find("waits for  the scheduled time\n"), std::string::npos) << taken.out;
   EXPECT_EQ(ask({"rules"}).out, taken.out);
   EXPECT_EQ(boost::json::parse(ask({"rules", "--json"}).out).at("agreed").at("number"), 2);
 }
@@ -105,15 +104,13 @@ TEST_F(NewRules, are_not_planned_for_another_century) {
 TEST_F(NewRules, are_planned_with_a_word_on_each_node_that_is_not_ready) {
   backend.change_status([&] {
     backend.peers = {{.node_id = 1, .role = "voter", .up = true, .program = "0.2.0", .rules = 2},
-                     {.node_id = 2, .role = "voter", .up = true},
                      {.node_id = 3, .role = "voter"},
                      {.node_id = 4, .role = "voter", .up = true, .program = "0.1.9", .rules = 1}};
   });
   const std::string text = planned();
   EXPECT_EQ(text.find("node 1"), std::string::npos) << text;
   for (const char* line :
-       {"node 2 runs a version older than 0.2: the upgrade waits until it runs circula 0.2.0 or newer\n",
-        "node 3 is down: install circula 0.2.0 or newer before restarting it\n",
+       {"node 3 is down: install circula 0.2.0 or newer before restarting it\n",
         "node 4 runs an outdated version: it will stop with exit code 9 and need circula 0.2.0 or newer\n"}) {
     EXPECT_NE(text.find(line), std::string::npos) << text;
   }

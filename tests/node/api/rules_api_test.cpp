@@ -49,7 +49,7 @@ TEST_F(ApiRules, are_taken_when_enough_officers_have_signed) {
   EXPECT_EQ(agreed.at("number"), 2);
   EXPECT_EQ(text(agreed, "program"), "0.2.0");
   EXPECT_EQ(text(agreed, "from_ms"), std::to_string(plan.from_ms()));
-  EXPECT_EQ(text(agreed, "waits_for"), "node 2, whose version is older than 0.2");
+  EXPECT_EQ(text(agreed, "waits_for"), "the scheduled time");
   std::set<std::string> officers;
   for (const json::value& officer : agreed.at("signed").as_array()) officers.insert(text(officer, "oid"));
   EXPECT_EQ(officers, (std::set<std::string>{chain.oid("exchange"), chain.oid("regulator")}));

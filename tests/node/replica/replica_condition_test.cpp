@@ -43,7 +43,7 @@ TEST_F(ReplicaCondition, includes_storage_damage) {
 }
 
 TEST_F(ReplicaCondition, is_shown_until_the_node_is_back) {
-  EXPECT_FALSE(shown(3).condition) << "it has said nothing, as a program before 0.2";
+  EXPECT_FALSE(shown(3).condition) << "it has said nothing";
   proto::PeerMessage message;
   message.mutable_condition()->set_read_only(true);
   message.mutable_condition()->set_wall_ms(node.wall_ms - 7'000);

@@ -86,39 +86,6 @@ TEST_F(ReplicaRules, follow_a_decision_in_the_same_way) {
   EXPECT_EQ(leader.disk.at(2)->frame.configuration, ledger::serialise_canonical(next));
 }
 
-// It would take the block for a crime, and stop as diverged.
-TEST_F(ReplicaRules, wait_for_a_node_that_says_nothing_of_its_program) {
-  lead();
-  ASSERT_TRUE(node.replica->agree_on_rules(plan));
-  all_know(2);
-  node.replica->on_peer_down(4);
-  node.replica->on_peer_up(4);
-  EXPECT_EQ(blocks_after_a_tick(), 1U);
-  node.replica->on_peer_down(4);
-  EXPECT_EQ(blocks_after_a_tick(), 2U) << "who is gone holds nobody up";
-}
-
-TEST_F(ReplicaRules, are_withheld_from_a_node_that_announces_no_version) {
-  lead();
-  ASSERT_TRUE(node.replica->agree_on_rules(plan));
-  all_know(2);
-  node.replica->on_peer_down(4);
-  ASSERT_EQ(blocks_after_a_tick(), 2U);
-  const auto appends_after_reconnecting = [&](bool announces) {
-    node.replica->on_peer_down(4);
-    node.replica->on_peer_up(4);
-    if (announces) node.receive(4, about(2));
-    consensus::HeartbeatResponse alive;
-    alive.term = node.replica->raft()->term();
-    node.receive(4, H::say(alive));
-    return H::count(node.take(), 4, [](const proto::PeerMessage& message) {
-      return message.consensus().append().frames_size() > 0;
-    });
-  };
-  EXPECT_EQ(appends_after_reconnecting(false), 0U);
-  EXPECT_EQ(appends_after_reconnecting(true), 1U);
-}
-
 TEST_F(ReplicaRules, follow_the_later_of_two_plans_for_different_versions) {
   chain.advance_ms(1'000);
   ASSERT_TRUE(node.replica->agree_on_rules(plan));
@@ -152,7 +119,6 @@ TEST_F(ReplicaRules, are_shown_with_what_they_wait_for) {
     const auto agreed = node.replica->status().agreed_rules;
     return agreed ? agreed->waits_for : "nothing";
   };
-  EXPECT_EQ(waits_for(), "node 2, whose version is older than 0.2");
   all_know(2);
   node.receive(3, about(1));
   node.receive(4, about(1));

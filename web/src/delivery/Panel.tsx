@@ -24,10 +24,9 @@ const refreshMs = 5000;
 /** A connector delivers a purchase within seconds. */
 const afterPurchase = { refreshMs: 400, forMs: 30_000 };
 
-/** Undefined if the node is too old to report it. */
 async function loadEntitlement(subject: string, signal: AbortSignal) {
   const path = `/v1/entitlements?of=${subjectKey(subject)}`;
-  return (await unless("E_NO_ROUTE")(ask<Answer<"listEntitlements">>(path, { signal })))?.entitlements[0];
+  return (await ask<Answer<"listEntitlements">>(path, { signal })).entitlements[0];
 }
 
 async function loadDelivery(node: LedgerNode, policy: string, subject: string) {

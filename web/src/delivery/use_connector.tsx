@@ -9,7 +9,6 @@ import { Loading } from "../components/Loading.tsx";
 import { imported } from "../components/lazy.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { isSite, pinnedChainId } from "../connection.ts";
-import { AppSteps } from "../identity/app_steps/AppSteps.tsx";
 import { unlockedKeys } from "../identity/keys.ts";
 import { account } from "../identity/site/device.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
@@ -53,7 +52,6 @@ export function useConnector(url: string, subject: string) {
         setNotice(
           <Banner tone="down" title={say.unreachable}>
             {say.unreachableWhy(new URL(url).host)}
-            {isSite && [<p>{say.olderConnector}</p>, <AppSteps next={location.hash} />]}
           </Banner>,
         );
       } else {

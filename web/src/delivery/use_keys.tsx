@@ -5,7 +5,6 @@ import {
   createKey,
   type DataAccess,
   fetchAccess,
-  LedgerError,
   listKeys,
   type NamedKey,
   revokeKey,
@@ -30,12 +29,6 @@ const daySeconds = 86_400;
 /** The connector allows 60 bytes. */
 const nameCharacters = 20;
 
-/** A connector of release 0.4.0 lacks the routes and the scope. Its keys work, but have no names. */
-const unlessOlder = <Value,>(response: Promise<Value>) =>
-  response.catch((fault) =>
-    fault instanceof LedgerError && fault.code === "E_NO_ROUTE" ? undefined : Promise.reject(fault),
-  );
-
 /** `url` is empty if it is unknown. An API key needs no connector. */
 export function useKeys(
   url: string,
@@ -52,7 +45,7 @@ export function useKeys(
     const access: DataAccess = url ? await fetchAccess(client) : { subject, files: [] };
     const issuedS = Math.floor(Date.now() / 1000);
     const label = name.trim().normalize() || isoMoment(Date.now()).slice(0, 16).replace("T", " ");
-    const named = url ? await unlessOlder(createKey(client, label, days * daySeconds)) : undefined;
+    const named = url ? await createKey(client, label, days * daySeconds) : undefined;
     const key = named ?? (await accessToken(client, days * daySeconds));
     const example = curlExample(url, access, key) ?? (access.folder && rcloneExample(url, subject, key));
     setNewKey({
@@ -68,9 +61,8 @@ export function useKeys(
     return null;
   };
   const list = async (client: ConnectorClient) => {
-    const found = await unlessOlder(listKeys(client));
-    setKeys(found);
-    return found ? null : <Banner tone="info">{say.noKeyList}</Banner>;
+    setKeys(await listKeys(client));
+    return null;
   };
   const confirm = (
     title: string,

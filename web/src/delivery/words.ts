@@ -93,8 +93,6 @@ export const words = inBothLanguages(
       E_NOT_FUNDED: "Waiting for your funding",
       E_NOT_DELIVERED: "Waiting for the provider",
     },
-    olderConnector:
-      "A connector of release 0.4.0 refuses this site. Ask the provider to upgrade it, or download in the signing app, which accepts your recovery code:",
     embedded: "If this app blocks the download, copy the link and open it in a browser.",
     unreachable: "Cannot reach the connector",
     unreachableWhy: (host: string) =>
@@ -121,7 +119,6 @@ export const words = inBothLanguages(
     keyName: "Key name",
     showKeys: "Show keys",
     noKeys: "No named keys",
-    noKeyList: "The seller's connector is too old to list keys. You can still revoke all older keys at once.",
     revokeOne: (name: string) => `Revoke the key “${name}”`,
     revokesOne:
       "Programs that use this key stop working. Your other keys are not affected. This cannot be undone.",
@@ -211,7 +208,6 @@ export const words = inBothLanguages(
       E_NOT_FUNDED: "等待您预留款项",
       E_NOT_DELIVERED: "等待提供方交付",
     },
-    olderConnector: "0.4.0 版的连接器不接受本网站的请求。请提供方升级，或凭恢复码在签署应用中下载：",
     embedded: "如当前应用不允许下载，请复制链接，在浏览器中打开。",
     unreachable: "无法连接到连接器",
     unreachableWhy: (host) => `${host} 上没有连接器响应。请检查地址和网络，或联系提供方。`,
@@ -237,7 +233,6 @@ export const words = inBothLanguages(
     keyName: "密钥名称",
     showKeys: "查看密钥",
     noKeys: "暂无已命名的密钥",
-    noKeyList: "卖方的连接器版本较旧，无法列出密钥。您仍可一次吊销全部旧密钥。",
     revokeOne: (name) => `吊销密钥“${name}”`,
     revokesOne: "使用此密钥的程序将无法继续访问，其他密钥不受影响。此操作不可撤销。",
     revokedOne: "密钥已吊销",

@@ -54,13 +54,12 @@ export async function upload(
   const name = uploadName(file.name);
   const headers = { "Circula-File-Name": encodeURIComponent(name), ...(salt && { "Circula-Salt": salt }) };
   const query = new URLSearchParams({
-    ...(!portal.upload_headers && { name, ...(salt && { salt }) }),
     ...(audience === "restricted" && { restricted: "1" }),
     ...(signers.length > 0 && { for: signers.join(",") }),
   });
   return askPortal(portal, `/v1/documents?${query}`, {
     body: new Uint8Array(bytes),
-    ...(portal.upload_headers && { headers }),
+    headers,
   });
 }
 

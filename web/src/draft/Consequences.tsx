@@ -6,7 +6,6 @@ import { Organisation, TitleName } from "../ledger/NameLinks.tsx";
 import { Value } from "./review/Summary.tsx";
 import { words } from "./words.ts";
 
-/** Nodes before 0.4.0 report none. */
 const consequencesIn = (forecast: DryRun["records"]): Consequence[] =>
   forecast.flatMap(({ consequences = [] }) => consequences);
 

@@ -9,7 +9,7 @@ import { currentValue, textOf } from "./values.ts";
 
 /** Undefined if the subject does not exist or is not readable. */
 export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefined> {
-  const ifPresent = unless("E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST", "E_NO_ROUTE");
+  const ifPresent = unless("E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST");
   return (await ifPresent(readSubject<Fields>(subjectKey(keyOrId))))?.fields;
 }
 

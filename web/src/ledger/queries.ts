@@ -8,9 +8,8 @@ export async function ledgerTime(signal: AbortSignal): Promise<number> {
   return Number((await ask<Answer<"getClock">>("/v1/clock", { signal })).ledger_time_ms);
 }
 
-/** Nodes of 0.1.0 report no version. */
 export async function rulesInForce(signal?: AbortSignal): Promise<number> {
-  return (await ask<Answer<"getStatus">>("/v1/status", { signal })).rules?.in_force ?? 1;
+  return (await ask<Answer<"getStatus">>("/v1/status", { signal })).rules.in_force;
 }
 
 /** `key` is "kind/id". */

@@ -21,12 +21,10 @@ export interface PortalIdentity {
   readonly site?: { readonly scheme: SignatureScheme };
   /** The origin of the connector with which the exchange hosts folders. Empty or absent without one. */
   readonly hosting?: string;
-  /** The ids of the listings for the front page. Absent in release 0.4.0. */
-  readonly featured?: readonly string[];
+  /** The ids of the listings for the front page. */
+  readonly featured: readonly string[];
   readonly admits: boolean;
   readonly channels: readonly ChannelKind[];
-  /** Absent in release 0.4.0, which reads an upload's name and salt only from the query. */
-  readonly upload_headers?: boolean;
   readonly document_bytes: number;
   readonly licence_bytes: number;
 }

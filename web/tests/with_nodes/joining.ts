@@ -42,7 +42,7 @@ export async function fillApplication(page: Page, { oid, name, email }: Company)
 
 /** Continues from a filled form, and returns the path of the backup in `directory`. */
 export async function saveBackup(page: Page, directory: string): Promise<string> {
-  await press(page, /^(Continue|继续|下一步)$/); // the last is in release 0.4.0
+  await press(page, /^(Continue|继续)$/);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     press(page, /^(Save backup|保存备份)$/),

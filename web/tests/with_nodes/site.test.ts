@@ -19,6 +19,6 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("seller's application", application);
   describe("shopping", shopping); // while the exchange has only one key of each kind
   describe("existing members", members);
-  describe("release 0.4.0", released);
+  describe("release 0.5.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);
 });

@@ -53,6 +53,12 @@ async function signIn(
 ): Promise<Session> {
   const challenge = await ask<Answer<"getChallenge">>(node, "/v1/session/challenge");
   const { origin } = new URL(node.url);
+  const { version = "" } = challenge.version ? challenge : await ask<Answer<"getStatus">>(node, "/v1/status");
+  if (/^0\.[1-4]\./.test(version))
+    throw new LedgerError(
+      "E_UNAVAILABLE",
+      `${origin} runs version ${version}, which is too old; upgrade it, or use another node`,
+    );
   if (challenge.origin !== origin) {
     const detail = `${origin} was opened, but it asks for a signature for ${challenge.origin}: nothing was signed`;
     throw new LedgerError("E_SESSION", detail, "origin");

@@ -12,7 +12,7 @@ export interface NamedKey {
   readonly expires_s: string;
 }
 
-/** Returns the API key. `name` has up to 60 bytes. A connector of release 0.4.0 refuses with E_NO_ROUTE. */
+/** Returns the API key. `name` has up to 60 bytes. */
 export async function createKey(
   client: ConnectorClient,
   name: string,

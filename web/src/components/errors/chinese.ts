@@ -11,7 +11,7 @@ const files = import.meta.glob<Record<string, string>>("../../../../definitions/
 const catalogue = new Map(Object.values(files).flatMap((file) => Object.entries(file)));
 
 export const inChinese: Explain = ({ code = "", detail, message }) => {
-  // Older nodes and the SDK supply no message, but a detail without arguments is its own id.
+  // The SDK supplies no message, but a detail without arguments is its own id.
   const text = translate(message ?? { id: detail }, catalogue) ?? "";
   const isTranslated = /\p{Script=Han}/u.test(text);
   const outcome = outcomeOf(code);

@@ -74,7 +74,7 @@ export const words = inBothLanguages(
     noApplication: "This application was withdrawn, has expired or was never sent",
     approveYourself: "Or approve it yourself with the recovery code",
     partlyApproved:
-      "Only some of your keys are registered. If no further signature is pending, your officer's signing app is too old: sign out, and apply again once it is updated.",
+      "Only some of your keys are registered. If no further signature is pending, sign out and apply again.",
     notRegistered: "The keys were not registered",
     recovered: "The new recovery code is valid",
     recoveredFrom: (start: string) => `The new recovery code becomes valid on ${start}`,
@@ -149,8 +149,7 @@ export const words = inBothLanguages(
     otherBrowser: "请在提交申请时所用的浏览器中继续，或在此输入恢复码。",
     noApplication: "该申请已撤回、已过期或从未提交",
     approveYourself: "也可凭恢复码自行批准",
-    partlyApproved:
-      "您的密钥仅登记了一部分。如已没有待会签的请求，说明管理员的签署应用版本过旧：请退出登录，待其更新后重新申请。",
+    partlyApproved: "您的密钥仅登记了一部分。如已没有待会签的请求，请退出登录后重新申请。",
     notRegistered: "密钥未能登记",
     recovered: "新的恢复码已生效",
     recoveredFrom: (start) => `新的恢复码将于 ${start} 生效`,

@@ -95,7 +95,6 @@ function reportDuplicates(rows: readonly PlannedRow[]): void {
   for (const row of rows) {
     const at = row.keys.findIndex((key) => shared.has(key));
     if (at < 0) continue;
-    // A node of release 0.3.0 does not name the columns.
     const column = row.key_columns?.[at] ?? "";
     // The first row's spelling gives all of them the same message.
     const value = scalarCell(firstWith.get(row.keys[at] ?? "")?.cells[column]).text;

@@ -23,12 +23,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
       ledgerTime(signal),
       // A node that is rebuilding its views must still take orders.
       loadAttestations(`product/${offer.product}`, signal).catch(() => undefined),
-      // A node before rules 5 does not know this kind of subject.
-      unless(
-        "E_NOT_FOUND",
-        "E_REQUEST",
-        "E_NO_ROUTE",
-      )(readSubject<Shape<"OfferState">>(`offer/${listing.id}`, signal)),
+      ifFound(readSubject<Shape<"OfferState">>(`offer/${listing.id}`, signal)),
     ]);
   const tariff =
     offer.model === "tiered"

@@ -14,13 +14,11 @@ import { loadFunds, parts } from "../balance/load.ts";
 import { words as balanceWords } from "../balance/words.ts";
 import { words } from "./words.ts";
 
-/** The application with which the member joined. A portal of release 0.4.0 refuses the parameter. */
+/** The application with which the member joined. */
 async function loadApplication(oid: string, exchange: string, signal: AbortSignal) {
   const portal = await portalFor(exchange);
   const path = `/v1/applications?member=${oid}`;
-  const answer =
-    portal &&
-    (await unless("E_REQUEST")(askPortal<{ applications: Application[] }>(portal, path, { signal })));
+  const answer = portal && (await askPortal<{ applications: Application[] }>(portal, path, { signal }));
   return { portal, application: answer?.applications.find(({ kind }) => kind === "join") };
 }
 

@@ -44,9 +44,7 @@ export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pendi
 export async function loadAccess({ id, licence }: Purchase, signal: AbortSignal) {
   const { product, product_version, terms } = licence;
   const [answer, version] = await Promise.all([
-    unless("E_NO_ROUTE")(
-      ask<Answer<"listEntitlements">>(`/v1/entitlements?of=${subjectKey(id)}`, { signal }),
-    ),
+    ask<Answer<"listEntitlements">>(`/v1/entitlements?of=${subjectKey(id)}`, { signal }),
     product_version
       ? ifReadable(
           subjectFields<Shape<"ProductVersionState">>(`product/${product}/${product_version}`, signal),

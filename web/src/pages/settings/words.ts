@@ -42,8 +42,7 @@ export const words = inBothLanguages(
     fingerprint: "Fingerprint",
     badAddress: "Enter an address such as https://portal.example.org.",
     needsHttps: "Use an https:// address. Plain HTTP is allowed only for localhost and 127.0.0.1.",
-    unreachable: (url: string) =>
-      `Cannot reach ${url}. Check that the address opens in this browser, and that the node runs Circula 0.3.0 or later.`,
+    unreachable: (url: string) => `Cannot reach ${url}. Check that the address opens in this browser.`,
     badPolicy: (file: string) => `${file} is not a complete trust policy. Choose the original policy.txt.`,
     otherLedger: (url: string) => `${url} serves a different ledger. Check the address and policy.txt.`,
     unlocked: "Unlocked in this tab",
@@ -87,7 +86,7 @@ export const words = inBothLanguages(
     fingerprint: "指纹",
     badAddress: "请输入形如 https://portal.example.org 的地址。",
     needsHttps: "请使用 https:// 地址。仅 localhost 和 127.0.0.1 可使用 HTTP。",
-    unreachable: (url) => `无法连接 ${url}。请确认该地址能在本浏览器中打开，且节点版本不低于 Circula 0.3.0。`,
+    unreachable: (url) => `无法连接 ${url}。请确认该地址能在本浏览器中打开。`,
     badPolicy: (file) => `${file} 不是完整的信任策略。请选择原始的 policy.txt。`,
     otherLedger: (url) => `${url} 属于其他账本。请核对地址和 policy.txt。`,
     unlocked: "当前标签页已解锁的密钥",

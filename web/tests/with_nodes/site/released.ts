@@ -1,17 +1,16 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, beforeEach, test } from "vitest";
+import { beforeAll, beforeEach, test } from "vitest";
 import { slowMachineMs } from "../../browser.ts";
 import { apply, firstSignIn, openBackup } from "../joining.ts";
 import { act, site } from "./deployment.ts";
-import { inspect, startApp, startDevice, useDevices } from "./devices.ts";
-import { follow, joinAndBuy, newCustomer, press, shows, signedIn } from "./steps.ts";
+import { startApp, useDevices } from "./devices.ts";
+import { follow, newCustomer, signedIn } from "./steps.ts";
 
 export default function tests(): void {
   useDevices();
-  beforeAll(() => site.hasRelease && act("downgrade"), slowMachineMs);
-  beforeEach(({ skip }) => skip(!site.hasRelease, "release 0.4.0 is not beside the source directory"));
-  afterAll(() => act("upgrade"), slowMachineMs);
+  beforeAll(() => site.hasRelease && act("save_released_app"), slowMachineMs);
+  beforeEach(({ skip }) => skip(!site.hasRelease, "release 0.5.0 is not beside the source directory"));
 
   test("its app joins at a portal with a site, and its key backup opens in the current app", async () => {
     const { oid, mail } = await newCustomer();
@@ -25,14 +24,5 @@ export default function tests(): void {
     await openBackup(current, backup);
     await signedIn(current);
     await current.context().close();
-  });
-
-  test("its connector refuses the site's origin, which leads to the app", async () => {
-    const phone = await startDevice("phone");
-    await phone.goto(await joinAndBuy(phone, await newCustomer()));
-    await press(phone, "下载");
-    await shows(phone, "请提供方升级");
-    await shows(phone, "下载 circula.html");
-    await inspect(phone, "older-connector");
   });
 }

@@ -50,7 +50,7 @@ export default function tests(): void {
   const contracts: string[] = [];
   useDevices();
   beforeAll(() => act("host"), slowMachineMs);
-  afterAll(() => act("upgrade").then(() => act("restart", "ed25519")), slowMachineMs);
+  afterAll(() => act("unhost").then(() => act("restart", "ed25519")), slowMachineMs);
 
   async function payAndDownload(password?: string): Promise<void> {
     expect((await downloadAfter(buyer, () => sign(buyer, password)))[1]).toBe(data);
