@@ -72,7 +72,7 @@ bool wants_document(Shell& shell, const Arguments& arguments) {
 
 Result<int> history_document(Shell& shell, NodeClient& client, Names& names, const std::string& path,
                              const Arguments& arguments) {
-  for (const char* part : {"from", "through", "to"}) {
+  for (const char* part : {"from", "through"}) {
     if (arguments.has(part))
       return error(Code::E_USAGE,
                    UserMessage("a document cannot use --{}; use --as-of for the history up to a date", part));

@@ -17,7 +17,7 @@
 namespace circula::cli {
 namespace {
 
-// "&from=…&to=…" for --from and --to. A plain number is a height.
+// "&from=…&to=…" for --from and --through. A plain number is a height.
 Result<std::string> point_query(const Arguments& arguments) {
   std::string query;
   for (const std::string option : {"from", "to"}) {

@@ -1,4 +1,4 @@
-// The events of a subject that `history` shows: those that --as-of, or --from and --to, select.
+// The events of a subject that `history` shows: those that --as-of, or --from and --through, select.
 #pragma once
 
 #include <boost/json/array.hpp>

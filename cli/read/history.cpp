@@ -8,6 +8,7 @@
 #include "cli/read/asked_events.h"
 #include "cli/read/history_answer.h"
 #include "cli/shell/end_option.h"
+#include "cli/shell/time_option.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/language.h"
 #include "client/text/terms.h"
@@ -109,12 +110,23 @@ struct HistoryReader {
   }
 };
 
+// Sets "to" to the first point after --through.
+Result<Arguments> with_end_point(Arguments arguments) {
+  constexpr std::string_view kHeight = "height:";
+  if (!arguments.has("through")) return arguments;
+  CIRCULA_TRY(const auto last, point_option(arguments, "through"));
+  const auto height = crypto::u64_from_decimal(last.starts_with(kHeight) ? last.substr(kHeight.size()) : "");
+  if (!height) return with_exclusive_end(std::move(arguments), "to");
+  arguments.set("to", {fmt::format("{}{}", kHeight, *height + 1)});
+  return arguments;
+}
+
 }  // namespace
 
 Result<int> history(Shell& shell, const Arguments& typed) {
-  CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "--to"));
+  CIRCULA_TRY(const auto arguments, with_end_point(typed));
   if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to")))
-    return error(Code::E_USAGE, "--as-of cannot be combined with --from, --through or --to");
+    return error(Code::E_USAGE, "--as-of cannot be combined with --from or --through");
   CIRCULA_TRY(auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(const auto aliases, read_aliases(home));
@@ -122,7 +134,6 @@ Result<int> history(Shell& shell, const Arguments& typed) {
   CIRCULA_TRY(const auto path, subject_path(names, arguments.id("ID"), arguments.text("right")));
   if (wants_document(shell, arguments)) return history_document(shell, client, names, path, arguments);
   CIRCULA_TRY(const auto subject, subject_key(names, path));
-  note_last_day(shell, typed, "--to");
   const HistoryReader reader{shell, names, aliases, arguments, path, subject};
   return answer_from_histories(shell, client, arguments, [&reader](NodeHistories& source) {
     return reader.tells_story() && reader.path.starts_with("right/") ? reader.right(source)

@@ -191,12 +191,11 @@ Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arg
 }
 
 Result<int> proof(Shell& shell, const Arguments& typed) {
-  CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "--to"));
+  CIRCULA_TRY(const auto arguments, with_exclusive_end(typed, "to"));
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(auto policy, policy_if_named(shell));
   CIRCULA_TRY(auto fetched, fetch_proof(reading, names, arguments, policy));
-  note_last_day(shell, typed, "--to");
   // One that does not hold is written as well: it shows what the node answered.
   const std::string file = arguments.text("output");
   if (file.empty()) {
@@ -260,8 +259,7 @@ constexpr Option kHistoryOptions[] = {
     {"--right", "RIGHT", "Show the chain of title of right H, U or O of an asset or product"},
     {"--as-of", "POINT", "Show the history as of this date, time or block height"},
     {"--from", "POINT", "Show events posted from this point on"},
-    {kThrough, "DAY", "Show events posted up to and including this day"},
-    {"--to", "POINT", "Alternative to --through that excludes its day or block"},
+    {kThrough, "POINT", "Show events posted up to and including this day or block"},
 };
 constexpr Option kProofOptions[] = {
     {"ID", "", "Any id that `circula show` accepts; a record id produces a receipt", Take::kValue, true},
@@ -269,7 +267,6 @@ constexpr Option kProofOptions[] = {
     {"--history", "", "Prove the complete history", Take::kFlag},
     {"--from", "TIME", "Prove the events posted from this time; requires --through"},
     {kThrough, "DAY", "Last day of the period"},
-    {"--to", "TIME", "Alternative to --through that excludes its day"},
     {"--before", "TIME", "Prove the last event before this time"},
     {"--height", "N", "Prove the last event up to this block"},
     {"-o,--output", "FILE", "Write the proof to FILE (default: standard output)"},

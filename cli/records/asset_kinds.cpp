@@ -181,7 +181,7 @@ constexpr Field kAssetFields[] = {
 constexpr Field kNoticeFields[] = {kAsset};
 constexpr Field kIssueFields[] = {
     kAsset,
-    {"--valid-to", "DATE", "Last day of validity", "valid_to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of validity", "valid_to", Form::kTime, kNeeded},
     {"--holders", "@ORG=PPM", "Holders of all three rights; the shares must total 1000000 ppm", "",
      Form::kTexts},
     {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},

@@ -15,7 +15,7 @@ inline constexpr Field kAttestDocument = {
     "/document",  Form::kFile, kNeeded};
 inline constexpr Field kAttestFrom = {"--from", "TIME", "Start of validity, not in the future (default: now)",
                                       "/from", Form::kTime};
-inline constexpr Field kAttestTo = {"--to", "TIME", "Last day of validity (default: the latest allowed)",
+inline constexpr Field kAttestTo = {"--through", "DAY", "Last day of validity (default: the latest allowed)",
                                     "/to", Form::kTime};
 inline constexpr Field kAttestNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "/note"};
 

@@ -40,7 +40,7 @@ constexpr Field kMandateGrantFields[] = {
      "record_types", Form::kEnums, kNeeded},
     {"--each-minor", "N", "Limit per deal", "deal_limit_minor", Form::kNumber, kNeeded},
     {"--total-minor", "N", "Limit for all deals", "total_limit_minor", Form::kNumber, kNeeded},
-    {"--to", "TIME", "Last day of the mandate", "to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of the mandate", "to", Form::kTime, kNeeded},
     {"--currency", "CCY", "Currency of the deals (default: CNY)", "currency", Form::kText, "CNY"},
     custom({"--products", "IDS", "Restrict the mandate to these products, at most 32 (default: any product)",
             "products", Form::kTexts}),

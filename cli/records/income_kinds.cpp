@@ -85,7 +85,7 @@ constexpr Field kRefundFields[] = {
 constexpr Field kCloseFields[] = {
     {"AGREEMENT", "", "Revenue agreement id (ag-…)", "agreement", Form::kAnyObject, kNeeded},
     {"--from", "DATE", "First day of the period", "from", Form::kTime, kNeeded},
-    {"--to", "DATE", "Last day of the period", "to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of the period", "to", Form::kTime, kNeeded},
 };
 
 constexpr RecordKind kIncomeKinds[] = {

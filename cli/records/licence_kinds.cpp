@@ -34,7 +34,7 @@ constexpr Field kGrantFields[] = {
      "Permitted purposes, as codes such as research,traffic-planning. A code has 1 to 32 characters from "
      "a-z0-9._-",
      "terms.purposes", Form::kCodes, kNeeded},
-    {"--to", "TIME", "Last day of the licence, no later than that of the title", "terms.to", Form::kTime,
+    {"--through", "DAY", "Last day of the licence, no later than that of the title", "terms.to", Form::kTime,
      kNeeded},
     {"--from", "TIME", "Start of the licence (default: now)", "terms.from", Form::kTime},
     {"--territory", "CODES", "Permitted regions, as GB/T 2260 codes (default: the whole country)",

@@ -309,7 +309,7 @@ constexpr Field kOfferFields[] = {
      "a-z0-9._- (default: any purpose)",
      "purposes", Form::kCodes},
     {"--from", "TIME", "Accept orders from TIME (default: now)", "from", Form::kTime},
-    {"--to", "TIME", "Last day for orders (default: no limit)", "to", Form::kTime},
+    {"--through", "DAY", "Last day for orders (default: no limit)", "to", Form::kTime},
     derived("model"),
 };
 constexpr auto kListFields = [] {
@@ -328,7 +328,7 @@ constexpr Field kListingFields[] = {kListing};
 constexpr Field kListingReasonFields[] = {kListing, kReason};
 constexpr Field kPlaceFields[] = {
     kListing,
-    {"--open-until", "TIME", "Last day for accepting the order and signing the contract", "open_until",
+    {"--through", "DAY", "Last day for accepting the order and signing the contract", "open_until",
      Form::kTime, kNeeded},
     {"--quantity", "N", "Number of units (default: 1)", "quantity", Form::kNumber, "1"},
     {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},

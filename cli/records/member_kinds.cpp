@@ -89,7 +89,7 @@ constexpr Field kMemberFields[] = {kMember};
 constexpr Field kKeyAddFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--not-before", "TIME", "Start of validity", "not_before_s", Form::kSeconds},
-    {"--not-after", "TIME", "Last day of validity", "not_after_s", Form::kSeconds},
+    {"--through", "DAY", "Last day of validity", "not_after_s", Form::kSeconds},
     derived("public_key"),
     derived("possession"),
     derived("usage"),
@@ -97,8 +97,7 @@ constexpr Field kKeyAddFields[] = {
 constexpr Field kRotateFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--replaces", "HEX", "Public key to replace", "replaces", Form::kText, kNeeded},
-    {"--overlap-until", "TIME", "Last day on which the old key remains valid", "overlap_until_s",
-     Form::kSeconds},
+    {"--through", "DAY", "Last day on which the old key remains valid", "overlap_until_s", Form::kSeconds},
     derived("public_key"),
     derived("possession"),
 };

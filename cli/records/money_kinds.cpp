@@ -100,7 +100,7 @@ constexpr Field kFundsFields[] = {
 };
 constexpr Field kHoldFields[] = {
     kHeldContract,
-    {"--expires", "TIME",
+    {"--through", "DAY",
      "Last day of the hold, no earlier than the delivery deadline plus the acceptance period plus 5 days",
      "expires", Form::kTime, kNeeded},
     kHeldMilestone,

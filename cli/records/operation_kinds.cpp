@@ -28,7 +28,7 @@ constexpr Field kOperationCurrency = derived("currency", Form::kText, "CNY");
 
 constexpr Field kOperationAuthoriseFields[] = {
     {"OPERATOR", "", "Operator, who must also sign", "operator", Form::kOrganisation, kNeeded},
-    {"--to", "TIME", "Last day of the operation, usually at most five years ahead", "to", Form::kTime,
+    {"--through", "DAY", "Last day of the operation, usually at most five years ahead", "to", Form::kTime,
      kNeeded},
     {"--purposes", "CODES",
      "Purposes of paid sales; public-governance and public-interest are always allowed", "purposes",

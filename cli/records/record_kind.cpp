@@ -68,12 +68,6 @@ bool is_amount(const Field& field) {
   return field.name.starts_with("--") && field.name.ends_with(kMinorSuffix);
 }
 
-bool is_end(const Field& field) {
-  std::string_view name = field.fills.substr(field.fills.find_last_of("./") + 1);
-  if (name.ends_with("_s")) name.remove_suffix(2);
-  return (field.form == Form::kTime || field.form == Form::kSeconds) && is_exclusive_end(name);
-}
-
 // Without --currency, a kind's amounts are in the currency of the deal that its first argument names.
 bool has_currency_option(const RecordKind& kind) {
   return std::ranges::find(kind.fields, "--currency", &Field::name) != kind.fields.end();
@@ -110,15 +104,15 @@ Result<std::string> currency_of_amounts(const RecordKind& kind, Names& names, co
 }
 
 // Not every record has a signing summary, and --quiet hides it.
-Result<void> note_released_spellings(Shell& shell, Names& names, const RecordKind& kind,
-                                     const Arguments& typed) {
+Result<void> note_minor_units(Shell& shell, Names& names, const RecordKind& kind, const Arguments& typed) {
   for (const Field& field : kind.fields) {
-    if (is_end(field)) note_last_day(shell, typed, field.name);
     if (!is_amount(field) || !typed.has(argument_name(field)) || shell.json()) continue;
     CIRCULA_TRY(const auto minor, typed.number(argument_name(field)));
-    note_spelling(shell, tr("{} {} is {}. For an amount in yuan or another major unit, use {}.", field.name,
-                            minor, minor_amount_text(minor, currency_of_amounts(kind, names, typed)),
-                            preferred_spelling(field)));
+    shell.terminal().complain(
+        shell.terminal().attention() + " " +
+        tr("{} {} is {}. For an amount in yuan or another major unit, use {}.", field.name, minor,
+           minor_amount_text(minor, currency_of_amounts(kind, names, typed)), preferred_spelling(field)) +
+        "\n");
   }
   return {};
 }
@@ -166,8 +160,8 @@ std::span<const KindGroup> record_kinds() {
 }
 
 std::string_view preferred_spelling(const Field& field) {
-  if (is_amount(field)) return field.name.substr(0, field.name.size() - kMinorSuffix.size());
-  return is_end(field) ? kThrough : std::string_view();
+  return is_amount(field) ? field.name.substr(0, field.name.size() - kMinorSuffix.size())
+                          : std::string_view();
 }
 
 std::vector<Option> options_of(const RecordKind& kind) {
@@ -177,9 +171,6 @@ std::vector<Option> options_of(const RecordKind& kind) {
       options.push_back({preferred_spelling(field), "AMOUNT", field.help});
       options.push_back(
           {field.name, field.value, "Alternative to the previous option, in minor units (fen)"});
-    } else if (is_end(field)) {
-      options.push_back({kThrough, "DAY", field.help});
-      options.push_back({field.name, field.value, "Alternative to --through that excludes its day"});
     } else if (!field.name.empty()) {
       options.push_back(option_of(field));
     }
@@ -212,10 +203,8 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
     return record;
   }
   CIRCULA_TRY(const auto home, shell.home());
-  Arguments arguments = with_defaults(kind, given, home.settings.oid);
-  if (const auto end = std::ranges::find_if(kind.fields, is_end); end != kind.fields.end()) {
-    CIRCULA_TRY(arguments, with_exclusive_end(arguments, end->name));
-  }
+  CIRCULA_TRY(const auto arguments,
+              with_exclusive_end(with_defaults(kind, given, home.settings.oid), "through"));
   CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
   for (const Field& field : kind.fields) {
     if (field.form == Form::kName)
@@ -227,7 +216,7 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   if (kind.complete != nullptr) {
     CIRCULA_TRY(kind.complete(making));
   }
-  CIRCULA_TRY(note_released_spellings(shell, names, kind, given));
+  CIRCULA_TRY(note_minor_units(shell, names, kind, given));
   return record;
 }
 

@@ -101,7 +101,7 @@ struct KindGroup {
 [[nodiscard]] std::span<const KindGroup> record_kinds();
 
 // A row with a released spelling that is easy to misread also has a preferred one, which its help describes: --price
-// for --price-minor, and --through for an exclusive end such as --to. Empty for other rows.
+// for --price-minor. Empty for other rows.
 [[nodiscard]] std::string_view preferred_spelling(const Field& field);
 // Includes both spellings. The parser requires neither, so check_spellings() does.
 [[nodiscard]] std::vector<Option> options_of(const RecordKind& kind);

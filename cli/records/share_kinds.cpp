@@ -53,7 +53,7 @@ constexpr Field kShareRequestFields[] = {
      Form::kText, kNeeded},
     {"--modes", "MODES", "Delivery modes, from those that the entry lists", "terms.modes", Form::kEnums,
      kNeeded},
-    {"--to", "TIME", "Last day of use", "terms.to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of use", "terms.to", Form::kTime, kNeeded},
     {"--retention-days", "N", "Days after the end within which you will erase the data",
      "terms.retention_days", Form::kNumber},
 };
@@ -63,7 +63,7 @@ constexpr Field kShareGrantFields[] = {
      Form::kCodes},
     {"--modes", "MODES", "Grant only these delivery modes (default: as requested)", "terms.modes",
      Form::kEnums},
-    {"--to", "TIME", "Last day of use (default: as requested)", "terms.to", Form::kTime},
+    {"--through", "DAY", "Last day of use (default: as requested)", "terms.to", Form::kTime},
     {"--retention-days", "N", "Require erasure within this many days after the end (default: as requested)",
      "terms.retention_days", Form::kNumber},
 };

@@ -168,7 +168,7 @@ constexpr Field kChangeFields[] = {
     derived("description"),
 };
 constexpr Field kRenewFields[] = {kTitle,
-                                  {"--to", "DATE", "Last day of validity", "to", Form::kTime, kNeeded}};
+                                  {"--through", "DAY", "Last day of validity", "to", Form::kTime, kNeeded}};
 constexpr Field kDeregisterFields[] = {kTitle, kWhy};
 constexpr Field kWithdrawFields[] = {kRequest};
 constexpr Field kAcceptFields[] = {kTitle};
@@ -191,7 +191,7 @@ constexpr Field kGroupFields[] = {
 constexpr Field kAdoptFields[] = {
     {"--applicant", "@ORG", "Owner of the external certificate", "applicant", Form::kOrganisation, kNeeded},
     {"--national-no", "NUMBER", "National registration number", "national_no", Form::kText, kNeeded},
-    {"--valid-to", "DATE", "Last day of validity", "valid_to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of validity", "valid_to", Form::kTime, kNeeded},
     {"--extract", "FILE", "Extract from the external register; the ledger stores only its digest", "extract",
      Form::kFile, kNeeded},
     {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},

@@ -26,56 +26,31 @@ struct TypedMilestone {
   ledger::Seconds due_s = 0;
 };
 
-Error no_milestone(std::string_view option, const std::string& text) {
-  return error(Code::E_USAGE,
-               UserMessage("--{} must have the form AMOUNT@DAY, such as 6000.00@2023-05-31, not "
-                           "\"{}\"; a comma separates milestones, so omit it from amounts",
-                           option, text));
-}
-
 Result<TypedMilestone> read_instalment(Making& making, const std::string& deal, const std::string& text) {
   const auto at = text.find('@');
   const auto due = at == std::string::npos ? std::nullopt : end_after(text.substr(at + 1));
-  if (!due) return no_milestone("instalment", text);
+  if (!due)
+    return error(Code::E_USAGE,
+                 UserMessage("--instalment must have the form AMOUNT@DAY, such as 6000.00@2023-05-31, not "
+                             "\"{}\"; a comma separates milestones, so omit it from amounts",
+                             text));
   CIRCULA_TRY(const auto minor, amount_of_deal(making.names, deal, text.substr(0, at), true));
-  return TypedMilestone{minor, *due};
-}
-
-// The released spelling: a whole number counts minor units, and the day is excluded.
-Result<TypedMilestone> read_milestone(Making& making, const std::string& deal, const std::string& text) {
-  const auto at = text.find('@');
-  const auto due = ledger::parse_time(at == std::string::npos ? "" : text.substr(at + 1));
-  const std::string amount = text.substr(0, at);
-  const auto whole = crypto::u64_from_decimal(amount);
-  if (!due || (!whole && amount.find_first_of(". ") == std::string::npos))
-    return no_milestone("milestone", text);
-  CIRCULA_TRY(const auto minor, whole ? *whole : amount_of_deal(making.names, deal, amount, true));
-  const bool is_in_minor_units = whole && minor != 0;
-  if (is_in_minor_units || !making.shell.json()) {
-    Terminal& terminal = making.shell.terminal();
-    terminal.complain(
-        tr("{} --milestone {} is {}, for delivery by {}. With --instalment, a whole number is in "
-           "yuan or another major unit, and the day is included.\n",
-           terminal.attention(), text, minor_amount_text(minor, currency_of_deal(making.names, deal)),
-           last_valid_text(*due)));
-  }
   return TypedMilestone{minor, *due};
 }
 
 // The milestones in their order, and their sum as `total_minor`.
 Result<void> put_schedule(Making& making, const std::string& deal) {
   const Arguments& arguments = making.arguments;
-  CIRCULA_TRY(at_most_one(arguments, {"--instalment", "--milestone", "--monthly"}));
+  CIRCULA_TRY(at_most_one(arguments, {"--instalment", "--monthly"}));
   if (arguments.has("monthly")) return put_monthly_schedule(making, deal);
-  const bool is_released = arguments.has("milestone");
-  const std::vector<std::string> texts = arguments.list(is_released ? "milestone" : "instalment");
+  const std::vector<std::string> texts = arguments.list("instalment");
   if (texts.empty())
     return error(Code::E_USAGE,
                  "specify either --instalment AMOUNT@DAY or, for a deal with a tariff, --monthly MONTHS");
   boost::json::array milestones;
   std::uint64_t total = 0;
   for (const std::string& text : texts) {
-    CIRCULA_TRY(const auto typed, (is_released ? read_milestone : read_instalment)(making, deal, text));
+    CIRCULA_TRY(const auto typed, read_instalment(making, deal, text));
     if (__builtin_add_overflow(total, typed.amount_minor, &total))
       return error(Code::E_USAGE, "the total of the milestones is too large");
     milestones.push_back(boost::json::object{{"n", milestones.size() + 1},
@@ -129,14 +104,11 @@ Result<void> say_what_was_delivered(Making& making) {
 }
 
 constexpr Field kContract = {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kObject, kNeeded};
-constexpr Field kInstalment = {"--instalment", "AMOUNT@DAY",
-                               "Amount of a milestone in yuan or another major unit, and last day for its "
-                               "delivery; repeat for each milestone, in order",
-                               "", Form::kTexts};
-constexpr Field kSchedule = custom({"--milestone", "AMOUNT@DATE",
-                                    "Amount and exclusive delivery deadline of each milestone. In this "
-                                    "option a whole number is in minor units (fen), so prefer --instalment",
-                                    "milestones", Form::kTexts, kChecked});
+constexpr Field kInstalment =
+    custom({"--instalment", "AMOUNT@DAY",
+            "Amount of a milestone in yuan or another major unit, and last day for its "
+            "delivery; repeat for each milestone, in order",
+            "milestones", Form::kTexts, kChecked});
 constexpr Field kMonthly = {
     "--monthly", "MONTHS",
     "Meter these months instead, with the delivery mode api: 2026-03 or 2026-03..2026-05 shares the total "
@@ -153,9 +125,8 @@ constexpr Field kSignFields[] = {
     {"ORDER", "", "Id of an accepted purchase order (or-…)", "order", Form::kObject, kNeeded},
     {"--acts", "ACTS", "Permitted acts: view, query, download, process, train, derive, redistribute, operate",
      "licence.acts", Form::kEnums, kNeeded},
-    {"--to", "TIME", "Last day of the licence", "licence.to", Form::kTime, kNeeded},
+    {"--through", "DAY", "Last day of the licence", "licence.to", Form::kTime, kNeeded},
     kInstalment,
-    kSchedule,
     kMonthly,
     {"--acceptance-days", "N", "Treat a delivery as accepted after N days (1 to 90)", "acceptance_days",
      Form::kNumber, kNeeded},
@@ -180,7 +151,7 @@ constexpr Field kSignFields[] = {
     derived("total_minor"),
     derived("licence.exclusivity", Form::kText, "none"),
 };
-constexpr Field kAmendFields[] = {kContract, kInstalment, kSchedule, kMonthly, derived("total_minor")};
+constexpr Field kAmendFields[] = {kContract, kInstalment, kMonthly, derived("total_minor")};
 constexpr Field kTerminateFields[] = {kContract};
 constexpr Field kStartFields[] = {
     kTheContract,

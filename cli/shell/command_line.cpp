@@ -150,8 +150,19 @@ Error unknown_option(const Command& command, const std::string& word) {
       if (!is_positional(option)) names.emplace_back(long_name(option));
     }
   }
-  return error(Code::E_USAGE, UserMessage("circula {} has no option \"{}\"", command.path, word)
-                                  .followed_by(ledger::nearest_name_hint(word, names)));
+  const UserMessage fault("circula {} has no option \"{}\"", command.path, word);
+  const auto replaces = [&](std::string_view name, std::initializer_list<std::string_view> removed) {
+    return std::ranges::count(names, name) != 0 &&
+           std::ranges::count(removed, word.substr(0, word.find('='))) != 0;
+  };
+  if (replaces("--through",
+               {"--to", "--valid-to", "--not-after", "--open-until", "--overlap-until", "--expires"}))
+    return error(Code::E_USAGE, fault.followed_by("give the last day with --through, which includes it"));
+  if (replaces("--instalment", {"--milestone"}))
+    return error(Code::E_USAGE,
+                 fault.followed_by(
+                     "use --instalment AMOUNT@DAY, with the amount in yuan and the last day for delivery"));
+  return error(Code::E_USAGE, fault.followed_by(ledger::nearest_name_hint(word, names)));
 }
 
 // The place of one option's values while CLI11 parses; a deque keeps them where they are.

@@ -139,7 +139,7 @@ class PortalChain(Market):
         end = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(until_s))
         self.submit(
             "regulator",
-            *f"attest credential {member.oid} --for valuation --to {end}".split(),
+            *f"attest credential {member.oid} --for valuation --through {end}".split(),
             "--document",
             self.file(end),
         )
@@ -209,7 +209,7 @@ class PortalChain(Market):
         def certified(prefix, words):
             title = id_text(prefix, self.copy_for_members("provider", words, own))
             self.copy_for_members("registrar", f"certify notice {title}", own)
-            terms = "--valid-to 2029-01-01 --holders @provider=1000000"
+            terms = "--through 2028-12-31 --holders @provider=1000000"
             self.copy_for_members("registrar", f"certify issue {title} {terms}", own)
             return title
 

@@ -128,7 +128,7 @@ class Deals(ConnectorTest):
 
     def test_a_standalone_licence_gets_the_newest_file_until_it_is_revoked(self) -> None:
         asset = self.seller.asset()
-        terms = "--licensee @vendor-b --acts download --purposes research --to 2027-01-01"
+        terms = "--licensee @vendor-b --acts download --purposes research --through 2026-12-31"
         licence = self.market.agree(["provider", "vendor-b"], "licence", "grant", asset, *terms.split())
         token = self.seller.token(licence, "vendor-b")
         self.connector.start()
@@ -153,7 +153,7 @@ class Deals(ConnectorTest):
         entering = "catalogue enter --code CA-1 --name Marriages --attribute unconditional --modes file,api --grade 2"
         entry = self.market.submit("department", *entering.split(), "--personal", "none")
         self.market.submit("regulator", "catalogue", "publish", entry)
-        asking = f"share request {entry} --purposes benefits --scenario Checks --modes file --to 2027-01-01 --basis"
+        asking = f"share request {entry} --purposes benefits --scenario Checks --modes file --through 2026-12-31 --basis"
         request = self.market.submit("tax-authority", *asking.split(), paper)
         self.connector = self.new_connector(owner="department")
         self.connector.configure(api_setting(entry))
@@ -180,7 +180,7 @@ class Deals(ConnectorTest):
 class Calendar(ConnectorTest):
     def test_an_api_at_a_fixed_price_follows_its_milestones_and_its_term(self) -> None:
         offer, other = self.seller.offer(), self.seller.offer()
-        terms = "--modes api --instalment 50@2026-03-20 --instalment 50@2026-04-20 --to 2026-06-01".split()
+        terms = "--modes api --instalment 50@2026-03-20 --instalment 50@2026-04-20 --through 2026-05-31".split()
         paying, lapsing, ending = (self.seller.contract(offer, *terms) for _ in range(3))
         self.seller.fund(paying, 2)
         self.connector.configure(api_setting(offer.product), api_setting(other.product))

@@ -133,22 +133,22 @@ class Seller:
         return Offer(self.fields(listing)["product"], listing)
 
     def contract(self, offer: Offer, *terms: object, budget: str = "", funded: bool = True, quantity: int = 1) -> str:
-        placing = f"order place {offer.listing} --purpose research --open-until 2027-01-01 --quantity {quantity}"
+        placing = f"order place {offer.listing} --purpose research --through 2026-12-31 --quantity {quantity}"
         order = self.market.submit("buyer", *placing.split(), *(["--budget", budget] if budget else []))
         self.market.submit("provider", "order", "accept", order)
         signing = f"contract sign {order} --acts download,query --acceptance-days 5 --forum @arbitrator --text"
-        end = [] if "--to" in terms else ["--to", "2027-01-01"]
+        end = [] if "--through" in terms else ["--through", "2026-12-31"]
         contract = self.market.agree(SIDES, *signing.split(), self.document(), *end, *(terms or ONE_MILESTONE))
         if funded:
             self.fund(contract)
         return contract
 
     def license(self, title: str) -> str:
-        terms = "--licensee @buyer --acts download --purposes research --to 2027-01-01"
+        terms = "--licensee @buyer --acts download --purposes research --through 2026-12-31"
         return self.market.agree(["provider", "buyer"], "licence", "grant", title, *terms.split())
 
     def fund(self, contract: str, milestone: int = 1) -> None:
-        self.market.submit("buyer", "hold", "place", contract, "--milestone", milestone, "--expires", "2026-12-01")
+        self.market.submit("buyer", "hold", "place", contract, "--milestone", milestone, "--through", "2026-11-30")
 
     def fields(self, subject: str) -> Any:
         return self.market.run("provider", "show", subject)["fields"]

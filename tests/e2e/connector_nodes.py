@@ -193,7 +193,7 @@ class Nodes(MockedTest):
 
     def test_a_node_cannot_extend_a_licence_by_claiming_a_scripted_clock(self) -> None:
         """The term has ended by the wall clock, so the real node plays the dishonest one."""
-        _, contract = self.sell(self.seller.file("a.csv", b"1"), *ONE_MILESTONE, "--to", "2026-04-01")
+        _, contract = self.sell(self.seller.file("a.csv", b"1"), *ONE_MILESTONE, "--through", "2026-03-31")
         self.connector.await_access(self.seller.token(contract))
         settings = self.connector.home / "settings.json"
         for clock in "wall", "":

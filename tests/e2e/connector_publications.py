@@ -94,7 +94,7 @@ class Publications(ConnectorTest):
 
     def test_a_withdrawal_needs_no_node_restores_the_earlier_file_and_can_be_undone(self) -> None:
         asset = self.seller.asset()
-        terms = "--licensee @vendor-b --acts download --purposes research --to 2027-01-01"
+        terms = "--licensee @vendor-b --acts download --purposes research --through 2026-12-31"
         licence = self.market.agree(["provider", "vendor-b"], "licence", "grant", asset, *terms.split())
         token = self.seller.token(licence, "vendor-b")
         old, new = self.seller.file("a.csv", b"old"), self.seller.file("a.csv", b"new")

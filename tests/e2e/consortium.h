@@ -64,7 +64,7 @@ class Consortium : public ::testing::Test {
   std::string certified_asset(const std::string& title) {
     const std::string asset = submit_asset(title);
     EXPECT_EQ(as("registrar", {"submit", "certify", "notice", asset}).exit, 0);
-    const Ended issued = as("registrar", {"submit", "certify", "issue", asset, "--valid-to", "2090-01-01",
+    const Ended issued = as("registrar", {"submit", "certify", "issue", asset, "--through", "2089-12-31",
                                           "--holders", "@provider=1000000"});
     EXPECT_EQ(issued.exit, 0) << issued.err;
     return asset;

@@ -139,7 +139,7 @@ def add_listings(market):
     market.certify(asset)
     offers = {
         "Fixed": ["--price", "1234.50", "--purposes", "research,logistics", "--description", "Speed by road"],
-        "Free": ["--to", "2099-01-01"],
+        "Free": ["--through", "2098-12-31"],
         "Metered": ["--tariff", market.file("up_to,price\n1000,0.05\n5000,0.0008\n")],
     }
     for title, options in offers.items():

@@ -114,7 +114,7 @@ TEST_F(Decisions, give_a_consortium_what_it_was_founded_without) {
   const std::string asset =
       submit("provider", {"asset", "--title", "Bus GPS", "--content", file("data.csv")});
   (void)submit("registrar", {"certify", "notice", asset});
-  (void)submit("registrar", {"certify", "issue", asset, "--valid-to", "2090-01-01", "--holders",
+  (void)submit("registrar", {"certify", "issue", asset, "--through", "2089-12-31", "--holders",
                              oids_["provider"] + "=1000000"});
   EXPECT_NE(done("provider", {"show", asset}).find("FJ"), std::string::npos)
       << done("provider", {"show", asset});

@@ -21,7 +21,7 @@ def certified_asset(node):
     asset = submit("provider", "asset", "--title", "Roads", "--content", __file__)["id"]
     submit("registrar", "certify", "waive", asset, "--reason", "test")
     valid_to = f"{time.gmtime().tm_year + 1}-12-31"
-    submit("registrar", "certify", "issue", asset, "--valid-to", valid_to, "--holders", "@provider=1000000")
+    submit("registrar", "certify", "issue", asset, "--through", valid_to, "--holders", "@provider=1000000")
     subject = Connection(Endpoint(node.port)).send(f"/v1/subjects/asset/{asset}").json()["subject"]
     return bytes.fromhex(subject.removeprefix("asset/"))
 

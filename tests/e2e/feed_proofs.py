@@ -119,13 +119,13 @@ def printed_changes(output):
 
 def amend_and_terminate(market):
     [listing] = [one["id"] for one in printed_changes(feed(market, "--format", "jsonl")) if one["kind"] == "listing"]
-    order = market.submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01")
+    order = market.submit("buyer", "order", "place", listing, "--purpose", "research", "--through", "2029-12-31")
     market.submit("provider", "order", "accept", order)
-    sides, due = ["provider", "buyer", "exchange-a"], "@2029-01-01"
-    terms = "--acts", "derive", "--to", "2030-01-01", "--acceptance-days", 5, "--forum", "@arbitrator"
+    sides, due = ["provider", "buyer", "exchange-a"], "@2028-12-31"
+    terms = "--acts", "derive", "--through", "2029-12-31", "--acceptance-days", 5, "--forum", "@arbitrator"
     text = "--text", market.file("second contract")
-    contract = market.agree(sides, "contract", "sign", order, *terms, *text, "--milestone", "10000.00" + due)
-    market.agree(sides, "contract", "amend", contract, "--milestone", "9000.00" + due)
+    contract = market.agree(sides, "contract", "sign", order, *terms, *text, "--instalment", "10000.00" + due)
+    market.agree(sides, "contract", "amend", contract, "--instalment", "9000.00" + due)
     market.agree(["provider", "buyer"], "contract", "terminate", contract)
 
 

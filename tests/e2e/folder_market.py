@@ -315,7 +315,7 @@ class HostingTest(FolderTest):
         return Uploader(self.seller, self.connector, product, who, key, **claims)
 
     def grant_mandate(self, product: str) -> str:
-        terms = f"@exchange-a --types delivery --each 1000.00 --total 1000.00 --to 2027-01-01 --products {product}"
+        terms = f"@exchange-a --types delivery --each 1000.00 --total 1000.00 --through 2026-12-31 --products {product}"
         return self.market.agree(["provider", "exchange-a"], "delegate", "grant", *terms.split())
 
     def sell_folder(self, tree: Tree) -> tuple[Offer, str, Reader]:

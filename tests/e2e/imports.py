@@ -91,9 +91,9 @@ class Products(ImportChain):
         public = "--title", "Permits", "--class", "public", "--content", __file__
         asset = self.command("department", "submit", "asset", *public)["id"]
         self.command("registrar", "submit", "certify", "notice", asset)
-        shared = "--valid-to", "2031-01-01", "--holders", "@department=900000,@merchant=100000"
+        shared = "--through", "2030-12-31", "--holders", "@department=900000,@merchant=100000"
         self.submit_jointly(["registrar", "department"], "certify", "issue", asset, *shared)
-        terms = "--to", "2030-01-01", "--purposes", "credit", *document
+        terms = "--through", "2029-12-31", "--purposes", "credit", *document
         operation = self.submit_jointly(parties, "operation", "authorise", "@merchant", *terms)["id"]
         self.submit_jointly(parties, "operation", "add", operation, asset)
 

@@ -82,8 +82,8 @@ class Market : public Consortium {
                                    asset_, "--process", file("process.md")});
     EXPECT_TRUE(product_.starts_with("pd-")) << product_;
     (void)submit("registrar", {"certify", "notice", product_});
-    (void)submit("registrar", {"certify", "issue", product_, "--valid-to", "2095-01-01", "--holders",
-                               "@provider=1000000"});
+    (void)submit("registrar",
+                 {"certify", "issue", product_, "--through", "2094-12-31", "--holders", "@provider=1000000"});
     write_text(file("agreement.json"), R"({"register": {"version": 1, "product": ")" + product_ +
                                            R"(", "currency": "CNY", "terms": {"rounding": "largest_remainder",
       "steps": [{"percent": {"payee": "@exchange-a", "base": "gross", "rate_ppm": 20000}},
@@ -99,20 +99,20 @@ class Market : public Consortium {
   // A contract with the buyer in two parts, 600,000 and 400,000.
   std::string signed_contract(const std::string& listing) {
     const std::string order = submit(
-        "buyer", {"order", "place", listing, "--purpose", "traffic-planning", "--open-until", "2089-01-01"});
+        "buyer", {"order", "place", listing, "--purpose", "traffic-planning", "--through", "2088-12-31"});
     EXPECT_TRUE(order.starts_with("or-")) << order;
     EXPECT_EQ(submit("provider", {"order", "accept", order}), "");
     const std::string contract =
         agree({"provider", "buyer", "exchange-a"},
-              {"contract", "sign", order, "--acts", "derive,process", "--to", "2090-01-01", "--milestone",
-               "600000@2088-06-01", "--milestone", "400000@2088-12-01", "--acceptance-days", "5", "--forum",
-               "@arbitrator", "--text", file("contract.txt")});
+              {"contract", "sign", order, "--acts", "derive,process", "--through", "2089-12-31",
+               "--instalment", "6000.00@2088-05-31", "--instalment", "4000.00@2088-11-30",
+               "--acceptance-days", "5", "--forum", "@arbitrator", "--text", file("contract.txt")});
     EXPECT_EQ(shown("buyer", order, "status"), "contracted");
     return contract;
   }
   // Its first part, delivered and accepted; the event of its settlement.
   std::string settled_milestone(const std::string& contract) {
-    (void)submit("buyer", {"hold", "place", contract, "--milestone", "1", "--expires", "2089-06-01"});
+    (void)submit("buyer", {"hold", "place", contract, "--milestone", "1", "--through", "2089-05-31"});
     (void)submit("provider", {"delivery", "start", contract, "--provider-process", "out-17",
                               "--consumer-process", "in-204"});
     (void)submit("provider", {"delivery", "complete", contract, "--content", file("index.csv")});
@@ -232,7 +232,7 @@ TEST_F(Market, has_a_command_for_every_turn_of_the_way) {
   EXPECT_EQ(shown("merchant", listing, "status"), "suspended");
   (void)agree({"exchange-a", "provider"}, {"listing", "resume", listing, "--signer", "@provider"});
 
-  const Words place{"order", "place", listing, "--purpose", "traffic-planning", "--open-until", "2089-01-01"};
+  const Words place{"order", "place", listing, "--purpose", "traffic-planning", "--through", "2088-12-31"};
   const std::string unwanted = submit("buyer", place), regretted = submit("buyer", place);
   (void)submit("provider", {"order", "reject", unwanted, "--reason", "sold out"});
   EXPECT_EQ(shown("buyer", unwanted, "status"), "rejected");
@@ -240,12 +240,13 @@ TEST_F(Market, has_a_command_for_every_turn_of_the_way) {
   EXPECT_EQ(shown("buyer", regretted, "status"), "cancelled");
 
   const std::string contract = signed_contract(listing);
-  (void)agree({"buyer", "provider", "exchange-a"}, {"contract", "amend", contract, "--milestone",
-                                                    "500000@2088-06-01", "--milestone", "500000@2088-12-01"});
+  (void)agree({"buyer", "provider", "exchange-a"},
+              {"contract", "amend", contract, "--instalment", "5000.00@2088-05-31", "--instalment",
+               "5000.00@2088-11-30"});
   EXPECT_EQ(shown("buyer", contract, "milestones/1/amount_minor"), "500000");
   (void)submit("bank", {"funds-in", "@buyer", "--exchange", "@exchange-a", "--amount-minor", "1000000",
                         "--reference", "T-1", "--value-date", "2020-01-01"});
-  const Words hold{"hold", "place", contract, "--expires", "2089-06-01"};
+  const Words hold{"hold", "place", contract, "--through", "2089-05-31"};
   (void)submit("buyer", hold);
   (void)submit("buyer", {"hold", "release", contract});
   EXPECT_EQ(shown("buyer", "hold/" + contract + "/1", "status"), "voided");
@@ -270,9 +271,10 @@ TEST_F(Market, has_a_command_for_every_turn_of_the_way) {
                                        "--applicants", "@merchant,@vendor-b"});
   EXPECT_EQ(shown("buyer", "title/" + together, "basis"), "own");
 
-  const std::string licence = agree(
-      {"provider", "vendor-b"}, {"licence", "grant", asset_, "--licensee", "@vendor-b", "--acts", "derive",
-                                 "--purposes", "research", "--to", shown("merchant", asset_, "valid_to")});
+  const std::string licence =
+      agree({"provider", "vendor-b"},
+            {"licence", "grant", asset_, "--licensee", "@vendor-b", "--acts", "derive", "--purposes",
+             "research", "--through", shown("merchant", asset_, "valid_to")});
   EXPECT_TRUE(licence.starts_with("gr-")) << licence;
   EXPECT_EQ(shown("merchant", licence, "subject"), asset_);
   (void)submit("vendor-b", {"licence", "revoke", licence, "--reason", "not needed"});

@@ -42,12 +42,12 @@ class MeteredMarket(Market):
 
     def deal_steps(self):
         """The signers and the command of each record, and whether it creates the object that the next one names."""
-        terms = "--acts query --to 2027-01-01 --monthly 2026-03 --acceptance-days 5 --forum @arbitrator"
+        terms = "--acts query --through 2026-12-31 --monthly 2026-03 --acceptance-days 5 --forum @arbitrator"
         return [
-            (["buyer"], "order place {} --budget 20.00 --purpose research --open-until 2026-04-01", True),
+            (["buyer"], "order place {} --budget 20.00 --purpose research --through 2026-03-31", True),
             (["provider"], "order accept {}", False),
             (SIDES, f"contract sign {{}} {terms} --text {self.file('contract').name}", True),
-            (["buyer"], "hold place {} --expires 2026-07-01", False),
+            (["buyer"], "hold place {} --through 2026-06-30", False),
         ]
 
     def funded_contract(self, listing):

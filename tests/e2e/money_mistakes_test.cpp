@@ -193,7 +193,7 @@ TEST_F(MoneyMistakes, a_payout_names_its_account_and_counts_once) {
 // Three records that could never count stood in the log for ever.
 TEST_F(MoneyMistakes, what_a_rule_would_refuse_is_not_sent) {
   const std::string asset = submit_asset("Roads");
-  const Ended early = as("registrar", {"submit", "certify", "issue", asset, "--valid-to", "2030-01-01",
+  const Ended early = as("registrar", {"submit", "certify", "issue", asset, "--through", "2029-12-31",
                                        "--holders", "@provider=1000000", "--json"});
   EXPECT_EQ(value_at(early.err, "/code"), "E_NOTICE") << early.err;
   const std::string detail = value_at(early.err, "/detail");

@@ -188,7 +188,7 @@ def the_exchange_does_its_job(market, server):
     assert market.run("buyer", "show", "config/terms")["fields"]["erasure_working_days"] == 20
 
     market.run("exchange-a", "clock", "advance", "--by", "5d")
-    market.submit("provider", "close", sale["agreement"], "--from", "2026-04-01", "--to", "2026-05-01")
+    market.submit("provider", "close", sale["agreement"], "--from", "2026-04-01", "--through", "2026-04-30")
     statement = market.file("Date,Reference,Amount\n2026-04-27,T-1,1500.00\n")
     assert market.run("exchange-a", "reconcile", statement, "--month", "2026-04")["agree"]
     assert "20.00 CNY" in market.text("exchange-a", "statement", "--income", "--month", "2026-04", "--recompute")

@@ -75,7 +75,7 @@ class Causes(MailTest):
 
         buyer.write(order, "Confidential", offer_minor="876543").json
         english.wait(f"/#/messages/{order}")
-        terms = "--acts query --acceptance-days 5 --forum @arbitrator --to 2027-01-01 --instalment 100@2026-11-01"
+        terms = "--acts query --acceptance-days 5 --forum @arbitrator --through 2026-12-31 --instalment 100@2026-11-01"
         draft = self.seller.draft("provider", f"contract sign {order} {terms} --text", self.seller.document())
         request = self.seller.request_signatures("provider", draft)
         chinese.wait(f"/#/inbox/{request}")
@@ -170,7 +170,7 @@ class Causes(MailTest):
         who, asset = self.seller.new_member(), self.seller.asset()
         mailbox = self.subscribe(self.portal.member(who))
         grant = (
-            f"licence grant {asset} --licensee {self.seller.oid(who)} --acts query --purposes research --to 2027-01-01"
+            f"licence grant {asset} --licensee {self.seller.oid(who)} --acts query --purposes research --through 2026-12-31"
         )
         licence = self.seller.sign_and_submit(self.seller.draft("provider", grant), "provider", who)
         recall = self.seller.submit("regulator", f"recall {asset} --reason Unlawful --document", self.seller.document())

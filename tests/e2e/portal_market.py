@@ -121,13 +121,13 @@ class Members(Seller):
         self.sign_and_submit(self.draft(who, f"org exit {self.oid(who)}"), who, "exchange-a")
 
     def order(self, offer: Offer, who: str = "buyer", until: str = "2027-01-01") -> str:
-        return self.submit(who, f"order place {offer.listing} --purpose research --open-until {until} --again")
+        return self.submit(who, f"order place {offer.listing} --purpose research --through {until} --again")
 
     def contract_draft(self, offer: Offer, text: Path) -> Path:
         """The provider's draft for a new order."""
         order = self.order(offer)
         self.submit("provider", f"order accept {order}")
-        terms = "--acts query --acceptance-days 5 --forum @arbitrator --to 2027-01-01 --instalment 100@2026-11-01"
+        terms = "--acts query --acceptance-days 5 --forum @arbitrator --through 2026-12-31 --instalment 100@2026-11-01"
         return self.draft("provider", f"contract sign {order} {terms} --text", text)
 
     def delivered_contract(self, offer: Offer, text: Path) -> str:
@@ -150,7 +150,7 @@ class Members(Seller):
         return entry
 
     def share_request(self, entry: str, basis: Path) -> str:
-        terms = "--purposes benefits --scenario Checks --modes api --to 2027-01-01"
+        terms = "--purposes benefits --scenario Checks --modes api --through 2026-12-31"
         return self.submit("tax-authority", f"share request {entry} {terms} --basis", basis)
 
 

@@ -93,9 +93,9 @@ class Threads(PortalTest):
         self.assert_parties(request, "tax-authority", "department", "regulator")  # it published the entry
 
     def test_an_agent_is_a_party_until_its_mandate_is_revoked(self) -> None:
-        terms = "@broker --types order --each 100.00 --total 100.00 --to 2027-01-01"
+        terms = "@broker --types order --each 100.00 --total 100.00 --through 2026-12-31"
         mandate = self.market.agree(["buyer", "broker"], "delegate", "grant", *terms.split())
-        placing = f"order place {self.offer.listing} --purpose research --open-until 2027-01-01 --on-behalf @buyer"
+        placing = f"order place {self.offer.listing} --purpose research --through 2026-12-31 --on-behalf @buyer"
         order, broker = self.seller.submit("broker", placing), self.portal.member("broker")
         self.assert_parties(order, *SIDES, agent="broker")
         self.assertEqual(self.unread(broker), [(order, 3)])
@@ -295,10 +295,10 @@ class Threads(PortalTest):
         self.assertEqual((thread["offer"]["seq"], thread["agreed"]), (4, counter))
 
     def test_an_agent_cannot_accept_its_principals_offer(self) -> None:
-        terms = "@broker --types order --each 100.00 --total 100.00 --to 2027-01-01"
+        terms = "@broker --types order --each 100.00 --total 100.00 --through 2026-12-31"
         mandate = self.market.agree(["buyer", "broker"], "delegate", "grant", *terms.split())
         self.addCleanup(self.seller.submit, "buyer", f"delegate revoke {mandate}")
-        placing = f"order place {self.offer.listing} --purpose research --open-until 2027-01-01 --on-behalf @buyer"
+        placing = f"order place {self.offer.listing} --purpose research --through 2026-12-31 --on-behalf @buyer"
         order = self.seller.submit("broker", placing)
         self.buyer.write(order, offer_minor="1").json
         self.portal.member("broker").write(order, accepts=1)

@@ -85,20 +85,20 @@ class Story:
     def trade(self, listing):
         step, draft, paper = self.step, self.draft, self.market.file("paper")
         everyone, venue = ["provider", "secret", "exchange-a"], ["--exchange", "@exchange-a"]
-        placement = ["order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01"]
+        placement = ["order", "place", listing, "--purpose", "research", "--through", "2029-12-31"]
         for quantity in 3, 2, 1:  # two stay open, as tasks whose pages could be counted
             order = step(["secret"], *placement, "--quantity", quantity)
         draft("secret", "order", "cancel", order)
         draft("provider", "order", "reject", order, "--reason", "sold out")
         step(["provider"], "order", "accept", order)
-        terms = ["--acts", "derive", "--to", "2030-01-01", "--acceptance-days", 5, "--forum", "@arbitrator"]
-        deal = step(everyone, "contract", "sign", order, *terms, "--milestone", "1000.00@2029-01-01", "--text", paper)
+        terms = ["--acts", "derive", "--through", "2029-12-31", "--acceptance-days", 5, "--forum", "@arbitrator"]
+        deal = step(everyone, "contract", "sign", order, *terms, "--instalment", "1000.00@2028-12-31", "--text", paper)
         first, second = amount("first instalment"), yuan(AMOUNTS["amended total"] - AMOUNTS["first instalment"])
         step(everyone, "contract", "amend", deal, "--instalment", f"{first}@2029-01-01,{second}@2029-02-01")
         transfer = ["--amount", amount("deposit"), "--reference", "S-1", "--value-date", "2026-04-27"]
         step(["bank"], "funds-in", "@secret", *venue, *transfer)
         milestone = [deal, "--milestone", 1]
-        step(["secret"], "hold", "place", *milestone, "--expires", "2029-06-01")
+        step(["secret"], "hold", "place", *milestone, "--through", "2029-05-31")
         draft("provider", "hold", "release", *milestone)
         draft("provider", "contract", "terminate", deal)
         step(["provider"], "delivery", "start", *milestone, "--provider-process", "out", "--consumer-process", "in")

@@ -101,14 +101,14 @@ def funded_contract(cluster):
     agreement = cluster.submit("provider", "agreement", cluster.file({"register": register}))
     offer = "--exchange", "@exchange-a", "--agreement", agreement, "--price", "10.00", "--offer", text
     listing = cluster.agree(["provider", "exchange-a"], "listing", "list", product, *offer)
-    order = cluster.submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2026-05-01")
+    order = cluster.submit("buyer", "order", "place", listing, "--purpose", "research", "--through", "2026-04-30")
     cluster.submit("provider", "order", "accept", order)
-    sale = "--acts", "derive", "--to", "2027-01-01", "--milestone", "10.00@2026-05-01", "--acceptance-days", 5
+    sale = "--acts", "derive", "--through", "2026-12-31", "--instalment", "10.00@2026-04-30", "--acceptance-days", 5
     parties = ["provider", "buyer", "exchange-a"]
     contract = cluster.agree(parties, "contract", "sign", order, *sale, "--forum", "@arbitrator", "--text", text)
     deposit = "--exchange", "@exchange-a", "--amount", "10.00", "--reference", "T-1", "--value-date", "2026-04-28"
     cluster.submit("bank", "funds-in", "@buyer", *deposit)
-    cluster.submit("buyer", "hold", "place", contract, "--expires", "2026-05-15")
+    cluster.submit("buyer", "hold", "place", contract, "--through", "2026-05-14")
     return contract
 
 

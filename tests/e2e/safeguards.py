@@ -70,8 +70,8 @@ def a_suspension_stays_at_its_exchange(market):
         market.list_product("Tides")["listing"],
         "--purpose",
         "research",
-        "--open-until",
-        "2030-01-01",
+        "--through",
+        "2029-12-31",
     ]
     market.admit_member("exchange-a", "newcomer", "buyer")
     market.submit("exchange-a", "org", "suspend", "@newcomer", "--reason", "unpaid fees")

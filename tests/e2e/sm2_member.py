@@ -68,14 +68,14 @@ class Story(Sm2Member):
         members.submit("bank", deposit)
 
         self.act("submit key add cdo")
-        order = self.act(f"submit order place {offer.listing} --purpose research --open-until 2027-01-01")["id"]
+        order = self.act(f"submit order place {offer.listing} --purpose research --through 2026-12-31")["id"]
         members.submit("provider", f"order accept {order}")
-        terms = "--acts download --acceptance-days 5 --forum @arbitrator --to 2027-01-01 --instalment 100@2026-03-20"
+        terms = "--acts download --acceptance-days 5 --forum @arbitrator --through 2026-12-31 --instalment 100@2026-03-20"
         draft = members.draft("provider", f"contract sign {order} {terms} --signer {self.oid}:cdo --text", offer.terms)
         approval = members.request_signatures("provider", draft)
         self.act(f"approval give {approval}")
         contract = self.act(f"approval give {approval}", who="exchange-a")
-        self.act(f"submit hold place {contract['id']} --expires 2026-12-01")
+        self.act(f"submit hold place {contract['id']} --through 2026-11-30")
         download = self.act(f"download {contract['id']} -o", members.folder())
         self.assertEqual(Path(download["file"]).read_bytes(), file.read_bytes())
 

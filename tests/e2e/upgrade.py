@@ -316,18 +316,18 @@ def trade(cluster, scratch):
         return answer("submit", *words, "--home", cluster.home(member)).get("id")
 
     listing, price = "ls-e1xqkw33rvhm7qkszmn5sj0fx8", 861622
-    order = submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2023-12-01")
+    order = submit("buyer", "order", "place", listing, "--purpose", "research", "--through", "2023-11-30")
     submit("vendor-b", "order", "accept", order)
     draft = scratch / "contract.json"
-    run("draft", "contract", "sign", order, "--acts", "derive,process", "--to", "2024-07-01", "--milestone",
-        f"{price}@2023-10-10", "--acceptance-days", 5, "--forum", "@arbitrator", "--text", paper, "-o", draft,
+    run("draft", "contract", "sign", order, "--acts", "derive,process", "--through", "2024-06-30", "--instalment",
+        "8616.22@2023-10-09", "--acceptance-days", 5, "--forum", "@arbitrator", "--text", paper, "-o", draft,
         "--home", cluster.home("vendor-b"))
     for party in ("vendor-b", "buyer", "exchange-a"):
         run("sign", draft, "--yes", "--home", cluster.home(party))
     contract = submit("vendor-b", draft)
     submit("bank", "funds-in", "@buyer", "--exchange", "@exchange-a", "--amount-minor", price, "--reference", "UPGRADE-1",
            "--value-date", "2023-07-28")
-    submit("buyer", "hold", "place", contract, "--milestone", 1, "--expires", "2023-12-01")
+    submit("buyer", "hold", "place", contract, "--milestone", 1, "--through", "2023-11-30")
     submit("vendor-b", "delivery", "start", contract, "--provider-process", "out", "--consumer-process", "in")
     submit("vendor-b", "delivery", "complete", contract, "--content", paper)
     submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980000)

@@ -61,7 +61,7 @@ class Market:
         self.submit("registrar", "certify", "notice", what)
         if wait:
             self.run("exchange-a", "clock", "advance", "--by", wait)
-        self.submit("registrar", "certify", "issue", what, "--valid-to", "2031-01-01", "--holders", "@provider=1000000",
+        self.submit("registrar", "certify", "issue", what, "--through", "2030-12-31", "--holders", "@provider=1000000",
                     *more)
 
     def fill(self):
@@ -93,13 +93,13 @@ class Market:
         if self.run("provider", "rules")["in_force"] >= 5:
             self.agree(["provider", "exchange-a"], "listing", "offer", listing, "--forum", "@arbitrator")
         order = self.submit("buyer", "order", "place", listing, "--budget", "40.01", "--purpose", "research",
-                            "--open-until", "2030-01-01")
+                            "--through", "2029-12-31")
         self.submit("provider", "order", "accept", order)
         month = self.run("provider", "clock")["ledger_time"][:7]
         contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "query",
-                              "--to", "2030-01-01", "--monthly", month, "--monthly", "2029-01", "--acceptance-days", 5,
+                              "--through", "2029-12-31", "--monthly", month, "--monthly", "2029-01", "--acceptance-days", 5,
                               "--forum", "@arbitrator", "--text", self.file("contract"))
-        self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
+        self.submit("buyer", "hold", "place", contract, "--through", "2029-05-31")
         self.submit("provider", "usage", "count", contract, "--units", 0)
         self.run("exchange-a", "clock", "advance", "--by", "31d")
         for side, units in ("provider", 1000), ("buyer", 990):
@@ -126,7 +126,7 @@ class Market:
                             "unconditional", "--modes", "api", "--grade", 3, "--personal", "personal")
         self.submit("regulator", "catalogue", "publish", entry)
         request = self.submit("tax-authority", "share", "request", entry, "--purposes", "benefits", "--basis", document,
-                              "--scenario", "Eligibility checks", "--modes", "api", "--to", "2030-01-01")
+                              "--scenario", "Eligibility checks", "--modes", "api", "--through", "2029-12-31")
         self.agree(["department", "regulator"], "share", "extend", request, "--working-days", 1, "--reason", "review")
         self.submit("department", "share", "grant", request)
         self.submit("department", "share", "provided", request)
@@ -152,12 +152,12 @@ class Market:
         self.agree(["provider", "exchange-a"], "listing", "describe", listing, "--description", "Speed by road")
         self.submit("buyer", "approval-policy", "set", "--rule", "contract:5000.00:cdo,finance")
         self.agree(["buyer", "broker"], "delegate", "grant", "@broker", "--types", "order", "--each", "10000.00",
-                   "--total", "10000.00", "--products", product, "--to", "2030-01-01")
-        order = self.submit("broker", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01",
+                   "--total", "10000.00", "--products", product, "--through", "2029-12-31")
+        order = self.submit("broker", "order", "place", listing, "--purpose", "research", "--through", "2029-12-31",
                             "--on-behalf", "@buyer")
         self.submit("provider", "order", "accept", order)
         contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "derive",
-                              "--to", "2030-01-01", "--milestone", "10000.00@2029-01-01", "--acceptance-days", 5,
+                              "--through", "2029-12-31", "--instalment", "10000.00@2028-12-31", "--acceptance-days", 5,
                               "--forum", "@arbitrator", "--text", self.file("contract"))
         self.submit("bank", "funds-in", "@buyer", "--exchange", "@exchange-a", "--amount", "20000.00", "--reference",
                     "T-1", "--value-date", "2020-01-01")
@@ -202,10 +202,10 @@ class Market:
         asset = self.submit("department", "asset", "--title", "Permits", "--class", "public",
                             "--content", self.file("permits"))
         self.submit("registrar", "certify", "notice", asset)
-        self.submit("registrar", "certify", "issue", asset, "--valid-to", "2031-01-01",
+        self.submit("registrar", "certify", "issue", asset, "--through", "2030-12-31",
                     "--holders", "@department=1000000")
         both = ["department", "merchant"]
-        operation = self.agree(both, "operation", "authorise", "@merchant", "--to", "2030-01-01",
+        operation = self.agree(both, "operation", "authorise", "@merchant", "--through", "2029-12-31",
                                "--purposes", "credit", *document)
         self.agree(both, "operation", "add", operation, asset)
         self.submit("regulator", "operation", "revenue-cap", operation, "--year", 2026, "--cost", "100.00",
@@ -216,7 +216,7 @@ class Market:
         self.submit("department", "attest", "revoke", "year-report", operation, "--year", 2026, "--reason", "error")
 
     def perform(self, contract, amount):
-        self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
+        self.submit("buyer", "hold", "place", contract, "--through", "2029-05-31")
         self.submit("provider", "delivery", "start", contract, "--provider-process", "out", "--consumer-process", "in")
         self.submit("provider", "delivery", "complete", contract, "--content", self.file("index"))
         self.submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980_000)
@@ -245,7 +245,7 @@ class Market:
         listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
                              "--agreement", agreement, "--price", "100.00", "--offer", self.file("offer"))
         self.agree(["buyer", "regulator"], "org", "update", "--region", "81")
-        order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--open-until", "2030-01-01")
+        order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--through", "2029-12-31")
         assert attestations_for(order) == [("attest_risk", product), ("attest_export", product)]
         self.submit("provider", "attest", "risk", product, "--recipient", "@buyer", "--document", self.file("risk"))
         self.submit("provider", "attest", "export", product, "--recipient", "@buyer", "--route", "exempt", "--persons",
@@ -253,7 +253,7 @@ class Market:
         self.submit("provider", "order", "accept", order)
         # The buyer can draft and sign although it cannot read the basis.
         contract = self.agree(["buyer", "provider", "exchange-a"], "contract", "sign", order, "--acts", "query",
-                              "--to", "2030-01-01", "--milestone", "100.00@2029-01-01", "--acceptance-days", 5,
+                              "--through", "2029-12-31", "--instalment", "100.00@2028-12-31", "--acceptance-days", 5,
                               "--forum", "@arbitrator", "--text", self.file("contract"))
         self.perform(contract, "100.00")
         return asset, contract
@@ -287,7 +287,7 @@ class Market:
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""
         self.agree(["provider", "vendor-b"], "licence", "grant", asset, "--licensee", "@vendor-b", "--acts", "derive",
-                   "--purposes", "research", "--to", "2030-01-01", "--royalty-ppm", 50_000)
+                   "--purposes", "research", "--through", "2029-12-31", "--royalty-ppm", 50_000)
         self.submit("vendor-b", "product", "--title", "Delay index", "--kind", "index", "--input", asset, "--process",
                     self.file("process"))
         self.agree(["provider", "vendor-b"], "transfer", asset, "--to", "@vendor-b", "--right", "O", "--ppm", 250_000)
@@ -329,7 +329,7 @@ class Market:
 
     def close_month(self, agreement):
         self.run("exchange-a", "clock", "advance", "--by", "40d")
-        self.submit("provider", "close", agreement, "--from", "2026-05-01", "--to", "2026-06-01")
+        self.submit("provider", "close", agreement, "--from", "2026-05-01", "--through", "2026-05-31")
 
 
     def plan_rules(self, number):

@@ -34,7 +34,7 @@ def plant(market):
     entry = market.run("vendor-b", "submit", "org", "update", "--name", NAME)["index"]
     market.submit("vendor-b", "org", "update", "--name", "final")
     order = market.submit(
-        "buyer", "order", "place", sale["listing"], "--purpose", "research", "--open-until", "2030-01-01"
+        "buyer", "order", "place", sale["listing"], "--purpose", "research", "--through", "2029-12-31"
     )
     rejection = market.run("provider", "submit", "order", "reject", order, "--reason", REASON)["record"]
     market.submit(

@@ -67,18 +67,14 @@ TEST_F(LyingNode, cannot_move_the_decimal_point_of_a_whole_amount) {
   EXPECT_NE(refused.err.find("the node did not prove"), std::string::npos) << refused.err;
 }
 
-TEST_F(LyingNode, history_includes_the_day_of_through_and_excludes_that_of_to) {
+TEST_F(LyingNode, history_includes_the_day_of_through_and_names_it_in_place_of_to) {
   rename("buyer", 2);
   const auto today = static_cast<ledger::Seconds>(chain.time_ms() / 1000);
   const auto history = [&](const std::string& option) {
     return ask({"history", chain.oid("buyer"), option, ledger::day_key(today)});
   };
   EXPECT_NE(history("--through").out.find("buyer 2"), std::string::npos);
-  const CommandRun before = history("--to");
-  EXPECT_EQ(before.out.find("buyer 2"), std::string::npos) << before.out;
-  EXPECT_NE(before.err.find("the last day covered is " + ledger::day_key(today - ledger::kSecondsPerDay)),
-            std::string::npos)
-      << before.err;
+  EXPECT_NE(history("--to").err.find("--through"), std::string::npos);
 }
 
 TEST_F(LyingNode, reports_advise_an_upgrade_when_the_node_lacks_their_routes) {
@@ -182,12 +178,12 @@ TEST_F(LyingNode, cannot_move_the_end_of_a_part_of_a_history) {
   EXPECT_EQ(count({"--as-of", "2023-03-31"}), 4) << "a day that is named counts whole";
   EXPECT_EQ(count({"--as-of", "2023-03-31T00:00:00+08:00"}), 3);
   EXPECT_EQ(count({"--from", "2"}), 4);
-  EXPECT_EQ(count({"--to", "2"}), 2);
-  EXPECT_EQ(count({"--from", "1", "--to", "3"}), 2);
-  EXPECT_EQ(count({"--from", "3", "--to", "1"}), 0);
+  EXPECT_EQ(count({"--through", "1"}), 2);
+  EXPECT_EQ(count({"--from", "1", "--through", "2"}), 2);
+  EXPECT_EQ(count({"--from", "3", "--through", "0"}), 0);
   EXPECT_EQ(count({"--from", "0"}), 6);
-  EXPECT_EQ(count({"--to", "9999"}), 6);
-  EXPECT_EQ(count({"--from", "2023-03-30", "--to", "2023-04-01"}), 2);
+  EXPECT_EQ(count({"--through", "9999"}), 6);
+  EXPECT_EQ(count({"--from", "2023-03-30", "--through", "2023-03-31"}), 2);
   EXPECT_EQ(count({"--from", "2024-01"}), 0);
 }
 
@@ -197,7 +193,7 @@ TEST_F(LyingNode, cannot_end_a_history_by_a_proof_of_before_it_began) {
   const std::string before = get("/v1/proofs/org/" + oid).body;
   (void)record(registration("late", 500));
   rename("buyer", 2);
-  const std::vector<std::string> history{"history", oid, "--to", "3"};
+  const std::vector<std::string> history{"history", oid, "--through", "2"};
   EXPECT_EQ(ask(history).exit, 0);
   bool is_cut = false;
   ask_instead_ = [&](const Request& request) { is_cut = request.query.contains("height"); };

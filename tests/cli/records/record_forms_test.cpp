@@ -42,7 +42,7 @@ boost::json::object exported_field(const RecordKind& kind, const Field& field, c
   if (field.name.empty()) return row;
   row["option"] = field.name;
   boost::json::object help = bilingual(field.help);
-  if (preferred_spelling(field) == kThrough) {  // a form's plain date keeps the meaning of `option`
+  if (field.name == kThrough) {  // a form's plain date is the ledger's end
     help["en"].as_string() += "; exclusive, so give the following day";
     help["zh"].as_string() += "；不含所填日期，请填写其次日";
   }

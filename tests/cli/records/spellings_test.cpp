@@ -138,14 +138,12 @@ TEST_F(Spellings, of_every_end_include_the_day_of_through) {
   for (const BodyRow& row : rows) {
     if (others.contains(row.filled)) continue;
     SCOPED_TRACE(fmt::format("{} {}", row.kind.path, row.field.name));
-    ASSERT_EQ(preferred_spelling(row.field), "--through");
+    ASSERT_EQ(row.field.name, "--through");
     EXPECT_THAT(std::string(row.field.help), ::testing::StartsWith("Last day"));
     const std::string exclusive = body_of(row, row.field.name, "2031-01-01T00:00:00+08:00");
     EXPECT_EQ(body_of(row, "--through", "2030-12-31"), exclusive);
     EXPECT_EQ(body_of(row, "--through", "2030-12"), exclusive);
     EXPECT_EQ(err_.str(), "");
-    (void)body_of(row, row.field.name, "2030-12-31");
-    EXPECT_THAT(err_.str(), HasSubstr("the last day covered is 2030-12-30"));
   }
 }
 
@@ -165,32 +163,28 @@ TEST(SpellingsOfCommands, offer_the_preferred_one_and_use_it_in_examples) {
       SCOPED_TRACE(fmt::format("{} {}", command.path, name));
       std::string preferred;
       if (name.ends_with("-minor")) preferred = name.substr(0, name.rfind('-'));
-      if (std::regex_match(name, end_name) && std::regex_match(value, time_value)) preferred = "--through";
-      if (name == "--milestone" && value != "N") preferred = "--instalment";
+      EXPECT_FALSE(std::regex_match(name, end_name) && std::regex_match(value, time_value));
       EXPECT_TRUE(!std::regex_match(name, money_name) || value == "AMOUNT" || value == "PRICE");
-      if (preferred.empty() || name.starts_with("--through,")) continue;
+      if (preferred.empty()) continue;
       EXPECT_TRUE(offers(preferred));
       EXPECT_THAT(example, ::testing::Not(::testing::Contains(name)));
     }
   }
 }
 
-TEST_F(Spellings, of_a_milestone_differ_in_unit_and_last_day) {
+TEST_F(Spellings, of_an_instalment_is_in_major_units_and_includes_its_day) {
   const std::string wanted = schedule("--instalment", "6000@2027-02-28");
   EXPECT_THAT(wanted,
               HasSubstr(R"("amount_minor":600000,"trigger":"delivery","due":"2027-03-01T00:00:00+08)"));
   EXPECT_EQ(err_.str(), "");
-  EXPECT_EQ(schedule("--milestone", "6000.00@2027-03-01"), wanted);
-  EXPECT_EQ(schedule("--milestone", "600000@2027-03-01"), wanted);
-  EXPECT_THAT(err_.str(), HasSubstr("is 6,000.00 CNY, for delivery by 2027-02-28"));
   EXPECT_THAT(schedule("--monthly", "6000@2027-02"), HasSubstr(R"("total_minor":600000})"));
   EXPECT_THAT(schedule("--instalment", "6"), HasSubstr("a comma separates milestones"));
 }
 
-TEST_F(Spellings, in_an_added_currency_need_decimal_places) {
+TEST_F(Spellings, in_an_added_currency_are_in_major_units) {
   currency_ = "XTS";
   EXPECT_THAT(schedule("--instalment", "6000.00@2027-02-28"), HasSubstr(R"("total_minor":600000})"));
-  EXPECT_THAT(schedule("--instalment", "6000@2027-02-28"), HasSubstr("add a decimal point"));
+  EXPECT_THAT(schedule("--instalment", "6000@2027-02-28"), HasSubstr(R"("total_minor":600000})"));
   currency_ = "RMB";
   EXPECT_THAT(schedule("--instalment", "6000@2027-02-28"), HasSubstr("expected an ISO 4217 code"));
 }

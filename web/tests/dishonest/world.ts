@@ -85,7 +85,7 @@ function populate(market: Rehearsal, connector: Connector) {
     const id = create(holder, line);
     names.set(id, /--title (\w+)/.exec(line)?.[1] ?? "");
     submit("registrar", `certify waive ${id} --reason urgent`);
-    submit("registrar", `certify issue ${id} --valid-to ${end} --holders @${holder}=1000000${more}`);
+    submit("registrar", `certify issue ${id} --through ${end} --holders @${holder}=1000000${more}`);
     return id;
   }
   run("exchange-a", `decide parameter outage-after ${ageLimitMs / 3_600_000}h -o limit.json`);
@@ -114,13 +114,13 @@ function populate(market: Rehearsal, connector: Connector) {
       `funds-in @buyer --exchange @exchange-a --amount ${amount} --reference ${reference} --value-date ${today}`,
     );
   function sell(): { contract: string; event: string } {
-    const order = create("buyer", `order place ${listing} --purpose research --open-until ${due}`);
+    const order = create("buyer", `order place ${listing} --purpose research --through ${due}`);
     submit("provider", `order accept ${order}`);
     const contract = create(
       "provider buyer exchange-a",
-      `contract sign ${order} --acts query --to ${end} --milestone 1000.00@${due} --acceptance-days 5 --forum @arbitrator --text ${paper}`,
+      `contract sign ${order} --acts query --through ${end} --instalment 1000.00@${due} --acceptance-days 5 --forum @arbitrator --text ${paper}`,
     );
-    submit("buyer", `hold place ${contract} --expires ${day(90)}`);
+    submit("buyer", `hold place ${contract} --through ${day(90)}`);
     submit(
       "provider",
       `delivery start ${contract} --provider-process connector:seller.invalid:443 --consumer-process in`,
@@ -154,7 +154,7 @@ function populate(market: Rehearsal, connector: Connector) {
   );
   const operation = create(
     "department merchant",
-    `operation authorise @merchant --to ${end} --purposes credit ${document}`,
+    `operation authorise @merchant --through ${end} --purposes credit ${document}`,
   );
   const unsold = certified("merchant", `asset --title Trams --content ${file("trams")}`);
   const unsigned = draft("merchant", `transfer ${unsold} --to @broker --right U --ppm 5000`);

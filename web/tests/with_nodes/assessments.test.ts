@@ -43,7 +43,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     function certified(id: string): string {
       run("registrar", `submit certify notice ${id}`);
-      run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
+      run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @provider=1000000 --yes`);
       return id;
     }
 
@@ -102,7 +102,7 @@ describe.skipIf(!program || !chromiumPath)(
           path("scores.csv"),
           `规范性,99%\n完整性,98%\n准确性,${accuracy}%\n一致性,96%\n时效性,95%\n可访问性,94%\n`,
         );
-        assess(`quality ${product} --figures scores.csv --to 2026-12-30`);
+        assess(`quality ${product} --figures scores.csv --through 2026-12-29`);
       }
       assess(`compliance ${product}`);
       assess(`conformity ${product}`, "--standard", "GB/T 36344-2018");

@@ -34,8 +34,8 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
       "regulator",
       "submit attest credential @assessor --for quality,conformity,valuation --document policy.txt --yes",
     );
-    run("provider", `submit attest cdo --document policy.txt --to ${soon} --yes`);
-    assess("quality", "--figures", "scores.csv", "--to", soon);
+    run("provider", `submit attest cdo --document policy.txt --through ${soon} --yes`);
+    assess("quality", "--figures", "scores.csv", "--through", soon);
     assess("conformity", "--standard", "GB/T 36344-2018");
     assess("valuation", "--value", "3000000.00", "--methods", "cost,income");
   }, slowMachineMs);

@@ -185,7 +185,7 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
   });
 
   test("a hosted subscription opens its folder, and the subscriber leaves alone", async () => {
-    const mandate = "--types delivery --each 1000.00 --total 1000.00 --to 2027-01-01";
+    const mandate = "--types delivery --each 1000.00 --total 1000.00 --through 2026-12-31";
     market.submit(sellers, `delegate grant @exchange-a ${mandate} --products ${products.folder}`);
     market.cli("provider", `connector publish days --for ${products.folder} --to ${host.url}`);
     const listing = offer(products.folder, "--price 50.00");

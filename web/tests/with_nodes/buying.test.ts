@@ -41,7 +41,7 @@ describe.skipIf(!program || !chromiumPath)(
     function register(command: string, prefix: string): string {
       const id = idIn(run("provider", `submit ${command}`), prefix);
       run("registrar", `submit certify notice ${id}`);
-      run("registrar", `submit certify issue ${id} --valid-to ${nextYear}-12-31 --holders @provider=1000000`);
+      run("registrar", `submit certify issue ${id} --through ${nextYear}-12-31 --holders @provider=1000000`);
       return id;
     }
 
@@ -121,7 +121,7 @@ describe.skipIf(!program || !chromiumPath)(
       await review(page);
       await page.locator(".draft .confirmation .primary").waitFor();
       propose(
-        `contract sign ${order} --acts process --to ${nextYear}-12-31 --milestone 300.00@${nextYear}-06-30 --acceptance-days 5 --forum @arbitrator --text terms.txt --signer @buyer:cdo`,
+        `contract sign ${order} --acts process --through ${nextYear}-12-31 --instalment 300.00@${nextYear}-06-30 --acceptance-days 5 --forum @arbitrator --text terms.txt --signer @buyer:cdo`,
         "exchange-a",
       );
       await go(`#/deal/${order}`);
@@ -157,7 +157,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     test("the list of licences includes direct grants", async () => {
       propose(
-        `licence grant ${asset} --licensee @buyer --acts view --purposes research --to ${nextYear}-12-31`,
+        `licence grant ${asset} --licensee @buyer --acts view --purposes research --through ${nextYear}-12-31`,
         "buyer",
       );
       const { page, go } = await open("buyer");

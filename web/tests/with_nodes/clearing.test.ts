@@ -48,7 +48,7 @@ describe.skipIf(!program || !chromiumPath)("clearing (needs CIRCULA_BIN)", { tim
   function certified(line: string): string {
     const { id } = json("provider", `submit ${line}`);
     run("registrar", `submit certify notice ${id}`);
-    run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
+    run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @provider=1000000 --yes`);
     return id;
   }
 
@@ -135,7 +135,7 @@ describe.skipIf(!program || !chromiumPath)("clearing (needs CIRCULA_BIN)", { tim
     await sign(guest);
     const order = await awaitTask("provider", "answer_order");
     run("provider", `submit order accept ${order} --yes`);
-    const terms = "--acts query --to 2028-01-01 --milestone 4000.00@2026-09-01 --acceptance-days 5";
+    const terms = "--acts query --through 2027-12-31 --instalment 4000.00@2026-08-31 --acceptance-days 5";
     cosign(
       `draft contract sign ${order} ${terms} --forum @arbitrator --text policy.txt`,
       "provider",

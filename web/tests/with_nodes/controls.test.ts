@@ -52,11 +52,11 @@ describe.skipIf(!chromiumPath || !program)(
     function certify(id: string): string {
       run("registrar", `submit certify notice ${id}`);
       wait("10d");
-      run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000`);
+      run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @provider=1000000`);
       return id;
     }
     const ordering = (quantity: number) =>
-      `order place ${listing} --quantity ${quantity} --purpose research --open-until 2026-12-01`;
+      `order place ${listing} --quantity ${quantity} --purpose research --through 2026-11-30`;
 
     beforeAll(async () => {
       market = rehearse("--profile", "production", "--clock", "scripted", "--time", "2026-07-01");
@@ -109,11 +109,11 @@ describe.skipIf(!chromiumPath || !program)(
       const order = idOf("or", run("buyer", `submit ${ordering(50)}`));
       run("provider", `submit order accept ${order}`);
       const terms =
-        "--acts process --to 2028-01-01 --acceptance-days 5 --forum @arbitrator --text policy.txt";
+        "--acts process --through 2027-12-31 --acceptance-days 5 --forum @arbitrator --text policy.txt";
       const finance = await market.signer("buyer", "finance");
       const approval = request(
         "provider",
-        `contract sign ${order} --milestone 500000.00@2027-01-01 ${terms} --signer ${toHex(finance.key)}`,
+        `contract sign ${order} --instalment 500000.00@2026-12-31 ${terms} --signer ${toHex(finance.key)}`,
       );
       const session = await openSession({ url: market.url }, finance.seed);
       const body = draftIn("draft.json").records[0]?.body ?? {};
@@ -200,7 +200,7 @@ describe.skipIf(!chromiumPath || !program)(
 
     test("drafts skip an expired deputy, and a draft that predates the policy is not sent", async () => {
       run("vendor-b", "key new deputy --usage cdo");
-      run("vendor-b", "submit key add deputy --not-after 2026-09-01");
+      run("vendor-b", "submit key add deputy --through 2026-08-31");
       run("vendor-b", `draft ${ordering(1)} --key cdo -o early.json`);
       run("vendor-b", "submit approval-policy set --rule order:cdo,cdo");
       wait("1d");

@@ -224,7 +224,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
     await status(buyer, "已失效");
 
     market.submit("provider", `order accept ${id}`);
-    const terms = "--acts download --to 2027-01-01 --milestone 1000.00@2026-08-01 --acceptance-days 5";
+    const terms = "--acts download --through 2026-12-31 --instalment 1000.00@2026-07-31 --acceptance-days 5";
     const signed = market.submit(
       "provider buyer exchange-a",
       `contract sign ${id} ${terms} --forum @arbitrator --text policy.txt`,

@@ -34,7 +34,7 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
   function register(line: string): string {
     const id = idOf("provider", `submit ${line}`);
     run("registrar", `submit certify notice ${id}`);
-    run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000`);
+    run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @provider=1000000`);
     return id;
   }
 
@@ -69,10 +69,10 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
       `listing list ${product} --exchange @exchange-a --agreement ${agreement} --price 100.00 --offer policy.txt`,
       "exchange-a",
     );
-    const order = idOf("buyer", `submit order place ${listing} --purpose research --open-until 2026-07-01`);
+    const order = idOf("buyer", `submit order place ${listing} --purpose research --through 2026-06-30`);
     run("provider", `submit order accept ${order}`);
     contract = propose(
-      `contract sign ${order} --acts query --to 2027-01-01 --milestone 60.00@2026-07-01 --milestone 40.00@2026-08-01 --acceptance-days 5 --forum @arbitrator --text policy.txt`,
+      `contract sign ${order} --acts query --through 2026-12-31 --instalment 60.00@2026-06-30 --instalment 40.00@2026-07-31 --acceptance-days 5 --forum @arbitrator --text policy.txt`,
       "buyer",
       "exchange-a",
     );
@@ -81,7 +81,7 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
       "submit funds-in @buyer --exchange @exchange-a --amount 100.00 --reference T-1 --value-date 2026-05-31",
     );
     for (const n of [1, 2])
-      run("buyer", `submit hold place ${contract} --milestone ${n} --expires 2026-12-01`);
+      run("buyer", `submit hold place ${contract} --milestone ${n} --through 2026-11-30`);
     startDelivery(1);
     propose(`dispute agree ${contract} --price 60.00`, "buyer", "exchange-a");
     run("exchange-a", `submit settle ${contract} --invoice policy.txt`);

@@ -109,7 +109,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     function certify(id: string): void {
       submit("registrar", `submit certify notice ${id}`);
-      submit("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders ${sellerOid}=1000000`);
+      submit("registrar", `submit certify issue ${id} --through 2028-12-31 --holders ${sellerOid}=1000000`);
     }
 
     beforeAll(async () => {
@@ -383,7 +383,7 @@ describe.skipIf(!program || !chromiumPath)(
         "bank",
         "submit funds-in @buyer --exchange @exchange-a --amount 750.00 --reference T-1 --value-date 2026-05-31",
       );
-      submit("buyer", `submit hold place ${contract} --milestone 1 --expires 2026-12-01`);
+      submit("buyer", `submit hold place ${contract} --milestone 1 --through 2026-11-30`);
       await completeTask(seller, "deliver");
       await completeTask(seller, "finish");
       expect(storedFiles()).not.toContain(sha256("delivery.csv"));

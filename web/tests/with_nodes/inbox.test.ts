@@ -154,8 +154,8 @@ describe.skipIf(!program || !chromiumPath)(
           "certify",
           "issue",
           id,
-          "--valid-to",
-          "2030-12-31",
+          "--through",
+          "2030-12-30",
           "--holders",
           "@provider=1000000",
         );

@@ -43,7 +43,7 @@ describe.skipIf(!program || !chromiumPath)(
     function certified(line: string): string {
       const { id } = json("provider", line);
       run("registrar", `submit certify notice ${id}`);
-      run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
+      run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @provider=1000000 --yes`);
       return id;
     }
 
@@ -140,7 +140,7 @@ describe.skipIf(!program || !chromiumPath)(
     });
 
     test("both sides count, and the exchange settles the bill", async () => {
-      run("buyer", `submit hold place ${contract} --expires 2026-07-01 --yes`);
+      run("buyer", `submit hold place ${contract} --through 2026-06-30 --yes`);
       await hasTask("provider", "start_metering");
       await completeTask(seller, "start_metering");
       run("provider", `submit usage count ${contract} --units 1000000 --yes`);
@@ -190,7 +190,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     test("a vendor sees that the budget has limited a bill", async () => {
       const month = `${contract} --milestone 2 --yes`;
-      run("buyer", `submit hold place ${month} --expires 2026-07-01`);
+      run("buyer", `submit hold place ${month} --through 2026-06-30`);
       run("provider", `submit usage count ${month} --units 0`);
 
       // The first month is settled, and a metered month has no delivery to record.

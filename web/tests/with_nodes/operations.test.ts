@@ -38,7 +38,7 @@ describe.skipIf(!program || !chromiumPath)(
     function certified(member: string, line: string): string {
       const { id } = json(member, `submit ${line}`);
       run("registrar", `submit certify notice ${id}`);
-      run("registrar", `submit certify issue ${id} --valid-to 2029-01-01 --holders @${member}=1000000 --yes`);
+      run("registrar", `submit certify issue ${id} --through 2028-12-31 --holders @${member}=1000000 --yes`);
       return id;
     }
 

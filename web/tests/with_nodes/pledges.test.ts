@@ -48,7 +48,7 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     browser = await startBrowser();
     asset = json("provider", "submit asset --title Buses --content policy.txt").id;
     run("registrar", `submit certify notice ${asset}`);
-    run("registrar", `submit certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
+    run("registrar", `submit certify issue ${asset} --through 2028-12-31 --holders @provider=1000000 --yes`);
     certificate = json("buyer", `title ${asset}`).certificate.number;
     run("regulator", "submit attest credential @assessor --for valuation --document policy.txt --yes");
     run(

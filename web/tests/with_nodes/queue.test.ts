@@ -110,7 +110,7 @@ describeChain(
     let registrar: Page, seller: Page, buyer: Page, exchange: Page, bank: Page, regulator: Page;
     let roads: string, rivers: string, product: string, agreement: string, listing: string, contract: string;
     const placeOrder = () =>
-      submit("buyer", `order place ${listing} --purpose traffic-planning --open-until 2026-12-01`, "or");
+      submit("buyer", `order place ${listing} --purpose traffic-planning --through 2026-11-30`, "or");
 
     beforeAll(async () => {
       registrar = await signIn("registrar");
@@ -204,7 +204,7 @@ describeChain(
       advance("14d");
       cosign(
         ["registrar", "provider"],
-        `draft certify issue ${product} --valid-to 2028-12-31 --holders @provider=600000,@vendor-b=400000`,
+        `draft certify issue ${product} --through 2028-12-30 --holders @provider=600000,@vendor-b=400000`,
       );
       const terms = {
         rounding: "largest_remainder",

@@ -47,7 +47,7 @@ describe.skipIf(!program || !chromiumPath)(
           "certify",
           "issue",
           id,
-          "--valid-to",
+          "--through",
           `${year}-01-01`,
           "--holders",
           "@provider=1000000",

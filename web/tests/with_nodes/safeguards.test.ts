@@ -62,7 +62,7 @@ describe.skipIf(!program || !chromiumPath)("rules 4 (needs CIRCULA_BIN)", { time
     run("registrar", `submit certify notice ${asset}`);
     run(
       "registrar",
-      `submit certify issue ${asset} --valid-to 2029-01-01 --holders ${ownerOid}=1000000 --yes`,
+      `submit certify issue ${asset} --through 2028-12-31 --holders ${ownerOid}=1000000 --yes`,
     );
   }, slowMachineMs);
   afterEach(() => closePages(browser));

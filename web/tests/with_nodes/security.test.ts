@@ -39,7 +39,7 @@ describe.skipIf(!program || !chromiumPath)(
       (await newPerson(browser, market, member, (error) => errors.push(error))).page;
     const certify = (id: string) => {
       submit("registrar", `certify notice ${id}`);
-      submit("registrar", `certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000`);
+      submit("registrar", `certify issue ${id} --through 2028-12-31 --holders @provider=1000000`);
     };
 
     /** Signs the member's only open request, and returns the command's output. */
@@ -132,10 +132,7 @@ describe.skipIf(!program || !chromiumPath)(
       await signFromInbox(await signIn("exchange-a"));
       await provider.getByRole("link", { name: "Manage" }).click();
       const [listing] = /ls-[0-9a-z]{26}/.exec(provider.url()) ?? [];
-      submit(
-        "buyer",
-        `order place ${listing} --quantity 1 --purpose traffic-planning --open-until 2026-07-01`,
-      );
+      submit("buyer", `order place ${listing} --quantity 1 --purpose traffic-planning --through 2026-06-30`);
 
       await openTask(provider, "answer_order");
       await shows(provider, "This task is blocked: An assessment is missing");
@@ -264,7 +261,7 @@ describe.skipIf(!program || !chromiumPath)(
       const grid = submit("provider", "asset --title Grid --content policy.txt --grade 5");
       certify(grid);
       const terms =
-        "--acts process --purposes research --to 2026-08-01 --retention-days 30 --signer @provider:officer --signer @provider:cdo";
+        "--acts process --purposes research --through 2026-07-31 --retention-days 30 --signer @provider:officer --signer @provider:cdo";
       run("provider", `draft licence grant ${grid} --licensee @buyer ${terms} -o licence.json`);
       run("provider", "approval ask licence.json --yes");
       await approve("buyer");

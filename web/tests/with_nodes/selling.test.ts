@@ -53,7 +53,7 @@ describe.skipIf(!program || !chromiumPath)(
     const advance = () => run("exchange-a", "clock advance --by 14d");
     /** The provider, as the applicant, must consent to further holders. */
     function issue(id: string, holders: string) {
-      const record = `certify issue ${id} --valid-to 2028-12-31 --holders ${holders}`;
+      const record = `certify issue ${id} --through 2028-12-30 --holders ${holders}`;
       if (holders.includes(",")) agreed(["registrar", "provider"], record);
       else run("registrar", `submit ${record}`);
     }
@@ -283,7 +283,7 @@ describe.skipIf(!program || !chromiumPath)(
       const weather = certifiedAsset("vendor-b", "Weather", 3);
       agreed(
         ["vendor-b", "provider"],
-        `licence grant ${weather} --licensee @provider --acts derive --purposes research --to 2028-01-01 --royalty-ppm 100000`,
+        `licence grant ${weather} --licensee @provider --acts derive --purposes research --through 2027-12-31 --royalty-ppm 100000`,
       );
       const roads = certifiedAsset("provider", "Roads");
       const { page } = await signIn("provider");
@@ -319,13 +319,13 @@ describe.skipIf(!program || !chromiumPath)(
       const listing = idIn(await page.getByRole("link", { name: "Manage" }).getAttribute("href"), "ls");
 
       const order = idIn(
-        run("buyer", `submit order place ${listing} --purpose traffic-planning --open-until 2026-12-01`),
+        run("buyer", `submit order place ${listing} --purpose traffic-planning --through 2026-11-30`),
         "or",
       );
       run("provider", `submit order accept ${order}`);
       const request = agreed(
         ["provider", "buyer", "exchange-a"],
-        `contract sign ${order} --acts derive --to 2028-01-01 --milestone 0@2026-12-01 --text file.txt --acceptance-days 5 --forum @arbitrator`,
+        `contract sign ${order} --acts derive --through 2027-12-31 --instalment 0@2026-11-30 --text file.txt --acceptance-days 5 --forum @arbitrator`,
       );
 
       const contract = request.replace("ap-", "ct-");

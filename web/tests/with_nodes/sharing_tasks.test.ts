@@ -62,7 +62,7 @@ describe.skipIf(!program || !chromiumPath)(
       const receiver = await signIn("tax-authority");
       const request = submit(
         "tax-authority",
-        `share request ${entry} --purposes research --basis duty.txt --scenario Checks --modes api --to 2027-01-01 --retention-days 30`,
+        `share request ${entry} --purposes research --basis duty.txt --scenario Checks --modes api --through 2026-12-31 --retention-days 30`,
       );
       await completeTask(provider, "answer_share", async (page) => {
         await field(page, "Ask for missing documents").check();

@@ -115,7 +115,7 @@ describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", ()
       "policy.txt",
     ];
     words.push("--applicant", "@provider", "--national-no", "SJ3512026070042", "--use", "@provider=1000000");
-    words.push("--valid-to", `${new Date().getFullYear() + 2}-01-01`);
+    words.push("--through", `${new Date().getFullYear() + 2}-01-01`);
     run("exchange-a", "draft", ...words, "--no-dry-run", "-o", "incomplete.json");
     expect(() => run("exchange-a", "approval", "ask", "incomplete.json", "-y")).toThrow(
       "omits a required signer",

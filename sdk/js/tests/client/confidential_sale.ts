@@ -32,8 +32,8 @@ export async function confidentialSale(market: Rehearsal) {
       "certify",
       "issue",
       product,
-      "--valid-to",
-      "2030-12-31",
+      "--through",
+      "2030-12-30",
       "--holders",
       `@${owner}=1000000`,
     );

@@ -42,7 +42,7 @@ describe.skipIf(!program)("drafts under rules 4 (needs CIRCULA_BIN)", () => {
     }
     const asset = idIn(run("provider", "asset --title Buses --content policy.txt"));
     run("registrar", `certify notice ${asset}`);
-    run("registrar", `certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000`);
+    run("registrar", `certify issue ${asset} --through 2028-12-31 --holders @provider=1000000`);
     subject = parseObjectId(asset).id;
   });
   afterAll(() => market?.end());
@@ -121,7 +121,7 @@ describe.skipIf(!program)("drafts under rules 4 (needs CIRCULA_BIN)", () => {
     const session = await openSession({ url: market.url }, seed);
     const asset = idIn(run("provider", "asset --title Trams --content genesis.json"));
     run("registrar", `certify notice ${asset}`);
-    run("registrar", `certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000`);
+    run("registrar", `certify issue ${asset} --through 2028-12-31 --holders @provider=1000000`);
     const guarantee = {
       party: market.oid("vendor-b"),
       guarantor: market.oid("provider"),

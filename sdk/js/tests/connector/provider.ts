@@ -25,7 +25,7 @@ export function openMarket(...upOptions: string[]) {
 
   function certify(id: string): string {
     submit("registrar", `certify notice ${id}`);
-    submit("registrar", `certify issue ${id} --valid-to 2029-01-01 --holders @provider=1000000`);
+    submit("registrar", `certify issue ${id} --through 2028-12-31 --holders @provider=1000000`);
     return id;
   }
 

@@ -343,7 +343,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     const words = ["draft", ...kind.split(" ")];
     for (const field of form.fields) {
       if (!field.option || field.path in values || (options === "required" && !field.required)) continue;
-      if (field.kind === "time" && field.exclusive && options === "all") {
+      if (field.kind === "time" && field.exclusive) {
         values[field.path] = { through: "2030-12-31" };
         words.push("--through", "2030-12-31");
         continue;

@@ -58,7 +58,11 @@ test("a field combines its descriptor, label and option", () => {
     repeated: false,
     label: { en: "reason", zh: "理由" },
   });
-  expect(fieldOf("title renew", "--to")).toMatchObject({ kind: "time", exclusive: true, required: true });
+  expect(fieldOf("title renew", "--through")).toMatchObject({
+    kind: "time",
+    exclusive: true,
+    required: true,
+  });
   expect(fieldOf("product", "--latency-ms")?.kind).toBe("number");
 });
 

@@ -6,7 +6,6 @@ import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DocumentLink } from "../../documents/DocumentLink.tsx";
 import { Documents } from "../../documents/Documents.tsx";
-import { unless } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { askPortal, portalFor } from "../../portal/client.ts";
 import type { Application } from "../../portal/types.ts";

@@ -4,7 +4,7 @@ import type { RelatedSubject } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { AnyLicence } from "../../ledger/deal/licence_status.ts";
 import { isSubscription } from "../../ledger/deal/subscription.ts";
-import { ifReadable, subjectFields, subjectsWithIds, unless } from "../../ledger/queries.ts";
+import { ifReadable, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
 import { licenceSides, type Pending, progressOf } from "../orders/load.ts";
 
