@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { chineseSources, glossary, pairsIn, type Source } from "./translations.ts";
 
-/** By file: the forms in released documents, import headings, error titles and CSV files. Do not add any. */
+/** By file: the forms in released documents, import headings, error titles and statements. Do not add any. */
 const released: Record<string, string[]> = JSON.parse(
   readFileSync(new URL("recorded/released_terms.json", import.meta.url), "utf8"),
 );
@@ -63,7 +63,7 @@ const synonyms = {
 
 /** Released wording, and the words that the readers accept in other people's files. */
 const keepsSynonyms =
-  /^web\/src\/csv\/|\/(documents\/words|import\/definition|reconciliation\/vocabulary)\.json$/;
+  /\/(documents\/words|import\/definition|reconciliation\/vocabulary)\.json$/;
 
 const usesIn = (source: Source) =>
   pairsIn(source).map(([en, zh]) => {
@@ -113,7 +113,6 @@ test("no text contains a rejected synonym", () => expect(sources.flatMap(synonym
 
 test.each([
   ["Page.tsx", 'inBothLanguages({ kinds: { a: "Witness" } }, { kinds: { a: "见证人" } })'],
-  ["web/src/csv/headings.ts", 'inBothLanguages({ a: () => ["Witness"] }, { a: () => ["见证人"] })'],
   ["words.json", '{ "a": [{ "en": "Witness", "zh": "见证人" }] }'],
   ["definitions/locale/zh/cli.json", '{ "witness": "见证人" }'],
   ["words.cpp", 'Text{"Witness",\n "见证"\n "人"}'],

@@ -29,8 +29,6 @@ export interface TableProps<Row> {
   readonly total?: readonly ComponentChildren[];
   /** Adds a CSV download of all rows, with this file name and no extension. */
   readonly file?: string | undefined;
-  /** Replace the first headings of the CSV file. */
-  readonly headings?: readonly string[] | undefined;
   /** The content of the CSV file, if it has other columns than the table. */
   readonly csv?: () => string;
   /** For a file whose released form is English: the same in Chinese, which a Chinese page offers beside it. */
@@ -76,7 +74,7 @@ export function Table<Row>(props: TableProps<Row>) {
   const say = words();
   const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
   const save = () =>
-    downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows, props.headings)));
+    downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
   useEffect(() => {
     if (isLoading && isCurrent) more?.();
   }, [isLoading, isCurrent, more]);
@@ -193,7 +191,6 @@ const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
 export function csvRows<Row>(
   columns: readonly Column<Row>[],
   rows: readonly Row[],
-  headings: readonly string[] = [],
 ): string[][] {
   const saved = columns.filter((column) => column.csv);
   const cell = ({ csv, figures }: Column<Row>, row: Row) => {
@@ -201,7 +198,7 @@ export function csvRows<Row>(
     return figures ? text : textCell(text);
   };
   return [
-    saved.map(({ heading, title }, at) => headings[at] ?? heading ?? title),
+    saved.map(({ heading, title }) => heading ?? title),
     ...rows.map((row) => saved.map((column) => cell(column, row))),
   ];
 }

@@ -20,7 +20,6 @@ import { count, figure, money, share } from "../amount.ts";
 import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
 import { type Column, Table } from "../components/Table.tsx";
-import { csvHeadings } from "../csv/headings.ts";
 import { language } from "../language.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { IncomeTable } from "../ledger/income/IncomeTable.tsx";
@@ -165,7 +164,6 @@ function Right({ facts, beside }: Props) {
           caption={say.chainOfTitle}
           columns={changeColumns(beside)}
           rows={changes}
-          headings={csvHeadings().provenChanges()}
           file={`right-${id}`}
         />
       )}

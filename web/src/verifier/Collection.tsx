@@ -6,7 +6,6 @@ import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { type Column, Table } from "../components/Table.tsx";
-import { csvLabels } from "../csv/labels.ts";
 import { language } from "../language.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
@@ -99,7 +98,7 @@ function Parts({ of: parts, names, open }: PartsProps) {
           <Button onClick={() => open(part)}>{say.openProof}</Button>
         </span>
       ),
-      csv: ({ facts }) => csvLabels()[facts ? "verified" : "notVerified"],
+      csv: ({ facts }) => (facts ? say.verified : say.notVerified),
     },
   ];
   return <Table caption={say.proofs} columns={columns} rows={parts} file="proofs" />;

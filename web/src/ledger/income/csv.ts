@@ -1,4 +1,3 @@
-import { csvLabels } from "../../csv/labels.ts";
 import { chineseCsv } from "../chinese_csv.ts";
 import type { KnownNames } from "../Named.tsx";
 import { type Balances, statementCsv } from "../statement_csv.ts";
@@ -6,11 +5,26 @@ import { wordFor } from "../words.ts";
 import { causeOf, kindOf, type Line } from "./lines.ts";
 import { words } from "./words.ts";
 
+/** The file equals the command's, in either language. */
+const commandKinds = {
+      tax: "tax",
+      fixed: "fixed amount",
+      percent: "percentage",
+      tiered: "percentage by tiers",
+      royalty: "royalty",
+      recoup: "investment recouped",
+      overflow: "above the cap of another party",
+      advance: "advance repaid",
+      withhold: "withheld from another party",
+      share: "share",
+      top_up: "topped up by a guarantor",
+      given: "paid as guarantor",
+    };
+
 export function incomeCsv(lines: readonly Line[], currency: string, names: KnownNames, balances?: Balances) {
   const rows = lines.map((line) => ({
     ...line,
-    // The command's values, in either language.
-    what: wordFor(csvLabels.en.incomeKinds, kindOf(line)),
+    what: wordFor(commandKinds, kindOf(line)),
     kind: causeOf(line),
     group: line.place === "account" ? "paid" : line.place,
   }));

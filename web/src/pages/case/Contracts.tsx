@@ -2,7 +2,6 @@ import { to } from "../../address.ts";
 import { money, moneyWithCode } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { dayColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { lastValid } from "../../time.ts";
 import { byName } from "./by_name.ts";
@@ -57,7 +56,6 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
         caption={say.contracts}
         columns={contracts}
         rows={record.deals}
-        headings={csvHeadings().buyers()}
         file={`buyers-${record.id}`}
         empty={say.noContracts}
       />

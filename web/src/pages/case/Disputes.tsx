@@ -5,8 +5,6 @@ import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserNote } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels } from "../../csv/labels.ts";
 import { csvText, textCell } from "../../download.ts";
 import { dayColumn } from "../../ledger/columns.tsx";
 import { choiceWord, wordFor } from "../../ledger/words.ts";
@@ -14,6 +12,7 @@ import { isoDay } from "../../time.ts";
 import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, Objection } from "./load.ts";
+import { words as orderWords } from "../regulatory-orders/words.ts";
 import { words } from "./words.ts";
 
 const Seizures = lazy(() => import("../regulatory-orders/Seizures.tsx"));
@@ -51,7 +50,6 @@ export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undef
         caption={say.objections}
         columns={columns}
         rows={objections}
-        headings={csvHeadings().objections()}
         file={`objections-${id}`}
         empty={say.noObjections}
       />
@@ -60,15 +58,16 @@ export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undef
 }
 
 function ordersCsv({ orders, nameOf }: CaseRecord): string {
+  const say = orderWords();
   const date = (seconds: string) => (seconds === "0" ? "" : isoDay(Number(seconds) * 1000));
   const rows = orders.map(({ fields: { regulator, freeze, from_s, lifted_at_s } }) =>
     [
       nameOf(regulator),
-      freeze.subject ? nameOf(freeze.subject) : csvLabels().allTitles,
+      freeze.subject ? nameOf(freeze.subject) : say.allTitles,
       freeze.reason ?? "",
       date(from_s),
       date(lifted_at_s),
     ].map(textCell),
   );
-  return csvText([csvHeadings().caseOrders(), ...rows]);
+  return csvText([[say.regulator, say.target, say.reason, say.issued, say.liftedOn], ...rows]);
 }

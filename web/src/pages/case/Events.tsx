@@ -1,6 +1,4 @@
 import { type Column, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { dayColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { words as orderWords } from "../regulatory-orders/words.ts";
@@ -13,14 +11,11 @@ export function Events({ of: record }: { of: CaseRecord }) {
   const say = words();
   const columns: Column<CaseEvent>[] = [
     dayColumn(say.date, ({ ms }) => ms),
-    exportedAs(
-      textColumn(say.event, ({ happening }) => say.events[happening]),
-      ({ happening }) => releasedLabel(csvLabels().caseEvents, happening),
-    ),
+    textColumn(say.event, ({ happening }) => say.events[happening]),
     {
       title: say.ownershipTitle,
       show: ({ about }) => (about ? <TitleName id={about} /> : orderWords().allTitles),
-      csv: ({ about }) => (about ? record.nameOf(about) : csvLabels().allTitles),
+      csv: ({ about }) => (about ? record.nameOf(about) : orderWords().allTitles),
     },
     {
       title: say.parties,
@@ -42,7 +37,6 @@ export function Events({ of: record }: { of: CaseRecord }) {
       caption={say.tabs.timeline}
       columns={columns}
       rows={eventsOf(record)}
-      headings={csvHeadings().timeline()}
       file={`timeline-${record.id}`}
     />
   );

@@ -2,8 +2,6 @@ import { to } from "../../address.ts";
 import { Late } from "../../components/Late.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table, type TableProps } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
@@ -31,8 +29,7 @@ export function OpenTable({ cases, ...rest }: Props) {
       title: say.duty,
       show: ({ id, next, isForReader }) =>
         isForReader ? <a href={addressOfTask(id, next)}>{taskName(next.action)}</a> : taskName(next.action),
-      text: ({ next }) => actionLabel(next.action),
-      csv: ({ next }) => releasedLabel(csvLabels().caseActions, next.action) ?? actionLabel(next.action),
+      csv: ({ next }) => actionLabel(next.action),
     },
     { ...organisationColumn(say.filedBy, ({ by }: OpenCase) => by), isMinor: true },
     {
@@ -50,7 +47,6 @@ export function OpenTable({ cases, ...rest }: Props) {
     <Table
       columns={columns}
       rows={cases}
-      headings={csvHeadings().cases()}
       file="cases"
       empty={say.noCases}
       {...rest}

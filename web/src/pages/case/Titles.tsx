@@ -4,7 +4,6 @@ import { Badge } from "../../components/Badge.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
@@ -46,7 +45,6 @@ export function Titles({ of: record }: { of: CaseRecord }) {
       caption={say.titles}
       columns={columns}
       rows={record.titles}
-      headings={csvHeadings().caseTitles()}
       file={`titles-${record.id}`}
     />
   );
@@ -92,7 +90,6 @@ export function Derived({ of: record }: { of: CaseRecord }) {
       caption={say.derived}
       columns={columns}
       rows={record.made}
-      headings={csvHeadings().derivedTitles()}
       file={`made-${record.id}`}
       empty={say.noDerived}
     />

@@ -7,8 +7,6 @@ import { Section } from "../../components/Layout.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { UserNote } from "../../components/UserText.tsx";
 import { words as common } from "../../components/words.ts";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { isoDay } from "../../time.ts";
@@ -52,16 +50,14 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
     const rows = events.map((event) => {
       const party = partyOf(event);
       const amount = event.amountMinor ? plainAmount(BigInt(event.amountMinor), currency) : "";
-      const { dealSteps, ofMilestone } = csvLabels();
-      const step = releasedLabel(dealSteps, event.name) ?? say.events[event.name];
       return [
-        event.milestone && deal.milestones.length > 1 ? ofMilestone(step, event.milestone) : step,
+        nameOf(event),
         isoDay(event.ms),
         party ? textCell(deal.terms[party]) : "",
         amount,
       ];
     });
-    downloadText("deal-steps.csv", "text/csv", csvText([csvHeadings().dealSteps(currency), ...rows]));
+    downloadText("deal-steps.csv", "text/csv", csvText([say.stepHeadings(currency), ...rows]));
   };
   const entries = events.map((event) => {
     const party = partyOf(event);

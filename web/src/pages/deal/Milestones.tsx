@@ -2,7 +2,6 @@ import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { type Column, csvRows, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { csvText } from "../../download.ts";
 import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
@@ -88,7 +87,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     <Table
       caption={rows.length > 1 ? say.milestones : say.deliveryAndPayment}
       columns={rows.length > 1 ? columns : columns.slice(1)}
-      csv={() => csvText(csvRows(columns, rows, csvHeadings().milestones(currency)))}
+      csv={() => csvText(csvRows(columns, rows))}
       rows={rows}
       file="deal-parts"
       {...(rows.length > 1 && { total })}

@@ -9,7 +9,6 @@ import { Id } from "../../components/Id.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { codeColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
 import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
@@ -49,7 +48,6 @@ export default function Find({ path: [query = ""] }: PageProps) {
             columns={foundColumns()}
             rows={found}
             rowKey={({ href }) => href}
-            headings={csvHeadings().search()}
             file="search"
             empty={empty}
             actions={hasMore && <Button onClick={loadMore}>{say.more}</Button>}

@@ -5,8 +5,6 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { Grid } from "../../components/Layout.tsx";
 import { usePaged } from "../../components/Pager.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -46,7 +44,6 @@ function Summary({
   const { kind, exchange, openingMinor, closingMinor, moves } = account;
   const totals = [...new Set(moves.map(({ cause }) => cause))].map((cause) => ({
     label: wordFor(say.causes, cause),
-    exported: releasedLabel(csvLabels().movements, cause),
     minor: sumOf(moves.filter((move) => move.cause === cause)),
   }));
   return (
@@ -54,22 +51,14 @@ function Summary({
       caption={[<div class="quiet">{say.kinds[kind]}</div>, <Organisation oid={exchange} />]}
       actions={<Button href={to("account", kind, oid, exchange, currency, period)}>{say.movements}</Button>}
       columns={[
-        exportedAs(
-          textColumn(say.type, (row) => row.label),
-          (row) => row.exported,
-        ),
+        textColumn(say.type, (row) => row.label),
         amountColumn(say.amount, (row) => row.minor, currency),
       ]}
       rows={[
-        {
-          label: say.openingBalance,
-          exported: csvLabels().opening(day(account.period?.fromMs ?? 0n)),
-          minor: openingMinor,
-        },
+        { label: say.openingBalance, minor: openingMinor },
         ...totals,
       ]}
       total={[say.closingBalance, figure(closingMinor, currency)]}
-      headings={csvHeadings().totals(currency)}
       file={`account-${kind}-${exchange}`}
     />
   );

@@ -4,7 +4,6 @@ import { to } from "../../address.ts";
 import { count, figure } from "../../amount.ts";
 import { type Column, Table, type TableProps } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, codeColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Line, sumOf } from "../../ledger/income/lines.ts";
 import { soldId } from "../../ledger/Named.tsx";
@@ -52,7 +51,6 @@ export function ByMonth({ of }: { of: Statement }) {
       caption={<Unverified parts="dates">{words().by.month}</Unverified>}
       rows={rows}
       columns={[month]}
-      headings={csvHeadings().incomeByMonth(of.currency)}
       file="income-by-month"
     />
   );
@@ -92,7 +90,6 @@ export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) 
       caption={<Unverified parts="names">{say.by[by]}</Unverified>}
       rows={rows}
       columns={columns}
-      headings={by === "product" ? csvHeadings().incomeByProduct(of.currency) : undefined}
       file={`income-by-${by}`}
       pageSize={8}
     />

@@ -1,7 +1,5 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, dateColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -28,10 +26,7 @@ export function PayoutTable({ accounts, payouts, currency }: PeriodAccounts & { 
       show: (row) => (bank(row) ? <UserText text={bank(row)} /> : say.unregistered),
       csv: bank,
     },
-    exportedAs(
-      statusColumn(({ fields }) => fields?.status),
-      ({ fields }) => releasedLabel(csvLabels().payouts, fields?.status),
-    ),
+    statusColumn(({ fields }) => fields?.status),
     amountColumn(say.amount, (row) => row.minor, currency),
   ];
   return (
@@ -39,7 +34,6 @@ export function PayoutTable({ accounts, payouts, currency }: PeriodAccounts & { 
       caption={say.payouts}
       columns={columns}
       rows={rows}
-      headings={csvHeadings().payouts(currency)}
       file="payouts"
     />
   );

@@ -1,8 +1,6 @@
 import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels } from "../../csv/labels.ts";
 import { asLink } from "../../ledger/columns.tsx";
 import type { YearView } from "./figures.ts";
 import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "./figures.ts";
@@ -10,7 +8,7 @@ import { type Figure, linesOf, salesOf } from "./lines/address.ts";
 import { signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
 
-type Indicators = ReturnType<typeof csvLabels>["indicators"];
+type Indicators = ReturnType<typeof words>["rows"];
 
 interface Row {
   readonly name: keyof Indicators;
@@ -44,13 +42,12 @@ export function Comparison(props: YearView) {
       <Table
         caption={say.compared}
         columns={[
-          { title: say.figure, show: labelIn(say.rows), csv: labelIn(csvLabels().indicators) },
+          { title: say.figure, show: labelIn(say.rows), csv: labelIn(say.rows) },
           ...(isFirst ? [] : [column(yearBefore(year), "before")]),
           column(year, "now"),
           ...(isFirst ? [] : [{ title: say.change, figures: true, show: changeText }]),
         ]}
         rows={rows}
-        headings={csvHeadings().indicators()}
         file={`market-${year}`}
       />
       <p class="quiet">

@@ -1,5 +1,4 @@
 import { type Column, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { codeColumn, countColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { regionName } from "../../ledger/places.ts";
 import type { YearView } from "./figures.ts";
@@ -69,7 +68,6 @@ export function Institutions(props: YearView) {
       caption={say.organisations}
       columns={[codeColumn(say.kind, "name", roleName), ...countColumns(props.year, rows, "institutions")]}
       rows={rows}
-      headings={csvHeadings().institutions()}
       file={`market-${props.year}-institutions`}
     />
   );

@@ -1,6 +1,5 @@
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { countColumn, linkedColumn } from "../../ledger/columns.tsx";
 import type { Period, YearView } from "./figures.ts";
 import { salesOf } from "./lines/address.ts";
@@ -38,7 +37,6 @@ export function Months({ sales, year, currency, mayReadSales }: YearView) {
           ),
         ]}
         rows={newest}
-        headings={csvHeadings().salesByMonth(currency)}
         file={`market-${year}-by-month`}
       />
       <p class="quiet">

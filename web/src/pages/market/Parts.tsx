@@ -2,7 +2,6 @@ import type { ComponentChildren } from "preact";
 import { figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
 import type { Column } from "../../components/table_rows.ts";
-import { csvHeadings } from "../../csv/headings.ts";
 import { capitalised } from "../../language.ts";
 import { amountColumn, asLink, linkedColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -99,7 +98,6 @@ function Parts(props: PartsProps) {
         ]}
         rows={rows}
         total={[say.total, asLink(figure(total, currency), lines()), ""]}
-        headings={csvHeadings()[choice](currency)}
         file={`market-${year}-${file}`}
       />
       <p class="quiet">

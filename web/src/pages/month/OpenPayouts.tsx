@@ -2,7 +2,6 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import {
   amountColumn,
   codeColumn,
@@ -40,7 +39,6 @@ export function OpenPayouts({ books: { payouts, exchange, currency, month, parts
       columns={columns}
       rows={payouts}
       total={[say.total, "", "", "", figure(parts.transit, currency)]}
-      headings={csvHeadings().openPayouts(currency)}
       file={`payouts-${month}`}
       empty={say.allPaid}
     />

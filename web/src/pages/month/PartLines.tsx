@@ -2,7 +2,6 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -53,7 +52,6 @@ export function PartLines({ books, part }: Props) {
       caption={say.parts[part]}
       columns={columns}
       total={[say.total, figure(books.parts[part], currency)]}
-      headings={csvHeadings()[kind ? "memberFunds" : "heldFunds"](currency)}
       file={`${part}-${month}`}
     />
   );

@@ -2,8 +2,6 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, exportedAs } from "../../csv/labels.ts";
 import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
@@ -22,16 +20,12 @@ export function Parts({ books: { parts, currency, exchange, month, isWhole } }: 
       caption={say.tabs.funds}
       actions={<Button href={account("bank")}>{say.movements}</Button>}
       columns={[
-        exportedAs(
-          textColumn(say.item, (part) => say.parts[part]),
-          (part) => (part === "clearing" ? say.parts[part] : csvLabels().funds[part]),
-        ),
+        textColumn(say.item, (part) => say.parts[part]),
         linkedColumn(amount, (part) => (parts[part] ? details(part) : undefined)),
       ]}
       rows={isWhole ? names.filter((part) => parts[part] !== undefined) : []}
       empty={say.tooMany}
       total={[say.total, figure(parts.bank, currency)]}
-      headings={csvHeadings().totals(currency)}
       file={`bank-${month}`}
     />
   );

@@ -5,7 +5,6 @@ import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { csvRows, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { nameOf } from "../../ledger/names.ts";
@@ -77,7 +76,6 @@ export function Result({ of }: { of: Outcome }) {
           caption={say.toResolve}
           columns={columns}
           rows={differences}
-          headings={csvHeadings().differences(books.currency)}
           file={`differences-${month}`}
         />
       )}

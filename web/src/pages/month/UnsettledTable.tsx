@@ -3,7 +3,6 @@ import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -62,7 +61,6 @@ export function UnsettledTable({ unsettled, pending, currency, file }: Props) {
       caption={say.unsettled}
       columns={columns}
       rows={unsettled}
-      headings={currency ? csvHeadings().unsettled(currency) : undefined}
       file={file}
       empty={say.allSettled}
     />

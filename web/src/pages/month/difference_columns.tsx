@@ -4,7 +4,6 @@ import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, dayColumn, linkedColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectFields } from "../../ledger/queries.ts";
@@ -22,8 +21,7 @@ export function differenceColumns(books: Books): Column<Difference>[] {
       show: ({ kind }) => (
         <Badge tone={kind === "other_reference" ? "info" : "warning"}>{say.differences[kind]}</Badge>
       ),
-      text: ({ kind }) => say.differences[kind],
-      csv: ({ kind }) => releasedLabel(csvLabels().differences, kind) ?? say.differences[kind],
+      csv: ({ kind }) => say.differences[kind],
     },
     dayColumn(say.roles.date, (row) => dayOfDifference(row) * msPerDay),
     {

@@ -3,7 +3,6 @@ import type { NodeMember } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { isFailedVoter } from "../../ledger/all_nodes.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { isoDay, moment, shortDay } from "../../time.ts";
@@ -28,7 +27,6 @@ export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
       caption={say.all}
       columns={hasDetails ? [...columns, ...details(nodes)] : columns}
       rows={nodes}
-      headings={csvHeadings().nodes()}
       file="nodes"
     />
   );

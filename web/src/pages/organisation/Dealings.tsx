@@ -7,7 +7,6 @@ import type { RelatedSubject } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { codeColumn, dayColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedPath, relatedTo, subjectsById } from "../../ledger/queries.ts";
@@ -27,7 +26,6 @@ export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolea
     <LoadedTable<ReturnType<typeof asContract>>
       of={contracts}
       caption={say.tabs.contracts}
-      headings={csvHeadings().contracts()}
       file={`contracts-${oid}`}
       empty={
         <EmptyState title={say.noContracts} action={signIn}>
@@ -102,7 +100,6 @@ export function Proposals({ oid }: { oid: string }) {
     <LoadedTable<RelatedSubject<Proposal>>
       of={proposals}
       caption={say.tabs.proposals}
-      headings={csvHeadings().decisions()}
       file={`decisions-${oid}`}
       empty={say.noProposals}
       columns={[

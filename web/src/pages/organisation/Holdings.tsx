@@ -3,7 +3,6 @@ import { useMemo } from "preact/hooks";
 import { alignedShares } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { LoadedTable } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { capitalised, language } from "../../language.ts";
 import { nameColumn } from "../../ledger/columns.tsx";
 import { asHeld, type HeldTitle, rightOf, shareOf, titlesPath } from "../../ledger/holdings.ts";
@@ -38,7 +37,6 @@ export function Holdings({ oid, nowMs, onShown }: Props) {
       of={{ ...list, value }}
       onShown={onShown}
       caption={say.tabs.titles}
-      headings={csvHeadings().holdings()}
       file={`titles-${oid}`}
       empty={say.noTitles}
       columns={[

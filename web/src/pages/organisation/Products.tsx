@@ -6,7 +6,6 @@ import { Badge } from "../../components/Badge.tsx";
 import { Columns } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvLabels, exportedAs } from "../../csv/labels.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { asTitle, type ListedTitle, type Title } from "../../ledger/holdings.ts";
 import { listingPrice } from "../../ledger/listing_price.ts";
@@ -97,11 +96,11 @@ export function Products({
                   ? []
                   : [organisationColumn(say.exchange, exchange)]),
                 { title: ledgerWords().status, show: status },
-                exportedAs({ ...textColumn(say.price, price), figures: true }, ({ listing }) =>
-                  listing?.fields.model === "free"
-                    ? csvLabels().free
-                    : listing && listingPrice(listing.fields, moneyWithCode),
-                ),
+                {
+                  ...textColumn(say.price, price),
+                  figures: true,
+                  csv: ({ listing }) => (listing ? listingPrice(listing.fields, moneyWithCode) : ""),
+                },
               ]}
             />
           </Columns>

@@ -9,7 +9,6 @@ import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { useDrop } from "../../drop.ts";
 import { countColumn } from "../../ledger/columns.tsx";
 import { day } from "../../time.ts";
@@ -102,7 +101,6 @@ function Findings({ of: { details, observed, guarantees, names } }: { of: AuditR
         caption={caption}
         columns={columns}
         rows={rows}
-        headings={csvHeadings().audit()}
         file={file}
         pageSize={5}
       />

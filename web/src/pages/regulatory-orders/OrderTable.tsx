@@ -7,7 +7,6 @@ import { Section } from "../../components/Layout.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table, type TableProps } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { day, isoDay, lastValid, shortDay } from "../../time.ts";
@@ -71,7 +70,6 @@ export function OrderTable({
       columns={columns}
       rows={activeOnly ? orders.filter(isActive) : orders}
       empty={activeOnly ? say.noneActive : say.none}
-      headings={activeOnly ? csvHeadings().activeOrders() : undefined}
       file={file}
       {...rest}
     />

@@ -2,8 +2,6 @@ import { to } from "../../address.ts";
 import { share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn } from "../../ledger/columns.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
 import { type KnownNames, soldId } from "../../ledger/Named.tsx";
@@ -48,8 +46,7 @@ export function PartTable({ part, oid, currency, names }: Props) {
         </div>,
       ],
       text: item,
-      csv: ({ line }) =>
-        line ? exportedItem(line, nameOf(line.for_party)) : csvLabels()[isSold ? "price" : "royalty"],
+      csv: (row) => [item(row), basis(row)].filter(Boolean).join(": "),
     },
     highlighted({
       title: say.payee,
@@ -77,7 +74,6 @@ export function PartTable({ part, oid, currency, names }: Props) {
       columns={columns}
       rows={rowsOf(part)}
       pageSize={20}
-      headings={csvHeadings().sale(currency)}
       file={`sale-${part.path}`}
     />
   );
@@ -97,11 +93,4 @@ function basisOf({ kind, rate }: SharedLine, party: string): string {
   if (kind === "overflow" || kind === "advance" || kind === "withhold") return chargedTo(party);
   if (!rate) return "";
   return rate.of && rate.of !== "unspecified" ? bases[rate.of](share(rate.ppm)) : share(rate.ppm);
-}
-
-function exportedItem({ kind, rate }: SharedLine, party: string): string {
-  const labels = csvLabels();
-  if (kind === "overflow" || kind === "advance" || kind === "withhold") return labels.chargedTo[kind](party);
-  const name = wordFor(labels.incomeKinds, kind);
-  return rate ? labels.rate(name, share(rate.ppm), releasedLabel(labels.bases, rate.of) ?? "") : name;
 }

@@ -4,8 +4,6 @@ import { Cause } from "../../components/errors/Cause.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
-import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, textCell } from "../../download.ts";
 import { capitalised, language } from "../../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
@@ -107,14 +105,15 @@ const dueOf = ({ next }: Task) => (next.due_ms ? isoMoment(next.due_ms) : "");
 
 /** A bank may pay from this file without opening the task, so the name includes any warning. */
 export function tasksCsv(tasks: readonly Task[]): string {
-  const say = words().csv;
+  const { csv: say, task, dataOrProduct, organisation, amount, deadline } = words();
+  const headings = [task, dataOrProduct, organisation, amount, deadline];
   const line = (task: Task) => {
     const { id, next, frozen_by, title = id, party = "", amountMinor, currency } = task;
     const blocked = next.blocked ? say.blocked(next.blocked.code) : "";
     const amount = amountMinor ? `${plainAmount(BigInt(amountMinor), currency)} ${currency}` : "";
-    const action = capitalised(releasedLabel(csvLabels().tasks, next.action) ?? actionName(next.action));
+    const action = capitalised(actionName(next.action));
     const name = action + blocked + (frozen_by ? say.frozen : "");
     return [...[name, title, party].map(textCell), amount, dueOf(task)];
   };
-  return csvText([csvHeadings().tasks(), ...tasks.map(line)]);
+  return csvText([headings, ...tasks.map(line)]);
 }

@@ -1,7 +1,6 @@
 import type { OtherTitle, TitleStory } from "circula/internal";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { csvHeadings } from "../../csv/headings.ts";
 import { dayColumn } from "../../ledger/columns.tsx";
 import { certificateColumn } from "./CertificateLink.tsx";
 import { Party } from "./Party.tsx";
@@ -30,7 +29,6 @@ export function SameData({ story }: { story: TitleStory }) {
           caption={say.sameData}
           columns={columns}
           rows={others}
-          headings={csvHeadings().sameData()}
           file={`same-data-${id}`}
         />
       )}

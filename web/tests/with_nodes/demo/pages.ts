@@ -7,7 +7,6 @@ import type { Who } from "../../../src/api_types.ts";
 import { homeOf, menuOf } from "../../../src/navigation.ts";
 import { pages as routes } from "../../../src/shell/pages.ts";
 import { barriers, waitMs } from "../../browser.ts";
-import { csvHeadingsOn, releasedHeadings } from "../../csv_downloads.ts";
 import { openEachPart } from "../../opened_figures.ts";
 import { openPage } from "../tasks.ts";
 import { demo, open, picture, signIn, watchLoading } from "./fixture.ts";
@@ -85,7 +84,6 @@ const variants = {
 export function crawl(locale: keyof typeof variants): void {
   const { colorScheme, sizes, search } = variants[locale];
   describe(`${locale}, ${colorScheme}`, () => {
-    const downloads: Awaited<ReturnType<typeof csvHeadingsOn>> = [];
     const visited = new Map<string, string>();
 
     test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator", "department"])(
@@ -126,7 +124,6 @@ export function crawl(locale: keyof typeof variants): void {
               });
           }
           await expect.poll(() => barriers(page), { message: address, timeout: waitMs }).toEqual([]);
-          downloads.push(...(await csvHeadingsOn(page)));
           queue.push(
             ...(await page.$$eval("a[href^='#/']:not([aria-current])", (links) =>
               links.map((link) => link.getAttribute("href") ?? ""),
@@ -137,13 +134,6 @@ export function crawl(locale: keyof typeof variants): void {
     );
 
     readAsCustomers(locale);
-
-    test("CSV downloads keep their released headings", () => {
-      const released = releasedHeadings[locale] ?? {};
-      const compared = downloads.filter(([file]) => file in released);
-      expect(compared.filter(([file, headings]) => !released[file]?.includes(headings))).toEqual([]);
-      expect(new Set(compared.map(([file]) => file)).size).toBeGreaterThan(15);
-    });
 
     test("links lead to every route", () => {
       const reached = new Set(visited.values());

@@ -5,7 +5,6 @@ import { to } from "../../../address.ts";
 import { figure, moneyWithCode } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
-import { csvHeadings } from "../../../csv/headings.ts";
 import { nameColumn, organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
 import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
@@ -34,7 +33,6 @@ function state<Fields extends { readonly status: string }>(): Column<Line<Fields
   return {
     ...statusColumn(({ fields }) => fields.status),
     title: words().state,
-    heading: csvHeadings().marketLines.state,
   };
 }
 
@@ -44,7 +42,6 @@ export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
     nameColumn(say.name, "organisation", ({ id, fields }) => ({ id, name: fields.profile?.name ?? id })),
     ...unless(only, {
       title: say.kind,
-      heading: csvHeadings().marketLines.kind,
       show: ({ of }) => wordFor(ledgerWords().organisations, of),
       csv: ({ of }) => of,
     }),
@@ -72,7 +69,6 @@ export function productColumns(): Columns<Shape<"ProductState">> {
     },
     {
       ...organisationColumn(say.maker, ({ fields }) => fields.maker),
-      heading: csvHeadings().marketLines.maker,
     },
     state(),
     since(),
@@ -97,7 +93,6 @@ export function offerColumns(only: Only): Columns<Shape<"ListingState">> {
     since(),
     {
       title: say.price,
-      heading: csvHeadings().marketLines.price,
       figures: true,
       show: ({ id, fields }) => (
         <a href={to("listing", id)}>{fields.model === "free" ? say.free : listingPrice(fields)}</a>
@@ -112,7 +107,6 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
   return [
     {
       title: say.name,
-      heading: csvHeadings().marketLines.title,
       show: ({ id, fields }) => (
         <span>
           {named("title", id, fields.description?.title)} <RestrictionMark subject={`asset/${id}`} />
@@ -159,7 +153,6 @@ export function saleColumns(
     { title: say.month, show: ({ since }) => month(since), csv: ({ since }) => since },
     {
       title: roles ? say.income(currency) : say.amount(currency),
-      heading: csvHeadings().marketLines[roles ? "income" : "amount"](currency),
       figures: true,
       show: (sale) => (
         <a href={to("sale", sale.id)}>{figure(requiredAmount(sale, "value_minor"), currency)}</a>
