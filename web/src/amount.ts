@@ -1,6 +1,7 @@
 // Amounts come as decimal strings of minor units and stay integers: 123450 fen are "1,234.50".
 
-import { amountText, plainAmount, unitPriceText } from "circula";
+import { amountText } from "circula";
+import { plainAmount, unitPriceText } from "circula/internal";
 import { language, locale } from "./language.ts";
 
 const isYuan = (currency: string) => currency === "CNY" && language() === "zh";

@@ -1,6 +1,6 @@
 // Files that the browser makes out of what the page has.
 
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { isEmbedded } from "./browser.ts";
 import { inBothLanguages } from "./language.ts";
 

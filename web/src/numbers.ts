@@ -1,5 +1,5 @@
 // Reads typed numbers exactly. Each reader returns undefined for text that is invalid or ambiguous.
-import { currencyDecimals } from "circula";
+import { currencyDecimals } from "circula/internal";
 
 const maxAmount = 9_000_000_000_000_000n;
 export const wholePpm = 1_000_000n;

@@ -1,6 +1,6 @@
 // Days and times as the ledger has them, at UTC+8, wherever the reader is.
 
-import { timeTextMs } from "circula";
+import { timeTextMs } from "circula/internal";
 import { language, locale } from "./language.ts";
 
 export type Milliseconds = string | number | bigint;

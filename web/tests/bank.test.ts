@@ -1,9 +1,13 @@
 // Runs tests/vectors/reconciliation, as tests/cli/reconcile does for the command.
 import { readFileSync } from "node:fs";
 import { referenceDigest, toHex } from "circula";
-import { type Balances, Comparison, isProfile, readStatement, type Statement } from "circula/reconciliation";
-import { dayOf, isoDate } from "circula/tables";
+import { readStatement, type Statement } from "circula/reconciliation";
+import { isoDate } from "circula/tables";
 import { describe, expect, test } from "vitest";
+import { Comparison } from "../../sdk/js/src/reconciliation/comparison.ts";
+import { isProfile } from "../../sdk/js/src/reconciliation/read_options.ts";
+import type { Balances } from "../../sdk/js/src/reconciliation/statement.ts";
+import { dayOf } from "../../sdk/js/src/tables/days.ts";
 
 const fixture = (name: string) =>
   readFileSync(new URL(`../../tests/vectors/reconciliation/${name}`, import.meta.url));

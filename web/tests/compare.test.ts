@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
-import { formatCheckpoint, formatPolicy } from "circula";
 import { beforeEach, expect, test, vi } from "vitest";
+import { formatCheckpoint } from "../../sdk/js/src/crypto/checkpoint.ts";
 import { treeHead } from "../../sdk/js/src/crypto/log_tree.ts";
+import { formatPolicy } from "../../sdk/js/src/crypto/policy.ts";
 import { signedNote, testSigner } from "../../sdk/js/tests/signed_notes.ts";
 import { checkFile } from "../src/proof/checked.ts";
 import { compareWith } from "../src/proof/compare/compare.ts";

@@ -6,19 +6,18 @@ import {
   Contract,
   type Init,
   Listing,
-  newDraft,
   objectId,
   publicKey,
   readDraft,
   readRecord,
   signDraft,
-  signersOf,
   toHex,
   writeDraft,
 } from "circula";
 import { chainIdIn } from "circula/internal";
 import type { Page } from "playwright-core";
 import { describe, expect, inject, test } from "vitest";
+import { newDraft, signersOf } from "../../sdk/js/src/records/draft.ts";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
 import { bytesOf } from "../src/draft/context.ts";
 import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";

@@ -1,18 +1,10 @@
 // Errors on Chinese pages. The C++ tests provoke every code, and record the errors in tests/vectors/errors.jsonl.
 
 import { readdirSync, readFileSync } from "node:fs";
-import {
-  buildRecord,
-  type Code,
-  Listing,
-  objectId,
-  outcomes,
-  publicKey,
-  toHex,
-  type UserMessage,
-} from "circula";
+import { buildRecord, type Code, Listing, objectId, publicKey, toHex, type UserMessage } from "circula";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { outcomes } from "../../sdk/js/src/generated/outcomes.ts";
 import { translate } from "../src/components/errors/translate.ts";
 import { nodes, status, subject, task } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";

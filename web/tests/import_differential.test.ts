@@ -1,7 +1,8 @@
 // The import page and `circula import` find the same rows in mutations of tests/vectors/tables (docs/internals/testing.md).
 import { existsSync, readFileSync } from "node:fs";
-import { isWorkbook, Refusal } from "circula/tables";
+import { Refusal } from "circula/tables";
 import { expect, test, vi } from "vitest";
+import { isWorkbook } from "../../sdk/js/src/tables/table_file.ts";
 import { Mutator, seeds } from "../../sdk/js/tests/tables/mutations.ts";
 import { binaryResults, type Input, inputText, withoutEscapes } from "../../sdk/js/tests/tables/readers.ts";
 import { chooseLanguage } from "../src/language.ts";

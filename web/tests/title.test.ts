@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
-import { parseObjectId, toHex } from "circula";
+import { toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { parseObjectId } from "../../sdk/js/src/values/object_id.ts";
 import { dayAfter, endOfDay, startOf } from "../src/pages/title/day.ts";
 import { nodes, status, subject } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";

@@ -3,9 +3,10 @@ import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { newDraft, publicKey, readDraft, writeDraft } from "circula";
+import { publicKey, readDraft, writeDraft } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
+import { newDraft } from "../../sdk/js/src/records/draft.ts";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "./browser.ts";
 

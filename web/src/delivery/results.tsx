@@ -1,5 +1,6 @@
 // The results of the panel's buttons.
-import { type DataFile, tokenLifetimes } from "circula";
+import type { DataFile } from "circula";
+import { tokenLifetimes } from "circula/internal";
 import { Copy } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";

@@ -1,4 +1,5 @@
-import { type ConnectorClient, fromHex, LedgerError } from "circula";
+import { type ConnectorClient, LedgerError } from "circula";
+import { fromHex } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { ApiProblem, answerTimeoutMs } from "../api.ts";

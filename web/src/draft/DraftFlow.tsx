@@ -1,4 +1,5 @@
-import { type Draft, fetchApproval, missingSigners, sealDraft, toHex } from "circula";
+import { type Draft, fetchApproval, missingSigners, toHex } from "circula";
+import { sealDraft } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useEffect, useState } from "preact/hooks";
 import { thisNode } from "../api.ts";

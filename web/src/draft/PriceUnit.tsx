@@ -1,4 +1,5 @@
-import { type LedgerRecord, parseObjectId, type Shape, toHex } from "circula";
+import { type LedgerRecord, type Shape, toHex } from "circula";
+import { parseObjectId } from "circula/internal";
 import { quantityText } from "../ledger/deal/quantity.ts";
 import { useLoaded } from "../loaded.ts";
 import { cachedProof } from "./prove_names.ts";

@@ -1,4 +1,5 @@
-import { type Key, type LedgerRecord, signersOf, toHex } from "circula";
+import { type Key, type LedgerRecord, toHex } from "circula";
+import { signersOf } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";

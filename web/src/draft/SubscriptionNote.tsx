@@ -1,4 +1,5 @@
-import { type LedgerRecord, parseObjectId, type Shape, toHex } from "circula";
+import { type LedgerRecord, type Shape, toHex } from "circula";
+import { parseObjectId } from "circula/internal";
 import { SubscriptionSchedule } from "../ledger/deal/SubscriptionSchedule.tsx";
 import { isSubscription } from "../ledger/deal/subscription.ts";
 import { useLoaded } from "../loaded.ts";

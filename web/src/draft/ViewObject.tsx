@@ -1,4 +1,5 @@
-import { type LedgerRecord, type Shape, toHex, toView } from "circula";
+import { type LedgerRecord, type Shape, toHex } from "circula";
+import { toView } from "circula/internal";
 import { to } from "../address.ts";
 import { ask } from "../api.ts";
 import { Button } from "../components/Button.tsx";

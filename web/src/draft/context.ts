@@ -1,4 +1,5 @@
-import { type Answer, fromHex, type Shape } from "circula";
+import type { Answer, Shape } from "circula";
+import { fromHex } from "circula/internal";
 import { ask } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId } from "../connection.ts";

@@ -1,4 +1,5 @@
-import { type LedgerRecord, objectText, toView } from "circula";
+import { type LedgerRecord, objectText } from "circula";
+import { toView } from "circula/internal";
 import { documentDigests } from "../documents/fields.ts";
 import { portalsOf } from "../documents/portals.ts";
 import { createdBy } from "./created.ts";

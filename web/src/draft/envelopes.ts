@@ -7,12 +7,10 @@ import {
   type Init,
   type LedgerRecord,
   missingSigners,
-  newDraft,
   type SignedEnvelope,
-  sealDraft,
   signDraft,
-  signersOf,
 } from "circula";
+import { newDraft, sealDraft, signersOf } from "circula/internal";
 import type { UnlockedKey } from "../identity/keys.ts";
 import { bytesOf, type SigningContext } from "./context.ts";
 import { createdBy, dependsOn } from "./created.ts";

@@ -1,5 +1,6 @@
 // Draft files: the path for offline keys, for chains without an inbox, and for drafts that exceed its limits.
-import { type Draft, LedgerError, mergeDrafts, readDraft, toHex, writeDraft } from "circula";
+import { type Draft, LedgerError, readDraft, toHex, writeDraft } from "circula";
+import { mergeDrafts } from "circula/internal";
 import { downloadText } from "../download.ts";
 import { words } from "./words.ts";
 

@@ -1,15 +1,8 @@
 // Resubmitting an envelope is idempotent, but signing a new draft is not. An envelope is therefore stored, across page
 // loads, until its outcome is known.
-import {
-  fromHex,
-  LedgerError,
-  type LedgerRecord,
-  NodeProblem,
-  readEnvelope,
-  type SignedEnvelope,
-  submit,
-  toHex,
-} from "circula";
+
+import { LedgerError, type LedgerRecord, NodeProblem, type SignedEnvelope, submit, toHex } from "circula";
+import { fromHex, readEnvelope } from "circula/internal";
 import { anonymousNode } from "../api.ts";
 import { reportOf } from "../components/errors/explain.ts";
 import type { Reported } from "../components/errors/types.ts";

@@ -1,5 +1,7 @@
 // Recognises a draft with which the reader only buys something, so that its review can be one summary.
-import { parseObjectId, type Shape, toHex } from "circula";
+
+import { type Shape, toHex } from "circula";
+import { parseObjectId } from "circula/internal";
 import { sum } from "../amount.ts";
 import { contractIn } from "./price_change.ts";
 import { bodyOf } from "./requests.ts";

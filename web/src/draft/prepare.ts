@@ -3,17 +3,16 @@ import {
   type Draft,
   type DryRun,
   dryRun,
-  fromView,
   hazardsOf,
   type Json,
   type MessageType,
-  newDraft,
   type RecordHead,
   type Requirement,
   readRecord,
   recordTypes,
   toHex,
 } from "circula";
+import { fromView, newDraft } from "circula/internal";
 import { thisNode } from "../api.ts";
 import { inOwnWords, pageError } from "../components/errors/explain.ts";
 import { bytesOf, type SigningContext } from "./context.ts";

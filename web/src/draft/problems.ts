@@ -1,4 +1,5 @@
-import { LedgerError, NodeProblem, outcomes } from "circula";
+import { LedgerError, NodeProblem } from "circula";
+import { outcomes } from "circula/internal";
 import { ApiProblem, problemOf } from "../api.ts";
 import { reportOf } from "../components/errors/explain.ts";
 import { remedyFor } from "../components/errors/outcome.ts";

@@ -2,14 +2,13 @@
 
 import {
   collectSummarySubjects,
-  fromHex,
   type JsonObject,
   type LedgerRecord,
-  parseObjectId,
   readRecord,
   type Shape,
   toHex,
 } from "circula";
+import { fromHex, parseObjectId } from "circula/internal";
 import { ApiProblem } from "../api.ts";
 import { ifFound, ifReadable } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";

@@ -1,15 +1,14 @@
 // Lists an organisation's signature requests, as reported by the node. This module loads the SDK's record tables.
 
 import {
-  fromHex,
   LedgerError,
   type LedgerRecord,
   objectText,
   type RecordBodyName,
   readRecord,
   type Shape,
-  toView,
 } from "circula";
+import { fromHex, toView } from "circula/internal";
 import { ask } from "../api.ts";
 import type { RelatedSubject } from "../api_types.ts";
 import { ledgerTime, relatedTo } from "../ledger/queries.ts";

@@ -1,6 +1,7 @@
 // Chooses signing keys that meet the requirements reported by a dry run.
 
-import { isOrganisationCode, type Requirement } from "circula";
+import type { Requirement } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import type { RelatedSubject } from "../api_types.ts";
 import { relatedTo } from "../ledger/queries.ts";
 

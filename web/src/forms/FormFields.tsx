@@ -1,4 +1,4 @@
-import { currencyDecimals } from "circula";
+import { currencyDecimals } from "circula/internal";
 import { Plus, X } from "lucide-preact";
 import { type ComponentChildren, Fragment, type RenderableProps } from "preact";
 import { useRef, useState } from "preact/hooks";

@@ -1,4 +1,5 @@
-import { bodyFromForm, LedgerError, toView } from "circula";
+import { bodyFromForm, LedgerError } from "circula";
+import { toView } from "circula/internal";
 import { ApiProblem } from "../api.ts";
 import type { NewRecord } from "../draft/new_record.ts";
 import { Completion } from "./kinds/completion.ts";

@@ -1,16 +1,14 @@
 // Converts one typed value to the form that the SDK's bodyFromForm() accepts.
+
+import { type Json, LedgerError, referenceDigest, toHex } from "circula";
 import {
   isOrganisationCode,
-  type Json,
-  LedgerError,
   objectKinds,
   parseObjectId,
   parseTime,
   parseUnitPrice,
-  referenceDigest,
   timeText,
-  toHex,
-} from "circula";
+} from "circula/internal";
 import { count, figure } from "../amount.ts";
 import { isObjectId } from "../ledger/subject_address.ts";
 import { decimalsOf, halfWidth, readAmount, readCount, readPercent } from "../numbers.ts";

@@ -1,16 +1,7 @@
 // The lists from which values are picked.
 
-import {
-  currencyDecimals,
-  fieldsOf,
-  isOrganisationCode,
-  ledgerTerms,
-  Parameters,
-  recordTypes,
-  type Shape,
-  Terms,
-  TitleTerms,
-} from "circula";
+import { fieldsOf, ledgerTerms, Parameters, recordTypes, type Shape, Terms, TitleTerms } from "circula";
+import { currencyDecimals, isOrganisationCode } from "circula/internal";
 import { count, currencyName } from "../amount.ts";
 import { ask } from "../api.ts";
 import type { RelatedSubject, SearchAnswer } from "../api_types.ts";

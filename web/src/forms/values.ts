@@ -1,6 +1,7 @@
 // The state of a form: its values as typed, keyed by the path of each input.
 
-import { isJsonObject, type Json, type JsonObject, plainAmount, unitPriceText } from "circula";
+import type { Json, JsonObject } from "circula";
+import { isJsonObject, plainAmount, unitPriceText } from "circula/internal";
 import type { Audience } from "../documents/fields.ts";
 import { isoMoment } from "../time.ts";
 import type { Errors, Input, Value, Values } from "./model.ts";

@@ -1,4 +1,5 @@
-import { isEncryptedKey, isExternalKey, LedgerError, publicKey, readAllKeys, toHex } from "circula";
+import { LedgerError, publicKey, readAllKeys, toHex } from "circula";
+import { isEncryptedKey, isExternalKey } from "circula/internal";
 import { applicationIn } from "./backup.ts";
 import { InputError, readText } from "./input.ts";
 import type { NewKey } from "./keys.ts";

@@ -1,6 +1,7 @@
 // Decrypts key files, and checks them against the ledger.
 
-import { closeSession, fromHex, openSession, portalToken, toHex } from "circula";
+import { closeSession, openSession, portalToken, toHex } from "circula";
+import { fromHex } from "circula/internal";
 import { to } from "../address.ts";
 import { ApiProblem, anonymousNode, answerTimeoutMs, ask, hasCode, problemOf } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";

@@ -1,14 +1,5 @@
-import {
-  type FieldDefinition,
-  fieldsOf,
-  isOrganisationCode,
-  type Json,
-  type JsonObject,
-  type MessageType,
-  parseObjectId,
-  toHex,
-  toView,
-} from "circula";
+import { type FieldDefinition, fieldsOf, type Json, type JsonObject, type MessageType, toHex } from "circula";
+import { isOrganisationCode, parseObjectId, toView } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { currencyName, money, share, unitPrice } from "../amount.ts";
 import { Id } from "../components/Id.tsx";

@@ -1,4 +1,5 @@
-import { fromHex, objectText } from "circula";
+import { objectText } from "circula";
+import { fromHex } from "circula/internal";
 import { Id } from "../components/Id.tsx";
 import { UserText } from "../components/UserText.tsx";
 

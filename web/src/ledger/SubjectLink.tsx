@@ -1,4 +1,4 @@
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { subjectKindLabel } from "./labels/labels.ts";
 import { Organisation, TitleName } from "./NameLinks.tsx";
 import { subjectAddress, subjectKey } from "./subject_address.ts";

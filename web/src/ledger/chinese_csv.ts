@@ -1,5 +1,5 @@
 // A statement for a Chinese accountant. Programs should read the released form, in statement_csv.ts.
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import { csvText, textCell } from "../download.ts";
 import { isoDay, type Milliseconds } from "../time.ts";
 import type { KnownNames } from "./Named.tsx";

@@ -1,5 +1,7 @@
 // A statement as CSV, byte for byte as `circula statement --format csv` writes it, in either language of the web UI.
-import { plainAmount, quotedText, type StatementPeriod } from "circula";
+
+import type { StatementPeriod } from "circula";
+import { plainAmount, quotedText } from "circula/internal";
 import { csvText, textCell } from "../download.ts";
 import { isoDay, type Milliseconds } from "../time.ts";
 import { type KnownNames, soldId } from "./Named.tsx";

@@ -1,4 +1,5 @@
-import { fromHex, isOrganisationCode, type ObjectKind, objectKinds, objectText } from "circula";
+import { type ObjectKind, objectText } from "circula";
+import { fromHex, isOrganisationCode, objectKinds } from "circula/internal";
 import { to } from "../address.ts";
 
 const customPages = new Map([

@@ -3,22 +3,22 @@
 import {
   type BundleFacts,
   type Content,
-  fromBase64Url,
   type IncomeStatement,
   type JsonObject,
   readGenesis,
   readVoters,
   renewPolicy,
   statementOf,
-  toView,
   type Verification,
   verify,
 } from "circula";
 import {
+  fromBase64Url,
   type ProofPosition,
   positionOf,
   type StoryEntry,
   storyEntries,
+  toView,
   verifyEntries,
 } from "circula/internal";
 import { type Line, linesOf } from "../ledger/income/lines.ts";

@@ -1,7 +1,8 @@
 // What stands beside a saved proof, so that whoever checks it reads names and not only codes: FILE.details has a proof for
 // each of them (docs/reference/proofs.md).
 
-import { isOrganisationCode, type Json } from "circula";
+import type { Json } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import type { HistoryRow } from "../ledger/history.ts";
 import { proofFile } from "./check.ts";
 import type { Proven } from "./checked.ts";

@@ -4,14 +4,11 @@
 import {
   type AgreementStep,
   type BundleFacts,
-  contentAs,
   EventSettled,
-  fromHex,
   LedgerError,
   NodeDistributed,
   type NodeLine,
   objectText,
-  provenTerms,
   type RecordEffect,
   readEvent,
   recompute,
@@ -19,6 +16,7 @@ import {
   subjectsNeeded,
   toHex,
 } from "circula";
+import { contentAs, fromHex, provenTerms } from "circula/internal";
 
 /** Of what a line is the part that the agreement names. */
 export interface Rate {

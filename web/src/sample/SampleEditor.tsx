@@ -1,4 +1,5 @@
-import { orRefusal, Refusal, type Sheet } from "circula/tables";
+import { orRefusal, type Sheet } from "circula/internal";
+import { Refusal } from "circula/tables";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";

@@ -1,6 +1,6 @@
 // Proposes a sample from the start of a CSV file or workbook. Hidden sheets, rows and columns are never included.
+
 import {
-  type Cell,
   cellAt,
   formattedText,
   isNoteRow,
@@ -9,13 +9,12 @@ import {
   limits,
   looksLikeDate,
   msPerDay,
-  Refusal,
   type Row,
-  readTables,
   type Sheet,
   visibleSheets,
   withHeadings,
-} from "circula/tables";
+} from "circula/internal";
+import { type Cell, Refusal, readTables } from "circula/tables";
 import type { Sample, SampleField } from "./sample.ts";
 
 /** The data file itself may have gigabytes. */

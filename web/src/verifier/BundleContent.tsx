@@ -2,11 +2,9 @@ import {
   type AccountStatement,
   type BundleFacts,
   CertificateState,
-  contentAs,
   cutoffOf,
   type HistoryEvent,
   type Holder,
-  hasEndedBy,
   type IncomeStatement,
   ledgerTerms,
   OrgExchangeSuspension,
@@ -16,6 +14,7 @@ import {
   type TitleChange,
   toHex,
 } from "circula";
+import { contentAs, hasEndedBy } from "circula/internal";
 import { count, figure, money, share } from "../amount.ts";
 import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";

@@ -1,5 +1,5 @@
-import { type BundleFacts, ledgerTerms, Names, toHex, type Verification } from "circula";
-import { positionOf } from "circula/internal";
+import { type BundleFacts, ledgerTerms, toHex, type Verification } from "circula";
+import { Names, positionOf } from "circula/internal";
 import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Badge } from "../components/Badge.tsx";

@@ -1,14 +1,5 @@
-import {
-  type Draft,
-  fromHex,
-  missingSigners,
-  Names,
-  signDraft,
-  signersOf,
-  toHex,
-  verifyDraftProofs,
-  writeDraft,
-} from "circula";
+import { type Draft, missingSigners, signDraft, toHex, verifyDraftProofs, writeDraft } from "circula";
+import { fromHex, Names, signersOf } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useMemo, useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";

@@ -1,4 +1,5 @@
-import { type BundleFacts, cutoffOf, votingCosigners } from "circula";
+import { type BundleFacts, cutoffOf } from "circula";
+import { votingCosigners } from "circula/internal";
 import { endInstant, isoMoment, moment } from "../time.ts";
 import { words } from "./words.ts";
 

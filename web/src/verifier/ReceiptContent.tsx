@@ -1,4 +1,5 @@
-import { outcomes, type ReceiptFacts, recordLabel, recordTypes, votingCosigners } from "circula";
+import { type ReceiptFacts, recordTypes } from "circula";
+import { outcomes, recordLabel, votingCosigners } from "circula/internal";
 import { Id } from "../components/Id.tsx";
 import { Disclosure } from "../components/Layout.tsx";
 import { language } from "../language.ts";

@@ -1,13 +1,5 @@
-import {
-  fingerprint,
-  type Member,
-  Names,
-  type ProofDetails,
-  readDetails,
-  toHex,
-  type Verification,
-} from "circula";
-import { positionOf } from "circula/internal";
+import { fingerprint, type Member, toHex, type Verification } from "circula";
+import { Names, type ProofDetails, positionOf, readDetails } from "circula/internal";
 import { useMemo } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";

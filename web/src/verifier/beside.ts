@@ -1,4 +1,4 @@
-import type { Names } from "circula";
+import type { Names } from "circula/internal";
 
 /** What the names and times of a proof rest on. */
 export interface Beside {

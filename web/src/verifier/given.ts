@@ -4,17 +4,13 @@ import {
   type AcceptedRecovery,
   type Draft,
   type EarlierPolicy,
-  Fault,
   type Founding,
-  isDraft,
-  parsePolicy,
   readDraft,
   readGenesis,
   readRecovery,
-  recogniseFile,
   toHex,
 } from "circula";
-import { chainIdIn } from "circula/internal";
+import { chainIdIn, Fault, isDraft, parsePolicy, recogniseFile } from "circula/internal";
 import { orUndefined } from "../or_undefined.ts";
 import { type GivenFile, wrongFileKind } from "./wrong_file.ts";
 

@@ -1,5 +1,7 @@
 // The outcome of each added file.
-import { bundlesIn, readRecovery, type Verification, verify } from "circula";
+
+import { readRecovery, type Verification, verify } from "circula";
+import { bundlesIn } from "circula/internal";
 import { type Added, faultText, type Given } from "./given.ts";
 
 export type Outcome = { readonly file: Added } & (

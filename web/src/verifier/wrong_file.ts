@@ -1,5 +1,5 @@
 // Files that are commonly mistaken for a proof.
-import { recogniseFile } from "circula";
+import { recogniseFile } from "circula/internal";
 
 export interface GivenFile {
   readonly name: string;

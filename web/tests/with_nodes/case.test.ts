@@ -1,8 +1,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { bundlesIn, readDetails, verify } from "circula";
+import { verify } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { bundlesIn } from "../../../sdk/js/src/proof/bundle_file.ts";
+import { readDetails } from "../../../sdk/js/src/verify/details.ts";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { subject, task } from "../answers.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";

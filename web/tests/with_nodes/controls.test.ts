@@ -1,19 +1,10 @@
 // Approval policies and mandates in the web UI, the SDK and the command line, with production's cooling period.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  askApproval,
-  Contract,
-  draftRecord,
-  Order,
-  objectId,
-  openSession,
-  readDraft,
-  signersOf,
-  toHex,
-} from "circula";
+import { askApproval, Contract, draftRecord, Order, objectId, openSession, readDraft, toHex } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { signersOf } from "../../../sdk/js/src/records/draft.ts";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { newPerson, type PersonOptions } from "./people.ts";

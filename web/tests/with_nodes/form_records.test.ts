@@ -5,18 +5,18 @@ import {
   type Answer,
   catalogueEntryId,
   draftRecord,
-  fromView,
   type Json,
   type ObjectKind,
   objectText,
   openSession,
   QualityClaim,
   readRecord,
-  sealEnvelope,
   submit,
   toHex,
 } from "circula";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { sealEnvelope } from "../../../sdk/js/src/records/envelope.ts";
+import { fromView } from "../../../sdk/js/src/wire/view.ts";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { ask } from "../../src/api.ts";
 import type { FormKind } from "../../src/forms/catalogue.ts";

@@ -3,20 +3,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   Agreement,
-  approvalId,
   askApproval,
   buildRecord,
   type Draft,
   declineApproval,
   FundsIn,
   Listing,
-  newDraft,
   objectId,
   readDraft,
   readRecord,
-  recordTime,
   referenceDigest,
-  sealDraft,
   signDraft,
   statusOf,
   submit,
@@ -27,6 +23,9 @@ import {
 } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "vitest";
+import { approvalId } from "../../../sdk/js/src/client/approvals.ts";
+import { recordTime } from "../../../sdk/js/src/client/submission.ts";
+import { newDraft, sealDraft } from "../../../sdk/js/src/records/draft.ts";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { englishIn } from "../english.ts";

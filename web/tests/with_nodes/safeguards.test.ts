@@ -1,9 +1,11 @@
 // The safeguards of rules 4 in the web UI. Each test continues from the previous one.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { encode, newDraft, Record as RecordMessage, readDraft, writeDraft } from "circula";
+import { Record as RecordMessage, readDraft, writeDraft } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "vitest";
+import { newDraft } from "../../../sdk/js/src/records/draft.ts";
+import { encode } from "../../../sdk/js/src/wire/message.ts";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { expectRows } from "../rows.ts";

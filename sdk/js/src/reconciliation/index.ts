@@ -1,5 +1,4 @@
-// `circula/reconciliation`: reads bank statements, and compares them with the ledger.
-export * from "./comparison.ts";
-export * from "./read_options.ts";
-export * from "./statement.ts";
-export * from "./statement_file.ts";
+// `circula/reconciliation`: reads bank statements.
+export type { ReadOptions } from "./read_options.ts";
+export type { Line, Statement } from "./statement.ts";
+export { readStatement } from "./statement_file.ts";

@@ -1,21 +1,6 @@
 // `circula/tables`: reads CSV files and workbooks.
-export * from "./cell_amount.ts";
-export * from "./cell_date.ts";
-export * from "./days.ts";
-export * from "./figure_column.ts";
-export * from "./file_text.ts";
-export * from "./headings.ts";
-export * from "./layout.ts";
-export * from "./options.ts";
-export * from "./reading.ts";
-export * from "./refusal.ts";
-export * from "./row_kind.ts";
-export * from "./sheet.ts";
-export * from "./stated_units.ts";
-export * from "./table.ts";
-export * from "./table_csv.ts";
-export * from "./table_file.ts";
-export * from "./table_xlsx.ts";
-export * from "./unit.ts";
-export * from "./unread_text.ts";
-export * from "./vocabulary.ts";
+export { isoDate } from "./days.ts";
+export type { TableOptions } from "./options.ts";
+export { Refusal } from "./refusal.ts";
+export type { Cell, CellRange, NumberFormat, Row, Table } from "./table.ts";
+export { readTables } from "./table_file.ts";

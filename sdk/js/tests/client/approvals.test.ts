@@ -7,8 +7,8 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { approvalId } from "../../src/client/approvals.ts";
 import {
-  approvalId,
   ask,
   askApproval,
   type Draft,

@@ -9,8 +9,6 @@ import {
   acceptRestart,
   assetReport,
   connect,
-  decode,
-  encode,
   fetchProof,
   Genesis,
   type LedgerNode,
@@ -18,6 +16,7 @@ import {
   openSession,
   proveSubject,
 } from "../../src/index.ts";
+import { decode, encode } from "../../src/wire/message.ts";
 import { addKey, program, type Rehearsal, rehearse, restartFromBackup } from "./rehearsal.ts";
 
 const realFetch = fetch;

@@ -1,5 +1,6 @@
 // The signers and the reviewed state that rules 4 require of a draft.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { recordTime } from "../../src/client/submission.ts";
 import {
   Agreement,
   buildRecord,
@@ -9,17 +10,14 @@ import {
   type Init,
   Licence,
   type MessageType,
-  newDraft,
   openSession,
-  parseObjectId,
   Rights,
-  recordTime,
-  sealDraft,
   signDraft,
-  signersOf,
   submit,
   toHex,
 } from "../../src/index.ts";
+import { newDraft, sealDraft, signersOf } from "../../src/records/draft.ts";
+import { parseObjectId } from "../../src/values/object_id.ts";
 import { program, type Rehearsal, rehearse, type Signer } from "./rehearsal.ts";
 
 describe.skipIf(!program)("drafts under rules 4 (needs CIRCULA_BIN)", () => {

@@ -2,8 +2,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { approvalId } from "../../src/client/approvals.ts";
+import { recordTime } from "../../src/client/submission.ts";
 import {
-  approvalId,
   askApproval,
   askText,
   buildRecord,
@@ -19,7 +20,6 @@ import {
   readDraft,
   readGenesis,
   readKeyFile,
-  recordTime,
   type SigningKey,
   sealEnvelopeAsync,
   signDraftAsync,

@@ -10,24 +10,24 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
-  accountDigest,
   bodyFromForm,
   DataDigest,
-  encode,
   type FormField,
   type Json,
   type JsonObject,
   type ObjectKind,
   objectText,
-  provePossession,
   type RecordKind,
   readDraft,
   recordForm,
   recordKinds,
   toHex,
-  toView,
   writeDraft,
 } from "../../src/index.ts";
+import { provePossession } from "../../src/records/possession.ts";
+import { accountDigest } from "../../src/values/reference.ts";
+import { encode } from "../../src/wire/message.ts";
+import { toView } from "../../src/wire/view.ts";
 import { program, type Rehearsal, rehearse } from "../client/rehearsal.ts";
 
 const id = (kind: ObjectKind, byte = 7) => objectText(kind, new Uint8Array(16).fill(byte));

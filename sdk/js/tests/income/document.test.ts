@@ -1,6 +1,7 @@
 // What docs/reference/income.md says of the file of `revenue evaluate`.
 import { describe, expect, it } from "vitest";
-import { evaluate, evaluateDocument, LedgerError } from "../../src/index.ts";
+import { evaluateDocument } from "../../src/income/document.ts";
+import { evaluate, LedgerError } from "../../src/index.ts";
 
 const sale = '{"type": "revenue", "id": "s1", "product": "index", "time": 1700000000, "amount": 10}';
 const split = '{"kind": "split", "payees": [{"party": "provider", "ppm": 1000000}]}';

@@ -3,10 +3,8 @@
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { describe, expect, it } from "vitest";
 import { toHex } from "../../src/crypto/bytes.ts";
+import { checkIncome, checkRefund, checkTopUps } from "../../src/income/booked_income.ts";
 import {
-  checkIncome,
-  checkRefund,
-  checkTopUps,
   EventRefunded,
   IncomeBooked,
   LedgerError,

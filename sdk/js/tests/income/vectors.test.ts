@@ -1,6 +1,8 @@
 // Computed by an independent program in exact fractions; the tests of the program read the same file.
 import { describe, expect, it } from "vitest";
-import { evaluate, evaluateDocument, writeJson } from "../../src/index.ts";
+import { evaluateDocument } from "../../src/income/document.ts";
+import { evaluate } from "../../src/index.ts";
+import { writeJson } from "../../src/wire/json_text.ts";
 import { readOwnVectors, readVectors } from "../vectors.ts";
 
 const own = readOwnVectors("revenue_cases.json");

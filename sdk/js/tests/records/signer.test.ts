@@ -3,17 +3,17 @@ import { sign } from "../../src/crypto/ed25519.ts";
 import { Listing } from "../../src/generated/messages.ts";
 import {
   buildRecord,
-  newDraft,
-  provePossession,
   provePossessionAsync,
   publicKey,
   readKeyFile,
   type Signer,
-  sealEnvelope,
   sealEnvelopeAsync,
   signDraft,
   signDraftAsync,
 } from "../../src/index.ts";
+import { newDraft } from "../../src/records/draft.ts";
+import { sealEnvelope } from "../../src/records/envelope.ts";
+import { provePossession } from "../../src/records/possession.ts";
 import { webCryptoSigner } from "../web_crypto_signer.ts";
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte);

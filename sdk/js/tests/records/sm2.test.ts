@@ -1,33 +1,28 @@
 import { describe, expect, it } from "vitest";
 import {
   buildRecord,
-  decode,
   Envelope,
-  encode,
-  envelopeStatement,
-  isDraft,
-  joinEnvelope,
   keyScheme,
   Listing,
-  mergeDrafts,
-  newDraft,
   newSeed,
   provePossessionAsync,
   publicKey,
   readAllKeys,
   readDraft,
-  readEnvelope,
   readKeyFile,
   readRecord,
   type Signer,
-  sealDraft,
-  sealEnvelope,
   signDraft,
   verifyPossession,
   writeDraft,
   writeKeyFile,
 } from "../../src/index.ts";
+import { mergeDrafts, newDraft, sealDraft } from "../../src/records/draft.ts";
+import { isDraft } from "../../src/records/draft_file.ts";
+import { joinEnvelope, readEnvelope, sealEnvelope } from "../../src/records/envelope.ts";
 import { signWithKey } from "../../src/records/signer.ts";
+import { envelopeStatement } from "../../src/records/statement.ts";
+import { decode, encode } from "../../src/wire/message.ts";
 import { newSm2Pem, openssl, opensslSigner } from "../openssl.ts";
 
 const chain = new Uint8Array(32).fill(7);

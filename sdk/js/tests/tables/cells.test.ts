@@ -1,11 +1,7 @@
 import { describe, expect, it } from "vitest";
-import {
-  formattedText,
-  mayHaveLostDigits,
-  numberCell,
-  paddedText,
-  readTables,
-} from "../../src/tables/index.ts";
+import { readTables } from "../../src/tables/index.ts";
+import { formattedText } from "../../src/tables/sheet.ts";
+import { mayHaveLostDigits, numberCell, paddedText } from "../../src/tables/table.ts";
 import { program } from "../client/rehearsal.ts";
 import { binaryResults, type Input, type Outcome, readWithBinary, readWithSdk } from "./readers.ts";
 import { displayed, type Sample, samples } from "./samples.ts";

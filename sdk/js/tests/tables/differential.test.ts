@@ -2,7 +2,7 @@
 // vectors (docs/internals/testing.md).
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { magicOf } from "../../src/tables/index.ts";
+import { magicOf } from "../../src/tables/file_text.ts";
 import { program } from "../client/rehearsal.ts";
 import { Mutator, seeds } from "./mutations.ts";
 import {

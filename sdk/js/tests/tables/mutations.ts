@@ -1,7 +1,7 @@
 // Seeded changes to tables: mostly such that the file stays readable, so that they reach beyond the first check.
 import { strFromU8, unzipSync } from "fflate";
 import { vocabulary } from "../../src/generated/table_vocabulary.ts";
-import { readCsv } from "../../src/tables/index.ts";
+import { readCsv } from "../../src/tables/table_csv.ts";
 import { columnName } from "./readers.ts";
 import { escaped, xlsx, zipped } from "./workbooks.ts";
 

@@ -1,7 +1,8 @@
 // Runs the SDK's and the binary's table readers, and describes their results as comparable lines of text.
 import { execFileSync } from "node:child_process";
 import { dirname, join } from "node:path";
-import { type Profile, readStatement, type Statement } from "../../src/reconciliation/index.ts";
+import { readStatement, type Statement } from "../../src/reconciliation/index.ts";
+import type { Profile } from "../../src/reconciliation/read_options.ts";
 import { type Cell, isoDate, Refusal, readTables, type Table } from "../../src/tables/index.ts";
 import { program } from "../client/rehearsal.ts";
 

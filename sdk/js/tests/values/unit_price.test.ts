@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseUnitPrice, unitPriceText } from "../../src/index.ts";
+import { parseUnitPrice, unitPriceText } from "../../src/values/unit_price.ts";
 
 test.each([
   [70_000n, "0.0007 CNY"],

@@ -1,4 +1,5 @@
-import { type Code, outcomes } from "circula";
+import type { Code } from "circula";
+import { outcomes } from "circula/internal";
 import { words } from "./words.ts";
 
 /** A newer node can report a code that is unknown here. */

@@ -1,4 +1,5 @@
-import { type LedgerRecord, parseObjectId, toHex } from "circula";
+import { type LedgerRecord, toHex } from "circula";
+import { parseObjectId } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { Banner } from "../../components/Banner.tsx";
 import { Facts } from "../../components/Facts.tsx";

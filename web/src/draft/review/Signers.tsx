@@ -1,4 +1,5 @@
-import { type Draft, fingerprint, missingSigners, signersOf, timeTextMs } from "circula";
+import { type Draft, fingerprint, missingSigners } from "circula";
+import { signersOf, timeTextMs } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { Badge } from "../../components/Badge.tsx";
 import { Facts } from "../../components/Facts.tsx";

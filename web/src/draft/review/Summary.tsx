@@ -1,11 +1,5 @@
-import {
-  isOrganisationCode,
-  type LedgerRecord,
-  parseTime,
-  recordSummary,
-  type SummaryLine,
-  type SummaryValue,
-} from "circula";
+import { type LedgerRecord, recordSummary, type SummaryLine, type SummaryValue } from "circula";
+import { isOrganisationCode, parseTime } from "circula/internal";
 import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
 import { orUndefined } from "../../or_undefined.ts";

@@ -1,5 +1,7 @@
 // Reads names from proven subjects. This directory is shared with verify.html, so it must not use the network.
-import { isOrganisationCode, type JsonObject, parseObjectId, type Shape, toHex } from "circula";
+
+import { type JsonObject, type Shape, toHex } from "circula";
+import { isOrganisationCode, parseObjectId } from "circula/internal";
 
 /** Returns a subject only if its proof matches the trust policy. */
 export type ProvenState = (subject: string) => { readonly fields: JsonObject } | undefined;

@@ -1,4 +1,5 @@
-import { isEncryptedKey, isExternalKey, provePossession, publicKey, readAllKeys, toHex } from "circula";
+import { publicKey, readAllKeys, toHex } from "circula";
+import { isEncryptedKey, isExternalKey, provePossession } from "circula/internal";
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import { Field, TextInput } from "../../components/Field.tsx";

@@ -1,14 +1,5 @@
-import {
-  decode,
-  fieldsOf,
-  fromBase64,
-  Invite,
-  type JsonObject,
-  Member,
-  ParameterChange,
-  type Shape,
-  toView,
-} from "circula";
+import { fieldsOf, Invite, type JsonObject, Member, ParameterChange, type Shape } from "circula";
+import { decode, fromBase64, toView } from "circula/internal";
 import { orUndefined } from "../../or_undefined.ts";
 import { isoDay } from "../../time.ts";
 import { inputOf } from "../inputs.ts";

@@ -1,12 +1,5 @@
-import {
-  accountDigest,
-  DataDigest,
-  fromHex,
-  referenceForm,
-  requiredAmount,
-  type Shape,
-  toView,
-} from "circula";
+import { DataDigest, requiredAmount, type Shape } from "circula";
+import { accountDigest, fromHex, referenceForm, toView } from "circula/internal";
 import { homeExchange, lookUp } from "../lookup.ts";
 import { ownExchanges, payoutAccounts } from "../sources.ts";
 import { words } from "../words.ts";

@@ -1,4 +1,5 @@
-import { connectorPath, type JsonObject, requiredAmount, type Shape } from "circula";
+import { type JsonObject, requiredAmount, type Shape } from "circula";
+import { connectorPath } from "circula/internal";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { publicPurposes } from "../../ledger/operation/terms.ts";

@@ -1,4 +1,4 @@
-import { standardTitles } from "circula";
+import { standardTitles } from "circula/internal";
 import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
 

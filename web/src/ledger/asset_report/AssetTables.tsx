@@ -1,5 +1,6 @@
 // An asset report, for its page and for the offline verifier.
-import { type AssetLine, type AssetReport, assetWords, ledgerTerms, type ReportedTitle } from "circula";
+import { type AssetLine, type AssetReport, ledgerTerms, type ReportedTitle } from "circula";
+import { assetWords } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { figure, money, share } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";

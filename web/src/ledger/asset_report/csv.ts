@@ -1,5 +1,6 @@
 // The same file as `circula report assets --format csv`.
-import { type AssetLine, type AssetReport, assetWords, plainAmount, type ReportedTitle } from "circula";
+import type { AssetLine, AssetReport, ReportedTitle } from "circula";
+import { assetWords, plainAmount } from "circula/internal";
 import { csvText } from "../../download.ts";
 import { nameAndId } from "../statement_csv.ts";
 

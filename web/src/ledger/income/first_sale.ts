@@ -1,12 +1,5 @@
-import {
-  AgreementTerms,
-  evaluate,
-  fromView,
-  type Json,
-  type RevenueStep,
-  readTerms,
-  type Shape,
-} from "circula";
+import { AgreementTerms, evaluate, type Json, type RevenueStep, type Shape } from "circula";
+import { fromView, readTerms } from "circula/internal";
 
 /**
  * Shares an amount with the ledger's arithmetic, with all caps and recoupments at zero. A royalty line names its `source`

@@ -1,5 +1,6 @@
 // An operation's yearly report, for its page and for the offline verifier.
-import { type OperationReport, operationWords } from "circula";
+import type { OperationReport } from "circula";
+import { operationWords } from "circula/internal";
 import { money, share } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Facts } from "../../components/Facts.tsx";

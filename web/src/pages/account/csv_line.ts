@@ -1,5 +1,7 @@
 // A movement in the terms of the statement's CSV file.
-import { fromHex, type ObjectKind, objectText } from "circula";
+
+import { type ObjectKind, objectText } from "circula";
+import { fromHex } from "circula/internal";
 import type { CsvLine } from "../../ledger/statement_csv.ts";
 import { wordFor } from "../../ledger/words.ts";
 import type { Movement } from "./load.ts";

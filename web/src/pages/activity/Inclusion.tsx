@@ -1,4 +1,5 @@
-import { decodeEntry, fromBase64Url, outcomes, recordTypes, toHex } from "circula";
+import { recordTypes, toHex } from "circula";
+import { decodeEntry, fromBase64Url, outcomes } from "circula/internal";
 import { ApiProblem } from "../../api.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";

@@ -1,4 +1,5 @@
-import { type Code, outcomes, toHex } from "circula";
+import { type Code, toHex } from "circula";
+import { outcomes } from "circula/internal";
 import { type PageProps, signInLink, to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";

@@ -1,4 +1,5 @@
-import { type Answer, fromBase64Url, type LedgerRecord, readRecord, type Shape } from "circula";
+import { type Answer, type LedgerRecord, readRecord, type Shape } from "circula";
+import { fromBase64Url } from "circula/internal";
 import { useEffect } from "preact/hooks";
 import { ask } from "../../api.ts";
 import { withheldMark } from "../../api_types.ts";

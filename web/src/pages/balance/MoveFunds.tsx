@@ -1,4 +1,4 @@
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";

@@ -1,4 +1,4 @@
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";

@@ -1,4 +1,4 @@
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import { Download } from "lucide-preact";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
@@ -50,12 +50,7 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
     const rows = events.map((event) => {
       const party = partyOf(event);
       const amount = event.amountMinor ? plainAmount(BigInt(event.amountMinor), currency) : "";
-      return [
-        nameOf(event),
-        isoDay(event.ms),
-        party ? textCell(deal.terms[party]) : "",
-        amount,
-      ];
+      return [nameOf(event), isoDay(event.ms), party ? textCell(deal.terms[party]) : "", amount];
     });
     downloadText("deal-steps.csv", "text/csv", csvText([say.stepHeadings(currency), ...rows]));
   };

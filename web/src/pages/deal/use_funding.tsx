@@ -2,7 +2,8 @@
 //
 // A hold fails unless its contract exists, and the buyer need not be the contract's last signer. The hold therefore also
 // names every key that has yet to sign the contract, and the last signer submits both.
-import { buildRecord, fromView, Hold, newDraft, type Shape } from "circula";
+import { buildRecord, Hold, type Shape } from "circula";
+import { fromView, newDraft } from "circula/internal";
 import { useState } from "preact/hooks";
 import { Option } from "../../components/Form.tsx";
 import { bytesOf } from "../../draft/context.ts";

@@ -1,4 +1,4 @@
-import { shownText } from "circula";
+import { shownText } from "circula/internal";
 import { to } from "../../address.ts";
 import { currencyName } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";

@@ -1,4 +1,4 @@
-import { shownText } from "circula";
+import { shownText } from "circula/internal";
 import type { TableOptions } from "circula/tables";
 import { useMemo, useState } from "preact/hooks";
 import { count } from "../../amount.ts";

@@ -1,5 +1,5 @@
 // Asks whether the values of an unread column mark deposits.
-import { excerpt } from "circula/tables";
+import { excerpt } from "circula/internal";
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";

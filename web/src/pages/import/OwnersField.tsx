@@ -1,4 +1,5 @@
-import { limits, Refusal } from "circula/tables";
+import { limits } from "circula/internal";
+import { Refusal } from "circula/tables";
 import { useState } from "preact/hooks";
 import { FileButton } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";

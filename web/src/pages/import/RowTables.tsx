@@ -1,5 +1,5 @@
 // The problems and the status of each row.
-import { excerpt, excerpts, rowList } from "circula/tables";
+import { excerpt, excerpts, rowList } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { EnglishDetail } from "../../components/errors/EnglishDetail.tsx";
 import { useExplain } from "../../components/errors/explain.ts";

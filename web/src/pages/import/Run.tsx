@@ -1,6 +1,8 @@
 // Checks the rows against the ledger, and takes them through the stages that the organisation can sign.
-import { fromBase64Url, toHex } from "circula";
-import type { Reading } from "circula/tables";
+
+import { toHex } from "circula";
+import type { Reading } from "circula/internal";
+import { fromBase64Url } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { count } from "../../amount.ts";

@@ -1,7 +1,7 @@
 // Lets the user assign a sheet's headings to columns, and then starts the import.
 
-import { isJsonObject, shownText } from "circula";
-import { excerpts, orRefusal, Refusal, type TableOptions } from "circula/tables";
+import { excerpts, isJsonObject, orRefusal, shownText } from "circula/internal";
+import { Refusal, type TableOptions } from "circula/tables";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { to, useAddress } from "../../address.ts";

@@ -1,7 +1,7 @@
 // The figures that a signer checks before signing a stage: its totals, and the rows that it leaves out.
 
 import type { LedgerRecord, Shape } from "circula";
-import { rowList } from "circula/tables";
+import { rowList } from "circula/internal";
 import { money } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { bodyOf, offerIn } from "../../draft/requests.ts";

@@ -3,18 +3,16 @@ import {
   buildRecord,
   type Draft,
   type DryRun,
-  decode,
   dryRun,
-  fromBase64Url,
   hazardsOf,
   type LedgerRecord,
   type MessageType,
-  newDraft,
   readRecord,
   recordTypes,
   type Shape,
   toHex,
 } from "circula";
+import { decode, fromBase64Url, newDraft } from "circula/internal";
 import { thisNode } from "../../api.ts";
 import type { Who } from "../../api_types.ts";
 import { pageError } from "../../components/errors/explain.ts";

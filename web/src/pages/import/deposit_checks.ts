@@ -1,11 +1,8 @@
 // Compares deposits with what their sheet also states about them: balances, amounts in words, counts and totals
 // (docs/reference/tables.md#deposits).
-import { plainAmount } from "circula";
-import { simplified } from "circula/internal";
 import {
   AmountParser,
   allMatches,
-  type Cell,
   captures,
   cellAt,
   DateParser,
@@ -20,16 +17,17 @@ import {
   orRefusal,
   ownTexts,
   type Problem,
-  Refusal,
+  plainAmount,
   type Row,
   rowList,
   type Sheet,
   sheetUnits,
   shiftedDecimal,
-  type TableOptions,
+  simplified,
   withoutUnit,
   wrongTotals,
-} from "circula/tables";
+} from "circula/internal";
+import { type Cell, Refusal, type TableOptions } from "circula/tables";
 import type { Transfer } from "./deposit_selection.ts";
 
 type Doubt = [row: number, Refusal];

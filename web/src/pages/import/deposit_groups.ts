@@ -1,6 +1,5 @@
 // Finds the unread columns that divide deposits into a few groups, and applies the saved answers about them. No word
 // list knows every bank's way to mark a failed transfer.
-import { plainAmount } from "circula";
 import {
   cellAt,
   checkLimit,
@@ -13,13 +12,13 @@ import {
   matches,
   meaningOf,
   normalized,
-  Refusal,
+  plainAmount,
   type Row,
   type Sheet,
   type SkipReason,
-  type TableOptions,
   wordKey,
-} from "circula/tables";
+} from "circula/internal";
+import { Refusal, type TableOptions } from "circula/tables";
 import { type BankLayout, closestLayout, type LayoutQuestion, type LayoutReview } from "./bank_layouts.ts";
 import { bookingRoles, isUnknownStatus, type Transfer } from "./deposit_selection.ts";
 

@@ -1,8 +1,8 @@
 // Selects the booked credits of a bank's list of transfers (docs/reference/tables.md#deposits).
 
-import { type BankRow, bankRowClassifier } from "circula/internal";
 import {
-  type Cell,
+  type BankRow,
+  bankRowClassifier,
   comparableText,
   currencyNamed,
   excerpt,
@@ -16,14 +16,13 @@ import {
   normalized,
   orRefusal,
   ownTexts,
-  Refusal,
   type Row,
   roleCandidates,
   type Sheet,
   type SkipReason,
-  type TableOptions,
   wordKey,
-} from "circula/tables";
+} from "circula/internal";
+import { type Cell, Refusal, type TableOptions } from "circula/tables";
 
 /** The columns that decide whether a row is a deposit. They are not imported. */
 export const bookingRoles = ["status", "direction", "debit", "reversal"] as const;

@@ -5,10 +5,10 @@ import {
   headingAt,
   Layout,
   orRefusal,
-  Refusal,
   roleCandidates,
   type Sheet,
-} from "circula/tables";
+} from "circula/internal";
+import { Refusal } from "circula/tables";
 import { columnNamed, columnsOf, type Kind } from "./definition.ts";
 import { bookingRoles } from "./deposit_selection.ts";
 import { matchColumns, statementColumns } from "./source.ts";

@@ -1,6 +1,6 @@
 // Recognises the chosen files: one table, or the drafts of another party's import.
-import { type Draft, isDraft } from "circula";
-import { limits } from "circula/tables";
+import type { Draft } from "circula";
+import { isDraft, limits } from "circula/internal";
 import { mergeFiles } from "../../draft/files.ts";
 import { words } from "./words.ts";
 

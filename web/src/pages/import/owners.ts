@@ -1,5 +1,6 @@
 // Gives the rows of a file with many owners their codes, from a second table of names and codes.
-import { excerpt, orRefusal, Refusal, wordKey } from "circula/tables";
+import { excerpt, orRefusal, wordKey } from "circula/internal";
+import { Refusal } from "circula/tables";
 import type { Who } from "../../api_types.ts";
 import { rowProblem, UnusableFile } from "./definition.ts";
 import { suggestedMapping } from "./mapping.ts";

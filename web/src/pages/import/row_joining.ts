@@ -1,6 +1,6 @@
 // Joins the rows that describe one object, as in a catalogue with one row for each data item.
-import { type Json, writeJson } from "circula";
-import { cellAt, type Sheet } from "circula/tables";
+import type { Json } from "circula";
+import { cellAt, type Sheet, writeJson } from "circula/internal";
 import { columnsOf, type Kind } from "./definition.ts";
 import type { Mapping } from "./mapping.ts";
 import type { InputRow } from "./sheet_figures.ts";

@@ -1,18 +1,18 @@
 // Assigns a file's cells to columns, and writes amounts, dates and digests as the planner expects them.
-import { isJsonObject, type Json, type JsonObject, writeJson } from "circula";
+
+import type { Json, JsonObject } from "circula";
 import {
-  type Cell,
   DateParser,
   isContinuation,
-  isoDate,
+  isJsonObject,
   numberCell,
   orRefusal,
   Reading,
-  Refusal,
   type Sheet,
-  type TableOptions,
   visibleSheet,
-} from "circula/tables";
+  writeJson,
+} from "circula/internal";
+import { type Cell, isoDate, Refusal, type TableOptions } from "circula/tables";
 import type { LayoutReview } from "./bank_layouts.ts";
 import { columnNamed, columnsOf, type Kind, limits, rowProblem, tableProblem } from "./definition.ts";
 import { skipNonTransfers } from "./deposit_selection.ts";

@@ -1,5 +1,6 @@
 // Signs a reviewed stage, and submits its complete drafts.
-import { type Draft, missingSigners, type Shape, sealDraft, toHex } from "circula";
+import { type Draft, missingSigners, type Shape, toHex } from "circula";
+import { sealDraft } from "circula/internal";
 import { pageError } from "../../components/errors/explain.ts";
 import { signWith } from "../../draft/envelopes.ts";
 import { type Outcome, send } from "../../draft/outbox.ts";

@@ -1,9 +1,8 @@
 // Applies to an import's amounts, percentages and counts what their sheet states about them.
-import { type JsonObject, plainAmount } from "circula";
+import type { JsonObject } from "circula";
 import {
   type Addend,
   AmountParser,
-  type Cell,
   type Column,
   captures,
   cellAt,
@@ -24,7 +23,7 @@ import {
   numberCell,
   orRefusal,
   parseUnit,
-  Refusal,
+  plainAmount,
   type Row,
   reportUnreadTexts,
   rowList,
@@ -32,12 +31,12 @@ import {
   sheetUnits,
   shiftedDecimal,
   splitHeading,
-  type TableOptions,
   unreadTexts,
   withoutUnit,
   wordKey,
   wrongTotals,
-} from "circula/tables";
+} from "circula/internal";
+import { type Cell, Refusal, type TableOptions } from "circula/tables";
 import type { BankLayout, LayoutReview } from "./bank_layouts.ts";
 import {
   columnNamed,

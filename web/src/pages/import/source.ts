@@ -1,9 +1,7 @@
 // The headings and rows of a file, before they are assigned to columns.
 import type { Json } from "circula";
-import { simplified } from "circula/internal";
 import {
   type Candidates,
-  type Cell,
   decodedText,
   formattedText,
   type Headings,
@@ -14,19 +12,18 @@ import {
   magicOf,
   matches,
   orRefusal,
-  Refusal,
   type Row,
-  readTables,
   roleCandidates,
   type Sheet,
   type SkipReason,
+  simplified,
   skipNotesAndTotals,
   splitHeading,
-  type TableOptions,
   visibleSheets,
   withHeadings,
   wordKey,
-} from "circula/tables";
+} from "circula/internal";
+import { type Cell, Refusal, readTables, type TableOptions } from "circula/tables";
 import { count } from "../../amount.ts";
 import { columnsOf, headingsOf, type Kind, limits, UnusableFile } from "./definition.ts";
 import { jsonSource } from "./source_json.ts";

@@ -1,6 +1,7 @@
 // JSON Lines, JSON arrays, DCAT catalogues and responses of CKAN's API. Values stay JSON, for the planner to interpret.
-import { isJsonObject, type Json, type JsonObject, LedgerError, parseJson } from "circula";
-import { type SkipReason, limits as tableLimits } from "circula/tables";
+
+import { type Json, type JsonObject, LedgerError } from "circula";
+import { isJsonObject, parseJson, type SkipReason, limits as tableLimits } from "circula/internal";
 import { datasetKeys, type Kind, UnusableFile } from "./definition.ts";
 import { words } from "./words.ts";
 

@@ -1,7 +1,7 @@
 // The records that an import may sign. Their bytes come from the node or from another party, and a long review is
 // paged, so nothing else must be able to hide among them.
-import { type Draft, type JsonObject, type LedgerRecord, plainAmount } from "circula";
-import { wordKey } from "circula/tables";
+import type { Draft, JsonObject, LedgerRecord } from "circula";
+import { plainAmount, wordKey } from "circula/internal";
 import { bodyOf, offerIn } from "../../draft/requests.ts";
 import { type Kind, onRequest } from "./definition.ts";
 import { scalarCell } from "./rows.ts";

@@ -1,4 +1,5 @@
-import { missingSigners, newDraft } from "circula";
+import { missingSigners } from "circula";
+import { newDraft } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useEffect, useState } from "preact/hooks";
 import { to } from "../../address.ts";

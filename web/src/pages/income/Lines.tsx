@@ -1,4 +1,4 @@
-import { shownText } from "circula";
+import { shownText } from "circula/internal";
 import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";

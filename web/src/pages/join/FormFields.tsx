@@ -1,4 +1,5 @@
-import { isOrganisationCode, signatureSchemes } from "circula";
+import { signatureSchemes } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import type { ComponentChildren, JSX } from "preact";
 import { FileButton } from "../../components/Button.tsx";
 import { Field, FieldError, TextInput } from "../../components/Field.tsx";

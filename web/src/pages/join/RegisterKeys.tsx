@@ -1,4 +1,5 @@
-import { provePossession, type Shape, toHex } from "circula";
+import { type Shape, toHex } from "circula";
+import { provePossession } from "circula/internal";
 import { useEffect, useState } from "preact/hooks";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";

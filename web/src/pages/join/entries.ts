@@ -1,6 +1,7 @@
 // The values of the application form, and their checks.
 
-import { isOrganisationCode, type SignatureScheme } from "circula";
+import type { SignatureScheme } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { isSite } from "../../connection.ts";
 import type { ApplicationKind } from "../../identity/backup.ts";
 import { isMailAddress } from "../../identity/input.ts";

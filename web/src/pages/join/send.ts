@@ -1,5 +1,6 @@
 import { base64urlnopad } from "@scure/base";
-import { portalToken, provePossession, toHex } from "circula";
+import { portalToken, toHex } from "circula";
+import { provePossession } from "circula/internal";
 import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { isSite, pinnedChainId } from "../../connection.ts";

@@ -1,4 +1,4 @@
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
 import { asLink } from "../../ledger/columns.tsx";

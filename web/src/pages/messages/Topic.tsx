@@ -1,6 +1,6 @@
 // Describes a thread from its id: "OBJECT", "OBJECT.ORGANISATION", "request.ORGANISATION" or an application's key.
 
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { to } from "../../address.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { ifReadable, subjectFields } from "../../ledger/queries.ts";

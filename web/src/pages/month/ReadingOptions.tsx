@@ -1,5 +1,5 @@
-import { isProfile, type Profile } from "circula/reconciliation";
-import { choices, encodings, type Refusal, type Role } from "circula/tables";
+import { choices, encodings, isProfile, type Profile, type Role } from "circula/internal";
+import type { Refusal } from "circula/tables";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { currencyUnit } from "../../amount.ts";

@@ -1,16 +1,18 @@
-import { plainAmount } from "circula";
-import { Comparison, type Profile, readStatement, type Statement } from "circula/reconciliation";
 import {
   AmountParser,
+  Comparison,
   contains,
   type DayRange,
   limits,
   msPerDay,
   orRefusal,
-  Refusal,
+  type Profile,
+  plainAmount,
   wholeMonths,
   widened,
-} from "circula/tables";
+} from "circula/internal";
+import { readStatement, type Statement } from "circula/reconciliation";
+import { Refusal } from "circula/tables";
 import { useMemo, useState } from "preact/hooks";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";

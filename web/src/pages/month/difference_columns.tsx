@@ -1,5 +1,5 @@
-import { type Difference, dayOfDifference } from "circula/reconciliation";
-import { isoDate, msPerDay } from "circula/tables";
+import { type Difference, dayOfDifference, msPerDay } from "circula/internal";
+import { isoDate } from "circula/tables";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";

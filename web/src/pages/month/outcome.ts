@@ -1,7 +1,7 @@
 // The verdict of a reconciliation, and its explanation for the page and the downloaded report.
 
-import { type Comparison, type Statement, sumOf } from "circula/reconciliation";
-import { contains, dayOf, msPerDay, wholeMonths, widened } from "circula/tables";
+import { type Comparison, contains, dayOf, msPerDay, sumOf, wholeMonths, widened } from "circula/internal";
+import type { Statement } from "circula/reconciliation";
 import { count, money } from "../../amount.ts";
 import { language } from "../../language.ts";
 import { month, shortDay } from "../../time.ts";

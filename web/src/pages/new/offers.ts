@@ -1,6 +1,7 @@
 // Decides which forms to offer on an object, by a dry run of each with sample values. No page needs to restate a rule.
 
-import { bodyFromForm, buildRecord, type DryRun, dryRun, type Json, newDraft } from "circula";
+import { bodyFromForm, buildRecord, type DryRun, dryRun, type Json } from "circula";
+import { newDraft } from "circula/internal";
 import { to } from "../../address.ts";
 import { thisNode } from "../../api.ts";
 import { bytesOf, signingContext } from "../../draft/context.ts";

@@ -1,4 +1,5 @@
-import { plainAmount, type Shape, shownText } from "circula";
+import type { Shape } from "circula";
+import { plainAmount, shownText } from "circula/internal";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { currencyUnit, money } from "../../amount.ts";

@@ -1,5 +1,7 @@
 // The state of a compliance assessment that a product still lacks.
-import { parseObjectId, toHex } from "circula";
+
+import { toHex } from "circula";
+import { parseObjectId } from "circula/internal";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";

@@ -1,5 +1,5 @@
-import { fingerprint, fromHex } from "circula";
-import { chainIdIn } from "circula/internal";
+import { fingerprint } from "circula";
+import { chainIdIn, fromHex } from "circula/internal";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Button, FileButton } from "../../components/Button.tsx";

@@ -1,5 +1,5 @@
-import { ask, askText, Fault, parsePolicy } from "circula";
-import { chainIdIn } from "circula/internal";
+import { ask, askText } from "circula";
+import { chainIdIn, Fault, parsePolicy } from "circula/internal";
 import { ApiProblem, answerTimeoutMs, nodeAt, problemOf } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { type Connection, connection, pinnedChainId } from "../../connection.ts";

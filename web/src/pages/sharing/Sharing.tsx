@@ -1,4 +1,4 @@
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";

@@ -1,5 +1,7 @@
 // Merges an organisation's signature requests with its tasks, so that each piece of work has one row.
-import { isJsonObject, type Json, toView } from "circula";
+
+import type { Json } from "circula";
+import { isJsonObject, toView } from "circula/internal";
 import { type Approval, bodyOf, decodeRequests, type SignatureRequest } from "../../draft/requests.ts";
 import { forms } from "../../forms/catalogue.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";

@@ -1,4 +1,5 @@
-import { type Code, outcomes, plainAmount } from "circula";
+import type { Code } from "circula";
+import { outcomes, plainAmount } from "circula/internal";
 import { Badge } from "../../components/Badge.tsx";
 import { Cause } from "../../components/errors/Cause.tsx";
 import { lazy } from "../../components/lazy.tsx";

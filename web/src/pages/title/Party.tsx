@@ -1,5 +1,5 @@
-import { isOrganisationCode } from "circula";
 import type { TitleStory } from "circula/internal";
+import { isOrganisationCode } from "circula/internal";
 import { to } from "../../address.ts";
 import { UserText } from "../../components/UserText.tsx";
 

@@ -1,6 +1,13 @@
 // Whether another node shows the same log: its signed checkpoint against that of the node that served the page.
 
-import { type Checkpoint, Fault, headsFromTiles, parseCheckpoint, signedCheckpointIn, toHex } from "circula";
+import { toHex } from "circula";
+import {
+  type Checkpoint,
+  Fault,
+  headsFromTiles,
+  parseCheckpoint,
+  signedCheckpointIn,
+} from "circula/internal";
 import { askForBytes, askForText } from "../../api.ts";
 import { orUndefined } from "../../or_undefined.ts";
 import { checkProof } from "../check.ts";

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { bundlesIn } from "circula";
 import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { bundlesIn } from "../../../../sdk/js/src/proof/bundle_file.ts";
 import { barriers } from "../../browser.ts";
 import { demo, open } from "./fixture.ts";
 

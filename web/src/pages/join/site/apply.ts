@@ -1,16 +1,7 @@
 // Creates a site account together with its application, and registers its keys after approval.
 
-import {
-  ApprovalPolicy,
-  buildRecord,
-  fromView,
-  type Json,
-  Key,
-  newDraft,
-  newSeed,
-  sealDraft,
-  signDraft,
-} from "circula";
+import { ApprovalPolicy, buildRecord, type Json, Key, newSeed, signDraft } from "circula";
+import { fromView, newDraft, sealDraft } from "circula/internal";
 import { ApiProblem } from "../../../api.ts";
 import type { ProblemDetails } from "../../../api_types.ts";
 import { bytesOf } from "../../../draft/context.ts";

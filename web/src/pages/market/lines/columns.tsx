@@ -1,6 +1,7 @@
 // What stands in the columns of each list. Rows are as they are today; only what they counted as is of the month asked for.
 
-import { plainAmount, requiredAmount, type Shape } from "circula";
+import { requiredAmount, type Shape } from "circula";
+import { plainAmount } from "circula/internal";
 import { to } from "../../../address.ts";
 import { figure, moneyWithCode } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";

@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
-import { firstPostingDay, type LedgerAccount, type Posting } from "circula/reconciliation";
-import { type DayRange, dayOf, isoDate } from "circula/tables";
+import { type DayRange, dayOf, firstPostingDay, type LedgerAccount, type Posting } from "circula/internal";
+import { isoDate } from "circula/tables";
 import { ApiProblem, ask } from "../../../api.ts";
 import type { History } from "../../../ledger/history.ts";
 

@@ -1,4 +1,5 @@
-import { fromHex, type ObjectKind, objectText } from "circula";
+import { type ObjectKind, objectText } from "circula";
+import { fromHex } from "circula/internal";
 import { to } from "../../../address.ts";
 import { Button } from "../../../components/Button.tsx";
 import { type Column, Table } from "../../../components/Table.tsx";

@@ -1,6 +1,7 @@
 // Converts between the values of the split form and the terms of a revenue agreement.
 
-import { isOrganisationCode, type Shape } from "circula";
+import type { Shape } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { share } from "../../../amount.ts";
 import type { Errors, Value, Values } from "../../../forms/model.ts";

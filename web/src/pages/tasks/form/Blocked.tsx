@@ -1,4 +1,4 @@
-import { isOrganisationCode } from "circula";
+import { isOrganisationCode } from "circula/internal";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
 import { Cause } from "../../../components/errors/Cause.tsx";

@@ -1,4 +1,5 @@
-import { addressDigest, LedgerError, type Shape, toHex } from "circula";
+import { LedgerError, type Shape, toHex } from "circula";
+import { addressDigest } from "circula/internal";
 import { useState } from "preact/hooks";
 import { count } from "../../../amount.ts";
 import { Banner } from "../../../components/Banner.tsx";

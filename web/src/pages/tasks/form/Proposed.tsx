@@ -1,4 +1,5 @@
-import { fromBase64Url, readRecord } from "circula";
+import { readRecord } from "circula";
+import { fromBase64Url } from "circula/internal";
 import { ask } from "../../../api.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Contents } from "../../../draft/Contents.tsx";

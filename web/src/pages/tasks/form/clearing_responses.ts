@@ -1,4 +1,5 @@
-import { plainAmount, requiredAmount } from "circula";
+import { requiredAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import type { Responder } from "./response.ts";
 
 const report =

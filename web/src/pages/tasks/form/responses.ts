@@ -1,6 +1,7 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
 
-import { plainAmount, requiredAmount } from "circula";
+import { requiredAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { offeredModes } from "../../../ledger/deal/modes.ts";
 import { holdExpiry } from "../../../ledger/deal/schedule.ts";

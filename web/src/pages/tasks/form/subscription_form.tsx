@@ -1,5 +1,5 @@
 // The contract form's values for a subscription, and the two choices that recompute them.
-import { plainAmount } from "circula";
+import { plainAmount } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { Select } from "../../../components/FilterBar.tsx";
 import type { AssistantProps, Values } from "../../../forms/model.ts";
