@@ -1,2 +1,2 @@
-circula_layer(readers LINK circula_client csv pugixml::pugixml ${ZIP_LIBRARY} ${COMPRESSION_LIBRARIES} ${EXPAT_LIBRARY})
+circula_layer(readers LINK circula_client csv uchardet pugixml::pugixml ${ZIP_LIBRARY} ${COMPRESSION_LIBRARIES} ${EXPAT_LIBRARY})
 circula_precompile(circula_readers RARELY_HOT)

@@ -1,13 +1,13 @@
 #include "client/files/typed_reference.h"
 
 #include <algorithm>
-#include <boost/locale/encoding_utf.hpp>
 #include <cstdio>
 #include <optional>
 
 #include "client/files/data_digest_file.h"
 #include "client/files/local_file.h"
 #include "client/text/typed_text.h"
+#include "client/text/utf16.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "crypto/utf8.h"
@@ -21,17 +21,6 @@ using ledger::Result;
 
 constexpr std::string_view kFile = "file:";
 constexpr std::size_t kTextBytesMax = 4096;  // of a file that is read as a reference
-
-// As Windows' editors save it, with a byte-order mark.
-std::string from_utf16(std::string_view bytes) {
-  const std::size_t high = bytes.starts_with("\xFE\xFF") ? 0 : 1;
-  std::u16string units;
-  for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
-    const auto byte = [&](std::size_t place) { return static_cast<unsigned char>(bytes[at + place]); };
-    units += static_cast<char16_t>(byte(high) << 8 | byte(1 - high));
-  }
-  return boost::locale::conv::utf_to_utf<char>(units);
-}
 
 // Text has no control characters but for white space.
 bool is_text(std::string_view bytes) {
@@ -68,7 +57,10 @@ Result<std::string> form_of(std::string_view text, Form form) {
 
 // The form of what stands in a file; nothing when that is no text. UTF-16 becomes UTF-8 on the way.
 Result<std::optional<std::string>> form_in_file(const std::string& path, std::string& bytes, Form form) {
-  if (bytes.starts_with("\xFE\xFF") || bytes.starts_with("\xFF\xFE")) bytes = from_utf16(bytes);
+  if (bytes.starts_with("\xFE\xFF") || bytes.starts_with("\xFF\xFE")) {
+    std::string units = bytes.substr(2);
+    bytes = take_utf16_text(units, *utf16_high_byte(bytes));
+  }
   if (bytes.size() > kTextBytesMax || !is_text(bytes)) return std::nullopt;
   auto formed = form_of(bytes, form);
   if (!formed) return error(formed.error().code, UserMessage("{}: {}", path, formed.error().detail));

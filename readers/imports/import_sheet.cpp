@@ -132,9 +132,10 @@ Result<void> check_source(const SourceTable& source, const ColumnMatches& matche
                                               tables::excerpt(heading), tables::excerpts(source.headings)));
   }
   if (matches.empty() && others.empty())
-    return error(Code::E_FORMAT, UserMessage("none of the headings {} is known; assign them with --column "
-                                             "NAME=HEADING, or start from --template",
-                                             tables::excerpts(source.headings)));
+    return error(Code::E_FORMAT,
+                 UserMessage("none of the headings {} is known; assign them with --column "
+                             "NAME=HEADING, or start from --template. If they look garbled, use --encoding",
+                             tables::excerpts(source.headings)));
   for (const auto& [column, positions] : matches) {
     if (positions.size() > 1)
       return error(

@@ -5,12 +5,12 @@
 #include <zlib.h>
 #include <zstd.h>
 #include <algorithm>
-#include <boost/locale/utf.hpp>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
 #include <memory>
 
+#include "client/text/utf16.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
@@ -146,33 +146,6 @@ const PackedLogFormat* packed_log_format(std::string_view bytes) {
     return bytes.substr(std::min(bytes.size(), format.offset)).starts_with(format.signature);
   });
   return found == std::end(kPackedLogFormats) ? nullptr : found;
-}
-
-// The position of the high byte in each code unit, if the text is in UTF-16. A log starts with ASCII.
-std::optional<std::size_t> utf16_high_byte(std::string_view text) {
-  if (text.starts_with("\xFF\xFE")) return 1;
-  if (text.starts_with("\xFE\xFF")) return 0;
-  for (const std::size_t high : {0U, 1U}) {
-    if (text.size() >= 4 && text[high] == 0 && text[high + 2] == 0 && text[1 - high] != 0) return high;
-  }
-  return std::nullopt;
-}
-
-// Leaves a character that continues in the next chunk in `bytes`.
-std::string take_utf16_text(std::string& bytes, std::size_t high) {
-  namespace utf = boost::locale::utf;
-  std::u16string units;
-  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2)
-    units += static_cast<char16_t>(static_cast<unsigned char>(bytes[at + high]) << 8 |
-                                   static_cast<unsigned char>(bytes[at + 1 - high]));
-  if (!units.empty() && utf::utf_traits<char16_t>::is_first_surrogate(units.back())) units.pop_back();
-  bytes.erase(0, 2 * units.size());
-  std::string text;
-  for (auto at = units.begin(); at != units.end();) {
-    const utf::code_point point = utf::utf_traits<char16_t>::decode(at, units.end());
-    utf::utf_traits<char>::encode(utf::is_valid_codepoint(point) ? point : 0xFFFD, std::back_inserter(text));
-  }
-  return text;
 }
 
 // Concatenated files can differ in their compression, and end with plain text.

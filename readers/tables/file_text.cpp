@@ -1,10 +1,12 @@
 #include "readers/tables/file_text.h"
 
 #include <iconv.h>
+#include <uchardet/uchardet.h>
 
 #include <algorithm>
-#include <bitset>
+#include <memory>
 
+#include "client/text/utf16.h"
 #include "crypto/utf8.h"
 #include "readers/tables/refusal.h"
 #include "readers/tables/vocabulary.h"
@@ -52,71 +54,26 @@ std::string with_final_newline(std::string_view text) {
   return unix_lines(text) + '\n';
 }
 
-// Whether the bytes, read as GB18030, have the mix of characters of Chinese text. Western, Japanese and Big5 text is
-// often valid GB18030 too, but yields mostly rare characters.
-bool is_plausible_chinese(std::string_view bytes) {
-  const auto is_small_letter = [bytes](std::size_t at) {
-    return at < bytes.size() && bytes[at] >= 'a' && bytes[at] <= 'z';
-  };
-  std::size_t all = 0, common = 0, foreign = 0;
-  std::bitset<256> leads;
-  for (std::size_t at = 0; at + 1 < bytes.size(); ++at) {
-    const auto lead = static_cast<unsigned char>(bytes[at]);
-    if (lead <= 0x80) continue;
-    const bool is_in_latin_word = is_small_letter(at - 1) || is_small_letter(at + 2);
-    const bool is_gb2312 = static_cast<unsigned char>(bytes[++at]) >= 0xA1;
-    ++all;
-    // The first level of GB 2312, and its punctuation.
-    if (is_gb2312 && !is_in_latin_word &&
-        ((lead >= 0xB0 && lead <= 0xD7) || (lead >= 0xA1 && lead <= 0xA3))) {
-      ++common;
-      leads.set(lead);
-    }
-    // Kana, Greek, Cyrillic and private use.
-    if (is_gb2312 ? (lead >= 0xA4 && lead <= 0xAF && lead != 0xA9) || lead >= 0xF8
-                  : lead >= 0xA1 && lead <= 0xA7)
-      ++foreign;
-  }
-  // The syllables of EUC-KR occupy the part of the first level that ends with the initial R.
-  const bool is_korean = leads.count() >= 12 && (leads >> 0xC9).none();
-  return common > 0 && 5 * common >= 2 * all && 10 * foreign <= all && !is_korean;
-}
-
-// Each byte as the code point of the same number, so that patterns can examine bytes.
-std::string bytes_as_text(std::string_view bytes) {
-  std::string text;
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte >= 0x80) text += static_cast<char>(0xC0U | byte >> 6U);
-    text += static_cast<char>(byte >= 0x80 ? byte & 0xBFU : byte);
-  }
-  return text;
-}
-
 std::string marked_encoding(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE")) return "utf-16le";
   if (bytes.starts_with("\xFE\xFF")) return "utf-16be";
   return bytes.starts_with(kUtf8Mark) ? "utf-8" : "";
 }
 
+// uchardet is asked only about legacy encodings: it misreads short UTF-8, and UTF-16 without a byte-order mark.
 std::string detected_encoding(std::string_view bytes) {
-  const auto is_valid = [bytes](const char* encoding) { return convert_bytes(bytes, encoding).is_complete; };
-  const std::size_t zero = bytes.find('\0');
-  if (zero == 0 && is_valid("utf-16be")) return "utf-16be";
-  if (zero == 1 && is_valid("utf-16le")) return "utf-16le";
-  if (crypto::is_utf8(bytes)) {
-    // A few Chinese words, such as 平台, are also valid UTF-8.
-    const bool is_accidental = matches("rare_letter", bytes) && !matches("wide_character", bytes);
-    if (is_accidental && is_plausible_chinese(bytes)) throw Refusal("encoding");
-    return "utf-8";
-  }
-  if (zero != std::string_view::npos) throw Refusal("empty");
-  const std::string raw = bytes_as_text(bytes);
-  const bool is_chinese =
-      is_plausible_chinese(bytes) && is_valid("gb18030") && !matches("utf8_chinese_bytes", raw);
-  const bool is_western = !matches("implausible_western_bytes", raw);
-  if (is_chinese == is_western) throw Refusal("encoding");
-  return is_chinese ? "gb18030" : "windows-1252";
+  if (const auto high = utf16_high_byte(bytes)) return *high == 0 ? "utf-16be" : "utf-16le";
+  if (crypto::is_utf8(bytes)) return "utf-8";
+  if (bytes.find('\0') != std::string_view::npos) throw Refusal("empty");
+  const std::unique_ptr<uchardet, decltype(&uchardet_delete)> detector(uchardet_new(), &uchardet_delete);
+  uchardet_handle_data(detector.get(), bytes.data(), bytes.size());
+  uchardet_data_end(detector.get());
+  const std::string guess = uchardet_get_charset(detector.get());
+  // It takes a few Chinese characters for any alphabet.
+  const bool is_latin = matches("latin_encoding", guess);
+  if (matches("other_asian_encoding", guess) || is_latin == convert_bytes(bytes, "gb18030").is_complete)
+    throw Refusal("encoding");
+  return is_latin ? "windows-1252" : "gb18030";
 }
 
 }  // namespace

@@ -1,3 +1,5 @@
+import { legacyHookDecode } from "@exodus/bytes/encoding-browser.js";
+
 /** A fault in the user's input. The message is shown beside the field. */
 export class InputError extends Error {
   readonly field: "keys" | "passphrase" | "address" | "policy" | "code" | "password";
@@ -14,7 +16,5 @@ export const isMailAddress = (text: string) => /^[!-?A-~]+@[\w-]+(\.[\w-]+)+$/.t
 export async function readText(file: Blob, maxBytes: number): Promise<string | undefined> {
   const buffer = file.size <= maxBytes && (await file.arrayBuffer().catch(() => undefined));
   if (!buffer) return undefined;
-  const [first] = new Uint8Array(buffer);
-  const encoding = first === 0xff ? "utf-16le" : first === 0xfe ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding).decode(buffer).replaceAll(/\r\n?/g, "\n");
+  return legacyHookDecode(buffer).replaceAll(/\r\n?/g, "\n");
 }

@@ -1,5 +1,4 @@
 // Rows and cells of a CSV file or a worksheet, before they are interpreted.
-import { unixLines } from "./file_text.ts";
 import { checkLimit, type Refusal } from "./refusal.ts";
 import { captures, limits, matches, singleSpaced } from "./vocabulary.ts";
 
@@ -153,3 +152,5 @@ export const paddedText = ({ text, format }: Cell): string =>
  * zeros follow the 15th.
  */
 export const mayHaveLostDigits = ({ text }: Cell): boolean => matches("lost_digits", text);
+
+export const unixLines = (text: string): string => text.replaceAll(/\r\n?/g, "\n");

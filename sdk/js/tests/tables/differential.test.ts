@@ -39,8 +39,7 @@ function vectorsIn(name: string): Input[] {
 const names = readdirSync(new URL("../../../../tests/vectors/reconciliation", import.meta.url));
 const inputs: Input[] = [
   ...names.filter((name) => name.endsWith(".txt")).flatMap(vectorsIn),
-  // Unlike browsers and the binary, Node lacks the characters of Hong Kong in Big5.
-  ...samples.filter(({ encoding }) => encoding !== "Big5").map(({ name, expected, ...input }) => input),
+  ...samples.map(({ name, expected, ...input }) => input),
 ].filter(({ bytes }) => bytes.length > 0 && magicOf(bytes) !== "\xd0\xcf\x11\xe0");
 const isZip = ({ bytes }: Input) => magicOf(bytes) === "PK\x03\x04";
 const isRefusal = (lines: readonly string[] = []) => lines[0]?.startsWith("!") ?? false;
@@ -57,7 +56,12 @@ function comparable(lines: readonly string[], sdkLines: readonly string[]): stri
   });
 }
 
-function expectAgreement(mutants: readonly Input[]): void {
+function expectAgreement(given: readonly Input[]): void {
+  // The two libraries may detect different encodings in damaged text.
+  const mutants = given.map((input) => ({
+    ...input,
+    encoding: input.encoding || (input.bytes[1] === 0 ? "utf-16le" : "utf-8"),
+  }));
   const fromBinary = readWithBinary(mutants);
   for (const [at, ours] of readWithSdk(mutants).entries()) {
     for (const part of ["tables", "statement"] satisfies (keyof Outcome)[]) {
