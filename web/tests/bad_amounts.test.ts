@@ -1,8 +1,8 @@
 // A missing or malformed amount in a response is an error, never 0.
 import { afterEach, expect, test, vi } from "vitest";
 import { ask } from "../src/api.ts";
+import { availableFunds } from "../src/funds/load.ts";
 import { loadPricing } from "../src/messages/pricing.ts";
-import { availableFunds } from "../src/pages/balance/load.ts";
 import { type Hold, heldBefore } from "../src/pages/month/before.ts";
 import { loadPayoutContext } from "../src/pages/payout/load.ts";
 import { askPortal, type Portal } from "../src/portal/client.ts";

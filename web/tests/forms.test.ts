@@ -2,6 +2,7 @@ import { createHash, createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { recordTypes } from "circula";
 import { beforeEach, describe, expect, test, vi } from "vitest";
+import { formTitle, supports } from "../src/actions/directory.ts";
 import { forms } from "../src/forms/catalogue.ts";
 import type { Input } from "../src/forms/model.ts";
 import { readForm } from "../src/forms/read_form.ts";
@@ -11,7 +12,6 @@ import { chooseLanguage } from "../src/language.ts";
 import { optionLabel } from "../src/ledger/labels/labels.ts";
 import { subjectAddress } from "../src/ledger/subject_address.ts";
 import { readAmount, readCount, readPercent } from "../src/numbers.ts";
-import { formTitle, supports } from "../src/pages/new/directory.ts";
 
 vi.mock("../src/session.ts", () => ({}));
 vi.stubGlobal("localStorage", {});

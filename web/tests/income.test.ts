@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { verify } from "circula";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { boundsOf, isPeriod, monthAfter, monthOf, periodAfter } from "../src/pages/income/periods.ts";
+import { boundsOf, isPeriod, monthAfter, monthOf, periodAfter } from "../src/statements/periods.ts";
 import { status, subject } from "./answers.ts";
 import { type Answers, barriers, describePages } from "./browser.ts";
 import { chartTotal, downloaded, keyFigure } from "./figures.ts";

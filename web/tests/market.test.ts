@@ -1,6 +1,6 @@
 import type { Answer } from "circula";
 import { expect, test } from "vitest";
-import { joined } from "../src/pages/market/figures.ts";
+import { joined } from "../src/market/figures.ts";
 import { status, subject } from "./answers.ts";
 import { barriers, describePages } from "./browser.ts";
 import { openEachPart } from "./opened_figures.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type RequestFields, stageOf } from "../src/pages/sharing/stage.ts";
+import { type RequestFields, stageOf } from "../src/sharing/stage.ts";
 
 const nowMs = 10_000;
 const asked: RequestFields = { status: "requested" };

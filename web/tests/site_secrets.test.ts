@@ -10,7 +10,7 @@ import {
   seal,
   unseal,
 } from "../src/identity/site/sealing.ts";
-import { type Application, confirmationCode } from "../src/pages/join/application.ts";
+import { type Application, confirmationCode } from "../src/joining/application.ts";
 
 const hex = (bytes: Uint8Array = new Uint8Array()) => Buffer.from(bytes).toString("hex");
 const hkdf = (secret: string, info: string, bytes: number) =>

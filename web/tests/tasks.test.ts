@@ -3,9 +3,9 @@ import { ledgerTerms } from "circula";
 import { expect, test, vi } from "vitest";
 import { forms } from "../src/forms/catalogue.ts";
 import { formSpec } from "../src/forms/spec.ts";
-import type { Item } from "../src/pages/tasks/form/items.ts";
-import { responsesTo } from "../src/pages/tasks/form/responses.ts";
-import { toTask } from "../src/pages/tasks/task.ts";
+import type { Item } from "../src/tasks/form/items.ts";
+import { responsesTo } from "../src/tasks/form/responses.ts";
+import { toTask } from "../src/tasks/task.ts";
 import { nodes, recoveryTask, status, subject, task } from "./answers.ts";
 import { type Answers, barriers, describePages, type View, waitMs } from "./browser.ts";
 

@@ -3,7 +3,7 @@ import { toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { parseObjectId } from "../../sdk/js/src/values/object_id.ts";
-import { dayAfter, endOfDay, startOf } from "../src/pages/title/day.ts";
+import { dayAfter, endOfDay, startOf } from "../src/titles/day.ts";
 import { nodes, status, subject } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
 import { expectRows } from "./rows.ts";

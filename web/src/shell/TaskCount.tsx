@@ -23,5 +23,5 @@ export function TaskCount({ who }: { who: Who }) {
 async function loadAfterPage(signal: AbortSignal) {
   while (!signal.aborted && document.querySelector("main .loading"))
     await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
-  return imported(import("../pages/tasks/to_do.tsx"));
+  return imported(import("../tasks/to_do.tsx"));
 }

@@ -10,12 +10,12 @@ import { useLoaded } from "../../loaded.ts";
 import type { Proven } from "../../proof/checked.ts";
 import { Proof } from "../../proof/Proof.tsx";
 import type { Agreement } from "../../proof/use_proof.ts";
+import { words } from "../../statements/account_words.ts";
+import { PeriodPicker } from "../../statements/PeriodPicker.tsx";
+import { boundsOf, isPeriod, momentsOf } from "../../statements/periods.ts";
 import { day } from "../../time.ts";
-import { PeriodPicker } from "../income/PeriodPicker.tsx";
-import { boundsOf, isPeriod, momentsOf } from "../income/periods.ts";
 import { type AccountId, accountKinds, readStatement, type Statement } from "./load.ts";
 import { Movements } from "./Movements.tsx";
-import { words } from "./words.ts";
 
 /** "#/account/avail/OID/EXCHANGE/CNY/2023-05": an account statement, by default for this month. */
 export default function Account({ path: [name, oid, exchange, currency, period] }: PageProps) {

@@ -7,10 +7,10 @@ import { amountColumn, dateColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statementCsv } from "../../ledger/statement_csv.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { momentsOf } from "../income/periods.ts";
+import { words } from "../../statements/account_words.ts";
+import { momentsOf } from "../../statements/periods.ts";
 import { csvLine, idText } from "./csv_line.ts";
 import type { Movement, Statement } from "./load.ts";
-import { words } from "./words.ts";
 
 export function Movements({ of }: { of: Statement }) {
   const say = words();

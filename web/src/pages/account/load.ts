@@ -4,7 +4,7 @@ import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
 import { ledgerTime } from "../../ledger/queries.ts";
-import { boundsOf, monthOf } from "../income/periods.ts";
+import { boundsOf, monthOf } from "../../statements/periods.ts";
 
 type Posted = Shape<"Posted">;
 

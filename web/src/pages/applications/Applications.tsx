@@ -8,12 +8,12 @@ import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { publicLink } from "../../connection.ts";
+import type { Application } from "../../joining/application.ts";
+import { applicantOf, loadQueue } from "../../joining/application_queue.ts";
+import { words as joinWords } from "../../joining/words.ts";
 import { nameColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
-import type { Application } from "../join/application.ts";
-import { words as joinWords } from "../join/words.ts";
-import { applicantOf, loadQueue } from "./queue.ts";
 import { words } from "./words.ts";
 
 const Review = lazy(() => import("./Review.tsx"));

@@ -9,10 +9,10 @@ import { Section } from "../../components/Layout.tsx";
 import { type KeyNames, useKeyNames } from "../../identity/key_names.ts";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
 import { keyText } from "../../identity/words.ts";
+import { type Application, confirmationCode } from "../../joining/application.ts";
+import { RecoveryDelay } from "../../joining/RecoveryDelay.tsx";
 import { publicSubjects } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type Application, confirmationCode } from "../join/application.ts";
-import { RecoveryDelay } from "../join/RecoveryDelay.tsx";
 import { words } from "./words.ts";
 
 interface Props {

@@ -9,12 +9,17 @@ import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { DraftInput } from "../../draft/new_record.ts";
 import { TextForm } from "../../identity/TextForm.tsx";
+import {
+  type Application,
+  applicationPath,
+  byteLength,
+  confirmationCode,
+} from "../../joining/application.ts";
+import { ApplicationStatus, Code, Details } from "../../joining/Details.tsx";
+import { words as joinWords } from "../../joining/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
 import { askPortal, type Portal } from "../../portal/client.ts";
-import { type Application, applicationPath, byteLength, confirmationCode } from "../join/application.ts";
-import { ApplicationStatus, Code, Details } from "../join/Details.tsx";
-import { words as joinWords } from "../join/words.ts";
 import { approvalOf, loadApplication } from "./approval.ts";
 import { KeyApproval } from "./KeyApproval.tsx";
 import { words } from "./words.ts";

@@ -6,15 +6,15 @@ import type { DraftInput, NewRecord } from "../../draft/new_record.ts";
 import { pendingRequests } from "../../draft/requests.ts";
 import type { Demand } from "../../draft/signing_keys.ts";
 import { organisationKeys, type RegisteredKey } from "../../identity/registered.ts";
-import { askPortal } from "../../portal/client.ts";
 import {
   type Application,
   applicationPath,
   confirmationCode,
   findOrganisation,
   keyChanges,
-} from "../join/application.ts";
-import { loadQueue } from "./queue.ts";
+} from "../../joining/application.ts";
+import { loadQueue } from "../../joining/application_queue.ts";
+import { askPortal } from "../../portal/client.ts";
 
 export async function loadApplication(id: string, oid: string, signal: AbortSignal) {
   const [{ portal, applications }, { chainId, hasInbox }] = await Promise.all([

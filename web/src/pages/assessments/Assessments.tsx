@@ -19,7 +19,7 @@ import {
 } from "../../ledger/assessments/reports.ts";
 import { words as terms } from "../../ledger/assessments/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { ToDo } from "../tasks/ToDo.tsx";
+import { ToDo } from "../../tasks/ToDo.tsx";
 import { Assessors } from "./Assessors.tsx";
 import { words } from "./words.ts";
 

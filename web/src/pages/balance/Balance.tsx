@@ -10,14 +10,14 @@ import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { anyDocument } from "../../draft/new_record.ts";
+import { AddFunds } from "../../funds/AddFunds.tsx";
+import { type Funds, loadFunds, totalOf } from "../../funds/load.ts";
+import { words } from "../../funds/words.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
-import { AddFunds } from "./AddFunds.tsx";
 import { FundsTable, usualParts } from "./Balances.tsx";
-import { type Funds, loadFunds, totalOf } from "./load.ts";
-import { words } from "./words.ts";
 
 export default membersOnly(({ who, query }) => {
   if (!query.has("add")) return <Balance oid={who.oid} />;
@@ -36,7 +36,7 @@ export default membersOnly(({ who, query }) => {
 /** A debt or a freeze blocks payouts, moves and waivers alike. An outage hides none, because their reviews check again. */
 async function unblocked(payee: string, funds: readonly Funds[], signal: AbortSignal) {
   if (funds.length === 0) return funds;
-  const { rehearse } = await imported(import("../new/offers.ts"));
+  const { rehearse } = await imported(import("../../actions/offers.ts"));
   const payouts = funds.map(
     ({ exchange, currency }): NewRecord => ({
       body: "Payout",

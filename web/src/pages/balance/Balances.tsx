@@ -1,9 +1,9 @@
 import { to } from "../../address.ts";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { type Funds, type Part, parts } from "../../funds/load.ts";
+import { words } from "../../funds/words.ts";
 import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
-import { type Funds, type Part, parts } from "./load.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly oid: string;

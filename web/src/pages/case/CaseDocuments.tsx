@@ -11,8 +11,8 @@ import { subjectKindLabel } from "../../ledger/labels/labels.ts";
 import { itemsMax } from "../../ledger/load_each.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import type { Loaded } from "../../loaded.ts";
+import { words } from "../../oversight/case_words.ts";
 import type { loadDocuments } from "./documents.ts";
-import { words } from "./words.ts";
 
 export type CaseDocuments = Loaded<Awaited<ReturnType<typeof loadDocuments>> | undefined>;
 

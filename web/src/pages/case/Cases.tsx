@@ -8,9 +8,9 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { useLoaded } from "../../loaded.ts";
-import { OpenTable } from "./OpenTable.tsx";
-import { openCases } from "./open.ts";
-import { words } from "./words.ts";
+import { words } from "../../oversight/case_words.ts";
+import { OpenTable } from "../../oversight/OpenTable.tsx";
+import { openCases } from "../../oversight/open_cases.ts";
 
 export function Cases({ who }: { who: Who | undefined }) {
   const open = useLoaded((signal) => openCases(who, signal), [who?.oid]);

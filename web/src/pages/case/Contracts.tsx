@@ -3,11 +3,11 @@ import { money, moneyWithCode } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { dayColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
+import { channelOf, words } from "../../oversight/case_words.ts";
 import { lastValid } from "../../time.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 import type { Agreement, Deal } from "./money.ts";
-import { channelOf, words } from "./words.ts";
 
 export function Contracts({ of: record }: { of: CaseRecord }) {
   const say = words();

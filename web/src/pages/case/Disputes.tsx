@@ -8,14 +8,14 @@ import { UserNote } from "../../components/UserText.tsx";
 import { csvText, textCell } from "../../download.ts";
 import { dayColumn } from "../../ledger/columns.tsx";
 import { choiceWord, wordFor } from "../../ledger/words.ts";
+import { words } from "../../oversight/case_words.ts";
+import { OrderTable } from "../../oversight/OrderTable.tsx";
+import { words as orderWords } from "../../oversight/order_words.ts";
 import { isoDay } from "../../time.ts";
-import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, Objection } from "./load.ts";
-import { words as orderWords } from "../regulatory-orders/words.ts";
-import { words } from "./words.ts";
 
-const Seizures = lazy(() => import("../regulatory-orders/Seizures.tsx"));
+const Seizures = lazy(() => import("../../oversight/Seizures.tsx"));
 
 /** Objections and regulatory orders, including those that have ended. */
 export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undefined }) {

@@ -3,11 +3,11 @@ import { count } from "../../amount.ts";
 import { DownloadButton } from "../../components/DownloadButton.tsx";
 import { FieldError } from "../../components/Field.tsx";
 import { downloadFile, downloadText } from "../../download.ts";
+import { words } from "../../oversight/case_words.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
 import type { CaseDocuments } from "./CaseDocuments.tsx";
 import type { CaseRecord } from "./load.ts";
 import { fileOf } from "./proofs.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly of: CaseRecord;

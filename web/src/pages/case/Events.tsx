@@ -1,10 +1,10 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { dayColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { words as orderWords } from "../regulatory-orders/words.ts";
+import { words } from "../../oversight/case_words.ts";
+import { words as orderWords } from "../../oversight/order_words.ts";
 import { type CaseEvent, eventsOf } from "./events.ts";
 import type { CaseRecord } from "./load.ts";
-import { words } from "./words.ts";
 
 /** The whole case as one timeline. */
 export function Events({ of: record }: { of: CaseRecord }) {

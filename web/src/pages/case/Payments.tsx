@@ -6,11 +6,11 @@ import { Section } from "../../components/Layout.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { amountColumn, dayColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
+import { channelOf, words } from "../../oversight/case_words.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 import type { Payment, Recipient } from "./totals.ts";
 import { paymentsOf, recipientsOf } from "./totals.ts";
-import { channelOf, words } from "./words.ts";
 
 /** Sales, refunds and guarantee payments, and each organisation's part of them. */
 export function Payments({ of: record }: { of: CaseRecord }) {

@@ -1,9 +1,9 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { type PledgedShare, pledgesAt } from "../../ledger/pledged.ts";
 import { rightKinds } from "../../ledger/titles.ts";
-import { pledgeColumn } from "../pledges/column.ts";
-import { words } from "../pledges/words.ts";
-import { openEvents } from "../title/standing.ts";
+import { pledgeColumn } from "../../titles/pledge_column.ts";
+import { words } from "../../titles/pledge_words.ts";
+import { openEvents } from "../../titles/standing.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 

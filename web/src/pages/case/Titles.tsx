@@ -9,15 +9,15 @@ import { titleSubject } from "../../ledger/names.ts";
 import { liveStatusColumn } from "../../ledger/restriction/Restriction.tsx";
 import { rightKinds } from "../../ledger/titles.ts";
 import { listed } from "../../listed.ts";
+import { words } from "../../oversight/case_words.ts";
 import { shortDay } from "../../time.ts";
-import { certificateColumn } from "../title/CertificateLink.tsx";
-import { Shares } from "../title/Holders.tsx";
-import { applicantsOf, standingOf } from "../title/standing.ts";
-import { TitleBadges } from "../title/TitleBadges.tsx";
-import { rightName } from "../title/words.ts";
+import { certificateColumn } from "../../titles/CertificateLink.tsx";
+import { Shares } from "../../titles/Holders.tsx";
+import { applicantsOf, standingOf } from "../../titles/standing.ts";
+import { TitleBadges } from "../../titles/TitleBadges.tsx";
+import { rightName } from "../../titles/words.ts";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, CaseTitle, Made } from "./load.ts";
-import { words } from "./words.ts";
 
 export function Titles({ of: record }: { of: CaseRecord }) {
   const say = words();
@@ -40,14 +40,7 @@ export function Titles({ of: record }: { of: CaseRecord }) {
     },
     certificateColumn(({ story }) => story.certificate?.number ?? ""),
   ];
-  return (
-    <Table
-      caption={say.titles}
-      columns={columns}
-      rows={record.titles}
-      file={`titles-${record.id}`}
-    />
-  );
+  return <Table caption={say.titles} columns={columns} rows={record.titles} file={`titles-${record.id}`} />;
 }
 
 /** The holders of each right, and the seizures that moved it. */

@@ -1,8 +1,8 @@
 // The dated events of a case, out of the histories of everything in it.
 
+import type { words } from "../../oversight/case_words.ts";
 import type { CaseRecord, CaseTitle } from "./load.ts";
 import { paymentsOf } from "./totals.ts";
-import type { words } from "./words.ts";
 
 export type Happening = keyof ReturnType<typeof words>["events"];
 

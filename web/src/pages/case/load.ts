@@ -14,10 +14,10 @@ import { readSubject, relatedTo, subjectFields, subjectsWithIds } from "../../le
 import { freezesOf } from "../../ledger/restriction/load.ts";
 import { loadRecipients, type Recipient } from "../../ledger/security/duties.ts";
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
+import { loadSeizures, type Order, type Seizure, withRecalls } from "../../oversight/orders.ts";
 import { sessionToken } from "../../session.ts";
-import { loadSeizures, type Order, type Seizure, withRecalls } from "../regulatory-orders/orders.ts";
-import { type Register, readRegister } from "../title/register.ts";
-import type { LoadedStory } from "../title/story.ts";
+import { type Register, readRegister } from "../../titles/register.ts";
+import type { LoadedStory } from "../../titles/story.ts";
 import type { CaseMoney, Deal } from "./money.ts";
 import { readMoney } from "./money.ts";
 import { recipientsOf } from "./totals.ts";
@@ -155,7 +155,7 @@ export function distinct<Item extends { subject: string }>(items: readonly Item[
 
 /** Adds every other title to the same data, including those that have ended. */
 async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<CaseTitle[]> {
-  const { loadStory } = await imported(import("../title/story.ts"));
+  const { loadStory } = await imported(import("../../titles/story.ts"));
   const read = async (id: string) => {
     const register = await readRegister(id, signal);
     return { register, ...(await loadStory(register.id, undefined, signal)) };

@@ -9,12 +9,12 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { words } from "../../listings/catalogue_words.ts";
+import { entries, exampleQueries, listings, loadOverview, searchText } from "../../listings/load.ts";
+import { Results, setParameter } from "../../listings/Results.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { EnquiryButton } from "../../messages/Enquiry.tsx";
 import { ExchangeContact, Invitation } from "../../portal/Operator.tsx";
-import { entries, exampleQueries, listings, loadOverview, searchText } from "./load.ts";
-import { Results, setParameter } from "./Results.tsx";
-import { words } from "./words.ts";
 
 const FoundTitles = lazy(() => import("./FoundTitles.tsx"));
 

@@ -2,8 +2,8 @@ import { to } from "../../address.ts";
 import type { SearchAnswer } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
-import { foundColumns } from "../find/Find.tsx";
-import { words } from "../find/words.ts";
+import { foundColumns } from "../../search/Find.tsx";
+import { words } from "../../search/words.ts";
 
 export default function FoundTitles({ q, found, next }: SearchAnswer & { q: string }) {
   const say = words();

@@ -1,5 +1,10 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
+import type { Action } from "../../actions/offers.ts";
 import { to } from "../../address.ts";
 import type { RelatedSubject } from "../../api_types.ts";
+import { loadPayments, type Position, payableOf } from "../../clearing/load.ts";
+import { Payments } from "../../clearing/Payments.tsx";
+import { words } from "../../clearing/words.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
@@ -13,12 +18,7 @@ import { ledgerTime, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
-import { CurrencyPicker } from "../income/PeriodPicker.tsx";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import type { Action } from "../new/offers.ts";
-import { loadPayments, type Position, payableOf } from "./load.ts";
-import { Payments } from "./Payments.tsx";
-import { words } from "./words.ts";
+import { CurrencyPicker } from "../../statements/PeriodPicker.tsx";
 
 type Row = RelatedSubject<Position>;
 type Loaded = Awaited<ReturnType<typeof load>>;

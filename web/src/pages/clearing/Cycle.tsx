@@ -1,5 +1,8 @@
 import { to } from "../../address.ts";
 import type { Subject } from "../../api_types.ts";
+import { type Cycle, paymentsOf } from "../../clearing/load.ts";
+import { Payments, statusAt } from "../../clearing/Payments.tsx";
+import { words } from "../../clearing/words.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Facts } from "../../components/Facts.tsx";
@@ -10,9 +13,6 @@ import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { SubjectProof } from "../../proof/Proof.tsx";
 import { moment } from "../../time.ts";
-import { type Cycle, paymentsOf } from "./load.ts";
-import { Payments, statusAt } from "./Payments.tsx";
-import { words } from "./words.ts";
 
 const load = (id: string, signal: AbortSignal) =>
   Promise.all([readSubject<Cycle["fields"]>(`cycle/${encodeURIComponent(id)}`, signal), ledgerTime(signal)]);

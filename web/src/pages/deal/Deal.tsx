@@ -1,4 +1,5 @@
 import { useEffect } from "preact/hooks";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -8,8 +9,15 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Secondary, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
+import { PriceNotice } from "../../deals/PriceNotice.tsx";
+import { NextAction, Progress } from "../../deals/Progress.tsx";
+import { DealStatus, dealStatus, isInProgress, ProductName } from "../../deals/status.tsx";
+import { words } from "../../deals/words.ts";
 import { GetData } from "../../delivery/GetData.tsx";
+import { DisputeCase, NotRejected } from "../../disputes/DisputeCase.tsx";
+import { DisputeForm, disputeActions } from "../../disputes/DisputeForm.tsx";
 import { Documents } from "../../documents/Documents.tsx";
+import { AvailableFunds } from "../../funds/AvailableFunds.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
 import { licenceStatus } from "../../ledger/deal/licence_status.ts";
@@ -25,19 +33,11 @@ import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { historyProof, valueProof } from "../../proof/same.ts";
-import { AvailableFunds } from "../balance/AvailableFunds.tsx";
-import { DisputeCase, NotRejected } from "../disputes/DisputeCase.tsx";
-import { DisputeForm, disputeActions } from "../disputes/DisputeForm.tsx";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { History } from "./History.tsx";
 import { Licence } from "./Licence.tsx";
 import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
-import { PriceNotice } from "./PriceNotice.tsx";
-import { NextAction, Progress } from "./Progress.tsx";
-import { DealStatus, dealStatus, isInProgress, ProductName } from "./status.tsx";
 import { Usage } from "./Usage.tsx";
-import { words } from "./words.ts";
 
 /** A purchase order and its contract, under the id of either. "#/deal/ID/STEP/MILESTONE" is the form for a dispute. */
 export default function Deal({ path: [id = "", step, part], query, who }: PageProps) {

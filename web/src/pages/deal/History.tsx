@@ -7,12 +7,12 @@ import { Section } from "../../components/Layout.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { UserNote } from "../../components/UserText.tsx";
 import { words as common } from "../../components/words.ts";
+import { words } from "../../deals/words.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { isoDay } from "../../time.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
 import { type Step, stepsOf } from "./steps.ts";
-import { words } from "./words.ts";
 
 type Event = Omit<Step, "name"> & {
   readonly name: Step["name"] | "payout_ordered" | "payout_paid";

@@ -1,13 +1,13 @@
 import { count } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { DealStatus } from "../../deals/status.tsx";
+import { words } from "../../deals/words.ts";
 import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
 import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import { regionName } from "../../ledger/places.ts";
 import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
-import { DealStatus } from "./status.tsx";
-import { words } from "./words.ts";
 
 export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }) {
   const {

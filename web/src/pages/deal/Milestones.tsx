@@ -1,7 +1,13 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
+import type { Action } from "../../actions/offers.ts";
 import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { type Column, csvRows, Table } from "../../components/Table.tsx";
+import { DealStatus, milestoneStatus, NextTask } from "../../deals/status.tsx";
+import { words } from "../../deals/words.ts";
+import { occasionField } from "../../disputes/dispute.tsx";
+import { words as disputeWords } from "../../disputes/words.ts";
 import { csvText } from "../../download.ts";
 import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
@@ -14,13 +20,7 @@ import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { loadDuties } from "../../ledger/security/duties.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoMoment, lastValid } from "../../time.ts";
-import { occasionField } from "../disputes/dispute.tsx";
-import { words as disputeWords } from "../disputes/words.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import type { Action } from "../new/offers.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
-import { DealStatus, milestoneStatus, NextTask } from "./status.tsx";
-import { words } from "./words.ts";
 
 type Row = Milestone & { readonly number: number };
 

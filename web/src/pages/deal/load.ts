@@ -1,6 +1,8 @@
 import type { Shape } from "circula";
 import { ApiProblem } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
+import { type DealTask, dealTasks } from "../../deals/tasks.ts";
+import { disputesOf } from "../../disputes/dispute.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
@@ -8,10 +10,8 @@ import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { ifReadable, ledgerTime, readSubject, relatedSince } from "../../ledger/queries.ts";
-import { disputesOf } from "../disputes/dispute.tsx";
 import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
-import { type DealTask, dealTasks } from "./tasks.ts";
 
 type Order = Shape<"OrderState">;
 type Payout = Shape<"PayoutState">;

@@ -6,6 +6,8 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Stage, stageOf } from "../../disputes/dispute.tsx";
+import { words } from "../../disputes/words.ts";
 import {
   amountColumn,
   dayColumn,
@@ -18,8 +20,6 @@ import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { ledgerTime, listedFor, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { Stage, stageOf } from "./dispute.tsx";
-import { words } from "./words.ts";
 
 export default membersOnly(Disputes);
 

@@ -8,14 +8,14 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
 import { useIsPhone } from "../../components/screen.ts";
 import { UserText } from "../../components/UserText.tsx";
+import { words as catalogueWords } from "../../listings/catalogue_words.ts";
+import { facetOptions } from "../../listings/facets.ts";
+import { Operators } from "../../listings/Operators.tsx";
+import { categoryIcon, ProductTile } from "../../listings/ProductTile.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { portals } from "../../portal/client.ts";
 import { ExchangeContact, inLanguage } from "../../portal/Operator.tsx";
 import { words as portalWords } from "../../portal/words.ts";
-import { facetOptions } from "../catalogue/facets.ts";
-import { Operators } from "../catalogue/Operators.tsx";
-import { categoryIcon, ProductTile } from "../catalogue/ProductTile.tsx";
-import { words as catalogueWords } from "../catalogue/words.ts";
 import { type Listed, loadFeatured, loadFigures, loadNewest } from "./load.ts";
 import { words } from "./words.ts";
 

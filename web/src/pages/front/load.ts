@@ -2,10 +2,10 @@ import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import { nameOf } from "../../ledger/names.ts";
 import { subjectFields, subjectsById } from "../../ledger/queries.ts";
+import type { Browsed } from "../../listings/load.ts";
+import { dataOf, type Market } from "../../market/figures.ts";
 import { portalFor } from "../../portal/client.ts";
-import type { Browsed } from "../catalogue/load.ts";
-import { monthAfter } from "../income/periods.ts";
-import { dataOf, type Market } from "../market/figures.ts";
+import { monthAfter } from "../../statements/periods.ts";
 
 export type Listed = Browsed["listings"][number];
 

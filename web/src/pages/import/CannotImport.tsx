@@ -2,7 +2,7 @@ import type { Refusal } from "circula/tables";
 import { Banner } from "../../components/Banner.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
-import { settingHint } from "../month/ReadingOptions.tsx";
+import { settingHint } from "../../month_end/ReadingOptions.tsx";
 import { words } from "./words.ts";
 
 const refusalText = (refusal: Refusal) =>

@@ -9,7 +9,7 @@ import { Loading } from "../../components/Loading.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Submitter } from "../../draft/Submitter.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { ReadingOptions } from "../month/ReadingOptions.tsx";
+import { ReadingOptions } from "../../month_end/ReadingOptions.tsx";
 import { CannotImport } from "./CannotImport.tsx";
 import { Cosign } from "./Cosign.tsx";
 import { type Kind, UnusableFile } from "./definition.ts";

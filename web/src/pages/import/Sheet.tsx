@@ -20,7 +20,7 @@ import { organisations } from "../../forms/sources.ts";
 import { type Language, language } from "../../language.ts";
 import { rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words as bankWords } from "../month/bank/words.ts";
+import { words as bankWords } from "../../month_end/bank_words.ts";
 import {
   type BankLayout,
   closestLayout,

@@ -5,7 +5,7 @@ import definition from "../../../../definitions/import/definition.json";
 import texts from "../../../../definitions/import/words.json";
 import { csvText } from "../../download.ts";
 import { type Language, language } from "../../language.ts";
-import { settingHint } from "../month/ReadingOptions.tsx";
+import { settingHint } from "../../month_end/ReadingOptions.tsx";
 
 type Bilingual = Readonly<Record<Language, string>>;
 

@@ -2,7 +2,7 @@ import { to } from "../../address.ts";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import { words } from "./words.ts";
+import { words } from "../../requests/words.ts";
 
 export default membersOnly(({ who }) => {
   const say = words();

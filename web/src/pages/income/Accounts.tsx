@@ -9,12 +9,12 @@ import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
+import { words as accountWords } from "../../statements/account_words.ts";
+import { words } from "../../statements/words.ts";
 import { day } from "../../time.ts";
-import { words as accountWords } from "../account/words.ts";
 import type { PeriodAccounts } from "./accounts.ts";
 import type { Statement } from "./load.ts";
 import { PayoutTable } from "./PayoutTable.tsx";
-import { words } from "./words.ts";
 
 /** Each account from its opening to its closing balance, and the period's payouts. */
 export function Accounts({ of, statement }: { of: PeriodAccounts; statement: Statement }) {
@@ -54,10 +54,7 @@ function Summary({
         textColumn(say.type, (row) => row.label),
         amountColumn(say.amount, (row) => row.minor, currency),
       ]}
-      rows={[
-        { label: say.openingBalance, minor: openingMinor },
-        ...totals,
-      ]}
+      rows={[{ label: say.openingBalance, minor: openingMinor }, ...totals]}
       total={[say.closingBalance, figure(closingMinor, currency)]}
       file={`account-${kind}-${exchange}`}
     />

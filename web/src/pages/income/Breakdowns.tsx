@@ -7,13 +7,13 @@ import { UserText } from "../../components/UserText.tsx";
 import { amountColumn, codeColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Line, sumOf } from "../../ledger/income/lines.ts";
 import { soldId } from "../../ledger/Named.tsx";
+import { monthOf, periodText } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import { intervalsOf } from "./intervals.ts";
 import { facetLabel } from "./Lines.tsx";
 import type { Statement } from "./load.ts";
-import { monthOf, periodText } from "./periods.ts";
 import { distinct, facets, groupLines, linesAddress, select } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
-import { words } from "./words.ts";
 
 interface Group {
   readonly key: string;

@@ -6,9 +6,9 @@ import { language } from "../../language.ts";
 import { chineseIncomeCsv, incomeCsv } from "../../ledger/income/csv.ts";
 import { documentOf } from "../../proof/check.ts";
 import { detailsOf } from "../../proof/details.ts";
+import { periodText } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import { loadIncome, type Payee, type Statement } from "./load.ts";
-import { periodText } from "./periods.ts";
-import { words } from "./words.ts";
 
 type Format = "html" | "csv" | "zh.csv";
 

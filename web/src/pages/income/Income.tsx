@@ -11,6 +11,9 @@ import { Tabs } from "../../components/Tabs.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
+import { CurrencyPicker, PeriodPicker } from "../../statements/PeriodPicker.tsx";
+import { isPeriod, monthsOf, periodText } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import { Accounts } from "./Accounts.tsx";
 import { loadAccounts } from "./accounts.ts";
 import { ByMonth, ByType, Ranking } from "./Breakdowns.tsx";
@@ -20,12 +23,9 @@ import { IncomeFigures } from "./IncomeFigures.tsx";
 import { Lines } from "./Lines.tsx";
 import { loadIncome, payeeIn, type Statement } from "./load.ts";
 import { NoIncome } from "./NoIncome.tsx";
-import { CurrencyPicker, PeriodPicker } from "./PeriodPicker.tsx";
-import { isPeriod, monthsOf, periodText } from "./periods.ts";
 import { ShareChanges } from "./ShareChanges.tsx";
 import { distinct, facets, select, selectionIn } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
-import { words } from "./words.ts";
 
 /** "#/income/2026-05": a payee's income in a month, quarter or year. */
 export default membersOnly((props) => {

@@ -5,13 +5,13 @@ import { useIsPhone } from "../../components/screen.ts";
 import { locale } from "../../language.ts";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { words as lineWords } from "../../ledger/income/words.ts";
+import { words } from "../../statements/words.ts";
 import { day, month } from "../../time.ts";
 import { placesOf } from "./IncomeFigures.tsx";
 import { intervalsOf } from "./intervals.ts";
 import type { Statement } from "./load.ts";
 import { select } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
-import { words } from "./words.ts";
 
 /** Stacked bars that add up to the total income. */
 export function IncomeChart({ of }: { of: Statement }) {

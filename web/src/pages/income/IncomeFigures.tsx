@@ -3,11 +3,11 @@ import { figure } from "../../amount.ts";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { words as lineWords } from "../../ledger/income/words.ts";
+import { periodText } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import type { Statement } from "./load.ts";
 import { NegativeIncome } from "./NegativeIncome.tsx";
-import { periodText } from "./periods.ts";
 import { linesAddress, select } from "./selection.ts";
-import { words } from "./words.ts";
 
 export const placesOf = ({ lines }: Statement) =>
   (["account", "reported", "suspense"] as const).filter((place) =>

@@ -6,10 +6,10 @@ import { IncomeTable } from "../../ledger/income/IncomeTable.tsx";
 import { words as lineWords } from "../../ledger/income/words.ts";
 import { type KnownNames, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
+import { words } from "../../statements/words.ts";
 import type { Statement } from "./load.ts";
 import { type Facet, facetNames, facets, type Selection, select } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
-import { words } from "./words.ts";
 
 const any = "*";
 

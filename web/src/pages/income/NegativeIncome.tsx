@@ -1,9 +1,9 @@
 import { money } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
+import { words } from "../../statements/words.ts";
 import type { Statement } from "./load.ts";
 import { linesAddress, select } from "./selection.ts";
-import { words } from "./words.ts";
 
 /** Explains a negative total by its parts. */
 export function NegativeIncome({ of }: { of: Statement }) {

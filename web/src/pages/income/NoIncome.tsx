@@ -4,8 +4,8 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { memberLinks } from "../../navigation.ts";
+import { words } from "../../statements/words.ts";
 import type { Payee } from "./load.ts";
-import { words } from "./words.ts";
 
 export const canSell = (who: Who) => memberLinks(who).includes("products");
 

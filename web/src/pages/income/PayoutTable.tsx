@@ -3,8 +3,8 @@ import { UserText } from "../../components/UserText.tsx";
 import { amountColumn, dateColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
+import { words } from "../../statements/words.ts";
 import type { Payout, PeriodAccounts } from "./accounts.ts";
-import { words } from "./words.ts";
 
 /** The amount is proven. The other fields are reported by the node, and absent if its list was truncated. */
 type Row = Partial<Payout> & { readonly exchange: string; readonly minor: bigint };
@@ -29,12 +29,5 @@ export function PayoutTable({ accounts, payouts, currency }: PeriodAccounts & { 
     statusColumn(({ fields }) => fields?.status),
     amountColumn(say.amount, (row) => row.minor, currency),
   ];
-  return (
-    <Table
-      caption={say.payouts}
-      columns={columns}
-      rows={rows}
-      file="payouts"
-    />
-  );
+  return <Table caption={say.payouts} columns={columns} rows={rows} file="payouts" />;
 }

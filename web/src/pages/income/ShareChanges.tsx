@@ -4,9 +4,9 @@ import type { TaskSubject } from "../../ledger/deal/next.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
+import { momentsOf } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import { day } from "../../time.ts";
-import { momentsOf } from "./periods.ts";
-import { words } from "./words.ts";
 
 /** A share that has ended leaves no line, so the statement alone would not show it. */
 export function ShareChanges({ oid, period }: { oid: string; period: string }) {

@@ -13,12 +13,12 @@ import type { History } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { ifFound, ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { CurrencyPicker } from "../../statements/PeriodPicker.tsx";
+import { boundsOf, isMonth, monthAfter, monthOf, periodText } from "../../statements/periods.ts";
+import { words } from "../../statements/words.ts";
 import { Downloads } from "./Downloads.tsx";
 import { incomeSubject, type Payee, payeeIn } from "./load.ts";
 import { NoIncome } from "./NoIncome.tsx";
-import { CurrencyPicker } from "./PeriodPicker.tsx";
-import { boundsOf, isMonth, monthAfter, monthOf, periodText } from "./periods.ts";
-import { words } from "./words.ts";
 
 interface Month {
   readonly period: string;

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { words } from "./words.ts";
+import { words } from "../../statements/words.ts";
 
 interface Props {
   readonly parts: keyof ReturnType<typeof words>["unverified"];

@@ -8,18 +8,18 @@ import { lazy } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { FundsFigures } from "../../funds/FundsFigures.tsx";
+import { FirstSteps } from "../../joining/FirstSteps.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
-import { FundsFigures } from "../balance/FundsFigures.tsx";
-import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
-import { ToDo } from "../tasks/ToDo.tsx";
+import { words } from "../../statements/words.ts";
+import { ToDo } from "../../tasks/ToDo.tsx";
 import { IncomeChart } from "./IncomeChart.tsx";
 import { IncomeFigures } from "./IncomeFigures.tsx";
 import { loadIncome } from "./load.ts";
 import { canSell, NoIncome } from "./NoIncome.tsx";
-import { words } from "./words.ts";
 
-const RecentDeals = lazy(() => import("../orders/RecentDeals.tsx"));
+const RecentDeals = lazy(() => import("../../deals/RecentDeals.tsx"));
 
 export default membersOnly(({ who }) => {
   const say = words();

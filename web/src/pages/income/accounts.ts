@@ -1,10 +1,10 @@
 // A payee's accounts over one period, read from their proofs.
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
+import { ownAccounts } from "../../funds/load.ts";
 import { relatedSince } from "../../ledger/queries.ts";
-import { ownAccounts } from "../balance/load.ts";
+import { momentsOf } from "../../statements/periods.ts";
 import { periodProof, type Statement } from "./load.ts";
-import { momentsOf } from "./periods.ts";
 
 export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "paid_to">;
 export type PeriodAccounts = Awaited<ReturnType<typeof loadAccounts>>;

@@ -1,7 +1,7 @@
 import type { Line } from "../../ledger/income/lines.ts";
+import { momentsOf, monthsOf } from "../../statements/periods.ts";
 import { isoDay } from "../../time.ts";
 import type { Statement } from "./load.ts";
-import { momentsOf, monthsOf } from "./periods.ts";
 import { groupLines } from "./selection.ts";
 
 export interface Interval {

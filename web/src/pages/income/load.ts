@@ -6,7 +6,7 @@ import { ledgerTime } from "../../ledger/queries.ts";
 import { fetchProof } from "../../proof/check.ts";
 import type { Proven } from "../../proof/checked.ts";
 import { type ProofState, stateOf } from "../../proof/use_proof.ts";
-import { boundsOf, momentsOf, monthAfter, monthOf } from "./periods.ts";
+import { boundsOf, momentsOf, monthAfter, monthOf } from "../../statements/periods.ts";
 
 export interface Payee {
   readonly oid: string;

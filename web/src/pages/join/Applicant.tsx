@@ -13,18 +13,18 @@ import { holdNewKeys, type NewKey, startAddress } from "../../identity/keys.ts";
 import { type KeyState, keyStatus } from "../../identity/registered.ts";
 import { signInWith } from "../../identity/unlock.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";
+import { type Application, applicationPath } from "../../joining/application.ts";
+import { ApplicationStatus, Code, Details } from "../../joining/Details.tsx";
+import { RecoveryDelay } from "../../joining/RecoveryDelay.tsx";
+import { words } from "../../joining/words.ts";
 import { ledgerTime, subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
 import { askPortal, isPortalDown, type Portal, portals } from "../../portal/client.ts";
 import { moment } from "../../time.ts";
 import ApplicationForm from "./ApplicationForm.tsx";
-import { type Application, applicationPath } from "./application.ts";
-import { ApplicationStatus, Code, Details } from "./Details.tsx";
 import { Operator } from "./Operator.tsx";
-import { RecoveryDelay } from "./RecoveryDelay.tsx";
 import { forgetSent } from "./sent.ts";
-import { words } from "./words.ts";
 
 export interface Found {
   readonly portal: Portal;

@@ -11,16 +11,16 @@ import { downloadText } from "../../download.ts";
 import { type Backup, createBackup } from "../../identity/backup.ts";
 import { holdNewKeys, type NewKey } from "../../identity/keys.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";
+import type { Application } from "../../joining/application.ts";
+import { type Entries, initialEntries, type Purpose, tidied } from "../../joining/entries.ts";
+import { RecoveryDelay } from "../../joining/RecoveryDelay.tsx";
+import { sendApplication } from "../../joining/send.ts";
+import { words } from "../../joining/words.ts";
 import { type Portal, portalFor } from "../../portal/client.ts";
-import type { Application } from "./application.ts";
-import { type Entries, initialEntries, type Purpose, tidied } from "./entries.ts";
 import { FormFields } from "./FormFields.tsx";
 import { Operator } from "./Operator.tsx";
-import { RecoveryDelay } from "./RecoveryDelay.tsx";
-import { sendApplication } from "./send.ts";
 import { rememberSent, sentBackup } from "./sent.ts";
 import { useEntries } from "./use_entries.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly purpose: Purpose;

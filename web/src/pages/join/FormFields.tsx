@@ -9,13 +9,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { isSite } from "../../connection.ts";
 import { isCurrent, organisationKeys } from "../../identity/registered.ts";
 import { keyText, usageName, usages } from "../../identity/words.ts";
-import { capitalised } from "../../language.ts";
-import { industryCodes, industryName, provinceCodes, regionName } from "../../ledger/places.ts";
-import { rulesInForce } from "../../ledger/queries.ts";
-import { choiceWord } from "../../ledger/words.ts";
-import { useLoaded } from "../../loaded.ts";
-import { roleNames } from "../organisation/words.ts";
-import { findOrganisation, roles } from "./application.ts";
+import { findOrganisation, roles } from "../../joining/application.ts";
 import {
   type Entries,
   type Errors,
@@ -23,8 +17,14 @@ import {
   type Purpose,
   readCode,
   type TextField,
-} from "./entries.ts";
-import { words } from "./words.ts";
+} from "../../joining/entries.ts";
+import { words } from "../../joining/words.ts";
+import { capitalised } from "../../language.ts";
+import { industryCodes, industryName, provinceCodes, regionName } from "../../ledger/places.ts";
+import { rulesInForce } from "../../ledger/queries.ts";
+import { choiceWord } from "../../ledger/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { roleNames } from "../../members/words.ts";
 
 interface Props {
   readonly purpose: Purpose;

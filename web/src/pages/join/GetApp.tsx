@@ -1,10 +1,10 @@
 import { Download } from "lucide-preact";
 import { Button } from "../../components/Button.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
+import type { Purpose } from "../../joining/entries.ts";
+import { words } from "../../joining/words.ts";
 import type { Portal } from "../../portal/client.ts";
-import type { Purpose } from "./entries.ts";
 import { Operator } from "./Operator.tsx";
-import { words } from "./words.ts";
 
 /** A node's pages must not create keys, so they lead to the signing app. */
 export function GetApp({ purpose, portal }: { purpose: Purpose; portal: Portal }) {

@@ -8,12 +8,12 @@ import { SignInRequired } from "../../components/Problem.tsx";
 import { isSigningApp, isSite } from "../../connection.ts";
 import { SiteFirst } from "../../identity/app_steps/AppSteps.tsx";
 import { useNewKeys } from "../../identity/keys.ts";
+import type { Purpose } from "../../joining/entries.ts";
+import { words } from "../../joining/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type Portal, portals } from "../../portal/client.ts";
-import type { Purpose } from "./entries.ts";
 import { GetApp } from "./GetApp.tsx";
 import { Operator } from "./Operator.tsx";
-import { words } from "./words.ts";
 
 // A visitor of a node's pages needs none of these.
 const Applicant = lazy(() => import("./Applicant.tsx"));

@@ -14,8 +14,8 @@ import { type NewKey, useNewKeys } from "../../identity/keys.ts";
 import { unlockRegistered } from "../../identity/unlock.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";
 import { usageName, usages } from "../../identity/words.ts";
+import { words } from "../../joining/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
 
 /** Registers the keys that were opened together with a registered one, and then continues to `next`. */
 export default function RegisterKeys({ oid, next }: { oid: string; next: string }) {

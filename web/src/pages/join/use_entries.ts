@@ -2,9 +2,9 @@ import { useState } from "preact/hooks";
 import { isSite } from "../../connection.ts";
 import { containsPrivateKey } from "../../documents/private_key.ts";
 import { words as documentWords } from "../../documents/words.ts";
-import { findOrganisation } from "./application.ts";
-import { check, type Entries, type Errors, type Needs, tidied } from "./entries.ts";
-import { words } from "./words.ts";
+import { findOrganisation } from "../../joining/application.ts";
+import { check, type Entries, type Errors, type Needs, tidied } from "../../joining/entries.ts";
+import { words } from "../../joining/words.ts";
 
 async function contentError(file: File | undefined): Promise<string | undefined> {
   const say = documentWords();

@@ -9,10 +9,10 @@ import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
+import { words } from "../../listings/listing_words.ts";
 import { lastValid } from "../../time.ts";
 import { LastChange } from "./LastChange.tsx";
 import type { ProductPage } from "./load.ts";
-import { words } from "./words.ts";
 
 export function Description({ page }: { page: ProductPage }) {
   const { details, product } = page;

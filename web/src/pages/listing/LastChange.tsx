@@ -3,11 +3,11 @@ import { useState } from "preact/hooks";
 import { answerTimeoutMs, nodeAt } from "../../api.ts";
 import { Button } from "../../components/Button.tsx";
 import { canSignHere, pinnedChainId } from "../../connection.ts";
+import { words } from "../../listings/listing_words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { portalFor } from "../../portal/client.ts";
 import { day } from "../../time.ts";
 import type { ProductPage } from "./load.ts";
-import { words } from "./words.ts";
 
 /** The time of the newest revision of the product's folder at this connector, if it has one. */
 async function lastRevisionMs(origin: string, { offer, standing, sellers }: ProductPage) {

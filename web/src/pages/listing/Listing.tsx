@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
@@ -17,23 +18,22 @@ import { priceCap } from "../../ledger/operation/price_cap.ts";
 import { words as operationWords } from "../../ledger/operation/words.ts";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
+import { words } from "../../listings/listing_words.ts";
+import { Price } from "../../listings/offer.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Enquiry, EnquiryButton } from "../../messages/Enquiry.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
 import { valueProof } from "../../proof/same.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { Description, Provenance } from "./Description.tsx";
 import { loadListing, type ProductPage } from "./load.ts";
 import { OrderForm } from "./OrderForm.tsx";
 import { OtherOffers } from "./OtherOffers.tsx";
-import { Price } from "./offer.tsx";
 import { Purchase } from "./Purchase.tsx";
 import { Sample } from "./Sample.tsx";
 import { Seller } from "./Seller.tsx";
 import { Terms } from "./Terms.tsx";
 import { useCalculator } from "./use_calculator.tsx";
-import { words } from "./words.ts";
 
 const Assessments = lazy(() => import("../../ledger/assessments/TitleAssessments.tsx"));
 

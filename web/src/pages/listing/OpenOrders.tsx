@@ -5,8 +5,8 @@ import type { Contract } from "../../ledger/deal/contract.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { relatedTo } from "../../ledger/queries.ts";
 import { listed } from "../../listed.ts";
+import { words } from "../../listings/listing_words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
 
 /** Warns a buyer against ordering a product twice. */
 export function OpenOrders({ buyer, product }: { buyer: string; product: string }) {

@@ -14,6 +14,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { usePrincipal } from "../../forms/use_principal.tsx";
+import { AvailableFunds } from "../../funds/AvailableFunds.tsx";
 import { offeredModes } from "../../ledger/deal/modes.ts";
 import { unitName } from "../../ledger/deal/quantity.ts";
 import { SubscriptionSchedule } from "../../ledger/deal/SubscriptionSchedule.tsx";
@@ -26,12 +27,11 @@ import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
 import { codeLabel } from "../../ledger/words.ts";
+import { words } from "../../listings/listing_words.ts";
+import { Price } from "../../listings/offer.tsx";
 import { readAmount, readCount } from "../../numbers.ts";
-import { AvailableFunds } from "../balance/AvailableFunds.tsx";
 import type { ProductPage } from "./load.ts";
 import { OpenOrders } from "./OpenOrders.tsx";
-import { Price } from "./offer.tsx";
-import { words } from "./words.ts";
 
 const maxDays = 365;
 

@@ -4,10 +4,10 @@ import { LoadedTable } from "../../components/Table.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { relatedTo } from "../../ledger/queries.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { words } from "../../listings/listing_words.ts";
+import { type Offer, Price, statusAt } from "../../listings/offer.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { ProductPage } from "./load.ts";
-import { type Offer, Price, statusAt } from "./offer.tsx";
-import { words } from "./words.ts";
 
 export function OtherOffers({ page }: { page: ProductPage }) {
   const loaded = useLoaded(

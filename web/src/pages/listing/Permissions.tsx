@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import { Check, X } from "lucide-preact";
-import { words } from "./words.ts";
+import { words } from "../../listings/listing_words.ts";
 
 type Act = Shape<"LicenceAct">;
 

@@ -13,20 +13,20 @@ import { UserText } from "../../components/UserText.tsx";
 import { justBought } from "../../delivery/just_bought.ts";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { Refused } from "../../draft/new_record.ts";
+import { forgetAwaited } from "../../funds/awaited.ts";
+import { Shortfall } from "../../funds/Shortfall.tsx";
 import { unitName } from "../../ledger/deal/quantity.ts";
 import { endsWithPaidMonths } from "../../ledger/deal/standing_offer.ts";
 import { priceOf } from "../../ledger/listing_price.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
+import { words } from "../../listings/listing_words.ts";
 import { readAmount, readCount } from "../../numbers.ts";
+import { monthAfter, monthOf } from "../../statements/periods.ts";
 import { month } from "../../time.ts";
-import { forgetAwaited } from "../balance/awaited.ts";
-import { Shortfall } from "../balance/Shortfall.tsx";
-import { monthAfter, monthOf } from "../income/periods.ts";
 import type { ProductPage } from "./load.ts";
 import { OpenOrders } from "./OpenOrders.tsx";
 import { purposeOptions } from "./OrderForm.tsx";
-import { words } from "./words.ts";
 
 /** The offer cannot be used, but the seller may still accept an order. */
 const callsForOrder = ({ code, field }: Refused) =>

@@ -5,8 +5,8 @@ import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Organisation, Organisations } from "../../ledger/NameLinks.tsx";
+import { words } from "../../listings/listing_words.ts";
 import type { ProductPage } from "./load.ts";
-import { words } from "./words.ts";
 
 export function Seller({
   page: {

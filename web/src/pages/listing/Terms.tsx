@@ -4,6 +4,7 @@ import { FileCheck } from "../../components/FileCheck.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
 import { PlainText } from "../../components/PlainText.tsx";
+import { words as dealWords } from "../../deals/words.ts";
 import { InlineDocument } from "../../documents/Documents.tsx";
 import { isPlainText } from "../../documents/fields.ts";
 import { useHasPortal } from "../../documents/with_portal.tsx";
@@ -12,11 +13,10 @@ import { endsWithPaidMonths, type OfferTerms } from "../../ledger/deal/standing_
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
+import { words } from "../../listings/listing_words.ts";
 import { day, lastValid } from "../../time.ts";
-import { words as dealWords } from "../deal/words.ts";
 import type { ProductPage } from "./load.ts";
 import { Permissions } from "./Permissions.tsx";
-import { words } from "./words.ts";
 
 function offeredRows(terms: OfferTerms, isMetered: boolean) {
   const { territory, licence_days = 0, retention_days, delivery_days = 0, acceptance_days = 0 } = terms;

@@ -5,7 +5,7 @@ import { isStanding } from "../../ledger/deal/standing_offer.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
 import { ifFound, ledgerTime, readSubject, unless } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
-import { type Offer, statusAt } from "./offer.tsx";
+import { type Offer, statusAt } from "../../listings/offer.tsx";
 
 export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 

@@ -6,9 +6,9 @@ import { unitName } from "../../ledger/deal/quantity.ts";
 import { maxQuantity, priceOf } from "../../ledger/listing_price.ts";
 import { tiersOf } from "../../ledger/metering/tariff.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
+import { words } from "../../listings/listing_words.ts";
 import { readDecimal } from "../../numbers.ts";
 import type { ProductPage } from "./load.ts";
-import { words } from "./words.ts";
 
 const maxCalls = 1_000_000_000_000n;
 

@@ -2,9 +2,9 @@ import { plainAmount } from "circula/internal";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
 import { asLink } from "../../ledger/columns.tsx";
-import type { YearView } from "./figures.ts";
-import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "./figures.ts";
-import { type Figure, linesOf, salesOf } from "./lines/address.ts";
+import type { YearView } from "../../market/figures.ts";
+import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "../../market/figures.ts";
+import { type Figure, linesOf, salesOf } from "../../market/lines_address.ts";
 import { signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
 

@@ -1,9 +1,9 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { codeColumn, countColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { regionName } from "../../ledger/places.ts";
-import type { YearView } from "./figures.ts";
-import { type Counts, countsOf, yearBefore } from "./figures.ts";
-import { type Figure, linesOf } from "./lines/address.ts";
+import type { YearView } from "../../market/figures.ts";
+import { type Counts, countsOf, yearBefore } from "../../market/figures.ts";
+import { type Figure, linesOf } from "../../market/lines_address.ts";
 import { roleName } from "./Parts.tsx";
 import { percent } from "./roughly.ts";
 import { words } from "./words.ts";

@@ -1,9 +1,9 @@
 import { count, roughMoney } from "../../amount.ts";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { asLink } from "../../ledger/columns.tsx";
-import { monthAfter } from "../income/periods.ts";
-import { changeOf, countsOf, dataOf, sumBefore, sumOf, type YearView } from "./figures.ts";
-import { anyExchange, type Choice, linesOf, reported, salesOf } from "./lines/address.ts";
+import { changeOf, countsOf, dataOf, sumBefore, sumOf, type YearView } from "../../market/figures.ts";
+import { anyExchange, type Choice, linesOf, reported, salesOf } from "../../market/lines_address.ts";
+import { monthAfter } from "../../statements/periods.ts";
 import { spanText } from "./periods.ts";
 import { percent, signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";

@@ -1,6 +1,6 @@
 import type { PageProps } from "../../address.ts";
+import { isFigure } from "../../market/lines.ts";
 import { Lines } from "./lines/Lines.tsx";
-import { isFigure } from "./lines/load.ts";
 import { MarketYear } from "./Year.tsx";
 
 /** `#/market/2023`, and below it, as `#/market/2023/products`, what its figures have counted. */

@@ -2,7 +2,7 @@ import { money } from "../../amount.ts";
 import { type Bar, BarChart } from "../../components/BarChart.tsx";
 import { useIsPhone } from "../../components/screen.ts";
 import { locale } from "../../language.ts";
-import type { Period } from "./figures.ts";
+import type { Period } from "../../market/figures.ts";
 import { monthsBetween, spanText } from "./periods.ts";
 import { words } from "./words.ts";
 

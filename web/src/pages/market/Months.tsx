@@ -1,8 +1,8 @@
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { countColumn, linkedColumn } from "../../ledger/columns.tsx";
-import type { Period, YearView } from "./figures.ts";
-import { salesOf } from "./lines/address.ts";
+import type { Period, YearView } from "../../market/figures.ts";
+import { salesOf } from "../../market/lines_address.ts";
 import { MonthPicture } from "./MonthPicture.tsx";
 import { valueColumn } from "./Parts.tsx";
 import { spanText } from "./periods.ts";

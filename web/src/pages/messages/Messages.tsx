@@ -9,13 +9,13 @@ import { Table } from "../../components/Table.tsx";
 import { useHasPortal } from "../../documents/with_portal.tsx";
 import { words as documentWords } from "../../documents/words.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../messages/thread_list_words.ts";
 import { useThreadLists } from "../../messages/unread.ts";
 import { isPortalDown } from "../../portal/client.ts";
 import type { ThreadList } from "../../portal/types.ts";
 import { moment } from "../../time.ts";
 import { ThreadPage } from "./ThreadPage.tsx";
 import { Counterpart, kindOf, Subject } from "./Topic.tsx";
-import { words } from "./words.ts";
 
 /** "#/messages" lists the reader's threads, and "#/messages/ID" opens one. */
 export default membersOnly(({ path: [id], query, who }) => {

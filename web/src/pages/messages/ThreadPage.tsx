@@ -2,14 +2,14 @@ import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { PriceNotice } from "../../deals/PriceNotice.tsx";
 import { attestedId, relatedAttestations, statusOf } from "../../ledger/assessments/reports.ts";
 import { words as terms } from "../../ledger/assessments/words.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Thread } from "../../messages/Thread.tsx";
-import { PriceNotice } from "../deal/PriceNotice.tsx";
+import { words } from "../../messages/thread_list_words.ts";
 import { addressOf, kindOf, partsOf, Subject } from "./Topic.tsx";
-import { words } from "./words.ts";
 
 /** The assessments of an asset or product. */
 const activities = ["compliance", "quality", "conformity", "valuation", "deidentification", "risk"] as const;

@@ -1,9 +1,9 @@
 import { to } from "../../address.ts";
 import { count, figure, money } from "../../amount.ts";
 import { Figure } from "../../components/Figure.tsx";
+import { words } from "../../month_end/words.ts";
 import { day } from "../../time.ts";
 import type { Books } from "./load.ts";
-import { words } from "./words.ts";
 
 /** The position at the month's end. Counts are omitted if a list was truncated. */
 export function BookFigures({ books }: { books: Books }) {

@@ -7,15 +7,15 @@ import { Figure, Figures } from "../../components/Figure.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { changeOf } from "../../market/figures.ts";
+import { loadMembers } from "../../members/Directory.tsx";
+import { exchangesOnly } from "../../month_end/exchanges_only.tsx";
+import { words } from "../../month_end/words.ts";
+import { ToDo } from "../../tasks/ToDo.tsx";
 import { day, month } from "../../time.ts";
-import { changeOf } from "../market/figures.ts";
-import { loadMembers } from "../organisation/Directory.tsx";
-import { ToDo } from "../tasks/ToDo.tsx";
 import { BookFigures } from "./BookFigures.tsx";
-import { exchangesOnly } from "./exchanges_only.tsx";
 import { loadBooks } from "./load.ts";
 import { loadTrend, type MonthSales, TrendChart } from "./trend.tsx";
-import { words } from "./words.ts";
 
 const currency = "CNY";
 

@@ -1,7 +1,7 @@
+import { loadPayments, type Payment } from "../../clearing/load.ts";
+import { Payments, statusAt } from "../../clearing/Payments.tsx";
 import { Answer } from "../../components/Answer.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadPayments, type Payment } from "../clearing/load.ts";
-import { Payments, statusAt } from "../clearing/Payments.tsx";
 import type { Books } from "./load.ts";
 
 /** The clearing payments that were outstanding at any time in the month, as of its end. */

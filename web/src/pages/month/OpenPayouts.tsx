@@ -9,10 +9,10 @@ import {
   linkedColumn,
   organisationColumn,
 } from "../../ledger/columns.tsx";
+import { words } from "../../month_end/words.ts";
+import { monthOf } from "../../statements/periods.ts";
 import { shortDay } from "../../time.ts";
-import { monthOf } from "../income/periods.ts";
 import type { Books, OpenPayout } from "./load.ts";
-import { words } from "./words.ts";
 
 /** Payouts that were requested but not paid by the month's end. Their money was still at the bank. */
 export function OpenPayouts({ books: { payouts, exchange, currency, month, parts } }: { books: Books }) {

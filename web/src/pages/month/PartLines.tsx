@@ -5,9 +5,9 @@ import { LoadedTable } from "../../components/Table.tsx";
 import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../month_end/words.ts";
 import { balanceBefore } from "./before.ts";
 import { accountsOf, type Books } from "./load.ts";
-import { words } from "./words.ts";
 
 /** The parts of the bank's account that are many sums. */
 const opened = { available: "avail", held: undefined, suspense: "susp" } as const;

@@ -3,8 +3,8 @@ import { figure } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
 import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
+import { words } from "../../month_end/words.ts";
 import type { Books } from "./load.ts";
-import { words } from "./words.ts";
 
 const names = ["available", "held", "transit", "suspense", "fund", "clearing"] as const;
 type Part = (typeof names)[number];

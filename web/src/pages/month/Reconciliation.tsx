@@ -25,12 +25,12 @@ import { UserText } from "../../components/UserText.tsx";
 import { useDrop } from "../../drop.ts";
 import { language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../month_end/bank_words.ts";
+import { ReadingOptions, settingHint, TextOption } from "../../month_end/ReadingOptions.tsx";
 import { day as dayText } from "../../time.ts";
 import { readLedgerAccount } from "./bank/ledger_account.ts";
-import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";
-import { ReadingOptions, settingHint, TextOption } from "./ReadingOptions.tsx";
 import { Result } from "./Result.tsx";
 
 interface Inputs {

@@ -8,8 +8,8 @@ import { csvRows, Table } from "../../components/Table.tsx";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { nameOf } from "../../ledger/names.ts";
+import { words } from "../../month_end/bank_words.ts";
 import { isoMoment } from "../../time.ts";
-import { words } from "./bank/words.ts";
 import { differenceColumns } from "./difference_columns.tsx";
 import { matchesOf, notesOf, type Outcome, summaryOf, verdictOf } from "./outcome.ts";
 
@@ -72,12 +72,7 @@ export function Result({ of }: { of: Outcome }) {
         ))}
       </Banner>
       {differences.length > 0 && (
-        <Table
-          caption={say.toResolve}
-          columns={columns}
-          rows={differences}
-          file={`differences-${month}`}
-        />
+        <Table caption={say.toResolve} columns={columns} rows={differences} file={`differences-${month}`} />
       )}
       <Table caption={say.balances} columns={balanceColumns} rows={balances} />
       {notes.length > 0 && (

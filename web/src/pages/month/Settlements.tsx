@@ -11,14 +11,14 @@ import {
   titleColumn,
 } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { CurrencyPicker, PeriodPicker } from "../income/PeriodPicker.tsx";
-import { isPeriod, periodText } from "../income/periods.ts";
+import { exchangesOnly } from "../../month_end/exchanges_only.tsx";
+import { words } from "../../month_end/words.ts";
+import { CurrencyPicker, PeriodPicker } from "../../statements/PeriodPicker.tsx";
+import { isPeriod, periodText } from "../../statements/periods.ts";
 import { milestonesOf } from "./before.ts";
-import { exchangesOnly } from "./exchanges_only.tsx";
 import { openContracts } from "./load.ts";
 import { loadSales, type Sale, type SalesFilter, totalOf } from "./sales.ts";
 import { UnsettledTable } from "./UnsettledTable.tsx";
-import { words } from "./words.ts";
 
 export default exchangesOnly(({ who, query }) => {
   const contracts = useLoaded((signal) => openContracts(who.oid, signal), []);

@@ -3,15 +3,15 @@ import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { DealStatus } from "../../deals/status.tsx";
+import { words as dealWords } from "../../deals/words.ts";
 import { amountColumn, dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { words } from "../../month_end/words.ts";
 import { lastMoment, shortDay } from "../../time.ts";
-import { DealStatus } from "../deal/status.tsx";
-import { words as dealWords } from "../deal/words.ts";
 import type { Unsettled } from "./before.ts";
 import type { Books } from "./load.ts";
-import { words } from "./words.ts";
 
 interface Props extends Pick<Books, "unsettled" | "pending"> {
   /** Absent if the rows can have different currencies. */
@@ -57,12 +57,6 @@ export function UnsettledTable({ unsettled, pending, currency, file }: Props) {
     { title: say.settlement, show: settlement },
   ];
   return (
-    <Table
-      caption={say.unsettled}
-      columns={columns}
-      rows={unsettled}
-      file={file}
-      empty={say.allSettled}
-    />
+    <Table caption={say.unsettled} columns={columns} rows={unsettled} file={file} empty={say.allSettled} />
   );
 }

@@ -9,7 +9,7 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectFields } from "../../ledger/queries.ts";
 import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./bank/words.ts";
+import { words } from "../../month_end/bank_words.ts";
 import type { Books } from "./load.ts";
 
 export function differenceColumns(books: Books): Column<Difference>[] {

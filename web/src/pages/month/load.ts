@@ -3,13 +3,13 @@
 import type { Shape } from "circula";
 import { sum } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
+import { owedBefore } from "../../clearing/load.ts";
 import { allPages } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks, type TaskSubject } from "../../ledger/deal/next.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { wasCutShort } from "../../loaded.ts";
-import { owedBefore } from "../clearing/load.ts";
-import { boundsOf, monthAfter, monthOf } from "../income/periods.ts";
+import { boundsOf, monthAfter, monthOf } from "../../statements/periods.ts";
 import {
   type Account,
   balanceBefore,

@@ -4,8 +4,8 @@ import { type Comparison, contains, dayOf, msPerDay, sumOf, wholeMonths, widened
 import type { Statement } from "circula/reconciliation";
 import { count, money } from "../../amount.ts";
 import { language } from "../../language.ts";
+import { words } from "../../month_end/bank_words.ts";
 import { month, shortDay } from "../../time.ts";
-import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 
 export interface Outcome {

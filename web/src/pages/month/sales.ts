@@ -2,8 +2,8 @@
 import type { Shape } from "circula";
 import { allPages } from "../../ledger/all_pages.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
-import { monthOf, monthsOf } from "../income/periods.ts";
-import type { Line } from "../market/lines/load.ts";
+import type { Line } from "../../market/lines.ts";
+import { monthOf, monthsOf } from "../../statements/periods.ts";
 
 export type Sale = Line<Shape<"EventState">>;
 

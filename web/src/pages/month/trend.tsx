@@ -5,10 +5,10 @@ import { Section } from "../../components/Layout.tsx";
 import { locale } from "../../language.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { wasCutShort } from "../../loaded.ts";
+import { words } from "../../month_end/words.ts";
+import { monthAfter, monthOf } from "../../statements/periods.ts";
 import { month } from "../../time.ts";
-import { monthAfter, monthOf } from "../income/periods.ts";
 import { loadSales, totalOf } from "./sales.ts";
-import { words } from "./words.ts";
 
 export interface MonthSales {
   readonly period: string;

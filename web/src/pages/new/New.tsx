@@ -1,3 +1,5 @@
+import { type Chain, formTitle, loadChain, recordLabel, supports } from "../../actions/directory.ts";
+import { words } from "../../actions/words.ts";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
@@ -8,8 +10,6 @@ import { Table } from "../../components/Table.tsx";
 import { type FormKind, forms } from "../../forms/catalogue.ts";
 import { linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type Chain, formTitle, loadChain, recordLabel, supports } from "./directory.ts";
-import { words } from "./words.ts";
 
 const OneForm = lazy(() => import("./OneForm.tsx"));
 

@@ -1,3 +1,5 @@
+import { formTitle } from "../../actions/directory.ts";
+import { words } from "../../actions/words.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -6,8 +8,6 @@ import { RecordForm } from "../../forms/RecordForm.tsx";
 import { formSpec } from "../../forms/spec.ts";
 import { SubjectLink } from "../../ledger/SubjectLink.tsx";
 import { ownersIn } from "../../ledger/subject_address.ts";
-import { formTitle } from "./directory.ts";
-import { words } from "./words.ts";
 
 export default function OneForm({ kind, query, by }: { kind: FormKind; query: URLSearchParams; by: string }) {
   const say = words();

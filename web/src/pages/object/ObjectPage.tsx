@@ -1,4 +1,5 @@
 import { stateTypeOf, subjectKinds } from "circula";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -30,7 +31,6 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { History } from "./History.tsx";
 import { OpenTasks } from "./OpenTasks.tsx";
 import { Related } from "./Related.tsx";

@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { share } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
@@ -22,7 +23,6 @@ import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
 import { day } from "../../time.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { loadOperation, type OperationPage } from "./load.ts";
 import { endMs, Stage } from "./Stage.tsx";
 import { words } from "./words.ts";

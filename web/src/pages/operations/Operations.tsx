@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
@@ -11,7 +12,6 @@ import type { OperationFields } from "../../ledger/operation/terms.ts";
 import { ledgerTime, publicSubjects, rulesInForce } from "../../ledger/queries.ts";
 import { codeLabel } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { endMs, Stage, stageOf } from "./Stage.tsx";
 import { words } from "./words.ts";
 

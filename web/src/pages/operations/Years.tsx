@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import { share } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
@@ -7,7 +8,6 @@ import { isRegulator } from "../../ledger/access.ts";
 import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { words as commonWords } from "../../ledger/operation/words.ts";
 import { shortDay } from "../../time.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import type { OperationPage, YearRow } from "./load.ts";
 import { words } from "./words.ts";
 

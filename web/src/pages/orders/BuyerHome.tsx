@@ -6,15 +6,15 @@ import { Figure, Figures } from "../../components/Figure.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { words } from "../../deals/list_words.ts";
+import { loadActiveLicences, loadRecentPurchases } from "../../deals/lists.ts";
+import { OrderTable } from "../../deals/tables.tsx";
+import { FundsFigures } from "../../funds/FundsFigures.tsx";
+import { words as balanceWords } from "../../funds/words.ts";
+import { FirstSteps } from "../../joining/FirstSteps.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { FundsFigures } from "../balance/FundsFigures.tsx";
-import { words as balanceWords } from "../balance/words.ts";
-import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
-import { ToDoTable } from "../tasks/ToDo.tsx";
-import { useToDo } from "../tasks/to_do.tsx";
-import { loadActiveLicences, loadRecentPurchases } from "./load.ts";
-import { OrderTable } from "./tables.tsx";
-import { words } from "./words.ts";
+import { ToDoTable } from "../../tasks/ToDo.tsx";
+import { useToDo } from "../../tasks/to_do.tsx";
 
 const recentRows = 3;
 

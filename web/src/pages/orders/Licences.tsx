@@ -1,11 +1,11 @@
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { words } from "../../deals/list_words.ts";
+import { type LicenceRow, licenceKinds, licenceSides } from "../../deals/lists.ts";
+import { LicenceTable } from "../../deals/tables.tsx";
 import { ledgerTime, relatedPath } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type LicenceRow, licenceKinds, licenceSides } from "./load.ts";
 import { Sides } from "./Sides.tsx";
-import { LicenceTable } from "./tables.tsx";
-import { words } from "./words.ts";
 
 export default membersOnly(function Licences({ who, ...address }) {
   const clock = useLoaded(ledgerTime, []);

@@ -3,14 +3,14 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { words } from "../../deals/list_words.ts";
+import { dealKinds, loadHeldOrders, loadPending, orderSides } from "../../deals/lists.ts";
+import { isInProgress } from "../../deals/status.tsx";
+import { OrderTable } from "../../deals/tables.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedPath } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { isInProgress } from "../deal/status.tsx";
-import { dealKinds, loadHeldOrders, loadPending, orderSides } from "./load.ts";
 import { Sides } from "./Sides.tsx";
-import { OrderTable } from "./tables.tsx";
-import { words } from "./words.ts";
 
 export default membersOnly((props) =>
   props.query.has("held") ? <HeldOrders {...props} /> : <Orders {...props} />,

@@ -6,9 +6,9 @@ import { Answer } from "../../components/Answer.tsx";
 import { Option } from "../../components/Form.tsx";
 import type { TableProps } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
+import { words } from "../../deals/list_words.ts";
 import type { Loaded } from "../../loaded.ts";
 import { useList } from "../../loaded_list.ts";
-import { words } from "./words.ts";
 
 interface Props<Side extends string, Row, Context> {
   readonly address: Address;

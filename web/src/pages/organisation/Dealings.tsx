@@ -13,8 +13,8 @@ import { relatedPath, relatedTo, subjectsById } from "../../ledger/queries.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { listAt, useList } from "../../loaded_list.ts";
+import { words } from "../../members/words.ts";
 import { shortDay } from "../../time.ts";
-import { words } from "./words.ts";
 
 const asContract = ({ id, fields }: RelatedSubject<Shape<"ContractState">>) => ({ ...fields, id });
 

@@ -9,8 +9,8 @@ import { asHeld, type HeldTitle, rightOf, shareOf, titlesPath } from "../../ledg
 import { statusColumn } from "../../ledger/Status.tsx";
 import { stateOf } from "../../ledger/titles.ts";
 import { listAt, useList } from "../../loaded_list.ts";
+import { words } from "../../members/words.ts";
 import { shortDay } from "../../time.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly oid: string;

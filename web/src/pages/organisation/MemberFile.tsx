@@ -6,12 +6,12 @@ import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DocumentLink } from "../../documents/DocumentLink.tsx";
 import { Documents } from "../../documents/Documents.tsx";
+import { loadFunds, parts } from "../../funds/load.ts";
+import { words as balanceWords } from "../../funds/words.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../members/words.ts";
 import { askPortal, portalFor } from "../../portal/client.ts";
 import type { Application } from "../../portal/types.ts";
-import { loadFunds, parts } from "../balance/load.ts";
-import { words as balanceWords } from "../balance/words.ts";
-import { words } from "./words.ts";
 
 /** The application with which the member joined. */
 async function loadApplication(oid: string, exchange: string, signal: AbortSignal) {

@@ -5,8 +5,8 @@ import { Button } from "../../components/Button.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { DirectoryTable, loadMembers } from "./Directory.tsx";
-import { words } from "./words.ts";
+import { DirectoryTable, loadMembers } from "../../members/Directory.tsx";
+import { words } from "../../members/words.ts";
 
 export default membersOnly(function Members({ who, page, query }) {
   const organisations = useLoaded((signal) => loadMembers(who.oid, signal), []);

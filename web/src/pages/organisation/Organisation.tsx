@@ -1,5 +1,7 @@
 import type { Shape } from "circula";
 import { useState } from "preact/hooks";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
+import type { Action } from "../../actions/offers.ts";
 import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -23,19 +25,17 @@ import { industryName, provinceName, regionName, sectorName } from "../../ledger
 import { ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { memberStatus, Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { roleNames, words } from "../../members/words.ts";
 import { usePortal } from "../../portal/client.ts";
 import { contactRows } from "../../portal/Operator.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { withAttestations } from "../../proof/attestations.ts";
 import { valueProof } from "../../proof/same.ts";
 import { day } from "../../time.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import type { Action } from "../new/offers.ts";
 import { loadControls } from "./approvals/load.ts";
 import { Agreements, Contracts, Proposals } from "./Dealings.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { Products } from "./Products.tsx";
-import { roleNames, words } from "./words.ts";
 
 const MemberFile = lazy(() => import("./MemberFile.tsx"));
 const Approvals = lazy(() => import("./approvals/Approvals.tsx"));

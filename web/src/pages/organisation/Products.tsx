@@ -16,7 +16,7 @@ import { Status } from "../../ledger/Status.tsx";
 import { stateOf } from "../../ledger/titles.ts";
 import { choiceWord, words as ledgerWords } from "../../ledger/words.ts";
 import { type ListSource, useList } from "../../loaded_list.ts";
-import { words } from "./words.ts";
+import { words } from "../../members/words.ts";
 
 interface Row {
   readonly product: Title;

@@ -5,11 +5,11 @@ import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { homeExchange } from "../../forms/lookup.ts";
+import { ownAccounts } from "../../funds/load.ts";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
-import { ownAccounts } from "../balance/load.ts";
 import { words } from "./words.ts";
 
 type Row = Shape<"PayoutAccount"> & { readonly exchange: string; readonly currency: string };

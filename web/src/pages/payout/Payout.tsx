@@ -6,9 +6,9 @@ import { type MemberPageProps, membersOnly } from "../../components/members_only
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { type MemberAccount, ownAccounts } from "../../funds/load.ts";
 import { amountColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberAccount, ownAccounts } from "../balance/load.ts";
 import { loadPayoutContext, type PayeeAccount } from "./load.ts";
 import { PayoutForm } from "./PayoutForm.tsx";
 import { words } from "./words.ts";

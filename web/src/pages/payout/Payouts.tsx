@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -11,7 +12,6 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { ledgerTime, relatedPath, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { listAt, useList } from "../../loaded_list.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
 

@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import { money, share } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
@@ -19,9 +20,8 @@ import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
 import { day, lastValid } from "../../time.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
+import { words } from "../../titles/pledge_words.ts";
 import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
-import { words } from "./words.ts";
 
 export default membersOnly(Pledge);
 

@@ -18,9 +18,9 @@ import {
 } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { memberLinks } from "../../navigation.ts";
-import { pledgeColumn } from "./column.ts";
+import { pledgeColumn } from "../../titles/pledge_column.ts";
+import { words } from "../../titles/pledge_words.ts";
 import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
-import { words } from "./words.ts";
 
 type Row = RelatedSubject<PledgeFields>;
 

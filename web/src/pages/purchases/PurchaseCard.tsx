@@ -6,6 +6,8 @@ import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Problem } from "../../components/Problem.tsx";
+import { words } from "../../deals/purchase_words.ts";
+import { DealStatus, NextTask, ProductName } from "../../deals/status.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
 import { justBought } from "../../delivery/just_bought.ts";
 import { accessRows } from "../../delivery/rows.tsx";
@@ -14,9 +16,7 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionBadge } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { day } from "../../time.ts";
-import { DealStatus, NextTask, ProductName } from "../deal/status.tsx";
 import { loadAccess, type Purchase } from "./load.ts";
-import { words } from "./words.ts";
 
 export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: string }) {
   const { id, licence, contract } = purchase;

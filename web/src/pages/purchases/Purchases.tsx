@@ -11,13 +11,13 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { usePaged } from "../../components/Pager.tsx";
 import { useIsPhone } from "../../components/screen.ts";
 import { Tabs } from "../../components/Tabs.tsx";
+import { licenceKinds, loadPending } from "../../deals/lists.ts";
+import { words } from "../../deals/purchase_words.ts";
 import { relatedPath } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { useList } from "../../loaded_list.ts";
-import { licenceKinds, loadPending } from "../orders/load.ts";
 import { type Purchase, purchasesOf, withContracts } from "./load.ts";
 import { PurchaseCard } from "./PurchaseCard.tsx";
-import { words } from "./words.ts";
 
 const views = ["current", "ended"] as const;
 

@@ -1,12 +1,12 @@
 import type { Answer, Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
+import { licenceSides, type Pending, progressOf } from "../../deals/lists.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { AnyLicence } from "../../ledger/deal/licence_status.ts";
 import { isSubscription } from "../../ledger/deal/subscription.ts";
 import { ifReadable, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
-import { licenceSides, type Pending, progressOf } from "../orders/load.ts";
 
 export type Purchase = ReturnType<typeof purchasesOf>[number];
 export type PurchaseSubject = RelatedSubject<AnyLicence> & { readonly contract?: Contract | undefined };

@@ -17,7 +17,7 @@ import {
 } from "../../ledger/columns.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useList } from "../../loaded_list.ts";
-import { certificateColumn } from "../title/CertificateLink.tsx";
+import { certificateColumn } from "../../titles/CertificateLink.tsx";
 import { type Row, recordsOf, type View } from "./load.ts";
 import { words } from "./words.ts";
 

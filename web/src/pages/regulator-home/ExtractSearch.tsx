@@ -11,10 +11,10 @@ import { titleSubject } from "../../ledger/names.ts";
 import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
-import { DateField } from "../title/DateField.tsx";
-import { endOfDay } from "../title/day.ts";
-import { ExtractButton } from "../title/ExtractButton.tsx";
-import { words as titleWords } from "../title/words.ts";
+import { DateField } from "../../titles/DateField.tsx";
+import { endOfDay } from "../../titles/day.ts";
+import { ExtractButton } from "../../titles/ExtractButton.tsx";
+import { words as titleWords } from "../../titles/words.ts";
 import { words } from "./words.ts";
 
 const typingPauseMs = 250;

@@ -1,6 +1,6 @@
 import { Disclosure } from "../../components/Layout.tsx";
 import { TitleName } from "../../ledger/NameLinks.tsx";
-import { words } from "./words.ts";
+import { words } from "../../oversight/order_words.ts";
 
 const listedMax = 20;
 

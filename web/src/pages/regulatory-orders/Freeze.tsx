@@ -13,11 +13,11 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { OrderFacts } from "../../oversight/OrderTable.tsx";
+import { words } from "../../oversight/order_words.ts";
+import { loadOrder } from "../../oversight/orders.ts";
 import { namingData, sharedData } from "./all_titles.ts";
 import { DerivedTitles } from "./DerivedTitles.tsx";
-import { OrderFacts } from "./OrderTable.tsx";
-import { loadOrder } from "./orders.ts";
-import { words } from "./words.ts";
 
 /** "#/freeze/TITLE[/recall]" freezes or recalls a title. "#/freeze/ORDER[/seize]" lifts an order or seizes under it. */
 export default membersOnly(({ path: [id, action], who }) => {

@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -11,14 +12,13 @@ import { loadRecipients } from "../../ledger/security/duties.ts";
 import Recipients from "../../ledger/security/Recipients.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
+import { OrderButtons, recallAction } from "../../oversight/buttons.tsx";
+import { OrderFacts, OrderStatus } from "../../oversight/OrderTable.tsx";
+import { words } from "../../oversight/order_words.ts";
+import { isActive, loadOrder, loadSeizures } from "../../oversight/orders.ts";
+import Seizures from "../../oversight/Seizures.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import { OrderButtons, recallAction } from "./buttons.tsx";
-import { OrderFacts, OrderStatus } from "./OrderTable.tsx";
-import { isActive, loadOrder, loadSeizures } from "./orders.ts";
-import Seizures from "./Seizures.tsx";
-import { words } from "./words.ts";
 
 async function load(id: string, isSignedIn: boolean, signal: AbortSignal) {
   const order = await loadOrder(id, signal);

@@ -1,3 +1,4 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -5,11 +6,10 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isRegulator } from "../../ledger/access.ts";
 import { useLoaded } from "../../loaded.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
+import { OrderTable } from "../../oversight/OrderTable.tsx";
+import { words } from "../../oversight/order_words.ts";
+import { loadOrders } from "../../oversight/orders.ts";
 import { OrderPage } from "./OrderPage.tsx";
-import { OrderTable } from "./OrderTable.tsx";
-import { loadOrders } from "./orders.ts";
-import { words } from "./words.ts";
 
 export default function RegulatoryOrders(props: PageProps) {
   const [id] = props.path;

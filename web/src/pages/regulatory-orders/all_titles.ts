@@ -10,7 +10,7 @@ export async function sharedData(title: string, by: string, signal: AbortSignal)
   const listed = data ? await subjectFields<Shape<"DataState">>(`data/${data}`, signal) : undefined;
   if (!data || !listed?.assets?.some((other) => other !== title)) return undefined;
   const freeze = { data, reason: "trial", document: anyDocument };
-  const { rehearse } = await import("../new/offers.ts");
+  const { rehearse } = await import("../../actions/offers.ts");
   const { forecast } = await rehearse(by, [{ body: "RegOrder", fields: { freeze } }], signal);
   return forecast.every(({ code }) => code === "E_OK") ? data : undefined;
 }

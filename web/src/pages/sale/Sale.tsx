@@ -22,7 +22,7 @@ import { trustThisNode } from "../../proof/check.ts";
 import { ProofNote } from "../../proof/Proof.tsx";
 import type { ProvenSale, SharedPart } from "../../proof/sale.ts";
 import { stateOf } from "../../proof/use_proof.ts";
-import { words as incomeWords } from "../income/words.ts";
+import { words as incomeWords } from "../../statements/words.ts";
 import { Calls } from "./Calls.tsx";
 import { type LoadedSale, loadSale } from "./load.ts";
 import { PartTable } from "./PartTable.tsx";

@@ -9,7 +9,7 @@ import { type Duty, loadDuties } from "../../ledger/security/duties.ts";
 import { dutyColumns } from "../../ledger/security/duty_columns.tsx";
 import { words as shared } from "../../ledger/security/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
+import { words } from "../../oversight/security_words.ts";
 
 const columns = (who: Who): Column<Duty>[] => [
   organisationColumn(shared().owedBy, ({ owed_by }) => owed_by),

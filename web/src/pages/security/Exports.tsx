@@ -7,8 +7,8 @@ import { linkedColumn, organisationColumn, textColumn } from "../../ledger/colum
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { minimumRoute, type Terms, thresholdsText } from "../../ledger/security/exports.ts";
 import { objectAddress } from "../../ledger/subject_address.ts";
+import { words } from "../../oversight/security_words.ts";
 import type { YearTotals } from "./load.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly totals: readonly YearTotals[];

@@ -16,7 +16,7 @@ import { relatedTo } from "../../ledger/queries.ts";
 import { words as shared } from "../../ledger/security/words.ts";
 import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
+import { words } from "../../oversight/security_words.ts";
 
 type Filing = RelatedSubject<AttestationFields>;
 

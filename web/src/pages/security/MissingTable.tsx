@@ -7,9 +7,9 @@ import { taskName } from "../../ledger/deal/words.ts";
 import { words as shared } from "../../ledger/security/words.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { wordFor } from "../../ledger/words.ts";
+import { words } from "../../oversight/security_words.ts";
 import { lastMoment } from "../../time.ts";
 import type { Missing } from "./load.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly rows: readonly Missing[];

@@ -9,12 +9,12 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../oversight/security_words.ts";
 import { CompletedDuties, OpenDuties } from "./Duties.tsx";
 import { Exports } from "./Exports.tsx";
 import { Filings } from "./Filings.tsx";
 import { loadSecurity } from "./load.ts";
 import { MissingTable } from "./MissingTable.tsx";
-import { words } from "./words.ts";
 
 const Withdrawal = lazy(() => import("./Withdrawal.tsx"));
 const allTabs = ["duties", "overdue", "completed", "missing", "exports", "filings"] as const;

@@ -8,8 +8,8 @@ import { type AttestationFields, revocationAddress } from "../../ledger/attestat
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../oversight/security_words.ts";
 import { isoMoment } from "../../time.ts";
-import { words } from "./words.ts";
 
 /** Reissues a lawful basis for fewer persons. Its ground, purposes and end stay the same. */
 export default function Withdrawal({ asset, by }: { asset: string; by: string }) {

@@ -12,11 +12,11 @@ import { words as terms } from "../../ledger/assessments/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { RequestAssessment } from "../../messages/RequestAssessment.tsx";
+import { words as messageWords } from "../../messages/thread_list_words.ts";
 import { portalOfThread, threadPath } from "../../messages/threads.ts";
 import { askPortal } from "../../portal/client.ts";
 import type { ThreadList } from "../../portal/types.ts";
-import { words as messageWords } from "../messages/words.ts";
-import type { StageRequest } from "./requests.ts";
+import type { StageRequest } from "../../selling/requests.ts";
 import { words } from "./words.ts";
 
 interface Props {

@@ -11,10 +11,10 @@ import { Revisions } from "../../hosting/Revisions.tsx";
 import { words } from "../../hosting/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
+import type { Progress, Seller } from "../../selling/progress.ts";
+import { forget } from "../../selling/saved.ts";
 import type { Flow } from "./flow.ts";
 import { hostFor } from "./hostable.ts";
-import type { Progress, Seller } from "./progress.ts";
-import { forget } from "./saved.ts";
 
 const refreshMs = 10_000;
 

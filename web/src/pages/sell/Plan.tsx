@@ -6,7 +6,7 @@ import { Section } from "../../components/Layout.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
 import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { Position, Seller } from "./progress.ts";
+import type { Position, Seller } from "../../selling/progress.ts";
 import { words } from "./words.ts";
 
 /** The ledger stores these parameters only after their first change. */

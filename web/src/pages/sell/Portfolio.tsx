@@ -17,8 +17,8 @@ import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { listAt, useList } from "../../loaded_list.ts";
-import { canAdvance, loadSteps } from "./load_portfolio.ts";
-import { loadSeller, type Progress, type Seller, stateOfTitle } from "./progress.ts";
+import { canAdvance, loadSteps } from "../../selling/load_portfolio.ts";
+import { loadSeller, type Progress, type Seller, stateOfTitle } from "../../selling/progress.ts";
 import { NextParty } from "./Waiting.tsx";
 import { words } from "./words.ts";
 

@@ -17,12 +17,12 @@ import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { MissingFilings } from "../../ledger/security/MissingFilings.tsx";
 import { useLoaded } from "../../loaded.ts";
+import type { Position, Stage } from "../../selling/progress.ts";
+import { forget } from "../../selling/saved.ts";
 import { Assessment } from "./Assessment.tsx";
 import { type Flow, loadFlow } from "./flow.ts";
 import { ListingTable } from "./ListingTable.tsx";
 import { Plan } from "./Plan.tsx";
-import type { Position, Stage } from "./progress.ts";
-import { forget } from "./saved.ts";
 import { Ended, NextParty, Objections, RequestNotice } from "./Waiting.tsx";
 import { words } from "./words.ts";
 

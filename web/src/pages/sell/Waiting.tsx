@@ -17,9 +17,9 @@ import { titleSubject } from "../../ledger/names.ts";
 import { missingText } from "../../ledger/security/words.ts";
 import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
+import { nextStartMs, type Progress, type Seller } from "../../selling/progress.ts";
+import type { StageRequest } from "../../selling/requests.ts";
 import { lastMoment, lastValid, moment } from "../../time.ts";
-import { nextStartMs, type Progress, type Seller } from "./progress.ts";
-import type { StageRequest } from "./requests.ts";
 import { words } from "./words.ts";
 
 interface Props {

@@ -4,8 +4,8 @@ import { isProduct, loadTitles } from "../../ledger/holdings.ts";
 import { titleSubject } from "../../ledger/names.ts";
 import { subjectFields } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
-import { loadProgress, loadSeller, newestRequest } from "./progress.ts";
-import { loadSaved, savedKey } from "./saved.ts";
+import { loadProgress, loadSeller, newestRequest } from "../../selling/progress.ts";
+import { loadSaved, savedKey } from "../../selling/saved.ts";
 
 /** The state of one application: its progress on the ledger, and its entries in this browser. */
 export async function loadFlow(oid: string, id: string | undefined, signal: AbortSignal) {

@@ -4,7 +4,7 @@ import { findHost } from "../../hosting/host.ts";
 import { gradeOf, type Title } from "../../ledger/holdings.ts";
 import { subjectFields } from "../../ledger/queries.ts";
 import { isPersonal } from "../../ledger/security/protection.ts";
-import type { Seller } from "./progress.ts";
+import type { Seller } from "../../selling/progress.ts";
 
 export const isHostable = (grade: number, personalInformation: unknown) =>
   !(grade >= 5 || isPersonal(personalInformation));

@@ -13,7 +13,7 @@ import { Portals } from "./Portals.tsx";
 import { words } from "./words.ts";
 
 const SiteAccount = lazy(() => import("./account/SiteAccount.tsx"));
-const InvoiceForm = lazy(() => import("../invoices/InvoiceForm.tsx"));
+const InvoiceForm = lazy(() => import("../../invoices/InvoiceForm.tsx"));
 const Notices = lazy(() => import("./notices/Notices.tsx"));
 
 export default function Settings({ who, path: [wanted, operator] }: PageProps) {

@@ -9,8 +9,8 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { Duty } from "../../ledger/security/duties.ts";
 import { dutyColumns } from "../../ledger/security/duty_columns.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { words } from "../../sharing/words.ts";
 import { Requests } from "./Requests.tsx";
-import { words } from "./words.ts";
 
 /** The duties and requests behind one row of the ranking. */
 export function Department({ oid, reader }: { oid: string; reader: string }) {

@@ -11,7 +11,7 @@ import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { countColumn, linkedColumn, nameColumn, textColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
+import { words } from "../../sharing/words.ts";
 
 type Report = Shape<"SharingReport">;
 type Row = Report["departments"][number];

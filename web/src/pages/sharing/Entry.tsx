@@ -1,3 +1,5 @@
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
+import type { Action } from "../../actions/offers.ts";
 import { type PageProps, to } from "../../address.ts";
 import type { Subject, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -15,13 +17,11 @@ import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Enquiry } from "../../messages/Enquiry.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
+import { contentRows, revisionRows } from "../../sharing/rows.tsx";
+import { timeMs } from "../../sharing/stage.ts";
+import { words } from "../../sharing/words.ts";
 import { day, lastValid } from "../../time.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import type { Action } from "../new/offers.ts";
 import { Requests } from "./Requests.tsx";
-import { contentRows, revisionRows } from "./rows.tsx";
-import { timeMs } from "./stage.ts";
-import { words } from "./words.ts";
 
 const EntryForm = lazy(() => import("./EntryForm.tsx"));
 

@@ -9,8 +9,8 @@ import { RecordForm } from "../../forms/RecordForm.tsx";
 import { formSpec } from "../../forms/spec.ts";
 import { valuesFromView } from "../../forms/values.ts";
 import { contentOf, type EntryFields } from "../../ledger/sharing/entry.tsx";
-import { revisionRows } from "./rows.tsx";
-import { words } from "./words.ts";
+import { revisionRows } from "../../sharing/rows.tsx";
+import { words } from "../../sharing/words.ts";
 
 interface Props {
   readonly entry: Subject<EntryFields>;

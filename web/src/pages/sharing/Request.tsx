@@ -1,4 +1,6 @@
 import type { Shape } from "circula";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
+import type { Action } from "../../actions/offers.ts";
 import { to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Who } from "../../api_types.ts";
@@ -22,13 +24,11 @@ import { objectAddress } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import type { Action } from "../new/offers.ts";
-import { loadConditions } from "./conditions.ts";
+import { loadConditions } from "../../sharing/conditions.ts";
+import { requestRows, termsRows } from "../../sharing/rows.tsx";
+import { type RequestFields, timeMs } from "../../sharing/stage.ts";
+import { words } from "../../sharing/words.ts";
 import { RequestStatus } from "./Requests.tsx";
-import { requestRows, termsRows } from "./rows.tsx";
-import { type RequestFields, timeMs } from "./stage.ts";
-import { words } from "./words.ts";
 
 export default membersOnly(Request);
 

@@ -8,8 +8,8 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { dayColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { dueMs, type RequestFields, stageOf, stageTones, timeMs } from "./stage.ts";
-import { words } from "./words.ts";
+import { dueMs, type RequestFields, stageOf, stageTones, timeMs } from "../../sharing/stage.ts";
+import { words } from "../../sharing/words.ts";
 
 type Row = RelatedSubject<RequestFields>;
 

@@ -10,13 +10,13 @@ import { SearchField } from "../../components/SearchField.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
 import { rulesInForce } from "../../ledger/queries.ts";
+import { entries, searchText } from "../../listings/load.ts";
+import { Results, setParameter } from "../../listings/Results.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { entries, searchText } from "../catalogue/load.ts";
-import { Results, setParameter } from "../catalogue/Results.tsx";
+import { words } from "../../sharing/words.ts";
 import { Department } from "./Department.tsx";
 import { Departments } from "./Departments.tsx";
 import { Requests } from "./Requests.tsx";
-import { words } from "./words.ts";
 
 const views = {
   departments: ({ query }: MemberPageProps) => <Departments year={query.get("year") ?? ""} />,

@@ -11,10 +11,10 @@ import { isSigningApp, isSite } from "../../connection.ts";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
 import { startAddress } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
+import { KeyRequests } from "../../joining/KeyRequests.tsx";
 import { usePortal } from "../../portal/client.ts";
 import { Invitation } from "../../portal/Operator.tsx";
 import { sessionToken } from "../../session.ts";
-import { KeyRequests } from "../join/KeyRequests.tsx";
 import { words } from "./words.ts";
 
 const WithAccount = lazy(() => import("./WithAccount.tsx"));

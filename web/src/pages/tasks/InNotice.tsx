@@ -3,9 +3,9 @@ import { nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { asTitle, type Title, type TitleFields } from "../../ledger/holdings.ts";
 import { relatedTo } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
+import { refresh } from "../../tasks/queue.ts";
+import { words } from "../../tasks/words.ts";
 import { moment } from "../../time.ts";
-import { refresh } from "./queue.ts";
-import { words } from "./words.ts";
 
 const noticeEndMs = ({ fields }: Title) => Number(fields.notice_ends_s) * 1000;
 

@@ -6,10 +6,10 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Table } from "../../components/Table.tsx";
-import { actionName, taskColumns, tasksCsv } from "./columns.tsx";
-import { addressOf, batchAddress, canBatch, itemKey, maxBatch, type Task } from "./task.ts";
-import type { ToDoQueue } from "./to_do.tsx";
-import { words } from "./words.ts";
+import { actionName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
+import { addressOf, batchAddress, canBatch, itemKey, maxBatch, type Task } from "../../tasks/task.ts";
+import type { ToDoQueue } from "../../tasks/to_do.tsx";
+import { words } from "../../tasks/words.ts";
 
 const weekMs = 7 * 86_400_000;
 

@@ -6,20 +6,20 @@ import { type MemberPageProps, membersOnly } from "../../components/members_only
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isSite } from "../../connection.ts";
+import { FirstSteps } from "../../joining/FirstSteps.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { homeOf } from "../../navigation.ts";
-import { FirstSteps } from "../join/first_steps/FirstSteps.tsx";
+import { QueueBanners } from "../../tasks/QueueBanners.tsx";
+import { loadQueue } from "../../tasks/queue.ts";
+import { RecoveryWarnings } from "../../tasks/RecoveryWarnings.tsx";
+import { useToDo } from "../../tasks/to_do.tsx";
+import { words } from "../../tasks/words.ts";
 import { InNotice } from "./InNotice.tsx";
-import { QueueBanners } from "./QueueBanners.tsx";
-import { loadQueue } from "./queue.ts";
-import { RecoveryWarnings } from "./RecoveryWarnings.tsx";
 import { TaskList } from "./TaskList.tsx";
-import { useToDo } from "./to_do.tsx";
-import { words } from "./words.ts";
 
 const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
-const Request = lazy(() => import("../inbox/Request.tsx"));
-const Requests = lazy(() => import("../inbox/Requests.tsx"));
+const Request = lazy(() => import("../../requests/Request.tsx"));
+const Requests = lazy(() => import("../../requests/Requests.tsx"));
 
 const views = ["own", "waiting", "finished"] as const;
 

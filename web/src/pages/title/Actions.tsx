@@ -1,5 +1,6 @@
 import type { Holder } from "circula";
 import type { TitleStory } from "circula/internal";
+import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
@@ -8,11 +9,10 @@ import { relatedAttestations, statusOf } from "../../ledger/assessments/reports.
 import { rulesInForce, subjectFields } from "../../ledger/queries.ts";
 import { rightKinds } from "../../ledger/titles.ts";
 import { useLoaded } from "../../loaded.ts";
-import { ObjectActions } from "../new/ObjectActions.tsx";
-import { titleOrderActions } from "../regulatory-orders/buttons.tsx";
-import type { Register } from "./register.ts";
-import { applicantsOf, openEvents, standingOf } from "./standing.ts";
-import { words } from "./words.ts";
+import { titleOrderActions } from "../../oversight/buttons.tsx";
+import type { Register } from "../../titles/register.ts";
+import { applicantsOf, openEvents, standingOf } from "../../titles/standing.ts";
+import { words } from "../../titles/words.ts";
 
 interface Props {
   readonly register: Register;

@@ -4,7 +4,7 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import type { Attestation } from "../../ledger/assessments/reports.ts";
 import TitleAssessments from "../../ledger/assessments/TitleAssessments.tsx";
 import { words } from "../../ledger/assessments/words.ts";
-import type { Register } from "./register.ts";
+import type { Register } from "../../titles/register.ts";
 
 interface Props {
   readonly register: Register;

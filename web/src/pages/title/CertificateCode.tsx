@@ -1,7 +1,7 @@
 import encodeQR from "qr";
 import { to } from "../../address.ts";
 import { publicLink } from "../../connection.ts";
-import { words } from "./words.ts";
+import { words } from "../../titles/words.ts";
 
 /** The margin that ISO/IEC 18004 requires. */
 const quietZoneModules = 4;

@@ -2,10 +2,10 @@ import type { StoryEvent, TitleStory } from "circula/internal";
 import { StoryTable } from "../../ledger/StoryTable.tsx";
 import { rightKinds } from "../../ledger/titles.ts";
 import { Receipt } from "../../proof/Receipt.tsx";
-import { addressOf } from "./Party.tsx";
+import { addressOf } from "../../titles/Party.tsx";
+import { standingOf } from "../../titles/standing.ts";
+import { words } from "../../titles/words.ts";
 import { SharesChart } from "./SharesChart.tsx";
-import { standingOf } from "./standing.ts";
-import { words } from "./words.ts";
 
 /** Every event of the title up to the story's time. */
 export default function Changes({ story }: { story: TitleStory }) {

@@ -9,11 +9,11 @@ import { isRegulator, isSupervisor } from "../../ledger/access.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { rightKinds } from "../../ledger/titles.ts";
 import { choiceWord, words as ledgerWords } from "../../ledger/words.ts";
+import { ActiveOrderButtons } from "../../oversight/buttons.tsx";
+import { words as orderWords } from "../../oversight/order_words.ts";
 import { day, lastValid } from "../../time.ts";
-import { ActiveOrderButtons } from "../regulatory-orders/buttons.tsx";
-import { words as orderWords } from "../regulatory-orders/words.ts";
-import { Party } from "./Party.tsx";
-import { words } from "./words.ts";
+import { Party } from "../../titles/Party.tsx";
+import { words } from "../../titles/words.ts";
 
 interface Charge {
   readonly kind: keyof ReturnType<typeof words>["chargeKinds"];

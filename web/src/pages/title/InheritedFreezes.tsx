@@ -2,8 +2,8 @@ import type { TitleStory } from "circula/internal";
 import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { words } from "../../ledger/restriction/words.ts";
-import { Party } from "./Party.tsx";
-import { standingOf } from "./standing.ts";
+import { Party } from "../../titles/Party.tsx";
+import { standingOf } from "../../titles/standing.ts";
 
 /** A notice for each order on a source, which the title's own holders may not know of. */
 export function InheritedFreezes({ story }: { story: TitleStory }) {

@@ -6,8 +6,8 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { Register } from "./register.ts";
-import { typeName, words } from "./words.ts";
+import type { Register } from "../../titles/register.ts";
+import { typeName, words } from "../../titles/words.ts";
 
 /** A title's current sources, and the products and assets derived from it. */
 export function Lineage({ register }: { register: Register }) {

@@ -6,7 +6,7 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedTo } from "../../ledger/queries.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { words } from "./words.ts";
+import { words } from "../../titles/words.ts";
 
 /** The live listings of a product. */
 export function Listings({ id }: { id: string }) {

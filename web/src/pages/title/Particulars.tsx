@@ -8,11 +8,11 @@ import { provinceName, sectorName } from "../../ledger/places.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";
+import { CertificateLink } from "../../titles/CertificateLink.tsx";
+import { Party } from "../../titles/Party.tsx";
+import { applicantsOf, standingOf } from "../../titles/standing.ts";
+import { words } from "../../titles/words.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
-import { CertificateLink } from "./CertificateLink.tsx";
-import { Party } from "./Party.tsx";
-import { applicantsOf, standingOf } from "./standing.ts";
-import { words } from "./words.ts";
 
 export function Property({ story }: { story: TitleStory }) {
   const say = words();

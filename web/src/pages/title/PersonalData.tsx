@@ -14,10 +14,10 @@ import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
+import { words as securityWords } from "../../oversight/security_words.ts";
 import { lastValid } from "../../time.ts";
-import { words as securityWords } from "../security/words.ts";
-import type { Register } from "./register.ts";
-import { applicantsOf, standingOf } from "./standing.ts";
+import type { Register } from "../../titles/register.ts";
+import { applicantsOf, standingOf } from "../../titles/standing.ts";
 
 const words = inBothLanguages(
   {

@@ -2,9 +2,9 @@ import type { OtherTitle, TitleStory } from "circula/internal";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { dayColumn } from "../../ledger/columns.tsx";
-import { certificateColumn } from "./CertificateLink.tsx";
-import { Party } from "./Party.tsx";
-import { words } from "./words.ts";
+import { certificateColumn } from "../../titles/CertificateLink.tsx";
+import { Party } from "../../titles/Party.tsx";
+import { words } from "../../titles/words.ts";
 
 /** Other valid titles to the same data. They coexist with this one. */
 export function SameData({ story }: { story: TitleStory }) {
@@ -25,12 +25,7 @@ export function SameData({ story }: { story: TitleStory }) {
     <>
       {description?.content?.salted && <p class="quiet">{say.salted}</p>}
       {others.length > 0 && (
-        <Table
-          caption={say.sameData}
-          columns={columns}
-          rows={others}
-          file={`same-data-${id}`}
-        />
+        <Table caption={say.sameData} columns={columns} rows={others} file={`same-data-${id}`} />
       )}
     </>
   );

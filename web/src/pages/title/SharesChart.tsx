@@ -3,8 +3,8 @@ import type { TitleStory } from "circula/internal";
 import { share } from "../../amount.ts";
 import type { RightKind } from "../../ledger/titles.ts";
 import { shortDay } from "../../time.ts";
-import { Party } from "./Party.tsx";
-import { rightName, words } from "./words.ts";
+import { Party } from "../../titles/Party.tsx";
+import { rightName, words } from "../../titles/words.ts";
 import "./shares_chart.css";
 
 interface Right {

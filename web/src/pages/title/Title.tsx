@@ -22,22 +22,22 @@ import { withAttestations } from "../../proof/attestations.ts";
 import { valueProof } from "../../proof/same.ts";
 import { useProofs } from "../../proof/use_proofs.ts";
 import { isoDay } from "../../time.ts";
+import { DateField } from "../../titles/DateField.tsx";
+import { endOfDay } from "../../titles/day.ts";
+import { ExtractButton } from "../../titles/ExtractButton.tsx";
+import { Holders } from "../../titles/Holders.tsx";
+import type { Register } from "../../titles/register.ts";
+import { readRegister } from "../../titles/register.ts";
+import type { LoadedStory } from "../../titles/story.ts";
+import { TitleBadges } from "../../titles/TitleBadges.tsx";
+import { words } from "../../titles/words.ts";
 import { Actions } from "./Actions.tsx";
 import { Charges } from "./Charges.tsx";
-import { DateField } from "./DateField.tsx";
-import { endOfDay } from "./day.ts";
-import { ExtractButton } from "./ExtractButton.tsx";
-import { Holders } from "./Holders.tsx";
 import { InheritedFreezes } from "./InheritedFreezes.tsx";
 import { Lineage } from "./Lineage.tsx";
 import { Listings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
-import type { Register } from "./register.ts";
-import { readRegister } from "./register.ts";
 import { SameData } from "./SameData.tsx";
-import type { LoadedStory } from "./story.ts";
-import { TitleBadges } from "./TitleBadges.tsx";
-import { words } from "./words.ts";
 import "./title.css";
 
 const Assessments = lazy(() => import("./Assessments.tsx"));
@@ -73,7 +73,7 @@ function Dated({ typed, ...props }: Props & { typed: string }) {
     async (signal) => {
       if (/^(as|pd)-/.test(typed) && !register.id.startsWith(typed.slice(3).toLowerCase(), 3))
         throw new ApiProblem(invalidProof);
-      return (await imported(import("./story.ts"))).loadStory(register.id, pastDay, signal);
+      return (await imported(import("../../titles/story.ts"))).loadStory(register.id, pastDay, signal);
     },
     [register.id, pastDay],
   );

@@ -18,8 +18,8 @@ import { stateOf } from "../../ledger/titles.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { listAt, useList } from "../../loaded_list.ts";
-import { certificateColumn } from "./CertificateLink.tsx";
-import { typeName, words } from "./words.ts";
+import { certificateColumn } from "../../titles/CertificateLink.tsx";
+import { typeName, words } from "../../titles/words.ts";
 
 const statuses = ["applied", "notice", "certified", "lapsed", "suspended", "refused", "cancelled", "revoked"];
 

@@ -1,8 +1,8 @@
 import { Answer } from "../../components/Answer.tsx";
 import { seizureStage } from "../../ledger/SeizureStatus.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadOrder, loadSeizures } from "../regulatory-orders/orders.ts";
-import Seizures from "../regulatory-orders/Seizures.tsx";
+import { loadOrder, loadSeizures } from "../../oversight/orders.ts";
+import Seizures from "../../oversight/Seizures.tsx";
 
 async function load(ids: readonly string[], signal: AbortSignal) {
   const orders = await Promise.all(ids.map((id) => loadOrder(id, signal)));

@@ -14,14 +14,14 @@ import { newRecoveryCode } from "../../../identity/site/recovery_code.ts";
 import { passwordCredential } from "../../../identity/site/sealing.ts";
 import { useNewPassword } from "../../../identity/site/use_new_password.tsx";
 import { useAttempt } from "../../../identity/use_attempt.ts";
+import { type Entries, initialEntries, tidied } from "../../../joining/entries.ts";
+import { RecoveryDelay } from "../../../joining/RecoveryDelay.tsx";
+import { sendApplication } from "../../../joining/send.ts";
+import { applyWithAccount, newAccountKey } from "../../../joining/site_application.ts";
+import { words } from "../../../joining/words.ts";
 import type { Portal } from "../../../portal/client.ts";
-import { type Entries, initialEntries, tidied } from "../entries.ts";
 import { FormFields } from "../FormFields.tsx";
-import { RecoveryDelay } from "../RecoveryDelay.tsx";
-import { sendApplication } from "../send.ts";
 import { useEntries } from "../use_entries.ts";
-import { words } from "../words.ts";
-import { applyWithAccount, newAccountKey } from "./apply.ts";
 import { WriteDown } from "./WriteDown.tsx";
 
 interface Props {

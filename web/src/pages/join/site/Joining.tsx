@@ -10,10 +10,10 @@ import type { NewKey } from "../../../identity/keys.ts";
 import { useAccount } from "../../../identity/site/device.ts";
 import { RecoveryForm } from "../../../identity/site/RecoveryForm.tsx";
 import { words } from "../../../identity/site/words.ts";
+import { words as joinWords } from "../../../joining/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { type Portal, sitePortal } from "../../../portal/client.ts";
 import { Operator } from "../Operator.tsx";
-import { words as joinWords } from "../words.ts";
 import { AccountForm } from "./AccountForm.tsx";
 import { OwnApplication, Progress } from "./Progress.tsx";
 

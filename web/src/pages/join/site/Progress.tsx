@@ -24,14 +24,14 @@ import { PasswordForm } from "../../../identity/site/PasswordForm.tsx";
 import { RecoveryForm } from "../../../identity/site/RecoveryForm.tsx";
 import { words } from "../../../identity/site/words.ts";
 import { unlockRegistered } from "../../../identity/unlock.ts";
+import { ApplicationStatus } from "../../../joining/Details.tsx";
+import { registerKeys } from "../../../joining/site_application.ts";
+import { words as joinWords } from "../../../joining/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import type { Portal } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
 import { type Found, findApplication, Status } from "../Applicant.tsx";
 import ApplicationForm from "../ApplicationForm.tsx";
-import { ApplicationStatus } from "../Details.tsx";
-import { words as joinWords } from "../words.ts";
-import { registerKeys } from "./apply.ts";
 
 const SignOut = () => <Button onClick={() => signOut()}>{words().signOut}</Button>;
 

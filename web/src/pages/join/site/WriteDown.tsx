@@ -8,7 +8,7 @@ import { Section } from "../../../components/Layout.tsx";
 import { codeInput } from "../../../identity/site/RecoveryForm.tsx";
 import { tidyCode } from "../../../identity/site/recovery_code.ts";
 import { words } from "../../../identity/site/words.ts";
-import { words as joinWords } from "../words.ts";
+import { words as joinWords } from "../../../joining/words.ts";
 
 interface Props {
   /** Its groups. */

@@ -1,9 +1,9 @@
 import { requiredAmount } from "circula";
 import { figure } from "../../../amount.ts";
 import { type Column, Table } from "../../../components/Table.tsx";
-import { anyExchange } from "./address.ts";
+import type { Line, Lines } from "../../../market/lines.ts";
+import { anyExchange } from "../../../market/lines_address.ts";
 import { institutionColumns, offerColumns, productColumns, saleColumns, titleColumns } from "./columns.tsx";
-import type { Line, Lines } from "./load.ts";
 import { words } from "./words.ts";
 
 export function LineTable({ found }: { found: Lines }) {

@@ -10,10 +10,10 @@ import { regionName } from "../../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
+import { type Lines as Found, readLines } from "../../../market/lines.ts";
+import { anyExchange, type Figure, reported } from "../../../market/lines_address.ts";
 import { spanText } from "../periods.ts";
-import { anyExchange, type Figure, reported } from "./address.ts";
 import { currencyOf, LineTable, sumOfSales } from "./LineTable.tsx";
-import { type Lines as Found, readLines } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {

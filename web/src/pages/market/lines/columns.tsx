@@ -14,8 +14,8 @@ import { regionName } from "../../../ledger/places.ts";
 import { RestrictionMark } from "../../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../../ledger/Status.tsx";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
+import type { Line } from "../../../market/lines.ts";
 import { month } from "../../../time.ts";
-import type { Line } from "./load.ts";
 import { words } from "./words.ts";
 
 type Columns<Fields> = readonly Column<Line<Fields>>[];

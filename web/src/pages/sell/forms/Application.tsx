@@ -22,10 +22,18 @@ import { isPersonal } from "../../../ledger/security/protection.ts";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { SuggestedTable } from "../../../sample/suggested.ts";
+import { words } from "../../../selling/form_words.ts";
+import { isSignable, type Stage } from "../../../selling/progress.ts";
+import {
+  type Description,
+  type Entries,
+  forget,
+  type PartName,
+  save,
+  savedKey,
+} from "../../../selling/saved.ts";
 import type { Flow } from "../flow.ts";
 import { hostFor } from "../hostable.ts";
-import { isSignable, type Stage } from "../progress.ts";
-import { type Description, type Entries, forget, type PartName, save, savedKey } from "../saved.ts";
 import { basisPart, dataPart } from "./data.tsx";
 import { FirstRevision, publishFirst, useHosting } from "./hosting.tsx";
 import { listingPart } from "./listing.tsx";
@@ -34,7 +42,6 @@ import { assessmentPart, productPart } from "./product.tsx";
 import { loadSale } from "./sale.ts";
 import { loadDerived, loadSources } from "./sources.ts";
 import { splitPart } from "./split.tsx";
-import { words } from "./words.ts";
 
 /** In the order of the form, with the stage at which each part is signed. */
 const allParts = [

@@ -19,10 +19,10 @@ import { isLive, type Listing } from "../../../ledger/offers.ts";
 import { readSubject, subjectFields } from "../../../ledger/queries.ts";
 import { LiveStatus } from "../../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../../loaded.ts";
+import { words } from "../../../selling/form_words.ts";
+import { attestedAmong, loadSeller } from "../../../selling/progress.ts";
 import { Assessment } from "../Assessment.tsx";
-import { attestedAmong, loadSeller } from "../progress.ts";
 import { words as flowWords } from "../words.ts";
-import { words } from "./words.ts";
 
 async function load(id: string, oid: string, signal: AbortSignal) {
   const listing = await ask<Listing>(`/v1/subjects/listing/${encodeURIComponent(id)}`, { signal });

@@ -7,7 +7,7 @@ import { words as incomeWords } from "../../../ledger/income/words.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { wordFor } from "../../../ledger/words.ts";
 import { readAmount } from "../../../numbers.ts";
-import { words } from "./words.ts";
+import { words } from "../../../selling/form_words.ts";
 
 interface Props {
   readonly terms?: Shape<"AgreementTerms"> | undefined;

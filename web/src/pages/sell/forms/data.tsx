@@ -12,9 +12,9 @@ import { isPersonal } from "../../../ledger/security/protection.ts";
 import { stateOf } from "../../../ledger/titles.ts";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
-import type { Seller } from "../progress.ts";
+import { words } from "../../../selling/form_words.ts";
+import type { Seller } from "../../../selling/progress.ts";
 import { type Context, type Part, pendingId, withQuestions } from "./part.ts";
-import { words } from "./words.ts";
 
 /** Earlier rules refuse personal data. */
 export const personalInformation = (rules: number) => (rules >= 3 ? {} : { choices: ["none", "anonymised"] });

@@ -12,8 +12,8 @@ import { words } from "../../../hosting/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { readCount } from "../../../numbers.ts";
 import { isTable } from "../../../sample/suggested.ts";
+import type { Entries } from "../../../selling/saved.ts";
 import { isHostable } from "../hostable.ts";
-import type { Entries } from "../saved.ts";
 
 const allowsHosting = (values: Values | undefined, prefix: string) =>
   isHostable(

@@ -10,9 +10,10 @@ import { textOf, valuesFromView } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
 import { canBeOffered, standardOffer } from "../../../ledger/deal/standing_offer.ts";
 import { wordFor } from "../../../ledger/words.ts";
+import { words as listingWords } from "../../../listings/listing_words.ts";
 import { words as sampleWords } from "../../../sample/words.ts";
-import { words as listingWords } from "../../listing/words.ts";
-import { unsignedBy } from "../progress.ts";
+import { words } from "../../../selling/form_words.ts";
+import { unsignedBy } from "../../../selling/progress.ts";
 import {
   type Context,
   type Part,
@@ -22,7 +23,6 @@ import {
   withTypedDocument,
 } from "./part.ts";
 import { SplitPreview } from "./SplitPreview.tsx";
-import { words } from "./words.ts";
 
 export const offerPath = (rules: number, name: string) =>
   rules >= 3 ? `list.offer.${name}` : `list.${name}`;

@@ -6,8 +6,8 @@ import { customInput } from "../../../forms/inputs.ts";
 import type { Choice, Errors, Input, InputSet, Values } from "../../../forms/model.ts";
 import { textOf } from "../../../forms/values.ts";
 import type { Uploaded } from "../../../hosting/Upload.tsx";
-import type { Progress, Seller, Stage } from "../progress.ts";
-import type { Entries } from "../saved.ts";
+import type { Progress, Seller, Stage } from "../../../selling/progress.ts";
+import type { Entries } from "../../../selling/saved.ts";
 import type { Sale } from "./sale.ts";
 import type { Source } from "./sources.ts";
 

@@ -17,10 +17,10 @@ import { useLoaded } from "../../../loaded.ts";
 import { halfWidth } from "../../../numbers.ts";
 import { readSample, sampleLimits, sampleText } from "../../../sample/sample.ts";
 import { words as sampleWords } from "../../../sample/words.ts";
+import { words } from "../../../selling/form_words.ts";
 import { personalInformation, registersOnly } from "./data.tsx";
 import { type Context, type Part, typedDocument, withQuestions, withTypedDocument } from "./part.ts";
 import type { Source } from "./sources.ts";
-import { words } from "./words.ts";
 
 const path = (name: string) => `register.description.${name}`;
 const sourcesMax = 16;

@@ -8,7 +8,7 @@ import type { Choice } from "../../../forms/model.ts";
 import { isProduct, loadTitles } from "../../../ledger/holdings.ts";
 import { subjectsOfTitles } from "../../../ledger/offers.ts";
 import { publicSubjects, subjectsById } from "../../../ledger/queries.ts";
-import { type Agreement, type Progress, type Seller, versionInForce } from "../progress.ts";
+import { type Agreement, type Progress, type Seller, versionInForce } from "../../../selling/progress.ts";
 import type { Source } from "./sources.ts";
 
 export type Sale = Awaited<ReturnType<typeof loadSale>>;

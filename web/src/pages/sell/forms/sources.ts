@@ -5,7 +5,7 @@ import { titleSubject } from "../../../ledger/names.ts";
 import { relatedTo } from "../../../ledger/queries.ts";
 import { stateOf } from "../../../ledger/titles.ts";
 import { wasCutShort } from "../../../loaded.ts";
-import type { Seller } from "../progress.ts";
+import type { Seller } from "../../../selling/progress.ts";
 
 interface Permission {
   readonly through: "right" | "grant" | "purchase";

@@ -10,13 +10,13 @@ import type { Input, Values } from "../../../forms/model.ts";
 import { readValues } from "../../../forms/read_values.ts";
 import { isProduct } from "../../../ledger/holdings.ts";
 import { TitleName } from "../../../ledger/NameLinks.tsx";
-import { unsignedBy } from "../progress.ts";
+import { words } from "../../../selling/form_words.ts";
+import { unsignedBy } from "../../../selling/progress.ts";
 import { words as flowWords } from "../words.ts";
 import { offerPath, priceIn } from "./listing.tsx";
 import type { Context, Part } from "./part.ts";
 import { SplitPreview } from "./SplitPreview.tsx";
 import { readSplit, splitValues } from "./split_terms.ts";
-import { words } from "./words.ts";
 
 const required = (path: string, caption: string, input: Partial<Input>) =>
   customInput(path, caption, { required: true, ...input });

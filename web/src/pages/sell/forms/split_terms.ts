@@ -8,8 +8,8 @@ import type { Errors, Value, Values } from "../../../forms/model.ts";
 import { isGroup, textOf } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
 import { readPercent, wholePpm } from "../../../numbers.ts";
+import { words } from "../../../selling/form_words.ts";
 import type { Sale } from "./sale.ts";
-import { words } from "./words.ts";
 
 const payeesMax = standard.ledger.payees_max;
 

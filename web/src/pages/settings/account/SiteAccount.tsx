@@ -15,11 +15,11 @@ import { type Account, useAccount } from "../../../identity/site/device.ts";
 import { PasswordForm } from "../../../identity/site/PasswordForm.tsx";
 import { passwordCredential, seal } from "../../../identity/site/sealing.ts";
 import { useNewPassword } from "../../../identity/site/use_new_password.tsx";
+import { initialEntries } from "../../../joining/entries.ts";
+import { applyWithAccount, newAccountKey } from "../../../joining/site_application.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { sitePortal } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
-import { initialEntries } from "../../join/entries.ts";
-import { applyWithAccount, newAccountKey } from "../../join/site/apply.ts";
 import { words } from "./words.ts";
 
 interface ChangeProps {

@@ -7,7 +7,7 @@ import type { NewKey } from "../../../identity/keys.ts";
 import { secretInput } from "../../../identity/site/PasswordForm.tsx";
 import { RecoveryForm } from "../../../identity/site/RecoveryForm.tsx";
 import { words } from "../../../identity/site/words.ts";
-import { minPassphrase } from "../../join/entries.ts";
+import { minPassphrase } from "../../../joining/entries.ts";
 
 /** Lets a site's customer move to the signing app or the command line. */
 export default function ExportKey() {

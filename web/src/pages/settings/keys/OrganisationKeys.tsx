@@ -12,13 +12,13 @@ import { type UnlockedKey, useUnlockedKeys } from "../../../identity/keys.ts";
 import { isCurrent, organisationKeys, type RegisteredKey } from "../../../identity/registered.ts";
 import { TextForm } from "../../../identity/TextForm.tsx";
 import { keyText, usageName } from "../../../identity/words.ts";
+import { byteLength } from "../../../joining/application.ts";
+import { words as joinWords } from "../../../joining/words.ts";
 import { schemeOf } from "../../../ledger/key_scheme.ts";
 import { choiceWord } from "../../../ledger/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, type Portal, portalFor } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
-import { byteLength } from "../../join/application.ts";
-import { words as joinWords } from "../../join/words.ts";
 import { words } from "./words.ts";
 
 const tones = { active: "valid", waiting: "pending", expired: "inactive", revoked: "inactive" } as const;

@@ -1,8 +1,8 @@
 import { Badge } from "../../../components/Badge.tsx";
 import { Field, TextInput } from "../../../components/Field.tsx";
 import { digestOf } from "../../../forms/reference.ts";
-import { type Item, stateOf } from "./items.ts";
-import { words } from "./words.ts";
+import { type Item, stateOf } from "../../../tasks/form/items.ts";
+import { words } from "../../../tasks/form/words.ts";
 
 interface Props {
   readonly item: Item;

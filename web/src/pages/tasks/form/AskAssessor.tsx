@@ -2,9 +2,9 @@ import { to } from "../../../address.ts";
 import { Button } from "../../../components/Button.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import { RequestAssessment } from "../../../messages/RequestAssessment.tsx";
-import type { Item } from "./items.ts";
-import { scopeOf } from "./security_responses.ts";
-import { words } from "./words.ts";
+import type { Item } from "../../../tasks/form/items.ts";
+import { scopeOf } from "../../../tasks/form/security_responses.ts";
+import { words } from "../../../tasks/form/words.ts";
 
 /** The holder has the task of de-identification, but the assessor is the record's author. */
 export function AskAssessor({ item }: { item: Item }) {

@@ -11,9 +11,9 @@ import { MissingFilings } from "../../../ledger/security/MissingFilings.tsx";
 import { missingText } from "../../../ledger/security/words.ts";
 import { isObjectId } from "../../../ledger/subject_address.ts";
 import { useLoaded } from "../../../loaded.ts";
-import { blockedReason } from "../columns.tsx";
-import type { Task } from "../task.ts";
-import { words } from "./words.ts";
+import { blockedReason } from "../../../tasks/columns.tsx";
+import { words } from "../../../tasks/form/words.ts";
+import type { Task } from "../../../tasks/task.ts";
 
 interface Props {
   readonly task: Task;

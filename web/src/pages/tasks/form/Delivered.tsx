@@ -11,7 +11,7 @@ import { UserText } from "../../../components/UserText.tsx";
 import { words as formWords } from "../../../forms/words.ts";
 import { readText } from "../../../identity/input.ts";
 import { orUndefined } from "../../../or_undefined.ts";
-import { words } from "./words.ts";
+import { words } from "../../../tasks/form/words.ts";
 
 const saltFileBytes = 1024;
 

@@ -3,9 +3,16 @@ import { Actors } from "../../../ledger/deal/Actors.tsx";
 import { loadTasks } from "../../../ledger/deal/next.ts";
 import { taskName } from "../../../ledger/deal/words.ts";
 import { useLoaded } from "../../../loaded.ts";
-import { loadQueue } from "../queue.ts";
-import { addressOf, batchAddress, canBatch, detailsAddress, itemKey, type Task } from "../task.ts";
-import { words } from "./words.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { loadQueue } from "../../../tasks/queue.ts";
+import {
+  addressOf,
+  batchAddress,
+  canBatch,
+  detailsAddress,
+  itemKey,
+  type Task,
+} from "../../../tasks/task.ts";
 
 async function loadFollowing(done: readonly Task[], by: string, signal: AbortSignal) {
   const single = done.length === 1 ? done[0] : undefined;

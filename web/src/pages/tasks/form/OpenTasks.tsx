@@ -9,14 +9,22 @@ import { taskName } from "../../../ledger/deal/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isObjectId, subjectAddress } from "../../../ledger/subject_address.ts";
 import { useLoaded } from "../../../loaded.ts";
-import { TaskBadges } from "../columns.tsx";
-import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
-import { addressOf, canBatch, detailsAddress, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
+import { TaskBadges } from "../../../tasks/columns.tsx";
+import { loadItems } from "../../../tasks/form/items.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { RecoveryWarnings } from "../../../tasks/RecoveryWarnings.tsx";
+import {
+  addressOf,
+  canBatch,
+  detailsAddress,
+  itemKey,
+  maxBatch,
+  type Queue,
+  type Task,
+} from "../../../tasks/task.ts";
 import { Blocked } from "./Blocked.tsx";
 import { loadEntries } from "./entries.ts";
-import { loadItems } from "./items.ts";
 import { TaskForm } from "./TaskForm.tsx";
-import { words } from "./words.ts";
 
 /** "#/tasks/ID/ACTION[/PART]" opens one task, and "#/tasks/batch/ACTION?of=…" several. */
 export default function OpenTasks({ queue, path, query, who }: MemberPageProps & { queue: Queue }) {

@@ -6,6 +6,8 @@ import { to } from "../../../address.ts";
 import { count, money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
+import { words as dealWords } from "../../../deals/words.ts";
+import { claimRows } from "../../../disputes/DisputeCase.tsx";
 import { withPortal } from "../../../documents/with_portal.tsx";
 import { capitalised } from "../../../language.ts";
 import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
@@ -20,18 +22,16 @@ import { Occasion } from "../../../ledger/security/duty_columns.tsx";
 import { words as securityWords } from "../../../ledger/security/words.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
+import { words as sellWords } from "../../../selling/form_words.ts";
+import { requestRows, revisionRows } from "../../../sharing/rows.tsx";
+import { Deadline, milestoneOf } from "../../../tasks/columns.tsx";
+import { type Item, milestoneState, stateOf } from "../../../tasks/form/items.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { isDeal } from "../../../tasks/task.ts";
+import { words as listWords } from "../../../tasks/words.ts";
 import { moment } from "../../../time.ts";
-import { words as dealWords } from "../../deal/words.ts";
-import { claimRows } from "../../disputes/DisputeCase.tsx";
-import { words as sellWords } from "../../sell/forms/words.ts";
-import { requestRows, revisionRows } from "../../sharing/rows.tsx";
-import { Deadline, milestoneOf } from "../columns.tsx";
-import { isDeal } from "../task.ts";
-import { words as listWords } from "../words.ts";
-import { type Item, milestoneState, stateOf } from "./items.ts";
-import { words } from "./words.ts";
 
-const BuyerDetails = withPortal(() => import("../../invoices/BuyerDetails.tsx"));
+const BuyerDetails = withPortal(() => import("../../../invoices/BuyerDetails.tsx"));
 
 type Row = readonly [string, ComponentChildren];
 

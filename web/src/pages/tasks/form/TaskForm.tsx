@@ -8,30 +8,30 @@ import { EmptyState } from "../../../components/EmptyState.tsx";
 import { FieldError } from "../../../components/Field.tsx";
 import { Form, Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
+import { PriceNotice } from "../../../deals/PriceNotice.tsx";
 import { GetData } from "../../../delivery/GetData.tsx";
+import { Evidence } from "../../../disputes/Evidence.tsx";
 import { Documents } from "../../../documents/Documents.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
+import { AvailableFunds } from "../../../funds/AvailableFunds.tsx";
+import type { AccountAt } from "../../../funds/address.ts";
 import { attestationIn } from "../../../ledger/attestation_forms.ts";
 import { Policies } from "../../../ledger/controls/Policies.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { ThreadPanel } from "../../../messages/ThreadPanel.tsx";
-import { AvailableFunds } from "../../balance/AvailableFunds.tsx";
-import type { AccountAt } from "../../balance/address.ts";
-import { PriceNotice } from "../../deal/PriceNotice.tsx";
-import { Evidence } from "../../disputes/Evidence.tsx";
-import { isDeal } from "../task.ts";
+import { acceptanceOf, type Item, stateOf } from "../../../tasks/form/items.ts";
+import { isRuling } from "../../../tasks/form/responses.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { isDeal } from "../../../tasks/task.ts";
 import { AskAssessor } from "./AskAssessor.tsx";
 import type { Entry } from "./entries.ts";
-import { acceptanceOf, type Item, stateOf } from "./items.ts";
 import { Onward } from "./Onward.tsx";
 import { Proposed } from "./Proposed.tsx";
 import { Renewal } from "./Renewal.tsx";
-import { isRuling } from "./responses.ts";
 import { TaskFacts } from "./TaskFacts.tsx";
 import { documentSubjects, threadOf } from "./talk.ts";
 import { useChecks } from "./use_checks.tsx";
-import { words } from "./words.ts";
 
 interface Props {
   /** Tasks with the same action. */

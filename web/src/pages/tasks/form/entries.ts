@@ -4,11 +4,11 @@ import type { Input } from "../../../forms/model.ts";
 import { prefill } from "../../../forms/prefill.ts";
 import { type FormSpec, formSpec } from "../../../forms/spec.ts";
 import type { BatchEntry } from "../../../forms/use_batch.tsx";
-import { isDeal, itemKey } from "../task.ts";
-import { type Item, stateOf } from "./items.ts";
-import type { TaskResponse } from "./response.ts";
-import { responsesTo } from "./responses.ts";
-import { words } from "./words.ts";
+import { type Item, stateOf } from "../../../tasks/form/items.ts";
+import type { TaskResponse } from "../../../tasks/form/response.ts";
+import { responsesTo } from "../../../tasks/form/responses.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { isDeal, itemKey } from "../../../tasks/task.ts";
 
 /** One response to one task, ready to be filled in. */
 export interface Entry extends BatchEntry {

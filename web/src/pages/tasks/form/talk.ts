@@ -1,6 +1,6 @@
 // The documents and the thread that help to decide a task.
 import { titleDocuments } from "../../../ledger/title_documents.ts";
-import { type Item, stateOf } from "./items.ts";
+import { type Item, stateOf } from "../../../tasks/form/items.ts";
 
 const registrarActions = ["accept_application", "examine", "issue"];
 

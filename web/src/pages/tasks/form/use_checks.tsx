@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
-import { itemKey } from "../task.ts";
+import type { Item } from "../../../tasks/form/items.ts";
+import { words } from "../../../tasks/form/words.ts";
+import { itemKey } from "../../../tasks/task.ts";
 import { AccountCheck, accountDiffers } from "./AccountCheck.tsx";
 import { Delivered } from "./Delivered.tsx";
-import type { Item } from "./items.ts";
-import { words } from "./words.ts";
 
 /** Optional comparisons with the user's own records. They outlive the form, so that the review can repeat a mismatch. */
 export function useChecks() {

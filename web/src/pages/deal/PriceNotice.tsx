@@ -1,3 +1,0 @@
-import { withPortal } from "../../documents/with_portal.tsx";
-
-export const PriceNotice = withPortal(() => import("./PriceStatus.tsx"));

@@ -1,0 +1,55 @@
+// The parts of an application that are signed later. They stay in this browser, because a portal's operator could read them.
+import type { Audience } from "../documents/fields.ts";
+import type { Values } from "../forms/model.ts";
+import type { Uploaded } from "../hosting/Upload.tsx";
+import type { Seller } from "./progress.ts";
+
+export type PartName = "data" | "basis" | "product" | "assessment" | "listing" | "split";
+export type Entries = Readonly<Partial<Record<PartName, Values>>>;
+
+export interface Saved {
+  readonly entries: Entries;
+  readonly audiences: ReadonlyMap<File, Audience | undefined>;
+  readonly uploaded?: Uploaded | undefined;
+}
+
+type Digest = { readonly digest?: string };
+
+export interface Description {
+  readonly title?: string;
+  readonly content?: Digest;
+  readonly process?: Digest;
+}
+
+/** Unlike the title's id, this is known before signing, so it also works for a draft that is submitted elsewhere. */
+export const savedKey = ({ chainId, oid }: Seller, { title, content, process }: Description = {}) =>
+  [chainId, oid, (content ?? process)?.digest, title].join("/");
+
+function transact<Result>(mode: IDBTransactionMode, act: (store: IDBObjectStore) => IDBRequest<Result>) {
+  return new Promise<IDBDatabase>((resolve, reject) => {
+    const opening = indexedDB.open("circula-selling");
+    opening.onupgradeneeded = () => opening.result.createObjectStore("applications");
+    opening.onsuccess = () => resolve(opening.result);
+    opening.onerror = () => reject(opening.error);
+  }).then((database) => {
+    const transaction = database.transaction("applications", mode);
+    const request = act(transaction.objectStore("applications"));
+    database.close();
+    return new Promise<Result>((resolve, reject) => {
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = () => reject(transaction.error);
+    });
+  });
+}
+
+/** Resolves to false if the browser refuses. Reading from such a browser finds nothing. */
+export const save = (key: string, saved: Saved) =>
+  transact("readwrite", (store) => store.put(saved, key)).then(Boolean, () => false);
+
+export const loadSaved = (key: string) =>
+  transact<Saved | undefined>("readonly", (store) => store.get(key)).catch(() => undefined);
+
+export const savedKeys = () =>
+  transact("readonly", (store) => store.getAllKeys()).catch((): IDBValidKey[] => []);
+
+export const forget = (key: string) => transact("readwrite", (store) => store.delete(key)).catch(() => {});

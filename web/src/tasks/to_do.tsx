@@ -1,0 +1,71 @@
+// The one list behind every "To do" count.
+import { useEffect, useLayoutEffect } from "preact/hooks";
+import type { Who } from "../api_types.ts";
+import { changeNotifier } from "../changes.ts";
+import { Badge } from "../components/Badge.tsx";
+import { type Loaded, useLoaded } from "../loaded.ts";
+import { loadPortalWork, loadSales } from "./other_work.ts";
+import { loadQueue, refresh } from "./queue.ts";
+import { isActionable, type Queue, type Task } from "./task.ts";
+
+export interface ToDoQueue extends Queue {
+  /** The required actions that the reader can take now, followed by its work outside the ledger. */
+  readonly toDo: readonly Task[];
+}
+
+const { notify, useChanges } = changeNotifier();
+const counts = new Map<string, number>();
+const slowMs = 60_000;
+const changeEvents = ["circula-submitted", "circula-deal-changed"];
+/** The parts of the page that load the list. */
+let lists = 0;
+
+/** The sources load separately, so that a portal's outage does not delay the ledger's tasks. */
+function useSources(who: Who, everyMs: number): Loaded<ToDoQueue> {
+  const options = { everyMs, on: changeEvents };
+  const { oid } = who;
+  const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
+  const portal = useLoaded((signal) => loadPortalWork(who, signal), [oid], options);
+  const sales = useLoaded((signal) => loadSales(who, signal), [oid], { ...options, everyMs: slowMs });
+  const others = [...(portal.value ?? []), ...(sales.value ?? [])];
+  const isListed = (task: Task) => isActionable(task) && !others.some(({ includes }) => includes === task.id);
+  const value = queue.value && { ...queue.value, toDo: [...queue.value.tasks.filter(isListed), ...others] };
+  useEffect(() => {
+    if (!value) return;
+    counts.set(oid, value.toDo.length);
+    notify();
+  }, [queue.value, portal.value, sales.value]);
+  const again = () => {
+    for (const source of [queue, portal, sales]) source.again();
+  };
+  return { ...queue, value, again, problem: queue.problem ?? portal.problem ?? sales.problem };
+}
+
+export function useToDo(who: Who): Loaded<ToDoQueue> {
+  useLayoutEffect(() => {
+    lists += 1;
+    notify();
+    return () => {
+      lists -= 1;
+      notify();
+    };
+  }, []);
+  return useSources(who, refresh.everyMs);
+}
+
+function CountLoader({ who }: { who: Who }) {
+  useSources(who, 20_000);
+  return null;
+}
+
+/** Shows the count of the page's list, so that the menu never disagrees with it. Without one, it loads its own. */
+export function ToDoCount({ who }: { who: Who }) {
+  useChanges();
+  const count = counts.get(who.oid);
+  return (
+    <>
+      {lists === 0 && <CountLoader who={who} />}
+      {count ? <Badge>{count}</Badge> : null}
+    </>
+  );
+}
