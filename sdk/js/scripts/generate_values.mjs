@@ -1,4 +1,4 @@
-// Writes src/generated/values.ts: the prefixes of ids, the decimals of currencies and the outcome codes, out of the
+// Writes the prefixes of ids, the decimals of currencies, the outcome codes and the features of rules versions, out of the
 // program's own tables. Also writes src/generated/forms.ts, a typed copy of record_forms.json.
 // @ts-check
 import { read, writeModule } from "./files.mjs";
@@ -55,6 +55,15 @@ writeModule(
 export const outcomes = {
 ${outcomes}
 } as const;`,
+);
+
+// One function for each feature, so that a bundle contains only those that it asks for.
+const features = [...read("ledger/values/features.inc").matchAll(/^CIRCULA_FEATURE\(k(\w+), (\d+),/gm)];
+writeModule(
+  "features",
+  features
+    .map(([, name, first]) => `export const has${name} = (rules: number): boolean => rules >= ${first};`)
+    .join("\n"),
 );
 
 const forms = read("sdk/js/record_forms.json").trim();

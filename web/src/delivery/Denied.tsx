@@ -1,3 +1,4 @@
+import { hasFrozenAcceptance } from "circula/internal";
 import { Banner } from "../components/Banner.tsx";
 import { ErrorCode } from "../components/ErrorCode.tsx";
 import { EnglishDetail } from "../components/errors/EnglishDetail.tsx";
@@ -27,7 +28,9 @@ const Mention = ({ id }: { id: string }) =>
 
 function FrozenAcceptance() {
   const rules = useLoaded(rulesInForce, []).value;
-  return rules ? <p>{words()[rules >= 5 ? "acceptanceRestarts" : "acceptanceRuns"]}</p> : null;
+  return rules ? (
+    <p>{words()[hasFrozenAcceptance(rules) ? "acceptanceRestarts" : "acceptanceRuns"]}</p>
+  ) : null;
 }
 
 interface Props extends Reported {

@@ -1,3 +1,4 @@
+import { hasDisputes } from "circula/internal";
 import { Badge } from "../components/Badge.tsx";
 import type { Tone } from "../components/tone.ts";
 import type { DisputeFields } from "../ledger/deal/disputed.ts";
@@ -6,7 +7,7 @@ import { words } from "./words.ts";
 
 /** The disputes of a contract, most recently changed first. Undefined before rules 3. */
 export async function disputesOf(subject: string, signal: AbortSignal) {
-  return (await rulesInForce(signal)) >= 3
+  return hasDisputes(await rulesInForce(signal))
     ? relatedTo<DisputeFields>(subject, ["dispute"], signal)
     : undefined;
 }

@@ -1,5 +1,5 @@
 import type { Answer, Shape } from "circula";
-import { fromHex } from "circula/internal";
+import { fromHex, hasApprovalInbox } from "circula/internal";
 import { ask } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId } from "../connection.ts";
@@ -33,7 +33,7 @@ export async function signingContext(signal: AbortSignal): Promise<SigningContex
     // A node's own pages have no independent chain id.
     chainId: bytesOf(pinnedChainId() ?? status.chain_id),
     oid,
-    hasInbox: status.rules?.in_force >= 3,
+    hasInbox: hasApprovalInbox(status.rules.in_force),
     times: { createdAtMs, expiresAtMs: createdAtMs + BigInt(Math.min(lifetimeMs, limitMs)) },
   };
 }

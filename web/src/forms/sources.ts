@@ -1,7 +1,7 @@
 // The lists from which values are picked.
 
 import { fieldsOf, ledgerTerms, Parameters, recordTypes, type Shape, Terms, TitleTerms } from "circula";
-import { currencyDecimals, isOrganisationCode } from "circula/internal";
+import { currencyDecimals, hasOutageGrace, isOrganisationCode } from "circula/internal";
 import { count, currencyName } from "../amount.ts";
 import { ask } from "../api.ts";
 import type { RelatedSubject, SearchAnswer } from "../api_types.ts";
@@ -54,7 +54,7 @@ const adjustable = /^(notice|key_recovery|veto|activation|stop|two_finance)_/;
 export const parameters: Source = {
   async list() {
     const terms = (await lookUp("config/terms")) ? fieldsOf(Terms) : [];
-    const hasOutages = (await rulesInForce()) >= 4;
+    const hasOutages = hasOutageGrace(await rulesInForce());
     return [
       ...fieldsOf(Parameters).filter(
         ({ path }) => adjustable.test(path) || (hasOutages && path === "outage_after_ms"),

@@ -1,5 +1,7 @@
 // The exchange that hosts the reader's folders, and the SDK's requests to it with the reader's keys.
+
 import { connectorOrigin, type FolderList, type HostClient, publishRevision } from "circula";
+import { hasMandates } from "circula/internal";
 import { thisNode } from "../api.ts";
 import { pageError } from "../components/errors/explain.ts";
 import { canSignHere, pinnedChainId } from "../connection.ts";
@@ -18,7 +20,7 @@ export interface Host {
 
 /** Undefined without hosting. Mandates need rules 3, and no organisation can be its own agent. */
 export async function findHost(seller: { oid: string; rules: number }): Promise<Host | undefined> {
-  const portal = canSignHere && seller.rules >= 3 ? await portalFor() : undefined;
+  const portal = canSignHere && hasMandates(seller.rules) ? await portalFor() : undefined;
   const url = orUndefined(() => connectorOrigin(portal?.hosting ?? ""));
   return url && portal && portal.operator !== seller.oid ? { url, exchange: portal.operator } : undefined;
 }

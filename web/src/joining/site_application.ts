@@ -1,7 +1,7 @@
 // Creates a site account together with its application, and registers its keys after approval.
 
 import { ApprovalPolicy, buildRecord, type Json, Key, newSeed, signDraft } from "circula";
-import { fromView, newDraft, sealDraft } from "circula/internal";
+import { fromView, hasApprovalPolicies, newDraft, sealDraft } from "circula/internal";
 import { ApiProblem } from "../api.ts";
 import type { ProblemDetails } from "../api_types.ts";
 import { bytesOf } from "../draft/context.ts";
@@ -54,7 +54,7 @@ export async function registerKeys(portal: Portal, application: Application, off
   );
   if (records.length === 0) return;
   // With this policy, a guessed password cannot send money to a new bank account.
-  if (application.kind === "join" && registered.length === 1 && rules >= 3)
+  if (application.kind === "join" && registered.length === 1 && hasApprovalPolicies(rules))
     records.unshift(
       buildRecord(ApprovalPolicy, { set: { currency: "CNY", registered_payouts_only: true } }, head),
     );

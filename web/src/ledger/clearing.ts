@@ -1,14 +1,14 @@
 // The exchanges between which members can trade and move money.
 
 import type { Shape } from "circula";
+import { hasClearing } from "circula/internal";
 import { rulesInForce, subjectFields } from "./queries.ts";
 
 /** The status of every exchange that has ever joined. Empty before rules 3. */
 export async function loadParticipants(currency: string, signal: AbortSignal) {
-  const state =
-    (await rulesInForce(signal)) >= 3
-      ? await subjectFields<Shape<"ClearingState">>(`clearing/${encodeURIComponent(currency)}`, signal)
-      : undefined;
+  const state = hasClearing(await rulesInForce(signal))
+    ? await subjectFields<Shape<"ClearingState">>(`clearing/${encodeURIComponent(currency)}`, signal)
+    : undefined;
   return new Map(state?.participants?.map(({ exchange = "", status }) => [exchange, status]));
 }
 

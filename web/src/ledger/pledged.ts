@@ -1,6 +1,7 @@
 // The public list of a title's open pledges.
 
 import type { Shape } from "circula";
+import { hasPledges } from "circula/internal";
 import { type History, historyOf, until } from "./history.ts";
 import { rulesInForce } from "./queries.ts";
 
@@ -12,7 +13,7 @@ export async function pledgeHistory(
   titleKey: string,
   signal: AbortSignal,
 ): Promise<PledgeHistory | undefined> {
-  if ((await rulesInForce(signal)) < 3) return undefined;
+  if (!hasPledges(await rulesInForce(signal))) return undefined;
   const subject = `pledged/${titleKey.split("/")[1]}`;
   const history: PledgeHistory | undefined = await historyOf(subject, signal);
   return { subject, rows: history?.rows ?? [] };

@@ -1,6 +1,7 @@
 // Derives from the ledger how far an asset or product is from being on sale.
 
 import type { Answer, Shape } from "circula";
+import { hasApprovalInbox } from "circula/internal";
 import { ask } from "../api.ts";
 import type { RelatedSubject } from "../api_types.ts";
 import { imported } from "../components/lazy.tsx";
@@ -52,9 +53,9 @@ export async function loadSeller(oid: string, signal: AbortSignal): Promise<Sell
     oid,
     chainId: status.chain_id,
     nowMs: Number(status.ledger_time_ms),
-    rules: status.rules?.in_force ?? 1,
+    rules: status.rules.in_force,
   };
-  if (seller.rules < 3) return { ...seller, terms: {}, requests: [] };
+  if (!hasApprovalInbox(seller.rules)) return { ...seller, terms: {}, requests: [] };
   const [terms = {}, requests] = await Promise.all([
     subjectFields<Shape<"Terms">>("config/terms", signal),
     imported(import("./requests.ts")).then(({ loadRequests }) => loadRequests(oid, seller.nowMs, signal)),

@@ -1,8 +1,10 @@
 // The age limit of a bundle. From rules 4, a chain on the wall clock adds a block well within `outage_after_ms`, so an
 // older block is not the newest, whatever a node claims.
+
 import { sha256 } from "@noble/hashes/sha2.js";
 import { fromBase64, toHex } from "../crypto/bytes.ts";
 import { orUndefined } from "../crypto/fault.ts";
+import { hasOutageGrace } from "../generated/features.ts";
 import { Genesis } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
 import { decode } from "../wire/message.ts";
@@ -10,7 +12,6 @@ import { chainIdIn, recall, remember } from "./chain_memory.ts";
 import { askText, type LedgerNode } from "./node.ts";
 import type { ProveAlso, ProvenBlock } from "./proof_position.ts";
 
-const firstRulesWithHeartbeat = 4;
 /** The lowest `outage_after_ms` that a chain can set. */
 const ageLimitMinMs = 10_000;
 
@@ -22,7 +23,7 @@ export async function isRecent(
   prove: ProveAlso,
 ): Promise<boolean> {
   const nowMs = Date.now();
-  if (block.rules < firstRulesWithHeartbeat || nowMs - block.timeMs <= ageLimitMinMs) return true;
+  if (!hasOutageGrace(block.rules) || nowMs - block.timeMs <= ageLimitMinMs) return true;
   const { ageLimit, hasScriptedClock } = recall(node, policy);
   if (hasScriptedClock) return true;
   // The limit can change, so its proof expires like any other.

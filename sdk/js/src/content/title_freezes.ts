@@ -1,5 +1,7 @@
 // The regulatory orders that have covered a title. cli/proofs/title_freezes.cpp must find the same.
+
 import { fromHex } from "../crypto/bytes.ts";
+import { hasFrozenDerivatives } from "../generated/features.ts";
 import { objectText } from "../values/object_id.ts";
 import { LedgerError } from "../values/problem.ts";
 import { type StoryEvent, storyEvent } from "./story_event.ts";
@@ -13,7 +15,6 @@ import {
 } from "./story_source.ts";
 
 /** From these rules on, a freeze reaches derived assets, and every version of a product. */
-const frozenDerivativesRules = 3;
 
 /** "as-…" or "pd-…", for an id whose prefix is unreliable. */
 export function* titleId(source: StorySource, id: string): StorySteps<string> {
@@ -48,7 +49,7 @@ export function* dataLists(source: StorySource, title: string): StorySteps<DataL
 
 /** The title itself, the ancestors of its versions, and then the sources of all these, each with the entry of its link. */
 function* upstreamOf(source: StorySource, title: string): StorySteps<Map<string, number>> {
-  const allDerivatives = source.block.rules >= frozenDerivativesRules;
+  const allDerivatives = hasFrozenDerivatives(source.block.rules);
   const { all } = yield* source.history(titleKey(title));
   const found = new Map(all[0] ? [[title, all[0].entry]] : []);
   function* add(other: string, since: number): StorySteps<void> {

@@ -1,5 +1,6 @@
 // The signature schemes of members' keys. Nodes always use Ed25519. Importing this module loads neither curve.
 
+import { hasSm2Keys } from "../generated/features.ts";
 export type SignatureScheme = "ed25519" | "sm2";
 
 export const signatureBytes = { ed25519: 64, sm2: 65 } as const;
@@ -18,7 +19,7 @@ export const includesSm2 = (signatures: readonly { readonly signature: Uint8Arra
 
 /** The schemes that a rules version accepts, starting with the default. */
 export const signatureSchemes = (rules: number): readonly SignatureScheme[] =>
-  rules >= 4 ? ["ed25519", "sm2"] : ["ed25519"];
+  hasSm2Keys(rules) ? ["ed25519", "sm2"] : ["ed25519"];
 
 /** Whether the signature has the length of a scheme that these rules accept. */
 export const fitsRules = ({ length }: Uint8Array, rules: number) =>

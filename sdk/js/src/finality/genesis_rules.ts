@@ -2,10 +2,12 @@
 //
 // Whether regions and industries have good codes, and names no personal data, is judged when a chain is founded, and not
 // here: nobody's signature counts more or less for it.
+
 import { bytesOf, toHex } from "../crypto/bytes.ts";
 import { isValidKey } from "../crypto/ed25519.ts";
 import { verifierKey } from "../crypto/note.ts";
 import { fitsRules, isSm2Signature } from "../crypto/scheme.ts";
+import { hasExplicitRules, hasNodeOperators, hasOutageGrace } from "../generated/features.ts";
 import {
   type Configuration,
   type Genesis,
@@ -43,7 +45,7 @@ class UsedKeys {
 
 export function checkGenesis(genesis: Genesis): void {
   checkSettings(genesis);
-  if (genesis.rules < 4) refuseAdditionsOfRules4(genesis);
+  refuseLaterAdditions(genesis);
   const keys = new UsedKeys();
   checkOrganisations(genesis, keys);
   checkSettlementBanks(genesis);
@@ -55,21 +57,21 @@ export function checkScheme(signature: Uint8Array, rules: number, field: string)
     throw new FormError(`rules ${rules} do not allow SM2 keys`, field);
 }
 
-function refuseAdditionsOfRules4({ organisations, parameters }: Genesis): void {
-  if (organisations.some(({ kinds }) => kinds.includes("node_operator")))
+function refuseLaterAdditions({ rules, organisations, parameters }: Genesis): void {
+  if (!hasNodeOperators(rules) && organisations.some(({ kinds }) => kinds.includes("node_operator")))
     throw new FormError("a node operator requires rules 4", "organisations");
-  if (parameters?.outage_after_ms !== undefined)
+  if (!hasOutageGrace(rules) && parameters?.outage_after_ms !== undefined)
     throw new FormError("an outage threshold requires rules 4", "parameters.outage_after_ms");
 }
 
 function checkSettings(genesis: Genesis): void {
   const { rules, origin, parameters } = genesis;
-  if (genesis.format !== format || rules < 1 || rules > newestRules) {
+  if (genesis.format !== format || !rules || rules > newestRules) {
     const known = `format ${format} and rules 1 to ${newestRules}`;
     throw new FormError(`genesis has format ${genesis.format} and rules ${rules}; known are ${known}`);
   }
   const inForce = genesis.configuration?.rules;
-  const repeats = rules === 1 ? !inForce : inForce?.number === rules;
+  const repeats = hasExplicitRules(rules) ? inForce?.number === rules : !inForce;
   if (!repeats || inForce?.program || inForce?.from_ms || inForce?.approvals.length) {
     throw new FormError("the configuration and the genesis specify different rules", "configuration.rules");
   }

@@ -18,6 +18,7 @@ export { parsePolicy } from "../crypto/policy.ts";
 export { headsFromTiles } from "../crypto/tiles.ts";
 export { votingCosigners } from "../crypto/witness_policy.ts";
 export { type StoryPart, type StoryRow, storyLabel, storyRows } from "../documents/story_values.ts";
+export * from "../generated/features.ts";
 export { outcomes } from "../generated/outcomes.ts";
 export { standardTitles } from "../generated/standards.ts";
 export { currencyDecimals, objectKinds } from "../generated/values.ts";

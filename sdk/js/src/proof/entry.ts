@@ -1,6 +1,8 @@
 // The entries of the main log (docs/reference/formats.md, section 7): fixed layouts, which the first byte tells apart.
+
 import { malformed } from "../crypto/fault.ts";
 import { ByteReader } from "../crypto/reader.ts";
+import { hasExplicitRules } from "../generated/features.ts";
 
 export interface RecordEntry {
   readonly kind: "record";
@@ -64,7 +66,7 @@ export function decodeEntry(bytes: Uint8Array): Entry {
   if (version !== 1 && !(version === 2 && isVersioned)) throw malformed("unknown entry version");
   const entry = readEntry(reader, tag, version);
   reader.finish("entry");
-  if (entry.kind === "block" && (entry.rules === 1) !== (version === 1)) {
+  if (entry.kind === "block" && hasExplicitRules(entry.rules) === (version === 1)) {
     throw malformed("the entry version does not match its rules version");
   }
   return entry;

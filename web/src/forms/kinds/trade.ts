@@ -1,5 +1,5 @@
 import { type JsonObject, requiredAmount, type Shape } from "circula";
-import { connectorPath } from "circula/internal";
+import { connectorPath, hasOwnWords } from "circula/internal";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { publicPurposes } from "../../ledger/operation/terms.ts";
@@ -51,23 +51,23 @@ function completeConnector(body: Completion): void {
   body.set("details.contact_url", `https://${host}${connectorPath}`);
 }
 
-/** The details that rules 5 added. The auxiliary flag `rules_5` selects them. */
+/** The details in the seller's own words. The auxiliary flag `has_own_words` selects them. */
 function ownWordsInputs(operation: string) {
   const input = (most: number) => ({
     kind: "name" as const,
     required: false,
     limit: { most, unit: "bytes" as const },
-    when: (values: Values) => Boolean(values[`${operation}.rules_5`]),
+    when: (values: Values) => Boolean(values[`${operation}.has_own_words`]),
   });
   return {
-    rules_5: { ...computed, kind: "flag" as const },
+    has_own_words: { ...computed, kind: "flag" as const },
     "details.category_name": input(500),
     "details.price_unit": input(60),
     "details.business_contact": input(200),
   };
 }
 
-const rulesFlag = async () => ({ rules_5: (await rulesInForce()) >= 5 });
+const rulesFlag = async () => ({ has_own_words: hasOwnWords(await rulesInForce()) });
 
 const onRequestInputs = () => ({
   on_request: {
@@ -75,7 +75,7 @@ const onRequestInputs = () => ({
     kind: "flag" as const,
     caption: words().onRequest,
     hint: words().onRequestHint,
-    when: (values: Values) => Boolean(values["list.rules_5"] && !values["list.metered"]),
+    when: (values: Values) => Boolean(values["list.has_own_words"] && !values["list.metered"]),
   },
   "offer.price_minor": { when: (values: Values) => !values["list.metered"] && !values["list.on_request"] },
 });

@@ -1,4 +1,5 @@
 // The assessor's home page, which also lists a client's assessments and the accredited assessors.
+import { hasAttestations } from "circula/internal";
 import { type PageProps, to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
@@ -44,7 +45,7 @@ async function load(oid: string, signal: AbortSignal) {
   );
   return {
     oid,
-    isAvailable: status.rules.in_force >= 3,
+    isAvailable: hasAttestations(status.rules.in_force),
     nowMs: Number(status.ledger_time_ms),
     credentials: related.filter((one) => accreditsAssessor(one) && attestedId(one) === oid),
     issued: assessments.filter(({ fields }) => fields.issuer === oid),

@@ -1,3 +1,4 @@
+import { hasClearing } from "circula/internal";
 import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import type { Action } from "../../actions/offers.ts";
 import { to } from "../../address.ts";
@@ -31,11 +32,11 @@ async function load(oid: string, currency: string, signal: AbortSignal) {
     loadParticipants(currency, signal),
     ledgerTime(signal),
   ]);
-  const all = rules >= 3 ? await relatedTo<Position>(`org/${oid}`, ["position"], signal) : [];
+  const all = hasClearing(rules) ? await relatedTo<Position>(`org/${oid}`, ["position"], signal) : [];
   const positions = all.filter(({ id }) => id.endsWith(`/${currency}`));
   const exchanges = positions.map(exchangeOf);
   const payments = positions.length > 0 ? await loadPayments(oid, exchanges, currency, signal) : [];
-  return { isSupported: rules >= 3, participants, positions, exchanges, payments, currency, nowMs };
+  return { isSupported: hasClearing(rules), participants, positions, exchanges, payments, currency, nowMs };
 }
 
 /** The position and payments of an exchange, or of a bank's exchanges. */

@@ -1,3 +1,4 @@
+import { hasDisputes } from "circula/internal";
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -64,7 +65,7 @@ function Disputes({ who }: MemberPageProps) {
 
 async function load(who: Who, signal: AbortSignal) {
   const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
-  const isSupported = rules >= 3;
+  const isSupported = hasDisputes(rules);
   const all = isSupported ? await listedFor<DisputeFields>(who, "dispute", signal) : [];
   const open = all
     .filter(({ fields }) => fields.status === "open")

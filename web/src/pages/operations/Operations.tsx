@@ -1,3 +1,4 @@
+import { hasOperations } from "circula/internal";
 import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { type PageProps, to } from "../../address.ts";
 import { count } from "../../amount.ts";
@@ -19,7 +20,7 @@ type Row = RelatedSubject<OperationFields>;
 
 async function load(signal: AbortSignal) {
   const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
-  const isSupported = rules >= 3;
+  const isSupported = hasOperations(rules);
   const rows = isSupported ? await publicSubjects<OperationFields>("operation/", signal) : [];
   return { isSupported, nowMs, rows: rows.sort((a, b) => endMs(b.fields) - endMs(a.fields)) };
 }

@@ -1,3 +1,4 @@
+import { hasLateReturns, hasPayoutRequests } from "circula/internal";
 import { useState } from "preact/hooks";
 import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
@@ -64,9 +65,9 @@ function Payouts({ who }: MemberPageProps) {
             more={list.more}
             who={who}
             actions={new Map(pending.map(({ id, tasks }) => [id, tasks[0]?.action]))}
-            allowsLateReturn={isBank && rules >= 3}
+            allowsLateReturn={isBank && hasLateReturns(rules)}
           />
-          {!isBank && rules >= 2 && <BankAccounts payee={who.oid} nowMs={nowMs} />}
+          {!isBank && hasPayoutRequests(rules) && <BankAccounts payee={who.oid} nowMs={nowMs} />}
           <div class="actions">
             <ObjectActions
               by={who.oid}

@@ -1,3 +1,4 @@
+import { hasPledges } from "circula/internal";
 import { to } from "../../address.ts";
 import type { RelatedSubject, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -62,7 +63,7 @@ function Pledges({ who }: MemberPageProps) {
 
 async function load(who: Who, signal: AbortSignal) {
   const [rules, nowMs] = await Promise.all([rulesInForce(signal), ledgerTime(signal)]);
-  const isSupported = rules >= 3;
+  const isSupported = hasPledges(rules);
   const all = isSupported ? await pledgesFor(who, signal) : [];
   const open = all
     .filter(({ fields }) => fields.status === "open")

@@ -1,5 +1,7 @@
 // The stages, parties, waiting periods and requirements of selling on this chain.
+
 import type { Shape } from "circula";
+import { hasSecurityGates, hasTitles } from "circula/internal";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
@@ -29,14 +31,16 @@ export function Plan({ seller: { rules, terms }, stage, turn }: Position & { sel
   const current = turn === "done" ? stages.length : stages.indexOf(stage === "split" ? "listing" : stage);
   const requirements = [
     [say.needs.files, say.filesNeeded],
-    [say.needs.personal, rules >= 3 ? say.personalNeeds : say.anonymiseFirst],
+    [say.needs.personal, hasSecurityGates(rules) ? say.personalNeeds : say.anonymiseFirst],
     [say.needs.important, [say.importantNeeds, terms.risk_required && say.importantRisk]],
   ] as const;
   return (
     <Answer of={periods} isPart>
       {({ accept_working_days, examine_working_days, notice_working_days }) => {
         const registration = [
-          rules >= 2 ? say.examinationWithin(accept_working_days, examine_working_days) : say.examination,
+          hasTitles(rules)
+            ? say.examinationWithin(accept_working_days, examine_working_days)
+            : say.examination,
           say.notice(notice_working_days),
         ];
         const steps = stages.map((name, at) => ({

@@ -1,4 +1,4 @@
-import { isOrganisationCode } from "circula/internal";
+import { hasSharing, isOrganisationCode } from "circula/internal";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
@@ -54,7 +54,7 @@ function Sharing(props: MemberPageProps) {
   return (
     <Answer of={inForce}>
       {(rules) =>
-        rules < 3
+        !hasSharing(rules)
           ? [<PageHeader title={say.title} />, <EmptyState title={say.unsupported} action={browse} />]
           : [
               <PageHeader

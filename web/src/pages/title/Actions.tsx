@@ -1,5 +1,6 @@
 import type { Holder } from "circula";
 import type { TitleStory } from "circula/internal";
+import { hasPledges } from "circula/internal";
 import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
@@ -32,7 +33,7 @@ export function Actions({ register, story, who }: Props) {
   // The rights to an operation's resources and products cannot be disposed of, and only its products are sold.
   const loaded = useLoaded(
     async (signal) => {
-      const canPledge = held.length > 0 && (await rulesInForce(signal)) >= 3;
+      const canPledge = held.length > 0 && hasPledges(await rulesInForce(signal));
       return {
         canPledge,
         isOperated: isOwn && (await subjectFields(`operated/${id}`, signal)) !== undefined,

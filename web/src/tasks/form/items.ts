@@ -1,6 +1,7 @@
 // Loads the subjects, other than the task's own, that its form and its facts require.
 
 import type { Shape } from "circula";
+import { hasApprovalInbox } from "circula/internal";
 import { imported } from "../../components/lazy.tsx";
 import { hasTariff } from "../../forms/kinds/metering.ts";
 import { availableFunds } from "../../funds/load.ts";
@@ -77,7 +78,7 @@ export async function loadItems(
       ...task,
       ...(await extrasOf(task, by, signal)),
       // Without an inbox, the acceptance would travel to the other signers in the contract's draft file.
-      acceptsAlone: tasks.length === 1 && rules >= 3 && (await acceptsAlone(task, by, signal)),
+      acceptsAlone: tasks.length === 1 && hasApprovalInbox(rules) && (await acceptsAlone(task, by, signal)),
       nowMs,
       rules,
     })),

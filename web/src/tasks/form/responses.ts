@@ -1,7 +1,7 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
 
 import { requiredAmount } from "circula";
-import { plainAmount } from "circula/internal";
+import { hasTitles, plainAmount } from "circula/internal";
 import standard from "../../../../definitions/contract_defaults.json";
 import { offeredModes } from "../../ledger/deal/modes.ts";
 import { holdExpiry } from "../../ledger/deal/schedule.ts";
@@ -154,7 +154,7 @@ const refusal = ({ id }: Item): TaskResponse => ({
 
 /** Version 1, which rules 1 require, would silently shorten a term that is too long under later rules. */
 const issue: Responder = (item) => {
-  const isVersion1 = item.rules < 2;
+  const isVersion1 = !hasTitles(item.rules);
   const path = (name: string) => (isVersion1 ? `issue.${name}` : `issue.issue.${name}`);
   const { applicants = [], rights = ["holding", "use", "operation"] } = item.registration ?? {};
   const isJoint = applicants.length > 1;

@@ -1,4 +1,5 @@
 import type { Shape } from "circula";
+import { hasApprovalPolicies } from "circula/internal";
 import { ask } from "../../../api.ts";
 import { anyKeyOf, keyRing } from "../../../draft/signing_keys.ts";
 import { mandatesOf } from "../../../ledger/controls/mandates.ts";
@@ -16,7 +17,7 @@ const subjectOrNull = <Fields>(key: string, signal: AbortSignal) =>
 
 /** Null before rules 3. `policy` is undefined if the reader may not see it. */
 export async function loadControls(oid: string, nowMs: number, signal: AbortSignal) {
-  if ((await rulesInForce(signal)) < 3) return null;
+  if (!hasApprovalPolicies(await rulesInForce(signal))) return null;
   const [appointment, policy, mandates, keys] = await Promise.all([
     subjectOrNull<Shape<"AttestationState">>(`attestation/${oid}/cdo`, signal),
     ifReadable(subjectOrNull<Policy>(`policy/${oid}`, signal)),

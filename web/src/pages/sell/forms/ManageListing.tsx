@@ -1,6 +1,7 @@
 // The generic forms for one listing, at #/listings/ID.
 
 import type { Shape } from "circula";
+import { hasListingDetails, hasStandingOffers } from "circula/internal";
 import { to } from "../../../address.ts";
 import { ask } from "../../../api.ts";
 import { Answer } from "../../../components/Answer.tsx";
@@ -32,12 +33,12 @@ async function load(id: string, oid: string, signal: AbortSignal) {
     loadSeller(oid, signal),
   ]);
   const attested = await attestedAmong([`${product}/compliance/${product_version}`], seller, signal);
-  const canOffer = seller.rules >= 5 && model !== "negotiated";
+  const canOffer = hasStandingOffers(seller.rules) && model !== "negotiated";
   const offer = canOffer
     ? await subjectFields<Shape<"OfferState">>(`offer/${listing.id}`, signal)
     : undefined;
   const possible = [
-    seller.rules >= 3 && "describe",
+    hasListingDetails(seller.rules) && "describe",
     model !== "free" && model !== "negotiated" && "price",
     canOffer && "offer",
     isStanding(offer) && "withdraw",

@@ -1,5 +1,7 @@
 // The parts that register the data: the application and, for personal data, its lawful basis.
+
 import type { Answer } from "circula";
+import { hasSecurityGates, hasTitles } from "circula/internal";
 import { ask } from "../../../api.ts";
 import { Banner } from "../../../components/Banner.tsx";
 import { readForm } from "../../../forms/read_form.ts";
@@ -17,13 +19,14 @@ import type { Seller } from "../../../selling/progress.ts";
 import { type Context, type Part, pendingId, withQuestions } from "./part.ts";
 
 /** Earlier rules refuse personal data. */
-export const personalInformation = (rules: number) => (rules >= 3 ? {} : { choices: ["none", "anonymised"] });
+export const personalInformation = (rules: number) =>
+  hasSecurityGates(rules) ? {} : { choices: ["none", "anonymised"] };
 
 export const registersOnly = () => ({ only: { kind: "flag", caption: words().registerOnly } }) as const;
 
 export function dataPart({ seller, canHost, uploaded, fileName }: Context): Part {
   const say = words();
-  const hasBasis = seller.rules >= 2;
+  const hasBasis = hasTitles(seller.rules);
   const fixed = uploaded && {
     "description.content": uploaded.digest,
     "description.size_bytes": String(uploaded.bytes),

@@ -1,5 +1,7 @@
 // The part that becomes the listing: exchange, price, terms and delivery.
+
 import type { JsonObject, Shape } from "circula";
+import { hasListingDetails, hasStandingOffers } from "circula/internal";
 import type { NewRecord } from "../../../draft/new_record.ts";
 import { bodyOf } from "../../../draft/requests.ts";
 import type { Values } from "../../../forms/model.ts";
@@ -25,7 +27,7 @@ import {
 import { SplitPreview } from "./SplitPreview.tsx";
 
 export const offerPath = (rules: number, name: string) =>
-  rules >= 3 ? `list.offer.${name}` : `list.${name}`;
+  hasListingDetails(rules) ? `list.offer.${name}` : `list.${name}`;
 
 /** As typed. Undefined for a tariff, a price on request or a free listing. */
 export const priceIn = (rules: number, { free, "list.metered": isMetered, ...values }: Values) =>
@@ -62,8 +64,8 @@ export function listingPart(context: Context): Part | undefined {
     : sale.description?.unit;
   const isApi = (earlier.product?.["register.description.kind"] ?? sale.description?.kind) === "api";
   const summary = earlier.data?.["description.summary"] ?? chosen[0]?.fields.description?.summary;
-  const hasDetails = seller.rules >= 3;
-  const hasOffers = seller.rules >= 5;
+  const hasDetails = hasListingDetails(seller.rules);
+  const hasOffers = hasStandingOffers(seller.rules);
   const path = (name: string) => offerPath(seller.rules, name);
   const wantsOffer = ({ standing, free, ...values }: Values) =>
     Boolean(
@@ -76,7 +78,7 @@ export function listingPart(context: Context): Part | undefined {
     [path("product_version")]: String(product?.fields.versions ?? 1),
     [path("agreement")]: sale.isAgreed ? progress?.agreement?.id : pendingId("agreement"),
     [path("currency")]: currency,
-    ...(hasOffers && { "list.rules_5": true }),
+    ...(hasOffers && { "list.has_own_words": true }),
   };
   const form = formSpec(hasDetails ? "DetailedListing.list" : "listing list", { by: seller.oid, fixed });
   const spec = withQuestions(form, {

@@ -1,6 +1,7 @@
 // The parts that register the product and choose its assessor.
 
 import type { Shape } from "circula";
+import { hasSecurityGates } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { Banner } from "../../../components/Banner.tsx";
 import { UserText } from "../../../components/UserText.tsx";
@@ -87,7 +88,8 @@ export function productPart(context: Context): Part {
     const { parsed, errors } = await readValues(spec, values);
     const grade = Number(parsed[path("grade")] ?? least);
     if (chosen.length > sourcesMax) return { errors: { chosen: say.sourceHint(sourcesMax) } };
-    if (grade < least && seller.rules < 3) return { errors: { [path("grade")]: say.gradeTooLow(least) } };
+    if (grade < least && !hasSecurityGates(seller.rules))
+      return { errors: { [path("grade")]: say.gradeTooLow(least) } };
     if (data || Object.keys(errors).length > 0) return { errors };
     const inputs = chosen.map(({ id, version, through }) => ({
       subject: id,
@@ -108,7 +110,7 @@ export function productPart(context: Context): Part {
     chosen
       .filter(({ through }) => through === "purchase")
       .map(({ name }) => <Banner tone="warning">{say.revealsPurchase(<UserText text={name} />)}</Banner>),
-    seller.rules >= 3 && <Lowered {...{ chosen, least, level, values }} />,
+    hasSecurityGates(seller.rules) && <Lowered {...{ chosen, least, level, values }} />,
   ];
   return { spec, defaults, read, notes };
 }

@@ -1,6 +1,7 @@
 // The ledger state on which a revenue split and a listing depend.
 
 import type { Shape } from "circula";
+import { hasStandingOffers } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
 import { soleArbitrator } from "../../../forms/kinds/standing_offers.ts";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
@@ -30,7 +31,7 @@ export async function loadSale(
     title && isProduct(title.id)
       ? lookUp<Shape<"ProductVersionState">>(`product/${title.id}/${title.fields.versions}`)
       : undefined,
-    rules >= 5 ? soleArbitrator() : undefined,
+    hasStandingOffers(rules) ? soleArbitrator() : undefined,
   ]);
   const holders = title ? (right?.holders ?? []) : [{ oid, ppm: 1_000_000 }];
   const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? standard.currency;

@@ -1,5 +1,7 @@
 // The assets and products that an organisation can offer as sources of a new product. The review's dry run decides.
+
 import type { Shape } from "circula";
+import { hasPurchasedLicences } from "circula/internal";
 import { loadHeld, loadTitles, rightOf, type Title } from "../../../ledger/holdings.ts";
 import { titleSubject } from "../../../ledger/names.ts";
 import { relatedTo } from "../../../ledger/queries.ts";
@@ -25,7 +27,7 @@ export async function loadSources(
   const [held, grants, purchases] = await Promise.all([
     loadHeld(oid, signal),
     relatedTo<Shape<"GrantState">>(`org/${oid}`, ["grant"], signal),
-    rules < 3 ? [] : relatedTo<Shape<"LicenceState">>(`org/${oid}`, ["licence"], signal),
+    !hasPurchasedLicences(rules) ? [] : relatedTo<Shape<"LicenceState">>(`org/${oid}`, ["licence"], signal),
   ]);
   const allowsDeriving = ({ licensee, terms = {} }: Shape<"GrantState"> | Shape<"LicenceState">) =>
     licensee === oid &&

@@ -1,4 +1,5 @@
 // The part that becomes the revenue agreement.
+import { hasConfidentialTerms } from "circula/internal";
 import { to } from "../../../address.ts";
 import { share } from "../../../amount.ts";
 import { Banner } from "../../../components/Banner.tsx";
@@ -60,12 +61,12 @@ export function splitPart({
     customInput("confidential", say.confidential, {
       kind: "flag",
       hint: say.confidentialHint,
-      when: (values) => seller.rules >= 3 && !hasPartner(values),
+      when: (values) => hasConfidentialTerms(seller.rules) && !hasPartner(values),
     }),
     customInput("published", say.published, {
       kind: "flag",
       hint: say.publishedHint,
-      when: (values) => seller.rules >= 3 && hasPartner(values),
+      when: (values) => hasConfidentialTerms(seller.rules) && hasPartner(values),
     }),
   ];
   const spec = { by: seller.oid, currency, inputs };
@@ -88,13 +89,12 @@ export function splitPart({
       currency,
       terms,
     };
-    const record: NewRecord =
-      seller.rules < 3
-        ? { body: "Agreement", fields: { register } }
-        : { body: "AgreementV2", fields: { register: { ...register, confidential } } };
+    const record: NewRecord = !hasConfidentialTerms(seller.rules)
+      ? { body: "Agreement", fields: { register } }
+      : { body: "AgreementV2", fields: { register: { ...register, confidential } } };
     return { errors, record };
   }
-  const advanced = seller.rules < 3 ? "agreement" : "AgreementV2.register";
+  const advanced = !hasConfidentialTerms(seller.rules) ? "agreement" : "AgreementV2.register";
   const notes = (values: Values) => [
     agreement && <Banner tone="info">{say.replacesTerms}</Banner>,
     royalties
